@@ -72,9 +72,11 @@ async function countKeyBlockedJobs(
 
 /** Each type is expected in the queue of its definition. A queue that no definition names can receive any type. */
 function handledTypes({ queues, handlers }: WorkerSettings): readonly QueueAndType[] {
-  const definitions = [...handlers.values()].map(({ contract }) => contract)
+  const definitions = handlers.values().map(({ contract }) => contract)
   return queues.flatMap((queue) => {
     const queueDefinitions = definitions.filter((definition) => definition.queue === queue)
-    return (queueDefinitions.length > 0 ? queueDefinitions : definitions).map(({ type }) => ({ queue, type }))
+    return (queueDefinitions.length > 0 ? queueDefinitions : definitions)
+      .map(({ type }) => ({ queue, type }))
+      .filter((job) => handlers.get(job) !== undefined)
   })
 }

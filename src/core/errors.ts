@@ -28,7 +28,7 @@ export const ERROR_CODES = {
   INVALID_PAYLOAD: rule('caller', false, 'A value cannot be serialized. `details.path` locates the invalid part.'),
   PAYLOAD_TOO_LARGE: rule('caller', false, 'The encoded value is larger than the limit.'),
   VALIDATION_FAILED: rule('caller', false, 'The input does not match the schema of the job definition.'),
-  DUPLICATE_HANDLER: rule('caller', false, 'Two handlers were registered for the same job type.'),
+  DUPLICATE_HANDLER: rule('caller', false, 'Two handlers were registered for the same job type and queue.'),
   HANDLER_MODULE_INVALID: rule(
     'caller',
     false,

@@ -6,6 +6,7 @@
 import type { KeyUsage, Pause, QueuePolicy } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
+import { mayRun } from '../core/worker-handlers.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { HookStatus } from './hook-status.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
@@ -220,7 +221,6 @@ function deadlinePassed({ deadlineAt }: JobRecord, { nowMs }: ExplainContext): r
 }
 
 const serves = (queue: string) => (worker: WorkerInfo) => worker.queues.includes(queue) || worker.moreQueues > 0
-const mayHandle = (type: string) => (worker: WorkerInfo) => worker.types.includes(type) || worker.moreTypes > 0
 
 const isClaiming = ({ isAlive, isStopping }: WorkerInfo): boolean => isAlive && !isStopping
 
@@ -269,7 +269,7 @@ function queueBlockers({ queue, type }: JobRecord, context: ExplainContext): rea
   if (workers === null) return paused
   const serving = workersServing(queue, workers)
   if (serving.length === 0) return [...paused, noWorker(queue, type, workers)]
-  return [...paused, ...handlerBlockers(type, serving)]
+  return [...paused, ...handlerBlockers(queue, type, serving)]
 }
 
 function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): Blocker {
@@ -286,10 +286,12 @@ function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): 
 }
 
 /** One worker with a handler is enough, because workers without one never claim the job. */
-function handlerBlockers(type: string, serving: readonly WorkerInfo[]): readonly Blocker[] {
-  if (serving.some(mayHandle(type))) return []
-  const types = [...new Set(serving.flatMap((worker) => worker.types))].sort()
-  const text = `no live worker has a handler for ${type}; the queue's ${pluralize(serving.length, 'worker')} can handle ${listNames(types)}`
+function handlerBlockers(queue: string, type: string, serving: readonly WorkerInfo[]): readonly Blocker[] {
+  if (serving.some((worker) => mayRun(worker, { queue, type }))) return []
+  const typesOf = (worker: WorkerInfo): readonly string[] =>
+    worker.types.filter((each) => mayRun(worker, { queue, type: each }))
+  const types = [...new Set(serving.flatMap(typesOf))].sort()
+  const text = `no live worker has a handler for ${type}; the queue's ${pluralize(serving.length, 'worker')} can handle ${types.length === 0 ? 'no type in this queue' : listNames(types)}`
   return [{ kind: 'no_handler', type, workers: serving.length, types, text }]
 }
 
@@ -316,7 +318,7 @@ function limitBlockers({ queue }: JobRecord, limits: QueueLimits | null): readon
 }
 
 function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: ExplainContext): readonly Blocker[] {
-  const capable = workersServing(queue, workers ?? []).filter(mayHandle(type))
+  const capable = workersServing(queue, workers ?? []).filter((worker) => mayRun(worker, { queue, type }))
   const slots = capable.reduce((sum, { concurrency }) => sum + concurrency, 0)
   const isBusy = capable.length > 0 && capable.every(({ running, concurrency }) => running >= concurrency)
   const blockers: Blocker[] = []

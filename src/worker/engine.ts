@@ -13,6 +13,7 @@ import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Logger, LogLevel } from '../core/telemetry.ts'
 import type { Handler } from '../definitions/handler.ts'
+import type { HandlerTable } from '../definitions/handler-table.ts'
 import { type Middleware, withHook } from '../definitions/middleware.ts'
 import type { Retention } from '../definitions/retention.ts'
 import type { RetryOption } from '../definitions/retry-policy.ts'
@@ -31,15 +32,15 @@ export interface WorkerSettings {
   readonly isOneShot: boolean
   readonly concurrency: number
   readonly leaseMs: number
-  /** Lease durations in milliseconds of the job types that override the worker's lease. */
-  readonly typeLeases: ReadonlyMap<string, number>
+  /** Lease durations in milliseconds of the handlers whose job definitions override the worker's lease. */
+  readonly typeLeases: ReadonlyMap<Handler<unknown>, number>
   readonly maxBlockedMs: number
   /** Null means the default of the store. */
   readonly prefetch: number | null
   readonly pollMs: number
   readonly reapMs: number
   readonly killGraceMs: number
-  readonly handlers: ReadonlyMap<string, Handler<unknown>>
+  readonly handlers: HandlerTable
   /** Runs after the client's middleware. */
   readonly middleware: readonly Middleware[]
   readonly context: unknown

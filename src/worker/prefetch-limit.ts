@@ -16,6 +16,6 @@ const hasFewAttempts = (retry: RetryOption | null | undefined): boolean =>
 export function prefetchLimitOf(settings: WorkerSettings, storeDefault: number = DEFAULTS.prefetch): number {
   const { prefetch, retry, queueRetry, handlers } = settings
   if (prefetch !== null) return prefetch
-  const policies = [retry, ...queueRetry.values(), ...[...handlers.values()].map(({ contract }) => contract.retry)]
+  const policies = [retry, ...queueRetry.values(), ...handlers.values().map(({ contract }) => contract.retry)]
   return policies.some(hasFewAttempts) ? 0 : storeDefault
 }

@@ -2,7 +2,7 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { parseName, refuseUnknown } from '../core/options/config.ts'
-import type { Handler } from '../definitions/handler.ts'
+import type { HandlerTable } from '../definitions/handler-table.ts'
 import { parseRetryPolicy, type RetryOption } from '../definitions/retry-policy.ts'
 
 interface QueueOptions {
@@ -29,7 +29,7 @@ export const parseRetryOption = (value: RetryOption, field: string): RetryOption
 
 export function parseQueues(
   { queues = {}, lanes }: { readonly queues?: QueueChoice; readonly lanes?: readonly string[] },
-  handlers: ReadonlyMap<string, Handler<unknown>>,
+  handlers: HandlerTable,
 ): ParsedQueues {
   if (typeof queues !== 'object' || queues === null) throw invalidArgument('queues', EXPECTED)
   if (lanes !== undefined && (!Array.isArray(lanes) || lanes.length === 0)) throw invalidArgument('lanes', EXPECTED)
@@ -45,7 +45,7 @@ export function parseQueues(
     isList(queues) && queues.length > 0
       ? entries.map(([name]) => name)
       : lanes?.map((name, index) => parseName(name, `lanes[${index}]`))
-  const names = selected ?? [...handlers.values()].map(({ contract }) => contract.queue)
+  const names = selected ?? handlers.values().map(({ contract }) => contract.queue)
   return { queues: [...new Set(names)], queueRetry }
 }
 

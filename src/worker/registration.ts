@@ -17,13 +17,18 @@ export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, h
   const { id, queues, handlers, leaseMs, typeLeases } = settings
   warnIfNoQueueMatches(settings, engine.warn)
   const shortestLeaseMs = Math.min(leaseMs, ...typeLeases.values())
-  return registerMember(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestLeaseMs }, hooks)
+  // `types` lists every type, because earlier releases do not read `queueTypes`.
+  return registerMember(
+    engine,
+    { id, queues, ...handlers.handledBy(), types: handlers.types, leaseMs: shortestLeaseMs },
+    hooks,
+  )
 }
 
 /** Registers a worker or a stream consumer. The store lists consumers as workers. */
 export function registerMember(
   { backend, clock, timers, random, warn, attemptCounts, release }: WorkerEngine,
-  member: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
+  member: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'queueTypes' | 'leaseMs'>,
   hooks: HeartbeatHooks,
 ): HeartbeatSender {
   const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }
@@ -36,7 +41,7 @@ export function registerMember(
  * suppresses the warning, because its jobs may get their queue at `enqueue`.
  */
 function warnIfNoQueueMatches({ id, queues, handlers }: WorkerSettings, warn: Warn): void {
-  const declared = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
+  const declared = [...new Set(handlers.values().map(({ contract }) => contract.queue))]
   if (declared.some((queue) => queue === DEFAULTS.queue || queues.includes(queue))) return
   const [claimed, expected] = [queues, declared].map((names) => names.slice(0, NAMES_MAX).join(', '))
   const message = `the worker claims from the queues ${claimed}, but its job definitions use ${expected}. Check the worker's queues option`

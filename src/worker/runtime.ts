@@ -418,7 +418,7 @@ function newPool(
   { handlers, concurrency: threads }: WorkerSettings,
   hooks: Pick<PoolOptions, 'lost' | 'onRetry'>,
 ): PoolActor | null {
-  const modules = [...handlers.values()].filter((handler): handler is ThreadHandler => handler.kind === 'thread')
+  const modules = handlers.values().filter((handler): handler is ThreadHandler => handler.kind === 'thread')
   if (modules.length === 0) return null
   const onIdleCrash = (error: unknown): void => logger.warn({ err: error }, 'an idle handler thread crashed')
   return new PoolActor({ threads, timers, modules, onIdleCrash, ...hooks })

@@ -11,6 +11,11 @@ export interface WorkerInfo {
   readonly queues: readonly string[]
   /** The job types that the worker has handlers for. */
   readonly types: readonly string[]
+  /**
+   * The handlers of the job types that have one handler per queue. The worker handles its other types in all of its
+   * queues. Absent if there are none, or more than 200.
+   */
+  readonly queueTypes?: readonly { readonly queue: string; readonly type: string }[]
   /** Number of job types beyond those listed in `types`. A worker lists at most 200 types and 200 queues. */
   readonly moreTypes: number
   /** Number of queues beyond those listed in `queues`. */

@@ -10,6 +10,7 @@ import { type Duration, parseDuration, parseLease } from '../core/time/duration.
 import type { AppContext } from '../definitions/app-context.ts'
 import { batchInTopic } from '../definitions/batch-options.ts'
 import type { Handler } from '../definitions/handler.ts'
+import { HandlerTable } from '../definitions/handler-table.ts'
 import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
 import type { RetryOption } from '../definitions/retry-policy.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
@@ -20,7 +21,10 @@ import type { WorkerEvents } from './worker-events.ts'
 
 /** Options of a worker. */
 export interface WorkerOptions<Context = AppContext> {
-  /** The handlers, one per job type. Create them with `handle()`, `handleBatch()` or `inThread()`. */
+  /**
+   * The handlers. Create them with `handle()`, `handleBatch()` or `inThread()`. The only handler of a job type serves
+   * all of the worker's queues. If a type has several handlers, each serves only the queue of its job definition.
+   */
   readonly handlers: readonly Handler<Context>[]
   /**
    * The queues to claim jobs from, such as `['mail', { name: 'sms', retry }]`. Default: the queues of the handlers' job
@@ -162,9 +166,9 @@ export function toSettings(
       details: { field: 'ordering', capability: 'ordering' },
     })
   }
-  const handlers = toHandlerMap(options.handlers)
+  const handlers = toHandlerTable(options.handlers)
   const { queues, queueRetry } = parseQueues(options, handlers)
-  const definedTopics = new Set([...handlers.values()].map(({ contract }) => contract.topic))
+  const definedTopics = new Set(handlers.values().map(({ contract }) => contract.topic))
   const topics = queues.filter((queue) => declaredTopics.has(queue) || definedTopics.has(queue))
   for (const { contract, batch } of handlers.values()) {
     const isInTopic = contract.topic !== undefined || declaredTopics.has(contract.queue)
@@ -206,8 +210,8 @@ export function toSettings(
 /**
  * `leaseMs` can be undefined, because a job definition may come from another release or be written without `defineJob`.
  */
-function toTypeLeases(handlers: ReadonlyMap<string, Handler<unknown>>, leaseMs: number): ReadonlyMap<string, number> {
-  const leases = [...handlers].map(([type, { contract }]) => [type, contract.leaseMs ?? leaseMs] as const)
+function toTypeLeases(handlers: HandlerTable, leaseMs: number): WorkerSettings['typeLeases'] {
+  const leases = handlers.values().map((handler) => [handler, handler.contract.leaseMs ?? leaseMs] as const)
   return new Map(leases.filter(([, typeLeaseMs]) => typeLeaseMs !== leaseMs))
 }
 
@@ -221,22 +225,13 @@ function toLogRetention(value: WorkerOptions['keepLogs']): LogRetention {
   return { lines: parseInteger(lines, 'keepLogs', 0, LIMITS.keepLogs), level }
 }
 
-function toHandlerMap(handlers: readonly Handler<never>[]): ReadonlyMap<string, Handler<unknown>> {
+function toHandlerTable(handlers: readonly Handler<never>[]): HandlerTable {
   if (!Array.isArray(handlers) || handlers.length === 0)
     throw invalidArgument('handlers', 'expected at least one handler made by handle or inThread')
-  const map = new Map<string, Handler<unknown>>()
-  for (const handler of handlers as readonly Handler<unknown>[]) {
+  for (const handler of handlers)
     if (handler?.kind !== 'inline' && handler?.kind !== 'thread')
       throw invalidArgument('handlers', 'every handler must be made by handle or inThread')
-    const { type } = handler.contract
-    if (map.has(type)) {
-      throw new HoldfastError('DUPLICATE_HANDLER', `handlers: two handlers for the job type '${type}'`, {
-        details: { field: 'handlers', type },
-      })
-    }
-    map.set(type, handler)
-  }
-  return map
+  return new HandlerTable(handlers as readonly Handler<unknown>[])
 }
 
 export function defaultId(random: Random): string {

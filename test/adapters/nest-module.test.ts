@@ -178,11 +178,14 @@ describe('handlers', () => {
   })
 
   it('runs a method in a thread with injected providers, and starts no worker there', async () => {
-    const { inspect, ThreadFeature } = await import(new URL('./nest-thread.mjs', import.meta.url).href)
+    const { inspect, inspectCopy, ThreadFeature } = await import(new URL('./nest-thread.mjs', import.meta.url).href)
     const { hf, workers } = await start({ imports: [ThreadFeature] })
     const job = await hf.enqueue(inspect, null)
     expect(await job.result()).toEqual({ isMainThread: false, workers: 0 })
     expect(workers.running).toHaveLength(1)
+    // The same job type has another method in another queue.
+    expect(await (await hf.enqueue(inspectCopy, null)).result()).toBe('copy')
+    expect((await rehearse(workers.handler(inspectCopy), null)).output).toBe('copy')
   })
 
   it('gives the remaining queues to the worker that lists none', async () => {

@@ -19,8 +19,18 @@ Inject(HoldfastWorkers)(Inspector, undefined, 0)
 const decorator = JobHandler(inspect, { thread: { module: new URL(import.meta.url) } })
 decorator(Inspector.prototype, 'run', Object.getOwnPropertyDescriptor(Inspector.prototype, 'run'))
 
+export const inspectCopy = defineJob('inspect', { queue: 'copies' })
+
+class Copier {
+  run() {
+    return 'copy'
+  }
+}
+const copyDecorator = JobHandler(inspectCopy, { thread: { module: new URL(import.meta.url) } })
+copyDecorator(Copier.prototype, 'run', Object.getOwnPropertyDescriptor(Copier.prototype, 'run'))
+
 export class ThreadFeature {}
-Module({ imports: [HoldfastModule.forRoot({ url: 'memory:' })], providers: [Inspector] })(ThreadFeature)
+Module({ imports: [HoldfastModule.forRoot({ url: 'memory:' })], providers: [Inspector, Copier] })(ThreadFeature)
 
 export const { setup, handler } = threadModule(ThreadFeature)
 export default handler

@@ -22,9 +22,9 @@ afterEach(async () => {
 })
 
 /** Creates a module that throws while loading, as many times as its counter file says. */
-function moduleThatFails() {
-  const count = join(folder, 'count')
-  const path = join(folder, 'handler.mjs')
+function moduleThatFails(name = 'handler') {
+  const count = join(folder, `${name}.count`)
+  const path = join(folder, `${name}.mjs`)
   const fail = (times: number): void => writeFileSync(count, String(times))
   fail(0)
   writeFileSync(
@@ -84,3 +84,16 @@ it.each(['thread', 'process'] as const)(
     expect((await hf.health()).ok).toBe(true)
   },
 )
+
+it('keeps running a job type in one queue while its module for another queue cannot be loaded', async () => {
+  const [broken, working] = [moduleThatFails('broken'), moduleThatFails('working')]
+  const elsewhere = defineJob<string>(task.type, { queue: 'elsewhere' })
+  const handlers = [inThread(task, broken.url), inThread(elsewhere, working.url)]
+  await hf.worker({ handlers, concurrency: 1, poll: 50 })
+  broken.fail(1_000)
+  await hf.enqueue(task, 'dies', { maxAttempts: 1 })
+  await hf.enqueue(task, 'fine')
+  await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+  await (await hf.enqueue(elsewhere, 'fine')).result()
+  expect((await hf.health()).problems.join()).toContain("jobs of type 'task' are blocked")
+})

@@ -141,6 +141,16 @@ test('uses the schema, defaults and hooks of a job definition', async () => {
   expect(() => hf.dashboard({ jobs: [mail, 'mail'] })).toThrow(/occurs twice/)
 })
 
+test('chooses between the definitions of one job type by queue', async () => {
+  const jobs = [defineJob('page', { queue: 'search' }), defineJob('page', { queue: 'ai', input: z.string() })]
+  const { post } = await setUp({ authorize: () => ({ can: ['enqueue'] }), jobs })
+  expect((await post({ type: 'page', input: 1, options: { queue: 'search' } })).id).toMatch(/^search\//)
+  expect((await post({ type: 'page', input: 1, options: { queue: 'ai' } })).error).toMatchObject({
+    code: 'VALIDATION_FAILED',
+  })
+  expect(await post({ type: 'page', input: 1 })).toMatchObject({ status: 400, error: { details: { field: 'queue' } } })
+})
+
 test.each([
   [[], 403],
   [['--allow-enqueue'], 201],

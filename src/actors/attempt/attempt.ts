@@ -14,7 +14,7 @@ import { originOf, ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
 import type { ParentJob } from '../../definitions/dependencies.ts'
-import type { Handler } from '../../definitions/handler.ts'
+import type { HandlerTable } from '../../definitions/handler-table.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { Middleware } from '../../definitions/middleware.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
@@ -44,7 +44,7 @@ export interface AttemptEnvironment {
   /** Runs a handler in the worker's async context, so that it does not inherit the context of the previous handler. */
   readonly inContext: InContext
   readonly workerId: string
-  readonly handlers: ReadonlyMap<string, Handler<unknown>>
+  readonly handlers: HandlerTable
   /** The middleware that has a `run` hook, outermost first. */
   readonly middleware: readonly Middleware[]
   readonly pool: PoolActor | null
@@ -83,7 +83,7 @@ export const storedLogLevel = ({ updates, logLevel }: AttemptEnvironment): LogLe
  * the worker. Null means the built-in default.
  */
 function inheritedRetry(env: AttemptEnvironment, job: ClaimedJob): RetryOption | null {
-  return env.handlers.get(job.type)?.contract.retry ?? env.queueRetry.get(job.queue) ?? env.defaultRetry
+  return env.handlers.get(job)?.contract.retry ?? env.queueRetry.get(job.queue) ?? env.defaultRetry
 }
 
 /** Returns the job's max attempts, as far as they are known before the first failure has chosen a retry policy. */

@@ -145,7 +145,7 @@ export class JobActor implements CallOwner, Member {
       this.endWithError(this.abortReason)
       return
     }
-    const handler = this.env.handlers.get(this.job.type)
+    const handler = this.env.handlers.get(this.job)
     if (handler === undefined) {
       const message = `worker ${this.env.workerId} has no handler for the job type '${this.job.type}'`
       this.fail({ code: 'UNKNOWN_JOB_TYPE', message })

@@ -59,7 +59,7 @@ export class Batcher {
 
   /** Returns null if the worker has no batch handler. */
   static for(options: BatcherOptions): Batcher | null {
-    return [...options.env.handlers.values()].some(({ batch }) => batch !== undefined) ? new Batcher(options) : null
+    return options.env.handlers.values().some(({ batch }) => batch !== undefined) ? new Batcher(options) : null
   }
 
   private constructor(private readonly options: BatcherOptions) {
@@ -84,7 +84,7 @@ export class Batcher {
   }
 
   handles(job: ClaimedJob): boolean {
-    return this.options.env.handlers.get(job.type)?.batch !== undefined
+    return this.options.env.handlers.get(job)?.batch !== undefined
   }
 
   /** The hooks for the actors of batch jobs. */
@@ -247,7 +247,7 @@ export class Batcher {
   }
 
   /** Only for jobs that `handles` has accepted. */
-  private handlerOf({ type }: ClaimedJob): Handler<unknown> {
-    return this.options.env.handlers.get(type) as Handler<unknown>
+  private handlerOf(job: ClaimedJob): Handler<unknown> {
+    return this.options.env.handlers.get(job) as Handler<unknown>
   }
 }

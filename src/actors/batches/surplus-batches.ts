@@ -5,9 +5,10 @@
  * A release is not free: the jobs must be claimed and grouped again. A worker therefore releases batches only for two
  * reasons. Either another worker has free slots for them, or they have kept this worker from claiming for a long time.
  */
-import type { ClaimedJob, StoredWorker } from '../../backends/protocol/index.ts'
+import type { StoredWorker } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
+import { mayRun } from '../../core/worker-handlers.ts'
 import { listWorkers } from '../kernel/store-reads.ts'
 import type { BufferAccess } from './batch-buffer.ts'
 import { readRestrictions } from './batch-restrictions.ts'
@@ -19,10 +20,6 @@ const SHARE_AFTER_MS = 250
 const INTERVAL_MAX_MS = 2_000
 /** A worker claims nothing while batches wait for a slot. This limits the delay for urgent jobs and other queues. */
 const HOLD_MAX_MS = 30_000
-
-/** A heartbeat lists a limited number of names, so a worker that omitted some may handle any job. */
-const mayRun = (worker: StoredWorker, { queue, type }: Pick<ClaimedJob, 'queue' | 'type'>): boolean =>
-  (worker.moreQueues > 0 || worker.queues.includes(queue)) && (worker.moreTypes > 0 || worker.types.includes(type))
 
 export class SurplusBatches {
   private timer: TimerHandle = null

@@ -9,6 +9,7 @@ import { isLastChance, markBatchNonce, markNonce, mayPrefetch } from '../../back
 import type { Claim, ClaimedJob, ClaimResult, DeadRetention } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { nonce } from '../../core/random.ts'
+import type { HandledTypes } from '../../definitions/handler-table.ts'
 import { crashCountsOf } from '../attempt/attempt.ts'
 import type { Batcher } from '../batches/batcher.ts'
 import { deadRetentionOf } from '../maintenance/retention-request.ts'
@@ -24,7 +25,7 @@ export class ClaimRequests {
   readonly sizeLimiter: ClaimSizeLimiter
   /** A claim can dead-letter jobs whose deadline has passed, so it carries their retention. */
   private readonly deadRetention: DeadRetention
-  private readonly types: readonly string[]
+  private readonly types: HandledTypes
   readonly queues: QueueOrder
   private readonly stealing: WorkStealing
   private readonly dueBacklogWait: DueBacklogWait
@@ -46,7 +47,7 @@ export class ClaimRequests {
     this.dueBacklogWait = new DueBacklogWait(options.env.clock, options.env.warn)
     this.sizeLimiter = new ClaimSizeLimiter(options.leaseMs)
     this.deadRetention = deadRetentionOf(options.env.retention)
-    this.types = [...options.env.handlers.keys()]
+    this.types = options.env.handlers.handledBy()
   }
 
   /** Records the result of a claim. Must be called before the next claim is built. */
@@ -128,7 +129,7 @@ export class ClaimRequests {
       queues,
       ...this.sizeLimiter.next(Math.min(requested, backend.backend.limits.claimJobs)),
       leaseMs,
-      types: env.pool?.moduleFailures.startable(this.types) ?? this.types,
+      ...(env.pool?.moduleFailures.startable(env.handlers) ?? this.types),
       ...this.deadRetention,
       ...topics,
       ...this.dueBacklogWait.nextClaimFields(),

@@ -6,6 +6,8 @@
  * to the duration of their type. Until that succeeds, a lease has the worker's duration, so no keeper renews less often
  * than the worker's own keeper.
  */
+
+import type { Handler } from '../../definitions/handler.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { LeaseKeeper, type LeaseKeeperOptions } from './lease-keeper.ts'
 
@@ -27,8 +29,8 @@ export type Keeper = Pick<
 export interface KeepersOptions extends Omit<LeaseKeeperOptions, 'terms'> {
   readonly leaseMs: number
   readonly maxBlockedMs: number
-  /** Lease durations by job type, for the types whose duration differs from `leaseMs`. */
-  readonly typeLeases: ReadonlyMap<string, number>
+  /** Lease durations by handler, for the job definitions whose duration differs from `leaseMs`. */
+  readonly typeLeases: ReadonlyMap<Handler<unknown>, number>
 }
 
 /** Returns the combined `keeper` for the worker to use, and the individual `keepers` to start and stop. */
@@ -39,15 +41,15 @@ export function makeKeepers({ leaseMs, maxBlockedMs, typeLeases, ...shared }: Ke
   const defaultKeeper = new LeaseKeeper({ ...shared, terms: { leaseMs, paceMs: leaseMs, maxBlockedMs } })
   if (typeLeases.size === 0) return { keeper: defaultKeeper, keepers: [defaultKeeper] }
   const byDuration = new Map<number, LeaseKeeper>()
-  const byType = new Map<string, LeaseKeeper>()
-  for (const [type, typeLeaseMs] of typeLeases) {
+  const byHandler = new Map<Handler<unknown>, LeaseKeeper>()
+  for (const [handler, typeLeaseMs] of typeLeases) {
     const terms = { leaseMs: typeLeaseMs, paceMs: Math.min(typeLeaseMs, leaseMs), maxBlockedMs }
     // All keepers share one event loop, so only the worker's own keeper reports blocks.
     const keeper = byDuration.get(typeLeaseMs) ?? new LeaseKeeper({ ...shared, terms, onBlocked: () => undefined })
     byDuration.set(typeLeaseMs, keeper)
-    byType.set(type, keeper)
+    byHandler.set(handler, keeper)
   }
-  return { keeper: new TypeKeepers(defaultKeeper, byType), keepers: [defaultKeeper, ...byDuration.values()] }
+  return { keeper: new TypeKeepers(defaultKeeper, byHandler), keepers: [defaultKeeper, ...byDuration.values()] }
 }
 
 class TypeKeepers implements Keeper {
@@ -57,9 +59,9 @@ class TypeKeepers implements Keeper {
 
   constructor(
     private readonly defaultKeeper: LeaseKeeper,
-    private readonly byType: ReadonlyMap<string, LeaseKeeper>,
+    private readonly byHandler: ReadonlyMap<Handler<unknown> | undefined, LeaseKeeper>,
   ) {
-    const typeKeepers = [...new Set(byType.values())]
+    const typeKeepers = [...new Set(byHandler.values())]
     this.keepers = [defaultKeeper, ...typeKeepers]
     this.adopted = new Map(typeKeepers.map((keeper) => [keeper, []]))
   }
@@ -109,7 +111,7 @@ class TypeKeepers implements Keeper {
     return this.defaultKeeper.longestBlockMs
   }
 
-  private keeperFor({ job }: JobActor): LeaseKeeper {
-    return this.byType.get(job.type) ?? this.defaultKeeper
+  private keeperFor({ job, env }: JobActor): LeaseKeeper {
+    return this.byHandler.get(env.handlers.get(job)) ?? this.defaultKeeper
   }
 }

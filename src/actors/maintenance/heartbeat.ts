@@ -20,7 +20,10 @@ const NAMES_MAX = 200
 
 /** The heartbeat fields that never change during a worker's life. */
 export interface WorkerIdentity
-  extends Pick<Heartbeat, 'id' | 'queues' | 'types' | 'host' | 'pid' | 'nodeVersion' | 'version' | 'release'> {
+  extends Pick<
+    Heartbeat,
+    'id' | 'queues' | 'types' | 'queueTypes' | 'host' | 'pid' | 'nodeVersion' | 'version' | 'release'
+  > {
   readonly leaseMs: number
 }
 
@@ -133,9 +136,11 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
 
   private buildHeartbeat(): Heartbeat {
     const { clock, identity, status } = this.options
-    const { queues, types } = identity
+    const { queues, types, queueTypes, ...rest } = identity
     return {
-      ...identity,
+      ...rest,
+      // A truncated list would hide handlers. Without the list, the worker counts as handling its types in every queue.
+      ...(queueTypes !== undefined && queueTypes.length <= NAMES_MAX && { queueTypes }),
       ...status(),
       queues: queues.slice(0, NAMES_MAX),
       types: types.slice(0, NAMES_MAX),

@@ -4,11 +4,7 @@
  */
 import type { QueueType, StoredWorker, TypeReport } from '../../backends/protocol/index.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
-
-const handles =
-  ({ queue, type }: QueueType) =>
-  (worker: StoredWorker): boolean =>
-    (worker.queues.includes(queue) || worker.moreQueues > 0) && (worker.types.includes(type) || worker.moreTypes > 0)
+import { mayRun } from '../../core/worker-handlers.ts'
 
 /**
  * Splits job types into known and unknown. `workers` holds at most `DEFAULTS.workerListMax` live workers. A full list
@@ -20,7 +16,7 @@ export function classifyTypes(
   deadAfterMs: number,
 ): TypeReport {
   const isComplete = workers.length < DEFAULTS.workerListMax
-  const isKnown = (queueType: QueueType): boolean => !isComplete || workers.some(handles(queueType))
+  const isKnown = (queueType: QueueType): boolean => !isComplete || workers.some((worker) => mayRun(worker, queueType))
   return {
     known: waitingTypes.filter(isKnown),
     unknown: waitingTypes.filter((queueType) => !isKnown(queueType)),

@@ -6,11 +6,18 @@
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { Failure } from '../../core/job.ts'
+import type { Handler } from '../../definitions/handler.ts'
+import type { HandledTypes, HandlerTable } from '../../definitions/handler-table.ts'
+import type { ThreadTask } from './thread-run.ts'
 
 const BACKOFF_BASE_MS = 1_000
 const BACKOFF_MAX_MS = 30_000
 
+/** One type can have a different module in each queue, so both identify a failure. */
+const keyOf = (type: string, module: URL): string => `${type}\n${module.href}`
+
 interface Backoff {
+  readonly type: string
   readonly failure: Failure
   readonly failures: number
   /** The backoff timer, or null once the type may be tried again. */
@@ -18,7 +25,7 @@ interface Backoff {
 }
 
 export class ModuleFailures {
-  private readonly byType = new Map<string, Backoff>()
+  private readonly backoffs = new Map<string, Backoff>()
 
   /** `onRetry` is called when the backoff of a type ends. */
   constructor(
@@ -26,50 +33,59 @@ export class ModuleFailures {
     private readonly onRetry: () => void,
   ) {}
 
-  recordFailure(type: string, failure: Failure): void {
-    const previous = this.byType.get(type)
+  recordFailure({ job: { type }, module }: ThreadTask, failure: Failure): void {
+    const previous = this.backoffs.get(keyOf(type, module))
     // Runs that were already in flight do not extend the backoff.
     if (previous !== undefined && previous.timer !== null) return
     const failures = (previous?.failures ?? 0) + 1
-    const backoff: Backoff = { failure, failures, timer: null }
+    const backoff: Backoff = { type, failure, failures, timer: null }
     const onBackoffElapsed = (): void => {
       backoff.timer = null
       this.onRetry()
     }
     const backoffMs = Math.min(BACKOFF_MAX_MS, BACKOFF_BASE_MS * 2 ** (failures - 1))
     backoff.timer = this.timers.set(onBackoffElapsed, backoffMs, true)
-    this.byType.set(type, backoff)
+    this.backoffs.set(keyOf(type, module), backoff)
   }
 
-  recordLoaded(type: string): void {
-    if (this.byType.size === 0) return
-    this.timers.clear(this.byType.get(type)?.timer ?? null)
-    this.byType.delete(type)
+  recordLoaded({ job, module }: ThreadTask): void {
+    if (this.backoffs.size === 0) return
+    const key = keyOf(job.type, module)
+    this.timers.clear(this.backoffs.get(key)?.timer ?? null)
+    this.backoffs.delete(key)
   }
 
   /** Returns the failure that currently blocks the type, or null if its jobs may start. */
-  blockedBy(type: string): Failure | null {
-    const backoff = this.byType.get(type)
+  blockedBy(type: string, module: URL): Failure | null {
+    if (this.backoffs.size === 0) return null
+    const backoff = this.backoffs.get(keyOf(type, module))
     return backoff === undefined || backoff.timer === null ? null : backoff.failure
   }
 
-  /** Returns the types that may start. If no module has failed, this is the same array. */
-  startable(types: readonly string[]): readonly string[] {
-    return this.byType.size === 0 ? types : types.filter((type) => this.blockedBy(type) === null)
+  /** Returns the types that may start. Returns null if no module has failed. */
+  startable(handlers: HandlerTable): HandledTypes | null {
+    if (this.backoffs.size === 0) return null
+    return handlers.handledBy(handlers.values().filter((handler) => !this.blocks(handler)))
   }
 
-  /** Returns true if all of these types are blocked. */
-  blocksAll(types: ReadonlyMap<string, unknown>): boolean {
-    return this.byType.size >= types.size && [...types.keys()].every((type) => this.blockedBy(type) !== null)
+  /** Returns true if all of these handlers are blocked. */
+  blocksAll(handlers: HandlerTable): boolean {
+    return this.backoffs.size > 0 && handlers.values().every((handler) => this.blocks(handler))
+  }
+
+  private blocks(handler: Handler<unknown>): boolean {
+    return handler.kind === 'thread' && this.blockedBy(handler.contract.type, handler.module) !== null
   }
 
   /** One message for each failed type. */
   get problems(): readonly string[] {
-    return [...this.byType].map(([type, { failure }]) => `jobs of type '${type}' are blocked: ${failure.message}`)
+    return [...this.backoffs.values()].map(
+      ({ type, failure }) => `jobs of type '${type}' are blocked: ${failure.message}`,
+    )
   }
 
   stop(): void {
-    for (const { timer } of this.byType.values()) this.timers.clear(timer)
-    this.byType.clear()
+    for (const { timer } of this.backoffs.values()) this.timers.clear(timer)
+    this.backoffs.clear()
   }
 }

@@ -150,7 +150,7 @@ export abstract class ModuleHost implements RunOwner {
       this.handleLoadFailure(run, failure, sentMessages)
       return
     }
-    this.options.moduleFailures.recordLoaded(run.parts.task.job.type)
+    this.options.moduleFailures.recordLoaded(run.parts.task)
     const outcome: ThreadOutcome =
       failure === undefined
         ? { kind: 'succeeded', output: fromCloneable(output), omitted }
@@ -170,7 +170,7 @@ export abstract class ModuleHost implements RunOwner {
       this.assign(run)
       return
     }
-    if (isStillNeeded) this.options.moduleFailures.recordFailure(run.parts.task.job.type, failure)
+    if (isStillNeeded) this.options.moduleFailures.recordFailure(run.parts.task, failure)
     this.finishRun(run, { kind: 'unloaded', failure }, sentMessages)
   }
 

@@ -68,7 +68,7 @@ export class PoolActor {
   }
 
   run(task: ThreadTask, services: ThreadServices): ThreadRun {
-    const failure = this.moduleFailures.blockedBy(task.job.type)
+    const failure = this.moduleFailures.blockedBy(task.job.type, task.module)
     if (failure !== null) return finishedRun({ kind: 'unloaded', failure })
     return this.#hosts.get(task.isolation.key)?.run(task, services) ?? this.#rejectedRun(task)
   }

@@ -16,7 +16,7 @@ export interface HandlerMethod extends Declaration {
   readonly run: (input: unknown, context: object) => unknown
 }
 
-/** Throws DUPLICATE_HANDLER if two methods, or a method and one of `others`, handle the same job type. */
+/** Throws DUPLICATE_HANDLER if two methods, or a method and one of `others`, handle the same type and queue. */
 export function discoverMethods(nest: Nest, modules: ModulesContainer, others: readonly Handler[]): HandlerMethod[] {
   const methods: HandlerMethod[] = []
   // Factories and `useExisting` can expose one instance under several tokens.
@@ -59,14 +59,15 @@ function bindMethod(nest: Nest, module: NestModule, wrapper: Wrapper, key: strin
 function rejectDuplicates(handlers: readonly Pick<HandlerMethod, 'contract' | 'label'>[]): void {
   const labels = new Map<string, string>()
   for (const { contract, label } of handlers) {
-    const { type } = contract
-    const first = labels.get(type)
+    const { type, queue } = contract
+    const key = `${queue}/${type}`
+    const first = labels.get(key)
     if (first !== undefined) {
       const fix = 'Keep one handler, and list its class in the providers of only one module'
-      const message = `two handlers for the job type '${type}': ${first} and ${label}. ${fix}`
-      throw new HoldfastError('DUPLICATE_HANDLER', message, { details: { field: 'handlers', type } })
+      const message = `two handlers for the job type '${type}' in the queue '${queue}': ${first} and ${label}. ${fix}`
+      throw new HoldfastError('DUPLICATE_HANDLER', message, { details: { field: 'handlers', type, queue } })
     }
-    labels.set(type, label)
+    labels.set(key, label)
   }
 }
 

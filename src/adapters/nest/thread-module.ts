@@ -1,5 +1,7 @@
 /** Runs decorated methods in a handler thread or process, inside a Nest application context of its own. */
 import { HoldfastError } from '../../core/errors.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
+import { HandlerTable } from '../../definitions/handler-table.ts'
 import { discoverMethods, type HandlerMethod } from './discovery.ts'
 import { loadNest } from './load-nest.ts'
 
@@ -14,9 +16,9 @@ export const isHandlerThread = (): boolean => hasThreadContext
  */
 export function threadModule(module: object): {
   readonly setup: () => Promise<object>
-  readonly handler: (input: unknown, ctx: { readonly type: string }) => unknown
+  readonly handler: (input: unknown, ctx: { readonly type: string; readonly queue?: string }) => unknown
 } {
-  let methods: ReadonlyMap<string, HandlerMethod> | null = null
+  let methods: HandlerTable<HandlerMethod> | null = null
   return {
     setup: async () => {
       hasThreadContext = true
@@ -26,11 +28,11 @@ export function threadModule(module: object): {
         abortOnError: false,
         logger: ['warn', 'error', 'fatal'],
       })
-      methods = new Map(discoverMethods(nest, app.get(ModulesContainer), []).map((each) => [each.contract.type, each]))
+      methods = new HandlerTable(discoverMethods(nest, app.get(ModulesContainer), []))
       return app
     },
     handler: (input, ctx) => {
-      const method = methods?.get(ctx.type)
+      const method = methods?.get({ type: ctx.type, queue: ctx.queue ?? DEFAULTS.queue })
       if (method !== undefined) return method.run(input, ctx)
       const message =
         methods === null

@@ -1,6 +1,8 @@
 /** The provider that gives access to the workers and handlers of an application. */
 import { invalidArgument } from '../../core/errors.ts'
-import type { Handler, Holdfast, InlineHandler, JobContract, Worker } from '../../index.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
+import { HandlerTable } from '../../definitions/handler-table.ts'
+import type { Handler, Holdfast, InlineHandler, Worker } from '../../index.ts'
 import type { ModuleWorkerOptions } from './options.ts'
 
 /** The state that the module passes to `HoldfastWorkers`. */
@@ -33,15 +35,18 @@ export class HoldfastWorkers {
     return this.#source.hf.runUntilEmpty({ ...options, handlers: this.#source.inlineHandlers() })
   }
 
-  /** Returns the inline handler of a job type, such as for `rehearse()`. Throws INVALID_ARGUMENT if there is none. */
-  handler({ type }: Pick<JobContract, 'type'>): InlineHandler {
-    const handler = this.#source.inlineHandlers().find(({ contract }) => contract.type === type)
+  /** Returns the inline handler of a job definition, such as for `rehearse()`. Throws INVALID_ARGUMENT if there is none. */
+  handler({ type, queue = DEFAULTS.queue }: { readonly type: string; readonly queue?: string }): InlineHandler {
+    const handler = new HandlerTable(this.#source.inlineHandlers()).get({ type, queue })
     if (handler?.kind === 'inline') return handler
     if (handler !== undefined)
       throw invalidArgument(
         'job',
         `'${type}' has an inThread() handler. Pass its module's function to handle() instead`,
       )
-    throw invalidArgument('job', `no handler for the job type '${type}'. Add its class to the providers of a module`)
+    throw invalidArgument(
+      'job',
+      `no handler for the job type '${type}' in the queue '${queue}'. Add its class to the providers of a module`,
+    )
   }
 }

@@ -18,6 +18,7 @@ import type {
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { ByteLimit } from '../shared/claim-bytes.ts'
+import { typeSetIn } from '../shared/claim-types.ts'
 import { activePause } from '../shared/key-flow.ts'
 import { deadRetentionIn } from '../shared/retention.ts'
 import { edit } from './deduplication/edit.ts'
@@ -247,7 +248,7 @@ export class MemoryStore {
     let dueAt = Number.POSITIVE_INFINITY
     const throttled: Throttle[] = []
     const limited: string[] = []
-    const types = claim.types === undefined ? null : new Set(claim.types)
+    const commonTypes = claim.queueTypes === undefined ? typeSetIn(claim, '') : null
     let more = false
     for (const name of claim.queues) {
       const queue = this.queues.get(name)
@@ -261,6 +262,7 @@ export class MemoryStore {
       queue.promoteDue(now)
       deadlined.push(...this.deadLetterExpired(queue, now, deadRetentionIn(claim, queue.name)))
       const requested = limit - rows.length
+      const types = commonTypes ?? typeSetIn(claim, name)
       const ready = queue.readyFor(types, claim.partitions?.[name])
       const limiter = queue.limiter?.affectsClaims === true ? queue.limiter : null
       const limitedClaim =

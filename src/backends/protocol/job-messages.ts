@@ -17,7 +17,7 @@ import type { WithFinishedParents } from './dependency-messages.ts'
 import type { FieldsWith } from './job-fields.ts'
 import type { OutputChunk } from './live-output-messages.ts'
 import type { Checkpoint } from './step-messages.ts'
-import type { DeadRetention, ThrottleReason } from './store-messages.ts'
+import type { DeadRetention, QueueType, ThrottleReason } from './store-messages.ts'
 
 /**
  * - `created`: the job was stored. Resending the same id also returns this, so an enqueue is safe to retry.
@@ -165,6 +165,8 @@ export interface Claim extends DeadRetention {
    * them.
    */
   readonly types?: readonly string[]
+  /** Types that are claimed in addition to `types`, each only from the given queue. */
+  readonly queueTypes?: readonly QueueType[]
   /**
    * The partitions to claim from, for each topic in `queues`. A topic without an entry returns no jobs. Only the head
    * of a partition can be claimed, and only if it is not running. A head whose type is not in `types` remains the head.

@@ -12,6 +12,8 @@ export interface Heartbeat {
   readonly queues: readonly string[]
   /** The job types that the worker handles. `moreTypes` counts those omitted from this list. */
   readonly types: readonly string[]
+  /** The handlers of the types that have one handler per queue. Other types are handled in every queue. */
+  readonly queueTypes?: readonly { readonly queue: string; readonly type: string }[]
   /** The number of job types that were omitted from `types`. */
   readonly moreTypes: number
   /** The number of queues that were omitted from `queues`. */

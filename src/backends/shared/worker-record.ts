@@ -12,6 +12,9 @@ const numberOrZero = (value: unknown): number => (typeof value === 'number' && N
 const parseStep = (step: Readonly<Record<string, unknown>> | null): NonNullable<Heartbeat['steps']> =>
   isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: numberOrZero(step.forMs) }] : []
 
+const parseQueueType = (entry: Readonly<Record<string, unknown>> | null): NonNullable<Heartbeat['queueTypes']> =>
+  isText(entry?.queue) && isText(entry.type) ? [{ queue: entry.queue, type: entry.type }] : []
+
 /** Returns an array with the worker, or an empty array if the record is unreadable. */
 export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly StoredWorker[] {
   let info: Readonly<Record<string, unknown>> | null
@@ -38,6 +41,7 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
       version: isText(info.version) ? info.version : '',
       ...(typeof info.leaseMs === 'number' && info.leaseMs > 0 ? { leaseMs: info.leaseMs } : {}),
       ...(isText(info.release) ? { release: info.release } : {}),
+      ...(Array.isArray(info.queueTypes) ? { queueTypes: info.queueTypes.flatMap(parseQueueType) } : {}),
       ...(Array.isArray(info.topics) ? { topics: stringsOrEmpty(info.topics) } : {}),
       ...(Array.isArray(info.groups) ? { groups: stringsOrEmpty(info.groups) } : {}),
       ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(parseStep) } : {}),

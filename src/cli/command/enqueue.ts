@@ -1,5 +1,6 @@
 /** `holdfast enqueue TYPE JSON` enqueues one job. `-` reads the input from standard input. */
 
+import { mayRun } from '../../core/worker-handlers.ts'
 import type { EnqueueOptions, Holdfast } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
 import {
@@ -108,13 +109,12 @@ async function noWorkerWarning(store: Holdfast, type: string, queue: string): Pr
   const live = workers.filter(({ isAlive, isStopping }) => isAlive && !isStopping)
   // A worker whose type list is truncated may have the handler.
   const workersWithHandler = live.filter(({ types, moreTypes }) => types.includes(type) || moreTypes > 0)
-  if (
-    live.length === 0 ||
-    workersWithHandler.some(({ queues, moreQueues }) => queues.includes(queue) || moreQueues > 0)
+  if (live.length === 0 || live.some((worker) => mayRun(worker, { queue, type }))) return null
+  const served = workersWithHandler.flatMap((worker) =>
+    worker.queues.filter((each) => mayRun(worker, { queue: each, type })),
   )
-    return null
-  if (workersWithHandler.length > 0) {
-    const queues = [...new Set(workersWithHandler.flatMap((worker) => worker.queues))].join(', ')
+  if (served.length > 0) {
+    const queues = [...new Set(served)].join(', ')
     return `no live worker handles ${type} in queue ${queue}, only in ${queues}; cancel the job and enqueue it with --queue`
   }
   const handledTypes = live.flatMap(({ types }) => types)

@@ -25,7 +25,7 @@ export interface RouteContext {
   /** The headers of the request. */
   readonly headers?: Headers
   /** The `jobs` option by job type. If it is not set, any type can be enqueued. */
-  readonly enqueueableJobs?: ReadonlyMap<string, JobContract | string> | undefined
+  readonly enqueueableJobs?: ReadonlyMap<string, readonly (JobContract | string)[]> | undefined
   /** The parsed JSON body of a write, or null for a read. */
   readonly body: Readonly<Record<string, unknown>> | null
   /** Applies the application's `redact` function. All user data must pass through it before it leaves the process. */

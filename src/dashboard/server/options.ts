@@ -95,7 +95,7 @@ export interface DashboardSettings {
   readonly redact: NonNullable<DashboardOptions['redact']> | null
   readonly traceUrl: string | null
   readonly origin: string | null
-  readonly jobs: ReadonlyMap<string, JobContract | string> | undefined
+  readonly jobs: ReadonlyMap<string, readonly (JobContract | string)[]> | undefined
   readonly onAction: NonNullable<DashboardOptions['onAction']> | null
 }
 
@@ -116,13 +116,16 @@ export function parseDashboardOptions(options: DashboardOptions): DashboardSetti
   }
 }
 
-function parseJobs(jobs: readonly (JobContract | string)[]): ReadonlyMap<string, JobContract | string> {
+function parseJobs(jobs: readonly (JobContract | string)[]): DashboardSettings['jobs'] {
   if (!Array.isArray(jobs)) throw invalidArgument('jobs', 'expected an array of job definitions or job type names')
-  const byType = new Map<string, JobContract | string>()
+  const byType = new Map<string, readonly (JobContract | string)[]>()
   for (const job of jobs) {
     const type = typeof job === 'string' ? parseJobType(job, 'jobs') : requireJobDefinition(job).type
-    if (byType.has(type)) throw invalidArgument('jobs', `the job type '${type}' occurs twice; list each type once`)
-    byType.set(type, job)
+    const others = byType.get(type) ?? []
+    // A type name covers every queue.
+    if (others.some((other) => typeof other === 'string' || typeof job === 'string' || other.queue === job.queue))
+      throw invalidArgument('jobs', `the job type '${type}' occurs twice; list each type once per queue`)
+    byType.set(type, [...others, job])
   }
   return byType
 }

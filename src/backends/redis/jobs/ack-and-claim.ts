@@ -13,6 +13,7 @@ import type {
   Throttle,
   ThrottleReason,
 } from '../../protocol/index.ts'
+import { typesIn } from '../../shared/claim-types.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
 import { asUnknownOutcome, isNotDone } from '../combined-call.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
@@ -310,7 +311,8 @@ const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.la
 function topicLimitArgument(queueClaim: QueueClaim | null): string {
   if (queueClaim === null) return '-1'
   const { claim, queue, limit } = queueClaim
-  const { partitions, types } = claim
+  const { partitions } = claim
+  const types = typesIn(claim, queue)
   const partitionTexts = (partitions?.[queue] ?? []).map((number) => `,${number.toString(16).padStart(2, '0')}`)
   const typeNames = types?.length === 0 ? [''] : (types ?? [])
   return [limit, ...partitionTexts, ...typeNames.map((type) => `\n${type}`)].join('')

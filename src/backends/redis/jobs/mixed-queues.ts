@@ -5,6 +5,7 @@
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Claim, ClaimedJob } from '../../protocol/index.ts'
+import { typesIn } from '../../shared/claim-types.ts'
 import { BATCH, chunksOf, type RedisSession } from '../session.ts'
 import { sendOtherAcks } from './ack.ts'
 
@@ -31,8 +32,8 @@ export class MixedQueues {
 
   /** The type arguments of `job_claim`. No arguments mean all types, so a claim for no types sends an empty name. */
   typesFor(claim: Claim, queue: string): readonly string[] {
-    const { types = [] } = claim
     if (!this.isMixed(claim, queue)) return []
+    const types = typesIn(claim, queue) ?? []
     return types.length === 0 ? [''] : types
   }
 }
@@ -40,14 +41,15 @@ export class MixedQueues {
 const typeSets = new WeakMap<readonly string[], ReadonlySet<string>>()
 
 /** Returns the claimed jobs whose types the claim does not cover. */
-export function unhandledIn(jobs: readonly ClaimedJob[], { types }: Claim): readonly ClaimedJob[] {
+export function unhandledIn(jobs: readonly ClaimedJob[], claim: Claim): readonly ClaimedJob[] {
+  const { types } = claim
   if (types === undefined || jobs.length === 0) return []
   let handledTypes = typeSets.get(types)
   if (handledTypes === undefined) {
     handledTypes = new Set(types)
     typeSets.set(types, handledTypes)
   }
-  return jobs.filter(({ type }) => !handledTypes.has(type))
+  return jobs.filter(({ queue, type }) => !handledTypes.has(type) && !typesIn(claim, queue)?.includes(type))
 }
 
 /** Releases jobs to their previous position, without using an attempt. */

@@ -14,6 +14,7 @@
  * Queues with per-key flow control use `keys/key-claim.ts` instead.
  */
 import type { ByteLimit } from '../../shared/claim-bytes.ts'
+import { typeSetIn } from '../../shared/claim-types.ts'
 import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../shared/limits.ts'
 import { AFTER_LABELS, isLabel, typeLabel } from '../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../plan.ts'
@@ -104,7 +105,7 @@ class JobPicker {
   ) {
     this.queue = queue
     this.load = load
-    this.types = claim.types === undefined ? null : new Set(claim.types)
+    this.types = typeSetIn(claim, queue)
   }
 
   /** Picks up to `allowed` jobs, and returns the key after which the next claim continues. */

@@ -5,6 +5,7 @@
  */
 
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
+import { typesIn } from '../../shared/claim-types.ts'
 import {
   allowanceOf,
   limitsClaims,
@@ -65,8 +66,9 @@ export function* claimHeads(
   const [policy] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const topic = toTopicLines((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
   if (topic === null || policy?.paused === 1) return NOTHING_CLAIMED
+  const types = typesIn(claim, queue)
   const ready = (yield* eligibleHeads(topic, requestedPartitions(claim, queue) ?? []))
-    .filter(({ state, type }) => state === 'queued' && claim.types?.includes(type) !== false)
+    .filter(({ state, type }) => state === 'queued' && types?.includes(type) !== false)
     .sort((a, b) => a.run_at - b.run_at || a.seq - b.seq)
   const limits = policy === undefined ? NO_LIMITS : storedLimits(policy, undefined)
   const { inFlight, keys } = limitsClaims(limits) ? yield* runningCounts(queue) : NONE_RUNNING

@@ -17,8 +17,8 @@ export async function enqueueJob(ctx: RouteContext): Promise<Response> {
   if (!access.can.has('enqueue')) throw missingPermission()
   const body = ctx.body ?? {}
   refuseUnknown(body, BODY_FIELDS, 'body')
-  const job = findJob(ctx, parseJobType(body.type))
   const options = withHeaderKey(parseOptions(body.options), ctx.headers?.get(KEY_HEADER) ?? null)
+  const job = findJob(ctx, parseJobType(body.type), options)
   requireDestination(access, job, options)
   // A child can read the outputs of its parents.
   for (const parent of parseAfter(options)?.parents ?? [])
@@ -44,10 +44,14 @@ const missingPermission = (): HoldfastError =>
     { details: { ability: 'enqueue' } },
   )
 
-function findJob({ enqueueableJobs }: RouteContext, type: string): JobContract | string {
+function findJob({ enqueueableJobs }: RouteContext, type: string, options: EnqueueOptions): JobContract | string {
   if (enqueueableJobs === undefined) return type
-  const job = enqueueableJobs.get(type)
+  const jobs = enqueueableJobs.get(type) ?? []
+  const queues = jobs.map((each) => (typeof each === 'string' ? null : each.queue))
+  const job = jobs[jobs.length === 1 ? 0 : queues.indexOf(options.topic ?? options.queue ?? DEFAULTS.queue)]
   if (job !== undefined) return job
+  if (jobs.length > 0)
+    throw invalidArgument('queue', `${show(type)} is defined in several queues; set options.queue to one of them`)
   throw invalidArgument(
     'type',
     `unknown job type ${show(type)}; check the name, or add it to the dashboard's jobs option`,

@@ -5,6 +5,7 @@
 
 import type { Pause, SeriesBucket } from '../../../backends/protocol/index.ts'
 import { outcomeIn } from '../../../core/series.ts'
+import { mayRun } from '../../../core/worker-handlers.ts'
 import { formatDuration } from '../../../explain/wording.ts'
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
 import type { Finding, QueueRow } from '../../api.ts'
@@ -174,9 +175,8 @@ const concurrencyLimitText = ({ policy: { maxInFlight }, counts }: QueueRow): st
 function missingHandlerFindings({ queue, ready }: QueueRow, inputs: FindingInputs): readonly WeightedFinding[] {
   const { workers, minutes } = inputs
   const active = workers.filter((worker) => isAcceptingJobs(worker) && worker.queues.includes(queue))
-  if (active.some(({ moreTypes }) => moreTypes > 0)) return []
   const unhandled = sumByType(minutes)
-    .filter((each) => !active.some(({ types }) => types.includes(each.type)))
+    .filter(({ type }) => !active.some((worker) => mayRun(worker, { queue, type })))
     .map(({ type }) => type)
   if (unhandled.length === 0) return []
   const text = `no live worker has a handler for ${nameList(unhandled)}, which ran in the last hour; ${jobCount(ready)} ready`

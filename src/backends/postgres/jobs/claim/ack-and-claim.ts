@@ -5,6 +5,7 @@
 
 import type { Claim, ClaimedJob, ClaimResult, Request, Throttle } from '../../../protocol/index.ts'
 import { ByteLimit } from '../../../shared/claim-bytes.ts'
+import { typesIn } from '../../../shared/claim-types.ts'
 import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { atomically, type Plan, read } from '../../../sql/plan.ts'
 import { claimHeads, type HeadClaimResult, requestedPartitions } from '../../../sql/topics/heads.ts'
@@ -68,7 +69,8 @@ function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult>
 function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, requested, ordinal, load } = queueClaim
   const partitions = requestedPartitions(claim, queue)
-  const args = { ...claimArgs(claim, requested, false, ordinal), queue, partitions, bytes: load.rest.bytes ?? null }
+  const ofTopic = { queue, partitions, types: typesIn(claim, queue) ?? null, bytes: load.rest.bytes ?? null }
+  const args = { ...claimArgs(claim, requested, false, ordinal), ...ofTopic }
   const statement = yield* readClaimResult(yield* read<AckAndClaimRow>('partition_head_claim', [args]))
   if (statement.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
   for (const { payload } of statement.result.jobs) load.add(payload.length)

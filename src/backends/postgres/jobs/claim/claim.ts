@@ -7,6 +7,7 @@
 import type { JobId } from '../../../../core/job.ts'
 import type { Claim, ClaimedJob, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { ByteLimit } from '../../../shared/claim-bytes.ts'
+import { typesIn } from '../../../shared/claim-types.ts'
 import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX } from '../../../sql/jobs/due.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
@@ -64,9 +65,26 @@ function* recoverClaim(claim: Claim): Plan<readonly ClaimedJob[]> {
   return yield* alreadyClaimedBy(claim)
 }
 
+/** A type that is claimed from one queue only is sent as the queue, a newline and the type. No name has a newline. */
+function typesArg(types: Claim['types'], queueTypes: Claim['queueTypes']): readonly string[] | null {
+  if (types === undefined || queueTypes === undefined) return types ?? null
+  return [...types, ...queueTypes.map(({ queue, type }) => `${queue}\n${type}`)]
+}
+
 /** `ordinal` is the position within the claim of the first job that this statement claims. */
 export const claimArgs = (
-  { queues, workerId, nonce, leaseMs, types, bytes, batchMin, lockWaitMs, positions }: BatchingClaim & PositionedClaim,
+  {
+    queues,
+    workerId,
+    nonce,
+    leaseMs,
+    types,
+    queueTypes,
+    bytes,
+    batchMin,
+    lockWaitMs,
+    positions,
+  }: BatchingClaim & PositionedClaim,
   limit: number,
   isForced: boolean,
   ordinal = 0,
@@ -78,7 +96,7 @@ export const claimArgs = (
   lease_ms: leaseMs,
   force: isForced ? 1 : 0,
   ordinal,
-  types: types ?? null,
+  types: typesArg(types, queueTypes),
   bytes: bytes ?? null,
   batch_min: batchMin !== undefined && limit >= batchMin ? batchMin : null,
   // Only the first statement of a claim can add a batch.
@@ -207,7 +225,8 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<QueueC
  * null if the queue needs the general claim after all.
  */
 function* claimShared({ claim, queue, requested, ordinal, load }: QueueClaim): Plan<QueueClaimResult | null> {
-  const args = { ...claimArgs({ ...claim, ...load.rest }, requested, true, ordinal), queue }
+  const types = typesIn(claim, queue) ?? null
+  const args = { ...claimArgs({ ...claim, ...load.rest }, requested, true, ordinal), queue, types }
   const { isBlocked, mixed, result } = yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim_shared', [args]))
   if (isBlocked) return null
   for (const { payload } of result.jobs) load.add(payload.length)

@@ -7,6 +7,7 @@
  * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
  */
 import type { ByteLimit } from '../../../shared/claim-bytes.ts'
+import { typeSetIn } from '../../../shared/claim-types.ts'
 import { keyAllowance } from '../../../shared/key-flow.ts'
 import { isLabel, keyedLabel, listDeferredTypes, MAIN_ROTATION } from '../../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../../plan.ts'
@@ -51,12 +52,12 @@ export class KeyPicker {
   private lastRank: Rank | null = null
 
   constructor(
-    { claim, load }: QueueClaim,
+    { claim, queue, load }: QueueClaim,
     private readonly table: KeyTable,
     private readonly running: Map<string, number>,
     private readonly allowed: number,
   ) {
-    this.types = claim.types === undefined ? null : new Set(claim.types)
+    this.types = typeSetIn(claim, queue)
     this.load = load
   }
 

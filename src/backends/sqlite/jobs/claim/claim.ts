@@ -7,6 +7,7 @@ import type { JobId } from '../../../../core/job.ts'
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { leaseToken, nextEpoch } from '../../../rules.ts'
 import { ByteLimit } from '../../../shared/claim-bytes.ts'
+import { typesIn } from '../../../shared/claim-types.ts'
 import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { applyAcks } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
@@ -140,7 +141,7 @@ interface ReadyClaim {
  * corrupt row is dead-lettered instead of leased, so that it does not block its queue forever.
  */
 function* claimReady({ claim, queue, now, limit, load }: ReadyClaim, jobs: ClaimedJob[]): Plan<boolean> {
-  const { types } = claim
+  const types = typesIn(claim, queue)
   while (jobs.length < limit && !load.isFull) {
     const requested = load.next(limit - jobs.length)
     const rows = yield* read<ClaimRow>('ready_list', [{ queue, limit: requested }])

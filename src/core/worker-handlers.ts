@@ -1,0 +1,24 @@
+/**
+ * Decides from a worker's heartbeat whether the worker can run a job. A heartbeat lists a limited number of names, so
+ * a worker that omitted some may serve any queue or handle any type.
+ */
+
+interface QueueAndType {
+  readonly queue: string
+  readonly type: string
+}
+
+interface WorkerHandlers {
+  readonly queues: readonly string[]
+  readonly moreQueues: number
+  readonly types: readonly string[]
+  readonly moreTypes: number
+  readonly queueTypes?: readonly QueueAndType[]
+}
+
+export function mayRun(worker: WorkerHandlers, { queue, type }: QueueAndType): boolean {
+  if (worker.moreQueues === 0 && !worker.queues.includes(queue)) return false
+  const handlers = worker.queueTypes?.filter((handler) => handler.type === type) ?? []
+  if (handlers.length > 0) return handlers.some((handler) => handler.queue === queue)
+  return worker.moreTypes > 0 || worker.types.includes(type)
+}
