@@ -8,6 +8,8 @@ import { types } from 'node:util'
 import { HoldfastError } from '../src/core/errors.ts'
 import { errorData, toFailure } from '../src/core/failure.ts'
 import { placeholderFor, withPlaceholders } from '../src/core/values/structured-clone.ts'
+import { hasSymbolKeys, isPlainData, MERGED_KEYS, objectDataOf } from '../src/core/values/object-data.ts'
+import { classNameOf } from '../src/core/values/plain-data.ts'
 
 /** The same nesting limit as in `src/backends/codec.ts`. */
 const DEPTH_MAX = 64
@@ -46,16 +48,6 @@ class CloneFailure {
   }
 }
 
-function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value)
-  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null
-}
-
-function className(value: object): string {
-  const ctor: unknown = Reflect.get(value, 'constructor')
-  return typeof ctor === 'function' && ctor.name !== '' ? ctor.name : 'an unnamed class'
-}
-
 /** Returns the built-in class of a typed array or DataView, even if the value is an instance of a subclass. */
 function viewClass(value: ArrayBufferView): new (memory: ArrayBuffer) => ArrayBufferView {
   const name = Reflect.get(Object.getPrototypeOf(Uint8Array.prototype), Symbol.toStringTag, value) ?? 'DataView'
@@ -79,35 +71,37 @@ function partCount(value: object): number {
 class Copier {
   hasPlaceholders = false
   private partsVisited = 0
-  private copies: Map<object, object> | null = null
+  private copies: Map<object, unknown> | null = null
 
-  copy(value: unknown, depth: number): unknown {
-    if (typeof value === 'object') return value === null ? null : this.copyObject(value, depth)
+  copy(value: unknown, depth: number, key: string | number = ''): unknown {
+    if (typeof value === 'object') return value === null ? null : this.copyObject(value, depth, key)
     if (typeof value === 'function' || typeof value === 'symbol') {
       throw new CloneFailure(`a ${typeof value} cannot be serialized`)
     }
     return value
   }
 
-  private copyObject(value: object, depth: number): object {
+  private copyObject(value: object, depth: number, key: string | number): unknown {
     if (types.isProxy(value)) throw new CloneFailure('a Proxy cannot be serialized')
     if (depth >= DEPTH_MAX) throw new CloneFailure(`nested deeper than ${DEPTH_MAX} levels, or refers to itself`)
     if (Array.isArray(value)) return this.copyArray(value, depth)
-    if (isPlain(value)) return this.copyPlain(value, depth)
+    if (isPlainData(value)) return this.copyPlain(value, depth)
     if (types.isDate(value)) return value
-    return this.copyOther(value, depth)
+    return this.copyOther(value, depth, key)
   }
 
-  private copyOther(value: object, depth: number): object {
+  private copyOther(value: object, depth: number, key: string | number): unknown {
     const earlierCopy = this.findCopy(value, partCount(value))
     if (earlierCopy !== undefined) return earlierCopy
-    const copy = this.copyLeaf(value) ?? this.copyCollection(value, depth) ?? errorData(value)
-    if (copy === null) {
-      const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
-      throw new CloneFailure(`an instance of ${className(value)} cannot be serialized; use ${kinds}`)
-    }
+    const copy = this.copyLeaf(value) ?? this.copyCollection(value, depth) ?? errorData(value) ?? this.copyInstance(value, depth, key)
     this.remember(value, copy)
     return copy
+  }
+
+  private copyInstance(value: object, depth: number, key: string | number): unknown {
+    const data = objectDataOf(value, key)
+    if ('problem' in data) throw new CloneFailure(data.problem)
+    return 'properties' in data ? this.copyPlain(data.properties, depth) : this.copy(data.replacement, depth + 1, key)
   }
 
   private copyLeaf(value: object): object | null {
@@ -118,15 +112,17 @@ class Copier {
     } catch (error) {
       // A TypeError means a detached buffer. Any other error is a failed allocation.
       if (!(error instanceof TypeError)) throw error
-      throw new CloneFailure(`a ${className(value)} whose buffer was transferred cannot be serialized`)
+      throw new CloneFailure(`a ${classNameOf(value)} whose buffer was transferred cannot be serialized`)
     }
   }
 
   private copyCollection(value: object, depth: number): object | null {
-    if (types.isSet(value)) return new Set(this.copyArray([...value], depth))
-    if (!types.isMap(value)) return null
+    if (!types.isMap(value) && !types.isSet(value)) return null
     const items = this.copyArray([...value.values()], depth)
-    return new Map(this.copyArray([...value.keys()], depth).map((key, index) => [key, items[index]]))
+    const keys = types.isMap(value) ? this.copyArray([...value.keys()], depth) : null
+    const copy = keys === null ? new Set(items) : new Map(keys.map((key, index) => [key, items[index]]))
+    if (copy.size < items.length) throw new CloneFailure(MERGED_KEYS)
+    return copy
   }
 
   private copyArray(value: readonly unknown[], depth: number): readonly unknown[] {
@@ -142,7 +138,7 @@ class Copier {
         const item = value[index]
         // Holes cannot be stored. Stopping at the first one matters, because there may be four billion of them.
         if (item === undefined && !(index in value)) throw new CloneFailure('a hole in an array cannot be serialized')
-        copy.push(this.copy(item, depth + 1))
+        copy.push(this.copy(item, depth + 1, index))
       }
     } catch (error) {
       throw CloneFailure.withPathPrefix(`[${index}]`, error)
@@ -153,7 +149,7 @@ class Copier {
   private copyPlain(value: object, depth: number): object {
     const keys = Object.keys(value)
     const earlierCopy = this.findCopy(value, keys.length)
-    if (earlierCopy !== undefined) return earlierCopy
+    if (earlierCopy !== undefined) return earlierCopy as object
     const copy: Record<string, unknown> = {}
     this.remember(value, copy)
     let currentKey = ''
@@ -162,22 +158,22 @@ class Copier {
         currentKey = key
         if (key === '__proto__') throw new CloneFailure('the key __proto__ cannot be serialized')
         const item: unknown = Reflect.get(value, key)
-        copy[key] = typeof item === 'string' || typeof item === 'number' ? item : this.copy(item, depth + 1)
+        copy[key] = typeof item === 'string' || typeof item === 'number' ? item : this.copy(item, depth + 1, key)
       }
     } catch (error) {
       throw CloneFailure.withPathPrefix(`.${currentKey}`, error)
     }
-    if (Object.getOwnPropertySymbols(value).length > 0) throw new CloneFailure('symbol keys cannot be serialized')
+    if (hasSymbolKeys(value)) throw new CloneFailure('symbol keys cannot be serialized')
     return copy
   }
 
   /** Counts the parts of `value`, and returns its earlier copy if one was memoized. */
-  private findCopy(value: object, parts: number): object | undefined {
+  private findCopy(value: object, parts: number): unknown {
     this.partsVisited += 1 + parts
     return this.partsVisited <= MEMOIZE_FROM ? undefined : this.copies?.get(value)
   }
 
-  private remember(value: object, copy: object): void {
+  private remember(value: object, copy: unknown): void {
     if (this.partsVisited <= MEMOIZE_FROM) return
     this.copies ??= new Map()
     this.copies.set(value, copy)

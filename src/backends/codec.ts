@@ -8,7 +8,7 @@
  */
 
 import { HoldfastError } from '../core/errors.ts'
-import { errorData, toFailure } from '../core/failure.ts'
+import { toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
 import { EncryptedValue } from '../core/values/codec.ts'
@@ -23,17 +23,11 @@ export function sizeOf(payload: Payload): number {
   return typeof payload === 'string' ? Buffer.byteLength(payload) : payload.byteLength
 }
 
-/** A `JSON.stringify` replacer. `this` is the object that contains the value. */
-function withErrorsAsData(this: object, key: string, value: unknown): unknown {
-  return errorData(Reflect.get(this, key)) ?? value
-}
-
 function encode(value: unknown, root: string, limitBytes: number): Payload {
   try {
     const inspection = new Inspection(root, limitBytes)
-    inspection.visit(value, root, 0)
-    if (!inspection.isJson) return packValue(value, inspection.isMarked)
-    return inspection.hasErrors ? JSON.stringify(value, withErrorsAsData) : JSON.stringify(value)
+    const data = inspection.visit(value, root, 0)
+    return inspection.isJson ? JSON.stringify(data) : packValue(data, inspection.isMarked)
   } catch (cause) {
     if (cause instanceof HoldfastError) throw cause
     // A getter, a `toJSON` or a proxy threw.

@@ -225,7 +225,8 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
    */
   readonly concurrencyKey?: string | null
   /** A JSON object for your own use, included in job lists. At most 16 KiB. */
-  readonly metadata?: Readonly<Record<string, unknown>>
+  // biome-ignore lint/suspicious/noExplicitAny: with `unknown`, class instances and interfaces would not be accepted
+  readonly metadata?: Readonly<Record<string, any>>
   /**
    * A trace id that appears in `ctx`, job records and log lines. Default: the `traceId` property of `metadata` or of
    * the input, if present.

@@ -235,3 +235,14 @@ test('a batch handler gets the input and output types of its job definition', ()
     { size: 10 },
   )
 })
+
+test('accepts class instances as an input and as metadata', async () => {
+  class Invite {
+    name = 'Ada'
+  }
+  const hf = await connect('memory:')
+  const job = await hf.enqueue(plain, new Invite(), { metadata: new Invite() })
+  await hf.update(job.id, { input: new Invite(), metadata: new Invite() })
+  expectTypeOf(job.result).returns.resolves.toBeNumber()
+  await hf.close()
+})

@@ -1,14 +1,13 @@
 /**
  * Validates a value before it is encoded. It rejects anything that cannot be serialized, with the path in the error,
- * and determines which encoding the value needs.
+ * determines which encoding the value needs, and replaces errors and class instances with their data.
  */
 
 import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
 import { errorData } from '../../core/failure.ts'
 import { classNameOf } from '../../core/values/plain-data.ts'
-import { isPlainObject } from '../../core/values/type-checks.ts'
-import { markedExtensionOf } from './kind.ts'
+import { hasSymbolKeys, isPlainData, MERGED_KEYS, objectDataOf } from '../../core/values/object-data.ts'
 
 export const VALUE_DEPTH_MAX = 64
 export const OBJECT_KEYS_MAX = 10_000
@@ -30,8 +29,6 @@ export class Inspection {
   isJson = true
   /** True if the value contains a type that needs the marked format (see `kind.ts`). */
   isMarked = false
-  /** True if the value contains errors, which are stored as plain data. */
-  hasErrors = false
   private partsLeft: number
   /**
    * The remaining characters, each at least one byte. The allowance is twice the limit, so that a moderately oversized
@@ -47,26 +44,26 @@ export class Inspection {
     this.textLeft = limitBytes * 2
   }
 
-  visit(value: unknown, path: string, depth: number): void {
+  /** Returns the data to encode. That is `value` itself, unless a part of it had to be replaced. */
+  visit(value: unknown, path: string, depth: number, key: string | number = ''): unknown {
     this.countParts(1)
     switch (typeof value) {
       case 'string':
         this.countText(value.length)
-        return
+        return value
       case 'boolean':
-        return
+        return value
       case 'number':
         if (!Number.isFinite(value) || Object.is(value, -0)) this.isJson = false
-        return
+        return value
       case 'undefined':
       case 'bigint':
         this.isJson = false
-        return
+        return value
       case 'object':
-        if (value !== null) this.visitObject(value, path, depth)
-        return
+        return value === null ? null : this.visitObject(value, path, depth, key)
       default:
-        rejectValue(path, `a ${typeof value} cannot be serialized`)
+        return rejectValue(path, `a ${typeof value} cannot be serialized`)
     }
   }
 
@@ -89,48 +86,61 @@ export class Inspection {
     )
   }
 
-  private visitObject(value: object, path: string, depth: number): void {
+  private visitObject(value: object, path: string, depth: number, key: string | number): unknown {
     if (depth >= VALUE_DEPTH_MAX) rejectValue(path, `nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
-    if (Array.isArray(value)) this.visitArray(value, path, depth)
-    else if (isPlainObject(value)) this.visitPlain(value, path, depth)
+    if (Array.isArray(value)) return this.visitArray(value, path, depth)
+    if (isPlainData(value)) return this.visitPlain(value, path, depth)
     // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
-    else if (types.isDate(value)) {
+    if (types.isDate(value)) {
       if (Number.isNaN(value.getTime())) rejectValue(path, 'an invalid Date cannot be serialized')
       this.isJson = false
     } else if (types.isUint8Array(value)) this.visitBytes(value, path)
-    else this.visitOther(value, path, depth)
+    else return needsMarkedFormat(value) ? this.visitMarked(value, path, depth) : this.visitInstance(value, path, depth, key)
+    return value
   }
 
-  private visitArray(value: readonly unknown[], path: string, depth: number): void {
+  private visitArray(value: readonly unknown[], path: string, depth: number): readonly unknown[] {
     this.countParts(value.length)
     let characters = 0
+    let copy: unknown[] | null = null
     for (let index = 0; index < value.length; index += 1) {
       const item = value[index]
       if (item === undefined && !(index in value))
         rejectValue(`${path}[${index}]`, 'a hole in an array cannot be serialized')
       // Large arrays mostly hold numbers and strings. Checking them inline avoids building a path for each item.
       if (typeof item === 'string') characters += item.length
-      else if (typeof item !== 'number' || item === 0 || !Number.isFinite(item))
-        this.visit(item, `${path}[${index}]`, depth + 1)
+      else if (typeof item !== 'number' || item === 0 || !Number.isFinite(item)) {
+        const data = this.visit(item, `${path}[${index}]`, depth + 1, index)
+        if (Object.is(data, item)) continue
+        copy ??= [...value]
+        copy[index] = data
+      }
     }
     this.countText(characters)
+    return copy ?? value
   }
 
-  private visitPlain(value: object, path: string, depth: number): void {
+  private visitPlain(value: object, path: string, depth: number): object {
     const keys = Object.keys(value)
     if (keys.length > OBJECT_KEYS_MAX) rejectValue(path, `more than ${OBJECT_KEYS_MAX} keys`)
     this.countParts(keys.length)
     let characters = 0
+    let copy: Record<string, unknown> | null = null
     for (const key of keys) {
       const item: unknown = Reflect.get(value, key)
       if (key === '__proto__') rejectValue(path, 'the key __proto__ cannot be serialized')
       characters += key.length
       if (typeof item === 'string') characters += item.length
-      else if (typeof item !== 'boolean' && (typeof item !== 'number' || item === 0 || !Number.isFinite(item)))
-        this.visit(item, propertyPath(path, key), depth + 1)
+      else if (typeof item !== 'boolean' && (typeof item !== 'number' || item === 0 || !Number.isFinite(item))) {
+        const data = this.visit(item, propertyPath(path, key), depth + 1, key)
+        if (Object.is(data, item)) continue
+        copy ??= { ...value }
+        copy[key] = data
+      }
     }
     this.countText(characters)
-    if (Object.getOwnPropertySymbols(value).length > 0) rejectValue(path, 'symbol keys cannot be serialized')
+    if (hasSymbolKeys(value)) rejectValue(path, 'symbol keys cannot be serialized')
+    return copy ?? value
   }
 
   /** Views that share a buffer are each encoded, and counted, separately. */
@@ -142,35 +152,51 @@ export class Inspection {
     this.isJson = false
   }
 
-  private visitOther(value: object, path: string, depth: number): void {
-    const data = errorData(value)
-    if (data !== null) {
-      this.hasErrors = true
-      this.visitPlain(data, path, depth)
-      return
-    }
+  private visitMarked(value: object, path: string, depth: number): object {
     this.isJson = false
     this.isMarked = true
-    if (types.isMap(value)) this.visitMap(value, path, depth)
-    else if (types.isSet(value)) this.visitArray([...value], `[...${path}]`, depth)
-    else if (ArrayBuffer.isView(value) || types.isArrayBuffer(value)) this.visitBytes(value, path)
-    else if (value instanceof URL) this.countText(value.href.length)
-    else if (markedExtensionOf(value) === null) {
-      const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
-      rejectValue(path, `an instance of ${classNameOf(value)} cannot be serialized; use ${kinds}`)
+    if (types.isMap(value)) return this.visitMap(value, path, depth)
+    if (types.isSet(value)) {
+      const items = [...value]
+      const data = this.visitArray(items, `[...${path}]`, depth)
+      return data === items ? value : requireSameSize(value, new Set(data), path)
     }
+    if (value instanceof URL) this.countText(value.href.length)
+    else this.visitBytes(value as ArrayBuffer | ArrayBufferView, path)
+    return value
   }
 
-  private visitMap(value: ReadonlyMap<unknown, unknown>, path: string, depth: number): void {
-    this.countParts(value.size)
-    let index = 0
-    for (const [key, item] of value) {
-      const isNamed = typeof key === 'string' || typeof key === 'number'
-      this.visit(key, `[...${path}.keys()][${index}]`, depth + 1)
-      this.visit(item, isNamed ? `${path}.get(${JSON.stringify(key)})` : `[...${path}.values()][${index}]`, depth + 1)
-      index += 1
-    }
+  private visitInstance(value: object, path: string, depth: number, key: string | number): unknown {
+    const error = errorData(value)
+    const data = error === null ? objectDataOf(value, key) : { properties: error }
+    if ('problem' in data) rejectValue(path, data.problem)
+    // A replacement counts as a level, so that an endless chain of `toJSON` calls reaches the depth limit.
+    return 'properties' in data ? this.visitPlain(data.properties, path, depth) : this.visit(data.replacement, path, depth + 1, key)
   }
+
+  private visitMap(value: ReadonlyMap<unknown, unknown>, path: string, depth: number): object {
+    this.countParts(value.size)
+    const entries: [unknown, unknown][] = []
+    let isChanged = false
+    for (const [key, item] of value) {
+      const index = entries.length
+      const isNamed = typeof key === 'string' || typeof key === 'number'
+      const keyData = this.visit(key, `[...${path}.keys()][${index}]`, depth + 1)
+      const itemPath = isNamed ? `${path}.get(${JSON.stringify(key)})` : `[...${path}.values()][${index}]`
+      const itemData = this.visit(item, itemPath, depth + 1, index)
+      entries.push([keyData, itemData])
+      isChanged ||= !Object.is(keyData, key) || !Object.is(itemData, item)
+    }
+    return isChanged ? requireSameSize(value, new Map(entries), path) : value
+  }
+}
+
+const needsMarkedFormat = (value: object): boolean =>
+  types.isMap(value) || types.isSet(value) || ArrayBuffer.isView(value) || types.isArrayBuffer(value) || value instanceof URL
+
+function requireSameSize(original: { readonly size: number }, copy: { readonly size: number }, path: string): object {
+  if (copy.size < original.size) rejectValue(path, MERGED_KEYS)
+  return copy
 }
 
 /** Detects a transferred buffer, for which creating a view throws. */

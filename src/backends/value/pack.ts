@@ -6,7 +6,6 @@
 import { types } from 'node:util'
 import { Packr } from 'msgpackr/pack'
 import { HoldfastError } from '../../core/errors.ts'
-import { errorData } from '../../core/failure.ts'
 import {
   type Extension,
   FORMAT_MARKER,
@@ -61,7 +60,7 @@ class Skeleton {
     if (types.isSet(value)) return this.addExtension({ kind: MARKED_KIND.set, data: packTree([...value], 0) })
     const extension = markedExtensionOf(value)
     if (extension !== null) return this.addExtension(extension)
-    return this.copyPlain(errorData(value) ?? value)
+    return this.copyPlain(value)
   }
 
   private copyArray(value: readonly unknown[]): unknown[] {

@@ -11,7 +11,7 @@ import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseRunAt } from '../../core/time/instant.ts'
 import { type DeduplicationKey, parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
-import type { JobContract } from '../../definitions/job-definition.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import { conflictsWithTopic } from '../../definitions/topic.ts'
 import { type DefinitionContext, parseMetadata, parsePriority, toTarget } from '../jobs/enqueue.ts'
 import { isJobId } from '../jobs/job-id.ts'
@@ -34,7 +34,7 @@ export interface UpdateOptions<Input = unknown> {
   /** The earliest time at which the job runs. A time in the past means now. */
   readonly runAt?: Instant | LibraryInstant
   /** Replaces the whole metadata. Null removes it. */
-  readonly metadata?: Readonly<Record<string, unknown>> | null
+  readonly metadata?: NonNullable<EnqueueOptions['metadata']> | null
 }
 
 /** Options of `findByKey()`. */

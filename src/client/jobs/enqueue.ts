@@ -219,12 +219,19 @@ function parseJobRetry(value: unknown): RetryPolicy {
 
 export function parseMetadata(value: unknown): Readonly<Record<string, unknown>> | null {
   if (value === undefined || value === null) return null
-  if (typeof value !== 'object' || Array.isArray(value)) throw invalidArgument('metadata', 'expected a plain object')
-  refuseOrigin(value as Readonly<Record<string, unknown>>)
+  requireMetadataShape(value)
   const encoded = encodeValue(value, 'metadata', LIMITS.metadataBytes)
   // The value has Dates, undefined or other non-JSON values. Convert it to JSON, or reject it.
-  if (typeof encoded !== 'string') return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), rejectNonJson)))
-  return Object.freeze(JSON.parse(encoded) as Record<string, unknown>)
+  if (typeof encoded !== 'string') return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), rejectNonJson) ?? 'null'))
+  const data: unknown = JSON.parse(encoded)
+  // A `toJSON` method can return anything.
+  requireMetadataShape(data)
+  return Object.freeze(data)
+}
+
+function requireMetadataShape(value: unknown): asserts value is Record<string, unknown> {
+  if (!isRecord(value) || Array.isArray(value)) throw invalidArgument('metadata', 'expected a plain object')
+  refuseOrigin(value)
 }
 
 /**

@@ -35,8 +35,8 @@ export function requireFunction(call: StepCallName, name: unknown, run: unknown)
 
 export function unstorableResult(name: string, cause: unknown): PermanentError {
   const { message } = toFailure(cause)
-  // `Result` is the class that `pg` returns from a query.
-  const advice = message.includes('an instance of Result ') ? '; return the `.rows` of the query instead' : ''
+  // These properties of the object that `pg` returns from a query contain functions.
+  const advice = /\._(?:parsers|types)\b/.test(message) ? '; return the `.rows` of the query instead' : ''
   return new PermanentError(`the result of step '${name}' cannot be stored: ${message}${advice}`, {
     code: 'BAD_OUTPUT',
     cause,

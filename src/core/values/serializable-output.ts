@@ -9,6 +9,7 @@ import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
 import { classNameOf } from './plain-data.ts'
 import { isPlainObject } from './type-checks.ts'
+import { hasSymbolKeys } from './object-data.ts'
 
 /** Describes the omitted parts of an output. `isEntireOutput` is true if the whole output was omitted. */
 export interface OmittedOutput {
@@ -112,7 +113,7 @@ class SerializableCopier {
       if (itemCopy !== OMITTED) copy[key] = itemCopy
     }
     if (isPlainObject(value)) {
-      if (Object.getOwnPropertySymbols(value).length > 0) this.omit(path, 'properties with symbol keys')
+      if (hasSymbolKeys(value)) this.omit(path, 'properties with symbol keys')
     } else if (keys.length === 0) this.omit(path, `an instance of ${classNameOf(value)} has no enumerable properties`)
     return copy
   }

@@ -4,9 +4,11 @@ import { describe, expect, it } from 'vitest'
 import { codeOf, rejection, within } from '../../support/event.ts'
 import kindsHandler from '../../support/handlers/kinds.mjs'
 import type { SuiteContext } from '../harness.ts'
+import instances, { invite, tenant } from '../../support/handlers/instances.mjs'
 
 const task = defineJob<unknown, unknown>('task', { retry: retry.none() })
 const KINDS_MODULE = new URL('../../support/handlers/kinds.mjs', import.meta.url)
+const INSTANCES_MODULE = new URL('../../support/handlers/instances.mjs', import.meta.url)
 const SCRIPTS = ['😀𝒳', 'שלום عربى', 'e\u0301\u0327', 'a\u2028b\u2029c', '\ufeffbom', 'NUL \u0000 in it', '漢字']
 
 export function payloadSuite({ harness }: SuiteContext): void {
@@ -130,6 +132,28 @@ export function payloadSuite({ harness }: SuiteContext): void {
         }
       },
     )
+
+    it.each(['inline', 'thread', 'process'] as const)('stores the data of class instances: %s', async (where) => {
+      const hf = await harness().connect()
+      const handler = where === 'inline' ? handle(task, instances) : inThread(task, INSTANCES_MODULE, { isolation: where })
+      const job = await hf.enqueue(task, invite(), { metadata: tenant() })
+      await harness().worker(hf, { handlers: [handler], concurrency: 1 })
+      const { next, refusals, ...values } = (await within(job.result(), 'the job ends')) as Record<string, unknown>
+      const data = { email: 'a@example.org', at: new Date(7), prices: new Map([['first', [{ cents: 250 }]]]), call: { toolName: 'look' } }
+      expect(values).toStrictEqual({ input: data, step: data, output: data })
+      expect(refusals).toEqual(['INVALID_PAYLOAD input.lost', 'INVALID_PAYLOAD input.lost'])
+      expect(await hf.get(job.id)).toMatchObject({ progress: data, metadata: { id: 42 } })
+      expect(await hf.get(String(next))).toMatchObject({ input: data, metadata: { id: 42 } })
+      const emitted: unknown[] = []
+      for await (const { value } of hf.watch(job.id)) emitted.push(value)
+      expect(emitted).toStrictEqual([data])
+    })
+
+    it('rejects metadata whose toJSON returns no object, or a reserved key', async () => {
+      const hf = await harness().connect()
+      for (const data of ['text', [1], { $holdfast: {} }])
+        expect(await codeOf(hf.enqueue(task, 1, { metadata: { toJSON: () => data } }))).toBe('INVALID_ARGUMENT')
+    })
 
     it('converts any thrown value to a failure with a message, without running its code', async () => {
       let calls = 0

@@ -1,6 +1,8 @@
 // Common mistakes with steps. The input selects one.
+/** Like the result of a `pg` query. */
 class Result {
   rows = []
+  _parsers = [Number]
 }
 
 const MISTAKES = {
