@@ -160,7 +160,7 @@ const CASES = {
   'job_read: no values': async (n) => ['job_read', [0, ...(await enqueue(n))]],
   job_list: async (n) => {
     await enqueue(n)
-    return ['job_list', [Number.MAX_SAFE_INTEGER, 0, n, n, 'falckd', '', '']]
+    return ['job_list', [Number.MAX_SAFE_INTEGER, 0, n, n, 'falckd', '', '', 'newest']]
   },
   'queue_maintain: retention': async (n) => {
     const leased = await enqueueAndClaim(n)

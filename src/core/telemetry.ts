@@ -99,8 +99,17 @@ export function limitWarnings(warn: Warn, clock: Pick<Clock, 'monotonic'>): Warn
   }
 }
 
-/** The job details that worker events carry. The worker's log line for a job has the same fields. */
-export interface JobEventFields extends LaneAlias {
+/** The input of the job that a worker event is about. */
+export interface EventInput {
+  /**
+   * The stored input, before any schema has parsed it. It is decoded on first access. The property is not enumerable,
+   * so logging or spreading the event does not expose it. Undefined if the input could not be read.
+   */
+  readonly input?: unknown
+}
+
+/** The job details that worker events carry. The worker's log line for a job has the same fields, except `input`. */
+export interface JobEventFields extends LaneAlias, EventInput {
   /** The id of the job. */
   readonly jobId: string
   /** The job type. */

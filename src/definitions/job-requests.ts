@@ -47,6 +47,8 @@ export interface ListOptions {
   readonly since?: Instant | LibraryInstant
   /** Only jobs that were enqueued before this time. */
   readonly until?: Instant | LibraryInstant
+  /** Whether the `newest` or the `oldest` jobs come first, by the time of their enqueue. Default `newest`. */
+  readonly order?: 'newest' | 'oldest'
   /** Page size, 1 to 500. Default 100. */
   readonly limit?: number
   /** The `cursor` of the previous page. */
@@ -59,7 +61,7 @@ export interface ListOptions {
 }
 
 export interface JobPage {
-  /** The jobs, newest first, without inputs and outputs. */
+  /** The jobs in the requested order, without inputs and outputs. */
   readonly jobs: readonly JobRecord[]
   /** Pass this to `list()` to get the next page. Null on the last page. */
   readonly cursor: string | null

@@ -44,7 +44,7 @@ import { prefetchLimitOf } from './prefetch-limit.ts'
 import { registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { WaitingSlots } from './waiting-slots.ts'
-import { attemptFields, WorkerListeners } from './worker-events.ts'
+import { attemptFields, runningFields, WorkerListeners } from './worker-events.ts'
 import { assessWorkerHealth, type WorkerHealth } from './worker-health.ts'
 
 /**
@@ -175,9 +175,12 @@ export class Runtime {
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),
       pauses: new RateLimitPauses({ backend, timers, warn, recall }),
-      onProgress: ({ id: jobId, type, attempt }, progress) => {
+      onActive: (job) => {
+        if (this.events.has('active')) this.events.emit('active', runningFields(job, workerId))
+      },
+      onProgress: (job, progress) => {
         if (this.events.has('progress'))
-          this.events.emit('progress', { jobId, type, attempt, workerId, progress: decodeValue(progress) })
+          this.events.emit('progress', Object.assign(runningFields(job, workerId), { progress: decodeValue(progress) }))
       },
     }
   }
@@ -332,7 +335,7 @@ export class Runtime {
     if (this.isObserved(ack.kind, state)) {
       const fields = attemptFields(actor, ack, state)
       logAttempt(this.engine.logger, fields)
-      this.events.emitAttemptEvents(ack.kind, fields)
+      this.events.emitAttemptEvents(ack.kind, fields, actor.job.payload)
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
     this.engine.onFinished(actor.job.id)
@@ -355,7 +358,7 @@ export class Runtime {
   private onLeaseLost({ job }: JobActor): void {
     this.engine.meter.on?.lost(job)
     this.engine.logger.warn({ job_id: job.id, attempt: job.attempt }, 'a lease was lost; the outcome was not stored')
-    this.events.emit('lost', { jobId: job.id, type: job.type, attempt: job.attempt, workerId: this.settings.id })
+    this.events.emit('lost', runningFields(job, this.settings.id))
   }
 
   private onBlocked(blockedMs: number): void {

@@ -1,6 +1,6 @@
 /**
- * Reports jobs that finished outside an attempt: their worker died, their deadline passed before they started, or no
- * live worker handles their type. The store returns such a job only to the caller that finished it, so exactly one
+ * Reports jobs that changed state outside an attempt: their lease expired, their deadline passed before they started,
+ * or no live worker handles their type. The store returns such a job only to the caller that changed it, so exactly one
  * worker emits its event.
  */
 
@@ -8,17 +8,21 @@ import type { Reaped } from '../actors/maintenance/reaper.ts'
 import { expiryFailure } from '../backends/rules.ts'
 import type { Failure, JobId } from '../core/job.ts'
 import { withLane } from '../core/lane-aliases.ts'
+import type { JobEventFields } from '../core/telemetry.ts'
 import type { WorkerEngine } from './engine.ts'
-import type { WorkerListeners } from './worker-events.ts'
+import { type WorkerListeners, withInput } from './worker-events.ts'
 
 /** The batch is small because job records include their inputs. */
 const READ_BATCH_SIZE = 20
 
-interface Outcome {
-  /** Null if the job was cancelled. */
-  readonly dlqCode: string | null
-  readonly failure: Failure
+/** An event to emit for each job, with the fields that do not come from the job's record. */
+interface Report extends Pick<JobEventFields, 'state' | 'dlqCode' | 'failure'> {
+  readonly event: 'stalled' | 'dead' | 'cancelled'
+  readonly attempt?: number
+  readonly workerId?: string
 }
+
+const deadReport = (dlqCode: string, failure: Failure): Report => ({ event: 'dead', state: 'dlq', dlqCode, failure })
 
 export const DEADLINE_PASSED: Failure = {
   code: 'DEADLINE_EXCEEDED',
@@ -31,6 +35,8 @@ export const UNKNOWN_TYPE: Failure = {
 
 /** How each outcome of an expired lease is counted. A requeued job counts as a failed attempt. */
 const OUTCOME_BY_DECISION = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
+
+const STATE_BY_DECISION = { release: 'queued', requeue: 'queued', retry: 'retry_wait', dead: 'dlq', cancel: 'cancelled' } as const
 
 export class UnattendedEvents {
   constructor(
@@ -47,7 +53,11 @@ export class UnattendedEvents {
     )
     if (kind !== 'release') this.engine.attemptCounts.others(OUTCOME_BY_DECISION[kind])
     if (kind === 'dead' || kind === 'cancel') this.engine.onFinished(lease.id)
-    if (kind === 'dead') void this.emit([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
+    const { attempt, workerId } = lease
+    const failure = expiryFailure(workerId)
+    const dlqCode = kind === 'dead' ? ack.code : null
+    const stalled: Report = { event: 'stalled', state: STATE_BY_DECISION[kind], dlqCode, failure, attempt, workerId }
+    void this.emit([lease.id], dlqCode === null ? [stalled] : [stalled, deadReport(dlqCode, failure)])
   }
 
   /** Reports jobs that were dead-lettered outside an attempt. */
@@ -57,7 +67,7 @@ export class UnattendedEvents {
       this.engine.logger.warn({ job_id: id, dlq_code: failure.code }, failure.message)
       this.engine.onFinished(id)
     }
-    void this.emit(ids, { dlqCode: failure.code, failure })
+    void this.emit(ids, [deadReport(failure.code, failure)])
   }
 
   /** Reports a job that was cancelled because a parent failed. */
@@ -65,33 +75,31 @@ export class UnattendedEvents {
     this.engine.attemptCounts.others('cancelled')
     this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled because its parent failed')
     this.engine.onFinished(id)
-    void this.emit([id], { dlqCode: null, failure })
+    void this.emit([id], [{ event: 'cancelled', state: 'cancelled', dlqCode: null, failure }])
   }
 
   /**
    * Reads the other event fields from the store. If the read fails or the job was not retained, they get empty
    * defaults.
    */
-  private async emit(ids: readonly JobId[], outcome: Outcome): Promise<void> {
-    const event = outcome.dlqCode === null ? 'cancelled' : 'dead'
-    if (!this.events.has(event)) return
+  private async emit(ids: readonly JobId[], reports: readonly Report[]): Promise<void> {
+    if (!reports.some(({ event }) => this.events.has(event))) return
     for (let start = 0; start < ids.length; start += READ_BATCH_SIZE) {
       const batch = ids.slice(start, start + READ_BATCH_SIZE)
       const { jobs } = await this.engine.backend.ask('job.get', { ids: batch }).catch(() => ({ jobs: [] }))
       batch.forEach((jobId, index) => {
         const job = jobs[index]
-        this.events.emit(event, {
-          ...outcome,
+        const fields = {
           jobId,
           type: job?.type ?? '',
           ...withLane({ queue: jobId.slice(0, jobId.lastIndexOf('/')) }),
           attempt: job?.attempts ?? 0,
           workerId: this.workerId,
           durationMs: 0,
-          state: outcome.dlqCode === null ? 'cancelled' : 'dlq',
           traceId: job?.traceId ?? null,
           retryInMs: null,
-        })
+        }
+        for (const { event, ...reported } of reports) this.events.emit(event, withInput({ ...fields, ...reported }, job?.payload ?? ''))
       })
     }
   }

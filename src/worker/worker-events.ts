@@ -1,13 +1,16 @@
 /** The events that a worker emits, and the mapping from an attempt's outcome to its events. */
 import type { JobActor } from '../actors/attempt/job-actor.ts'
-import type { Ack } from '../backends/protocol/index.ts'
+import { decodeForDisplay } from '../backends/codec.ts'
+import type { Ack, ClaimedJob } from '../backends/protocol/index.ts'
 import type { HoldfastError } from '../core/errors.ts'
-import type { JobState } from '../core/job.ts'
-import type { JobEventFields } from '../core/telemetry.ts'
+import type { JobState, Payload } from '../core/job.ts'
+import type { EventInput, JobEventFields } from '../core/telemetry.ts'
 import { Listeners } from './listeners.ts'
 
 /** Maps each worker event to the arguments of its listeners. */
 export interface WorkerEvents {
+  /** The worker is about to call a job's handler. This also happens for each retry, and when a suspended job resumes. */
+  active: [AttemptEventFields]
   /** A job completed, and the store has its output. */
   completed: [JobEventFields]
   /** An attempt failed. A `retrying` or `dead` event follows. */
@@ -21,7 +24,12 @@ export interface WorkerEvents {
   /** A handler reported progress. The value is stored within 250 ms. */
   progress: [ProgressEventFields]
   /** The worker lost a job's lease. The outcome of the handler, if any, was not stored. */
-  lost: [{ readonly jobId: string; readonly type: string; readonly attempt: number; readonly workerId: string }]
+  lost: [AttemptEventFields]
+  /**
+   * This worker recovered a job whose lease had expired, usually because another worker died. `workerId` is the worker
+   * that held the lease, and `state` is the job's new state. If that is `dlq`, a `dead` event follows.
+   */
+  stalled: [JobEventFields]
   /**
    * The event loop was blocked for about `blockedMs` milliseconds. The worker detects this at its next lease renewal.
    */
@@ -37,16 +45,22 @@ export interface WorkerEvents {
   error: [HoldfastError]
 }
 
-/** A progress update from `ctx.progress`. */
-export interface ProgressEventFields {
+/** Identifies an attempt of a job. */
+export interface AttemptEventFields extends EventInput {
   /** The id of the job. */
   readonly jobId: string
   /** The job type. */
   readonly type: string
+  /** The queue of the job. */
+  readonly queue: string
   /** Attempt number, starting at 1. */
   readonly attempt: number
   /** The id of the worker that runs the job. */
   readonly workerId: string
+}
+
+/** A progress update from `ctx.progress`. */
+export interface ProgressEventFields extends AttemptEventFields {
   /** The value that the handler passed to `ctx.progress`. */
   readonly progress: unknown
 }
@@ -74,6 +88,7 @@ export interface SlotEventFields {
 }
 
 const EVENTS = new Set<string>([
+  'active',
   'completed',
   'failed',
   'retrying',
@@ -81,6 +96,7 @@ const EVENTS = new Set<string>([
   'cancelled',
   'progress',
   'lost',
+  'stalled',
   'blocked',
   'slotLost',
   'slotRecovered',
@@ -101,12 +117,38 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
   }
 
   /** Emits the events for an acknowledged attempt. */
-  emitAttemptEvents(kind: Ack['kind'], fields: JobEventFields): void {
-    if (kind === 'retry' || kind === 'dead') this.emit('failed', fields)
+  emitAttemptEvents(kind: Ack['kind'], fields: JobEventFields, input: Payload): void {
     const event = EVENT_BY_STATE[fields.state]
+    const emitsFailed = (kind === 'retry' || kind === 'dead') && this.has('failed')
+    if (!emitsFailed && (event === undefined || !this.has(event))) return
+    withInput(fields, input)
+    if (emitsFailed) this.emit('failed', fields)
     if (event !== undefined) this.emit(event, fields)
   }
 }
+
+/** Adds the property `input`. Listeners that do not read it pay nothing for a large input. */
+export function withInput<Fields extends object>(fields: Fields, payload: Payload): Fields & EventInput {
+  let decoded: { readonly value: unknown } | null = null
+  const get = (): unknown => {
+    decoded ??= { value: decodeIfIntact(payload) }
+    return decoded.value
+  }
+  return Object.defineProperty(fields, 'input', { get })
+}
+
+/** A listener must still receive the events of a job that failed because its input is damaged. */
+function decodeIfIntact(payload: Payload): unknown {
+  try {
+    return decodeForDisplay(payload)
+  } catch {
+    return undefined
+  }
+}
+
+/** Builds the fields of an event about an attempt that has no outcome. */
+export const runningFields = (job: ClaimedJob, workerId: string): AttemptEventFields =>
+  withInput({ jobId: job.id, type: job.type, queue: job.queue, attempt: job.attempt, workerId }, job.payload)
 
 /** Builds the fields that worker events and log lines report for a finished attempt. */
 export function attemptFields({ job, env }: JobActor, ack: Ack, state: JobState): JobEventFields {

@@ -91,6 +91,7 @@ describe('commands', () => {
     expect(page.jobs.map(({ id }) => id)).toEqual([dead])
     const next = await json<Listed>('jobs', '--limit', '1', '--cursor', String(page.cursor))
     expect(next.jobs.map(({ id }) => id)).toEqual([greet])
+    expect((await json<Listed>('jobs', '--order', 'oldest')).jobs.map(({ id }) => id)).toEqual([greet, dead])
     expect((await json<Listed>('jobs', '--state', 'completed,running')).jobs.map(({ id }) => id)).toEqual([greet])
     for (const states of [
       ['--state', ' Completed, running'],

@@ -291,7 +291,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     ],
     job_inherit: ['n9', 1, '', '{}\nj1', 3, '', '{}\nu'],
     job_key_holders: ['u\ntype\nkey', 't\ntype\nkey'],
-    job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type'],
+    job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type', 'newest'],
     job_live_output: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_logs: everyId,
     job_update: [
@@ -326,7 +326,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     queue_feed: [1, 1],
     queue_forget: [QUEUE, 0],
     queue_maintain: [100],
-    queue_newest: ['falckd', Date.now()],
+    queue_newest: ['falckd', 'newest', Date.now()],
     queue_policy: [1, 2, '10 1000 10', '', '3 1000', '[null,null]', 1000, '', 1, '5 1000 5'],
     queue_probe: [],
     queue_purge: ['a', 0, 100, 0, 0, 'qsw'],

@@ -50,6 +50,8 @@ test('returns ready jobs on the first page despite many newer scheduled jobs', a
     expect([page.jobs.map(({ id }) => id), page.cursor]).toEqual([['mail/first', 'mail/plain'], null])
   }
   expect(new Set(idsOf(await pagesOf(backend, { states: ['scheduled'], limit: 500 }))).size).toBe(3_000)
+  const scheduled = await pagesOf(backend, { states: ['scheduled'], limit: 500, isOldestFirst: true })
+  expect(idsOf(scheduled)).toEqual(later.map(({ id }) => id))
   expect(idsOf(await pagesOf(backend, { states: ['queued', 'scheduled'], limit: 500 }))).toHaveLength(3_002)
 })
 
@@ -69,6 +71,9 @@ test('returns each job once, newest first, across more queues than fit in a curs
   expect(times).toEqual([...times].sort((a, b) => b - a))
   for (const { cursor } of pages) expect((cursor ?? '').length).toBeLessThanOrEqual(1_000)
   expect(idsOf(await pagesOf(backend, { limit: 50, states: ['running'] }))).toHaveLength(50)
+  const oldestFirst = await pagesOf(backend, { limit: 50, isOldestFirst: true })
+  expect(idsOf(oldestFirst).toSorted()).toEqual(ids.toSorted())
+  expect(oldestFirst.flatMap(({ jobs }) => jobs.map(({ createdAt }) => createdAt))).toEqual(times.toReversed())
 })
 
 test('reports how many jobs a timed-out page scanned, and finds the match on later pages', async () => {
@@ -80,6 +85,8 @@ test('reports how many jobs a timed-out page scanned, and finds the match on lat
   expect(pages[0]?.jobs).toEqual([])
   expect(pages[0]?.scannedCount).toBe(2_000)
   expect(idsOf(pages)).toEqual(['lane-1/rare'])
+  const all = idsOf(await pagesOf(backend, { queue: 'lane-0', limit: 1_100, isOldestFirst: true }))
+  expect(all).toEqual(many.filter(({ queue }) => queue === 'lane-0').map(({ id }) => id))
   const whole = await backend.call('job.list', { ...ALL, type: 'rare' })
   expect([whole.jobs.length, whole.cursor]).toEqual([1, null])
 })

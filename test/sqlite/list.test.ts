@@ -51,6 +51,14 @@ test.each([0, 1_000_000])('finds every match and scans each job once with a budg
   store.close()
 })
 
+test.each([0, 1_000_000])('scans each job once from the oldest with a budget of %s ms', (timeLimitMs) => {
+  const store = filled()
+  const pages = pagesOf(store, { type: 'rare', timeLimitMs, isOldestFirst: true })
+  expect(pages.flatMap(({ ids }) => ids)).toEqual(['mail/7', 'mail/4007', 'mail/8007'])
+  expect(pages.reduce((sum, { looked = 0 }) => sum + looked, 0)).toBe(COUNT)
+  store.close()
+})
+
 test('finds a few retrying jobs among many scheduled ones without a scan', () => {
   const store = filled()
   const [claimed] = store.call('job.ackAndClaim', {

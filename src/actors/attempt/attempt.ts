@@ -66,6 +66,8 @@ export interface AttemptEnvironment {
   readonly pauses: RateLimitPauses
   readonly unreadableJobs: UnreadableJobs
   readonly transaction: OpenTransaction | null
+  /** Called once per attempt, just before its handler. */
+  readonly onActive: (job: ClaimedJob) => void
   /** Called for each accepted progress value. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
   readonly enqueue: (job: JobContract | string, input: unknown, options: EnqueueOptions) => Promise<Enqueued>

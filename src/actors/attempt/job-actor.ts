@@ -202,7 +202,9 @@ export class JobActor implements CallOwner, Member {
       this.abort(this.timeLimit.reason)
       return false
     }
+    if (this.phase === 'running') return true
     this.phase = 'running'
+    this.env.onActive(this.job)
     return true
   }
 

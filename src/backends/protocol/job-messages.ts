@@ -269,8 +269,10 @@ export interface ListQuery {
   readonly states: readonly JobState[] | null
   readonly type: string | null
   readonly limit: number
-  /** The opaque cursor from the previous reply, at most about 1 kB. Null starts at the newest job. */
+  /** The opaque cursor from the previous reply, at most about 1 kB. Null starts at the first job. */
   readonly cursor: string | null
+  /** Absent means newest first. A cursor is valid only for the order that produced it. */
+  readonly isOldestFirst?: true
   /**
    * A time limit after which the store may return a short or empty page with a cursor. If absent, the store keeps
    * scanning until it finds jobs or reaches the end.
@@ -378,7 +380,7 @@ export interface JobProtocol {
     request: { readonly ids: readonly JobId[]; readonly limit: number }
     reply: { readonly positions: readonly (number | null)[] }
   }
-  /** Newest first. Payloads and outputs are left empty. */
+  /** Payloads and outputs are left empty. */
   'job.list': {
     request: ListQuery
     /** `scannedCount` counts the jobs that were scanned. If the count is absent, only the returned jobs were. */

@@ -28,11 +28,18 @@ const withIncludes = (fragments: Texts, text: string): string =>
 /**
  * Returns all statements by file name without the extension, with their includes expanded. Each file is in the folder
  * of the feature that runs it. A file in any folder named `include` is a fragment, which every statement can include.
+ * A file with the header `--! reversible` also defines `NAME_ascending`, which sorts by ascending `seq`.
  */
 export function statementsIn(texts: Texts): Texts {
   const files = Object.entries(texts).filter(([path]) => !path.startsWith('migration/'))
   const fragmentFiles = files.filter(([path]) => FRAGMENT_PATH.test(path))
   const statementFiles = files.filter(([path]) => !FRAGMENT_PATH.test(path))
   const fragments = Object.fromEntries(fragmentFiles.map(([path, text]) => [fileName(path), text]))
-  return Object.fromEntries(statementFiles.map(([path, text]) => [fileName(path), withIncludes(fragments, text)]))
+  const statements: Record<string, string> = {}
+  for (const [path, file] of statementFiles) {
+    const text = withIncludes(fragments, file)
+    statements[fileName(path)] = text
+    if (/^--! reversible$/m.test(file)) statements[`${fileName(path)}_ascending`] = text.replaceAll('seq DESC', 'seq')
+  }
+  return statements
 }

@@ -40,18 +40,19 @@ const FILTER_FLAGS = {
   meta: { type: 'string', multiple: true, meaning: 'only jobs whose metadata has this value: tenant=42' },
   since: { type: 'string', meaning: 'only jobs enqueued since this time: a timestamp, or 2h for two hours ago' },
   until: { type: 'string', meaning: 'only jobs enqueued before this time' },
+  order: { type: 'string', meaning: 'which jobs come first: newest or oldest; default newest' },
   limit: { type: 'string', meaning: 'maximum number of jobs; default 100' },
   cursor: { type: 'string', meaning: 'cursor from the previous page' },
 } as const
 const FILTER_USAGE =
-  '[--queue NAME] [--partition P] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--limit N] [--cursor CURSOR]'
+  '[--queue NAME] [--partition P] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--order oldest] [--limit N] [--cursor CURSOR]'
 /** Time limit for one page. If a filter matches few jobs, the command returns early with a cursor. */
 const PAGE_TIMEOUT = '10s' as const
 
 export const jobsCommand: Command = {
   name: 'jobs',
   usage: `jobs [--state STATE[,STATE]] ${FILTER_USAGE}`,
-  summary: 'list jobs, newest first',
+  summary: 'list jobs',
   options: {
     state: { type: 'string', multiple: true, meaning: 'only jobs in these states: queued, running, dlq, …' },
     ...FILTER_FLAGS,
@@ -65,7 +66,7 @@ export const jobsCommand: Command = {
 export const dlqCommand: Command = {
   name: 'dlq',
   usage: `dlq ${FILTER_USAGE} [--replay [--over 10m] [--children]]`,
-  summary: 'list dead letters, newest first; --replay replays them',
+  summary: 'list dead letters; --replay replays them',
   options: {
     ...FILTER_FLAGS,
     replay: { type: 'boolean', meaning: 'replay all matching dead letters, except those that were already replayed' },
@@ -88,6 +89,7 @@ async function replayDeadLetters(context: CommandContext): Promise<ExitCode> {
   const { flags, output } = context
   if (flags.limit !== undefined || flags.cursor !== undefined)
     throw new UsageError('--replay applies to all matching jobs: remove --limit and --cursor')
+  if (flags.order !== undefined) throw new UsageError('--order applies only to a list: remove it, or remove --replay')
   const filter = parseFilter(flags)
   const result = await withStore(context, async (store) => {
     const { jobs } = await store.list({ ...filter, state: 'dlq', limit: 1 })
@@ -115,6 +117,7 @@ async function readPage(context: CommandContext, state: readonly JobState[] | un
     ...filter,
     state,
     within: PAGE_TIMEOUT,
+    order: textFlag(flags, 'order') as ListOptions['order'],
     limit: numberFlag(flags, 'limit'),
     cursor: textFlag(flags, 'cursor'),
   })

@@ -28,11 +28,14 @@ import type { Engine } from '../../worker/engine.ts'
 import { toRecord } from './job-record.ts'
 
 const OPTIONS = new Set([
-  ...['queue', 'state', 'type', 'limit', 'cursor'],
+  ...['queue', 'state', 'type', 'order', 'limit', 'cursor'],
   ...['key', 'partition', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
 /** Minimum store page size when filtering. Enqueue times of neighbouring jobs can be slightly out of order. */
 const PAGE_MIN = 100
+
+/** Marks the cursors of oldest-first pages. With the other order, a store would silently return the wrong jobs. */
+const OLDEST_PREFIX = 'oldest-'
 
 type Filter = (job: StoredJob) => boolean
 
@@ -42,15 +45,15 @@ interface ParsedList {
   readonly cursor: string | null
   /** The filter that is applied in the client, or null if the store handles all options. */
   readonly filter: Filter | null
-  /** The search ends at a page whose jobs are all older than this time. */
-  readonly since: number
+  /** The search ends at a page whose jobs are all beyond the time range, in the order of the list. */
+  readonly isBeyondRange: Filter
   readonly withinMs: number
 }
 
 type ListContext = Pick<Engine, 'backend' | 'clock'>
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
-  const { query, limit, cursor: firstCursor, filter, since, withinMs } = parseList(withCurrentNames(options))
+  const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(withCurrentNames(options))
   const deadline = clock.monotonic() + withinMs
   const readPage = (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
     const budget =
@@ -75,10 +78,10 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
     }
     jobs.push(...matches)
     scanned += page.scannedCount ?? page.jobs.length
-    const isBeforeSince = page.jobs.length > 0 && page.jobs.every(({ createdAt }) => createdAt < since)
-    cursor = isBeforeSince ? null : page.cursor
+    cursor = page.jobs.length > 0 && page.jobs.every(isBeyondRange) ? null : page.cursor
     if (filter !== null) pageSize = LIMITS.listLimit
   } while (cursor !== null && jobs.length < minJobs && clock.monotonic() < deadline)
+  if (cursor !== null && query.isOldestFirst === true) cursor = OLDEST_PREFIX + cursor
   return { jobs: jobs.map(toRecord), cursor, looked: scanned }
 }
 
@@ -86,6 +89,9 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
 function parseList(options: ListOptions): ParsedList {
   refuseUnknown(options, OPTIONS, 'options')
   const { queue, state, type, limit = DEFAULTS.listLimit, cursor = null, since, until, within } = options
+  const { order = 'newest' } = options
+  if (order !== 'newest' && order !== 'oldest') throw invalidArgument('order', `expected 'newest' or 'oldest'; got ${show(order)}`)
+  const isOldestFirst = order === 'oldest'
   const times = {
     since: since === undefined ? Number.NEGATIVE_INFINITY : parseInstant(since, 'since'),
     until: until === undefined ? Number.POSITIVE_INFINITY : parseInstant(until, 'until'),
@@ -96,11 +102,12 @@ function parseList(options: ListOptions): ParsedList {
       queue: queue === undefined ? null : parseName(queue, 'queue'),
       states: state === undefined ? null : parseStates(state),
       type: type === undefined ? null : parseJobType(type),
+      ...(isOldestFirst && { isOldestFirst }),
     },
     limit: parseInteger(limit, 'limit', 1, LIMITS.listLimit),
-    cursor: cursor === null ? null : parseCursor(cursor),
+    cursor: cursor === null ? null : parseCursor(cursor, isOldestFirst),
     filter: buildFilter(options, times),
-    since: times.since,
+    isBeyondRange: ({ createdAt }) => (isOldestFirst ? createdAt >= times.until : createdAt < times.since),
     withinMs: within === undefined ? Number.POSITIVE_INFINITY : parseDuration(within, 'within'),
   }
 }
@@ -165,7 +172,10 @@ export function parseStates(value: unknown): readonly JobState[] {
 }
 
 /** The cursor is opaque here. The store validates its content. */
-function parseCursor(value: unknown): string {
-  if (typeof value === 'string' && /^[A-Za-z0-9_-]{1,65536}$/.test(value)) return value
-  throw invalidArgument('cursor', 'expected the cursor of the previous page')
+function parseCursor(value: unknown, isOldestFirst: boolean): string {
+  if (typeof value !== 'string' || !/^[A-Za-z0-9_-]{1,65536}$/.test(value))
+    throw invalidArgument('cursor', 'expected the cursor of the previous page')
+  if (value.startsWith(OLDEST_PREFIX) !== isOldestFirst)
+    throw invalidArgument('cursor', 'it comes from a list in the other order; pass the same order for every page')
+  return isOldestFirst ? value.slice(OLDEST_PREFIX.length) : value
 }

@@ -3,6 +3,7 @@ import { defineJob, type Holdfast, handle, type JobRecord, type ListOptions } fr
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../../support/event.ts'
 import type { SuiteContext } from '../harness.ts'
+import { claim } from '../../support/protocol.ts'
 
 const task = defineJob<unknown>('task')
 
@@ -69,11 +70,50 @@ export function listSuite({ harness }: SuiteContext): void {
       expect((await hf.list({ metadata: { n: 1 } })).jobs.map(({ id }) => id)).toEqual([rare?.id])
     })
 
+    it.each([3, 30])('lists oldest first with every filter, across %i queues', async (queueCount) => {
+      const hf = await harness().connect()
+      const nameOf = (index: number): string => `a-queue-with-a-name-that-fills-the-cursor-${index % queueCount}`
+      const ids: string[] = []
+      for (let index = 0; index < 36; index += 1) {
+        const kind = [{}, { delay: '1h' }, { priority: 1 }, {}][index % 4]
+        const options = { queue: nameOf(index), metadata: { n: index % 2 }, ...kind } as const
+        ids.push((await hf.enqueue(index % 5 === 0 ? 'rare' : 'task', null, options)).id)
+        // Redis orders the jobs of different queues by their creation time.
+        await harness().advance(5)
+      }
+      await hf.runUntilEmpty({ handlers: [handle(task, () => 1)], queues: [nameOf(0)] })
+      for (const id of ids.filter((_, index) => index % 7 === 1)) await hf.cancel(id)
+      await claim(await harness().raw(), { queues: [nameOf(2)], limit: 3 })
+      const all = (await pagesOf(hf, { order: 'oldest', limit: 7 })).flat()
+      expect(all.map(({ id }) => id)).toEqual(ids)
+      const filters: readonly ListOptions[] = [
+        ...[{ queue: nameOf(0) }, { type: 'rare' }, { type: 'rare', within: 0 }, { metadata: { n: 1 } }],
+        ...(['queued', 'scheduled', 'running', 'completed', 'cancelled'] as const).map((state) => ({ state })),
+        { since: all[9]?.createdAt ?? 0, until: all[20]?.createdAt ?? 0 },
+      ]
+      for (const filter of filters) {
+        const newest = (await pagesOf(hf, filter)).flat().map(({ id }) => id)
+        const oldest = (await pagesOf(hf, { ...filter, order: 'oldest', limit: 4 })).flat().map(({ id }) => id)
+        expect(oldest.length, JSON.stringify(filter)).toBeGreaterThan(0)
+        expect(oldest, JSON.stringify(filter)).toEqual(newest.reverse())
+      }
+    })
+
+    it('rejects a cursor from a list in the other order', async () => {
+      const hf = await harness().connect()
+      await many(hf, 2, () => 0)
+      for (const [order, other] of [['newest', 'oldest'], ['oldest', 'newest']] as const) {
+        const { cursor } = await hf.list({ order, limit: 1 })
+        await expect(hf.list({ order: other, cursor })).rejects.toMatchObject({ details: { field: 'cursor' } })
+      }
+    })
+
     it('rejects invalid filters', async () => {
       const hf = await harness().connect()
       const wrong: readonly (readonly [object, string])[] = [
         [{ metadata: { a: {} } }, 'INVALID_ARGUMENT'],
         [{ metadata: 'a=1' }, 'INVALID_ARGUMENT'],
+        [{ order: 'asc' }, 'INVALID_ARGUMENT'],
         [{ key: '' }, 'INVALID_ARGUMENT'],
         [{ since: 'yesterday' }, 'INVALID_INSTANT'],
         [{ since: 2e12, until: 1e12 }, 'INVALID_ARGUMENT'],

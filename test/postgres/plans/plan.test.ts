@@ -90,6 +90,8 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['archive_trim', () => ({}), { queue: 'c', state: 'completed', after: -JOBS / 2, last: -BATCH, limit: BATCH }],
   ['archive_prune', () => ({}), { limit: BATCH }],
   ['output_drop', () => ({}), { limit: BATCH }],
+  ['archive_list_ascending', () => ({}), { before: 9e15, floor: -JOBS, limit: BATCH }],
+  ['archive_list_state_ascending', () => ({ before: 9e15, floor: -JOBS, limit: 1, state: 'dlq' }), undefined],
   ['archive_list', () => ({}), { before: 9e15, floor: -JOBS, limit: BATCH }],
   [
     'archive_list_queue',

@@ -127,6 +127,14 @@ export class JobIndex<Row extends IndexedRow> {
     for (const { counts, rows } of this.pages) if (counts.queued > 0) yield* rows.filter(isQueued)
   }
 
+  /** Yields the matching rows whose sequence number is above `after`, oldest first. */
+  *oldest(filter: JobFilter, after: number): Generator<Row, undefined> {
+    for (const page of this.pages) {
+      if (!page.mayMatch(filter) || (page.rows.at(-1)?.sequence ?? after) <= after) continue
+      for (const row of page.rows) if (row.sequence > after && matchesFilter(row, filter)) yield row
+    }
+  }
+
   *newest(filter: JobFilter): Generator<Row, undefined> {
     for (let pageIndex = this.pages.length - 1; pageIndex >= 0; pageIndex -= 1) {
       const page = this.pages[pageIndex] as Page<Row>

@@ -165,18 +165,18 @@ export const isCurrent = (entry: Entry): boolean => entry.row.version === entry.
 
 type Rows = Iterator<JobRow, undefined>
 
-/** Merges lists that are sorted newest first, and returns the newest `count` rows. */
-export function newestOf(lists: readonly Rows[], count: number): readonly JobRow[] {
-  const fronts = new TinyQueue<{ row: JobRow; olderRows: Rows }>([], (a, b) => b.row.sequence - a.row.sequence)
-  const pushNextRow = (olderRows: Rows): void => {
-    const row = olderRows.next().value
-    if (row !== undefined) fronts.push({ row, olderRows })
+/** Merges lists that are sorted by sequence number in the given direction, and returns the first `count` rows. */
+export function firstOf(lists: readonly Rows[], count: number, direction: 1 | -1): readonly JobRow[] {
+  const fronts = new TinyQueue<{ row: JobRow; laterRows: Rows }>([], (a, b) => direction * (a.row.sequence - b.row.sequence))
+  const pushNextRow = (laterRows: Rows): void => {
+    const row = laterRows.next().value
+    if (row !== undefined) fronts.push({ row, laterRows })
   }
   for (const list of lists) pushNextRow(list)
   const rows: JobRow[] = []
   for (let front = fronts.pop(); front !== undefined && rows.length < count; front = fronts.pop()) {
     rows.push(front.row)
-    pushNextRow(front.olderRows)
+    pushNextRow(front.laterRows)
   }
   return rows
 }

@@ -20,7 +20,7 @@ import { TopicRow } from '../topics/topic.ts'
 import { isBefore } from './deferred-types.ts'
 import type { Queue } from './queue.ts'
 import type { JobRow } from './row.ts'
-import { newestOf } from './row-heap.ts'
+import { firstOf } from './row-heap.ts'
 
 /** Readers get their own copy, as they do from every other store. */
 const deepCopy = <T>(value: T): T => (value === null ? value : structuredClone(value))
@@ -189,17 +189,19 @@ export function queuePositionOf(
   return count
 }
 
-/** Returns one page of matching jobs, newest first. */
+/** Returns one page of matching jobs. */
 export function listJobs(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
-  const filter = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
+  const { states, type, cursor, isOldestFirst = false } = query
+  const filter = { states, type, before: sequenceBefore(isOldestFirst ? null : cursor) }
+  const after = cursor === null ? 0 : sequenceBefore(cursor)
   const selected = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
-  const lists = selected.flatMap((queue) => queue?.index.newest(filter) ?? [])
+  const lists = selected.flatMap((queue) => (isOldestFirst ? queue?.index.oldest(filter, after) : queue?.index.newest(filter)) ?? [])
   // One extra row shows whether there is a next page.
-  const newest = newestOf(lists, query.limit + 1)
-  const page = newest.slice(0, query.limit)
+  const rows = firstOf(lists, query.limit + 1, isOldestFirst ? 1 : -1)
+  const page = rows.slice(0, query.limit)
   const last = page.at(-1)
   return {
     jobs: page.map((row) => toStoredJob(row, false)),
-    cursor: last === undefined || newest.length <= query.limit ? null : String(last.sequence),
+    cursor: last === undefined || rows.length <= query.limit ? null : String(last.sequence),
   }
 }

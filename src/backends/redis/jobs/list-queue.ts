@@ -1,6 +1,7 @@
 /**
  * Tracks the scan of each queue while a page of jobs is built. `queue_newest` positions many queues at once, and
- * `job_list` reads from one.
+ * `job_list` reads from one. For an oldest-first list, the scripts mirror all sequences and times, so this code and
+ * the merge always see the newest job first.
  */
 
 import { invalidArgument } from '../../../core/errors.ts'
@@ -35,18 +36,20 @@ export interface Filter {
   readonly waitingStates: string
   /** Empty means every type. */
   readonly type: string
+  readonly order: 'newest' | 'oldest'
 }
 
 /** Returns whether the filter can reject jobs from its sources. */
 export const isFiltering = ({ waitingStates, type }: Filter): boolean => waitingStates !== '' || type !== ''
 
-export function buildFilter({ states, type }: Request<'job.list'>): Filter {
+export function buildFilter({ states, type, isOldestFirst }: Request<'job.list'>): Filter {
   const selectedStates = states ?? (Object.keys(SOURCES) as JobState[])
   const waitingStates = selectedStates.flatMap((state) => WAITING_STATE_LETTERS[state] ?? [])
   return {
     sources: [...new Set(selectedStates.flatMap((state) => [...SOURCES[state]]))].join(''),
     waitingStates: waitingStates.length === Object.keys(WAITING_STATE_LETTERS).length ? '' : waitingStates.join(''),
     type: type ?? '',
+    order: isOldestFirst ? 'oldest' : 'newest',
   }
 }
 
@@ -76,7 +79,8 @@ const QUEUES_PER_CALL = 50
 export async function openScans(
   session: RedisSession,
   queues: readonly string[],
-  { cursorPosition, sources }: { readonly cursorPosition: CursorPosition | null; readonly sources: string },
+  cursorPosition: CursorPosition | null,
+  { sources, order }: Filter,
 ): Promise<readonly QueueScan[]> {
   const fullScan = (queue: string, before: number): QueueScan => ({
     queue,
@@ -92,7 +96,7 @@ export async function openScans(
   const calls = chunksOf(queues, queuesPerCall).map(async (chunk) => {
     const keys = chunk.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
     const times = chunk.map((queue) => createdBeforeIn(queue, cursorPosition))
-    const newestJobs = listOf(await session.servers.run(session.scripts.queue_newest, keys, [sources, ...times])).map(
+    const newestJobs = listOf(await session.servers.run(session.scripts.queue_newest, keys, [sources, order, ...times])).map(
       numberOf,
     )
     return chunk.map((queue, index): QueueScan => {
@@ -128,9 +132,9 @@ const LIST_COLUMNS = 4
 /** Continues the scan of one queue. Returns how many jobs were scanned. */
 export async function continueScan(session: RedisSession, scan: QueueScan, request: ScanRequest): Promise<number> {
   const { queue, before } = scan
-  const { count, since, sources, waitingStates, type } = request
+  const { count, since, sources, waitingStates, type, order } = request
   const scanMax = request.isRare ? SCAN_MAX : Math.min(count, SCAN_MAX)
-  const args = [before, since, count, scanMax, sources, waitingStates, type]
+  const args = [before, since, count, scanMax, sources, waitingStates, type, order]
   const isQueueEmpty = (reply: RedisReply): boolean => {
     const [next, , scanned] = listOf(reply).slice(LIST_COLUMNS).map(numberOf)
     return next === 0 && scanned === 0

@@ -31,7 +31,7 @@ export async function listJobs(
   const deadline = clock.monotonic() + (query.timeLimitMs ?? Number.POSITIVE_INFINITY)
   const filter = buildFilter(query)
   const cursorPosition = query.cursor === null ? null : readCursor(query.cursor)
-  const scans = await openScans(session, queues, { cursorPosition, sources: filter.sources })
+  const scans = await openScans(session, queues, cursorPosition, filter)
   const merge = new ScanMerger(session, filter, scans)
   const jobs: StoredJob[] = []
   let isOutOfTime = false

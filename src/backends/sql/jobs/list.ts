@@ -1,6 +1,9 @@
 /**
- * Lists jobs in pages, newest first. A query that no index covers scans a few thousand sequence numbers at a time, so
- * that it can stop when its time budget is used up and report how far it got.
+ * Lists jobs in pages. A query that no index covers scans a few thousand sequence numbers at a time, so that it can
+ * stop when its time budget is used up and report how far it got.
+ *
+ * A listing always moves from high *positions* to low ones. Newest first, a job's position is its sequence number.
+ * Oldest first, the sequence numbers are mirrored. Cursors and `Bounds` hold positions.
  */
 import type { Clock } from '../../../core/clock.ts'
 import { isTerminal, JOB_STATES, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
@@ -16,6 +19,20 @@ const JOBS_PER_WINDOW = { min: 10_000, max: 40_000 } as const
 /** Up to this many live jobs, the state indexes are faster than a table scan. */
 const CANDIDATES_MAX = 5_000
 
+/** The start of a listing without a cursor is one above this position. */
+const MIRROR = Number.MAX_SAFE_INTEGER - 1
+
+const positionOf = ({ isOldestFirst }: ListQuery, { seq }: JobRow): number => (isOldestFirst ? MIRROR - seq : seq)
+
+/** Converts positions to the sequence numbers that the statements take. */
+const toSequences = ({ isOldestFirst }: ListQuery, { before, floor }: Range): Range =>
+  isOldestFirst ? { before: MIRROR - floor + 1, floor: MIRROR - before + 1 } : { before, floor }
+
+type ListStatement = 'job_list' | 'job_list_by_seq' | 'archive_list' | 'archive_list_queue' | 'archive_list_state'
+
+const readInOrder = ({ isOldestFirst }: ListQuery, name: ListStatement, rows: readonly Row[]): Plan<readonly JobRow[]> =>
+  read<JobRow>(isOldestFirst ? `${name}_ascending` : name, rows)
+
 export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'>): Plan<Reply<'job.list'>> {
   const before = sequenceBefore(query.cursor)
   if (!Number.isSafeInteger(before)) return { jobs: [], cursor: null }
@@ -26,7 +43,7 @@ export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'
   const rows = yield* matchingRows(filter, { before, floor: 0, limit: query.limit + 1 })
   const page = rows.slice(0, query.limit)
   const cursorRow = rows.length > query.limit ? page.at(-1) : undefined
-  return { jobs: page.map(readListed), cursor: cursorRow === undefined ? null : String(cursorRow.seq) }
+  return { jobs: page.map(readListed), cursor: cursorRow === undefined ? null : String(positionOf(query, cursorRow)) }
 }
 
 interface Filter {
@@ -84,7 +101,8 @@ function* listWithinBudget(filter: Filter, budget: SearchBudget): Plan<Reply<'jo
   do {
     const floor = Math.max(0, before - windowSize)
     rows.push(...(yield* matchingRows(filter, { before, floor, limit: limit - rows.length })))
-    const scannedDownTo = rows.length < limit ? floor : (rows.at(-1)?.seq ?? floor)
+    const lastRow = rows[limit - 1]
+    const scannedDownTo = lastRow === undefined ? floor : positionOf(filter.query, lastRow)
     const jobsInWindow = yield* countBetween(filter, before, scannedDownTo)
     scanned += jobsInWindow
     before = scannedDownTo
@@ -100,14 +118,14 @@ function* listWithinBudget(filter: Filter, budget: SearchBudget): Plan<Reply<'jo
 const scansArchive = ({ query, finishedStates }: Filter): boolean =>
   query.queue === null && finishedStates.includes('completed')
 
-/** Returns the sequence number of the next job that the scan would reach, plus one. */
+/** Returns the position of the next job that the scan would reach, plus one. */
 function* nextUpperBound(filter: Filter, before: number): Plan<number> {
   const bounds = { before, floor: 0, limit: 1 }
   const query = { ...filter.query, type: null }
   const finishedStates = scansArchive(filter) ? TERMINAL_STATES : filter.finishedStates
   const live = yield* liveRows({ ...filter, query: { ...query, queue: null }, liveStates: null }, bounds)
   const archived = yield* archivedRows({ ...filter, query, finishedStates }, bounds)
-  return Math.max(0, ...[...live, ...archived].map(({ seq }) => seq)) + 1
+  return Math.max(0, ...[...live, ...archived].map((row) => positionOf(query, row))) + 1
 }
 
 function* countBetween(filter: Filter, before: number, floor: number): Plan<number> {
@@ -115,57 +133,62 @@ function* countBetween(filter: Filter, before: number, floor: number): Plan<numb
   const scansWholeArchive = scansArchive(filter)
   const flags = { live: Number(candidateSeqs === null), every: Number(scansWholeArchive) }
   const states = JSON.stringify(scansWholeArchive ? [] : finishedStates)
+  const range = toSequences(query, { before, floor })
   const [probe] = yield* read<{ jobs: number }>('job_list_scan_count', [
-    { queue: query.queue, before, floor, states, ...flags },
+    { queue: query.queue, ...range, states, ...flags },
   ])
-  return (probe?.jobs ?? 0) + seqsBetween(candidateSeqs ?? [], { before, floor }).length
+  return (probe?.jobs ?? 0) + seqsBetween(candidateSeqs ?? [], range).length
 }
 
-const seqsBetween = (seqs: readonly number[], { before, floor }: Omit<Bounds, 'limit'>): readonly number[] =>
+const seqsBetween = (seqs: readonly number[], { before, floor }: Range): readonly number[] =>
   seqs.filter((seq) => seq < before && seq >= floor)
 
-interface Bounds {
-  /** The exclusive upper bound of the sequence numbers. `floor` is the inclusive lower bound. */
+interface Range {
+  /** The exclusive upper bound. `floor` is the inclusive lower bound. */
   readonly before: number
   readonly floor: number
+}
+
+interface Bounds extends Range {
   readonly limit: number
 }
 
 /**
- * Returns the newest matching jobs, up to `limit`. Live jobs are read first, so a job that finishes between the two
+ * Returns the first matching jobs, up to `limit`. Live jobs are read first, so a job that finishes between the two
  * reads is seen twice instead of being missed.
  */
 function* matchingRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const live = yield* liveRows(filter, bounds)
   const archived = yield* archivedRows(filter, bounds)
   const rows = [...new Map([...live, ...archived].map((row) => [row.seq, row])).values()]
-  return rows.sort((a, b) => b.seq - a.seq).slice(0, bounds.limit)
+  return rows.sort((a, b) => positionOf(filter.query, b) - positionOf(filter.query, a)).slice(0, bounds.limit)
 }
 
 function* liveRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const { query, liveStates, candidateSeqs } = filter
-  const row = { ...bounds, queue: query.queue, type: query.type, states: liveStates && JSON.stringify(liveStates) }
-  if (candidateSeqs === null) return yield* read<JobRow>('job_list', [row])
-  const seqs = seqsBetween(candidateSeqs, bounds)
-  return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_by_seq', [{ ...row, seqs: JSON.stringify(seqs) }])
+  const row = { ...bounds, ...toSequences(query, bounds), queue: query.queue, type: query.type, states: liveStates && JSON.stringify(liveStates) }
+  if (candidateSeqs === null) return yield* readInOrder(query, 'job_list', [row])
+  const seqs = seqsBetween(candidateSeqs, row)
+  return seqs.length === 0 ? [] : yield* readInOrder(query, 'job_list_by_seq', [{ ...row, seqs: JSON.stringify(seqs) }])
 }
 
 /** Picks the index that fits the query, because the archive may contain millions of jobs. */
-function* archivedRows({ query: { queue, type }, finishedStates }: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
-  const row = { ...bounds, type }
+function* archivedRows({ query, finishedStates }: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
+  const { queue, type } = query
+  const row = { ...bounds, ...toSequences(query, bounds), type }
   if (queue !== null)
-    return yield* read<JobRow>(
+    return yield* readInOrder(query,
       'archive_list_queue',
       finishedStates.map((state) => ({ ...row, queue, state })),
     )
   if (finishedStates.length === TERMINAL_STATES.length)
-    return yield* read<JobRow>('archive_list', [{ ...row, state: null }])
-  // Most archived jobs are completed, so a scan from the newest finds them quickly. The other states have an index.
+    return yield* readInOrder(query, 'archive_list', [{ ...row, state: null }])
+  // Most archived jobs are completed, so a scan of all states finds them quickly. The other states have an index.
   const rowsIn = (isCompleted: boolean): readonly Row[] =>
     finishedStates.filter((state) => (state === 'completed') === isCompleted).map((state) => ({ ...row, state }))
   return [
-    ...(yield* read<JobRow>('archive_list', rowsIn(true))),
-    ...(yield* read<JobRow>('archive_list_state', rowsIn(false))),
+    ...(yield* readInOrder(query, 'archive_list', rowsIn(true))),
+    ...(yield* readInOrder(query, 'archive_list_state', rowsIn(false))),
   ]
 }
 

@@ -1,5 +1,5 @@
 --! keys: defs run fifo ready scheduled retrying aside parked leases completed cancelled dlq
---! args: before since limit scan_max sources states type
+--! args: before since limit scan_max sources states type order
 --! flags: no-writes
 --! returns: ids, sequences, creation times and sizes of the matching jobs; the sequence to continue before, or 0; an
 --!   upper bound on the creation time of the remaining jobs; the number scanned
@@ -8,6 +8,7 @@
 -- - sources: f fifo, a aside, l leases, c completed, k cancelled, d dlq.
 -- - states: filters the jobs in `aside`, with the letters of state_letters.lua. Empty means all.
 -- - type: empty means all.
+-- - order: newest, or oldest (see newest_first.lua).
 --@include jobs/read/newest_first
 --@include jobs/read/list_rare_states
 -- Bounds the bytes that one call reads, because definitions include their payloads.
@@ -20,7 +21,7 @@ local function matches_filter(job, def)
   if type ~= '' and string.match(def, '^[^\n]*\n([^\n]*)') ~= type then return false end
   if states == '' or not job.is_aside then return true end
   local priority = string.match(def, '^%d+ %d+ (%-?%d+) ') or ''
-  local member = string.format('%014.0f', job.sequence) .. priority .. ':' .. job.id
+  local member = string.format('%014.0f', mirror_sequence(job.sequence)) .. priority .. ':' .. job.id
   local due_at = redis.call('ZSCORE', scheduled, member)
   local letter = 'q'
   if due_at then
@@ -74,6 +75,7 @@ while scanned < #jobs and bytes < BYTES_MAX do
   for _, def in ipairs(redis.call('HMGET', defs, unpack(batch_ids))) do
     local job = jobs[scanned + 1]
     local created_at = def and tonumber(string.sub(def, 1, 13))
+    created_at = created_at and mirror_time(created_at)
     last_created_at = created_at or last_created_at
     if created_at and created_at < since then return reply(job.sequence + 1) end
     scanned, bytes = scanned + 1, bytes + #(def or '')

@@ -18,6 +18,7 @@ local function list_rare_states(states, before)
   if candidate_count > CANDIDATES_MAX then return nil end
   local function collect(sequence, id)
     sequence = tonumber(sequence)
+    sequence = sequence and mirror_sequence(sequence)
     if sequence and sequence < before then jobs[#jobs + 1] = { id = id, sequence = sequence } end
   end
   if wants_queued and queued_count > 0 then

@@ -1,6 +1,26 @@
 --@include lib/batch
 -- Lists a queue's jobs before a given sequence, newest first, as a flat list of ids and sequences.
+-- If the script's `order` is 'oldest', all sequences and creation times are mirrored, in arguments and in replies. The
+-- oldest job then looks like the newest, so the callers need no second code path.
 local RUNNING_MAX = 10000
+local is_mirrored = order == 'oldest'
+
+-- Each function is its own inverse. A sequence has 14 digits, and a time has 13.
+local function mirror_sequence(sequence)
+  return is_mirrored and 1e14 - sequence or sequence
+end
+
+local function mirror_time(time)
+  return is_mirrored and 1e13 - time or time
+end
+
+local function mirror_index(index)
+  return is_mirrored and -1 - index or index
+end
+
+local function fifo_sequence(entry)
+  return mirror_sequence(tonumber(string.sub(entry, 14, 27)) or 0)
+end
 
 local function flatten_newest_first(jobs)
   table.sort(jobs, function(a, b)
@@ -19,6 +39,7 @@ local function running_before(leases, run, before)
   for index, run_text in ipairs(read('HMGET', run, ids)) do
     -- The sequence precedes the three times at the end of an unfinished job's `run` record.
     local sequence = tonumber(run_text and string.match(run_text, '|(%d+)|%d*,%d+,%-?%d+$') or nil)
+    sequence = sequence and mirror_sequence(sequence)
     if sequence and sequence < before then jobs[#jobs + 1] = { id = ids[index], sequence = sequence } end
   end
   return flatten_newest_first(jobs)
@@ -30,8 +51,7 @@ local function fifo_before(fifo, before, limit)
   local low, high, rows = 0, redis.call('LLEN', fifo), {}
   while low < high do
     local middle = math.floor((low + high) / 2)
-    local sequence = tonumber(string.sub(redis.call('LINDEX', fifo, middle), 14, 27)) or 0
-    if sequence >= before then
+    if fifo_sequence(redis.call('LINDEX', fifo, mirror_index(middle))) >= before then
       high = middle
     else
       low = middle + 1
@@ -39,12 +59,11 @@ local function fifo_before(fifo, before, limit)
   end
   while high > 0 and #rows < limit * 2 do
     local from = math.max(0, high - 500)
-    local entries = redis.call('LRANGE', fifo, from, high - 1)
-    for index = #entries, 1, -1 do
-      local entry = entries[index]
-      if #entry > 27 and #rows < limit * 2 then
-        add(rows, string.sub(entry, 28), tonumber(string.sub(entry, 14, 27)) or 0)
-      end
+    local first, last = mirror_index(from), mirror_index(high - 1)
+    local entries = redis.call('LRANGE', fifo, math.min(first, last), math.max(first, last))
+    for index = 1, #entries do
+      local entry = entries[is_mirrored and index or #entries + 1 - index]
+      if #entry > 27 and #rows < limit * 2 then add(rows, string.sub(entry, 28), fifo_sequence(entry)) end
     end
     high = from
   end
@@ -53,10 +72,11 @@ end
 
 -- `set` is scored by sequence.
 local function indexed_before(set, before, limit)
-  local max_score = string.format('(%.0f', before)
-  local rows = redis.call('ZREVRANGEBYSCORE', set, max_score, '-inf', 'WITHSCORES', 'LIMIT', 0, limit)
+  local bound = string.format('(%.0f', mirror_sequence(before))
+  local rows = is_mirrored and redis.call('ZRANGEBYSCORE', set, bound, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
+    or redis.call('ZREVRANGEBYSCORE', set, bound, '-inf', 'WITHSCORES', 'LIMIT', 0, limit)
   for index = 2, #rows, 2 do
-    rows[index] = tonumber(rows[index])
+    rows[index] = mirror_sequence(tonumber(rows[index]))
   end
   return rows
 end

@@ -1,13 +1,18 @@
 --! keys: ...8
---! args: sources ...
+--! args: sources order ...
 --! flags: no-writes
 --! returns: per queue, the sequence and creation time of its newest job created before the given time, or 0 and 0
 -- Checks many queues on one server in one call. Each queue has eight keys: defs, run, fifo, aside, leases, completed,
--- cancelled, dlq. `sources` is the same as in job_list.
+-- cancelled, dlq. `sources` and `order` are the same as in job_list.
 --@include jobs/read/newest_first
 -- A definition and a `fifo` entry both start with the 13-digit creation time. In an entry, the sequence follows.
+local function time_in(text)
+  local time = tonumber(string.sub(text, 1, 13))
+  return time and mirror_time(time) or 0
+end
+
 local function created_at(hash, id)
-  return tonumber(string.sub(redis.call('HGET', hash, id) or '', 1, 13)) or 0
+  return time_in(redis.call('HGET', hash, id) or '')
 end
 
 -- Returns the index of the newest job created before `created_before`. Creation times follow the sequence order, so
@@ -31,22 +36,22 @@ end
 
 local function newest_in_set(set, defs, created_before)
   local rank = search_newest(redis.call('ZCARD', set), created_before, function(index)
-    return created_at(defs, redis.call('ZRANGE', set, index, index)[1])
+    return created_at(defs, redis.call('ZRANGE', set, mirror_index(index), mirror_index(index))[1])
   end)
   if rank < 0 then return 0, 0 end
-  local member_and_score = redis.call('ZRANGE', set, rank, rank, 'WITHSCORES')
-  return tonumber(member_and_score[2]), created_at(defs, member_and_score[1])
+  local member_and_score = redis.call('ZRANGE', set, mirror_index(rank), mirror_index(rank), 'WITHSCORES')
+  return mirror_sequence(tonumber(member_and_score[2])), created_at(defs, member_and_score[1])
 end
 
 local function newest_in_fifo(fifo, created_before)
   local function entry(index)
-    return redis.call('LINDEX', fifo, index)
+    return redis.call('LINDEX', fifo, mirror_index(index))
   end
   local position = search_newest(redis.call('LLEN', fifo), created_before, function(index)
-    return tonumber(string.sub(entry(index), 1, 13)) or 0
+    return time_in(entry(index))
   end)
   if position < 0 then return 0, 0 end
-  return tonumber(string.sub(entry(position), 14, 27)) or 0, tonumber(string.sub(entry(position), 1, 13)) or 0
+  return fifo_sequence(entry(position)), time_in(entry(position))
 end
 
 local function newest_running(leases, defs, run, created_before)

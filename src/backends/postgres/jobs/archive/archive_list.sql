@@ -1,5 +1,6 @@
 -- Lists one page of archived jobs from all queues, newest first, without payloads or outputs. Skips from queue to queue
 -- in the index and merges the newest records of each, which avoids sorting the whole archive.
+--! reversible
 --! args: before bigint, type text, limit bigint, state text, floor bigint
 --@include archived_queues
 SELECT page.*

@@ -1,5 +1,6 @@
 -- Lists a queue's archived jobs. For a state other than `completed`, it scans the queue index or the state index,
 -- whichever has fewer records according to the counters. `|| ''` rules out the other index.
+--! reversible
 --! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint
 WITH totals AS MATERIALIZED (
   SELECT lane, state, sum(jobs) AS jobs

@@ -1,5 +1,6 @@
 -- Lists one page of cancelled or dead-lettered jobs from all queues, newest first. The redundant test against
 -- `completed` lets the planner use the partial index of unsuccessful jobs.
+--! reversible
 --! rows: before bigint, type text, limit bigint, state text, floor bigint
 SELECT page.*
 FROM unnest(:rows) AS input (before, type, "limit", state, floor)

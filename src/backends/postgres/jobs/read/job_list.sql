@@ -1,4 +1,5 @@
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
+--! reversible
 --! args: before bigint, type text, queue text, states text, limit bigint, floor bigint
 --@include select_unfinished,
   E'\\x' AS payload, NULL::text AS output

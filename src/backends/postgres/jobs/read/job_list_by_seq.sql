@@ -1,4 +1,5 @@
 -- Like `job_list`, but restricted to the JSON array `seqs`.
+--! reversible
 --! args: seqs text, type text, queue text, states text, limit bigint
 --@include select_unfinished,
   E'\\x' AS payload, NULL::text AS output

@@ -1,4 +1,5 @@
 -- Lists one page of a queue's archived jobs in one state, newest first, without payloads or outputs.
+--! reversible
 --@include select_archived,
   NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
 FROM holdfast_archive INDEXED BY holdfast_archive_lane

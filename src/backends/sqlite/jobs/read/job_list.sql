@@ -1,5 +1,6 @@
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
 -- NOT INDEXED makes SQLite scan by descending `seq` and stop at the limit, instead of sorting the whole namespace.
+--! reversible
 --@include select_unfinished,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
 FROM holdfast_job NOT INDEXED

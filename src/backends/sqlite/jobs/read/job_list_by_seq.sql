@@ -1,4 +1,5 @@
 -- Like `job_list`, but restricted to the sequence numbers in the JSON array `seqs`.
+--! reversible
 --@include select_unfinished,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
 FROM holdfast_job NOT INDEXED
