@@ -22,6 +22,8 @@ import type { OpenTransaction } from '../transactions/caller-transaction.ts'
 
 export interface WorkerSettings {
   readonly id: string
+  /** False if the application chose the id, which replicas of the process could then share. */
+  readonly isIdGenerated: boolean
   readonly queues: readonly string[]
   /** The queues that the application declares as topics. */
   readonly topics: readonly string[]

@@ -8,21 +8,20 @@ import { DEFAULTS } from '../core/options/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'
+import { SharedIdCheck } from '../actors/maintenance/shared-id-check.ts'
 
 const NAMES_MAX = 10
 
-type HeartbeatHooks = Pick<HeartbeatOptions, 'status' | 'onHeartbeat'>
+type HeartbeatHooks = Pick<HeartbeatOptions, 'status' | 'onHeartbeat' | 'sharedIdCheck'>
 
 export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, hooks: HeartbeatHooks): HeartbeatSender {
   const { id, queues, handlers, leaseMs, typeLeases } = settings
   warnIfNoQueueMatches(settings, engine.warn)
   const shortestLeaseMs = Math.min(leaseMs, ...typeLeases.values())
   // `types` lists every type, because earlier releases do not read `queueTypes`.
-  return registerMember(
-    engine,
-    { id, queues, ...handlers.handledBy(), types: handlers.types, leaseMs: shortestLeaseMs },
-    hooks,
-  )
+  const member = { id, queues, ...handlers.handledBy(), types: handlers.types, leaseMs: shortestLeaseMs }
+  const mayShareId = !settings.isIdGenerated && engine.backend.backend.capabilities.sameHostProcesses
+  return registerMember(engine, member, { ...hooks, sharedIdCheck: mayShareId ? new SharedIdCheck(engine) : null })
 }
 
 /** Registers a worker or a stream consumer. The store lists consumers as workers. */

@@ -182,6 +182,7 @@ export function toSettings(
   const typeLeases = toTypeLeases(handlers, leaseMs)
   return {
     id: options.id === undefined ? defaultId(random) : parseName(options.id, 'id'),
+    isIdGenerated: options.id === undefined,
     queues,
     topics,
     isOneShot,

@@ -19,7 +19,7 @@ import { InlineTransport, jobInfoOf } from './inline-transport.ts'
 import { lowestEnabledLevel } from './job-log.ts'
 import { MiddlewareCall } from './middleware-call.ts'
 import { discardsOutput } from './middleware-chain.ts'
-import { outputToStore, warnOutputOmitted } from './output.ts'
+import { isOutputRetained, outputToStore, warnOutputOmitted } from './output.ts'
 import { AttemptServices } from './thread-services.ts'
 import { failureOf, isThenable, type Schema, validateWithSchema } from './user-values.ts'
 
@@ -241,12 +241,12 @@ export class HandlerCall {
   }
 
   /**
-   * An output with a schema must be stored whole. Without a schema the job completes even if parts cannot be stored.
+   * A retained output with a schema must be stored whole. Otherwise the job completes even if parts cannot be stored.
    */
   private complete(value: unknown, unsent: OmittedOutput | null, hasSchema: boolean): void {
     const { owner } = this
-    const { payload, omitted } = outputToStore(owner.env, owner.job, { value, omitted: unsent })
-    if (omitted !== null && hasSchema) {
+    const { payload, omitted } = outputToStore(owner.env, { value, omitted: unsent })
+    if (omitted !== null && hasSchema && isOutputRetained(owner)) {
       owner.fail({ code: 'BAD_OUTPUT', message: omitted.why })
       return
     }

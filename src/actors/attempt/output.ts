@@ -1,6 +1,5 @@
 /** Encodes a handler's output for storage, and warns about the parts that cannot be stored. */
 import { encodeValue } from '../../backends/codec.ts'
-import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Payload } from '../../core/job.ts'
@@ -24,15 +23,7 @@ export interface StoredOutput {
  * Encodes the output, and drops the parts that cannot be serialized. Never throws. For a handler in a thread,
  * `returned.omitted` describes the parts that the thread could not send.
  */
-export function outputToStore(env: AttemptEnvironment, job: ClaimedJob, returned: SerializableOutput): StoredOutput {
-  const output = encodeOutput(env, returned)
-  const isRetained = retentionIn(env.retention, job.queue).completedMs !== 0 && job.keepResultMs !== 0
-  // A child job that needs this output can be added while the job runs. The worker therefore always sends the output,
-  // but does not warn about an output that the application has chosen not to retain.
-  return isRetained ? output : { payload: output.payload, omitted: null }
-}
-
-function encodeOutput(env: AttemptEnvironment, returned: SerializableOutput): StoredOutput {
+export function outputToStore(env: AttemptEnvironment, returned: SerializableOutput): StoredOutput {
   if (returned.omitted?.isEntireOutput === true) return { payload: null, omitted: returned.omitted }
   try {
     return encode(returned, env.payloadBytesMax)
@@ -61,6 +52,10 @@ const unstorableOutput = (error: unknown): StoredOutput => ({
   payload: null,
   omitted: { why: toFailure(error).message, isEntireOutput: true },
 })
+
+/** Child jobs receive an output even if it is not retained. */
+export const isOutputRetained = ({ env, job }: AttemptOwner): boolean =>
+  retentionIn(env.retention, job.queue).completedMs !== 0 && job.keepResultMs !== 0
 
 /**
  * Adds a warning to the job's log and to the worker's log. The worker's log gets at most one such warning per second.

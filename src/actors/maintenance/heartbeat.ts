@@ -13,6 +13,7 @@ import type { Random } from '../../core/random.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import type { AttemptCounts } from './attempt-counts.ts'
+import type { SharedIdCheck } from './shared-id-check.ts'
 
 const JITTER = 0.1
 /** The maximum number of queue names, and of type names, in a heartbeat. */
@@ -34,6 +35,8 @@ export interface HeartbeatOptions extends ActorServices {
   readonly attemptCounts: Pick<AttemptCounts, 'take' | 'putBack'>
   /** Returns the worker's current status. */
   readonly status: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
+  /** Null if no other process can have this worker's id. */
+  readonly sharedIdCheck?: SharedIdCheck | null
   /** Called after each heartbeat with the reply, or with null if the heartbeat failed. */
   readonly onHeartbeat?: (reply: Reply<'worker.heartbeat'> | null) => void
 }
@@ -47,6 +50,7 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
   private timer: TimerHandle = null
   private inFlight: Promise<void> | null = null
   private hasFailed = false
+  private isRegistered = false
   private isStoreUnresponsive = false
 
   constructor(private readonly options: HeartbeatOptions) {
@@ -104,7 +108,9 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
 
   private heartbeat(): void {
     if (this.inFlight !== null || this.state !== 'active') return
-    this.inFlight = this.send([this.buildHeartbeat()], []).then(
+    const heartbeat = this.buildHeartbeat()
+    if (this.isRegistered) void this.options.sharedIdCheck?.run(heartbeat)
+    this.inFlight = this.send([heartbeat], []).then(
       (reply) => this.onReply(reply),
       (error: HoldfastError) => this.onReply(error),
     )
@@ -121,6 +127,7 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
     if (error !== null && !this.hasFailed && this.state === 'active')
       this.options.warn({ code: error.code, err: error.message }, "could not send the worker's heartbeat")
     this.hasFailed = error !== null
+    this.isRegistered ||= error === null
     if (this.state === 'active') this.options.onHeartbeat?.(reply instanceof HoldfastError ? null : reply)
     this.armTimer()
   }

@@ -65,6 +65,13 @@ export function outputSuite({ harness }: SuiteContext): void {
       },
     )
 
+    it('that are too large cause a warning even if they are not retained, because a child may read them', async () => {
+      const { hf, odd, warnings } = await scene('inline', { output: z.any() })
+      const job = await hf.enqueue(odd, 'large', { keepResult: 0 })
+      expect(await within(rejection(job.result()), 'the job ends')).toMatchObject({ code: 'RESULT_NOT_KEPT' })
+      expect(warnings).toMatchObject([{ code: 'OUTPUT_LEFT_OUT', why: expect.stringContaining('payloadBytesMax') }])
+    })
+
     it.each(['inline', 'thread'] as const)(
       'with a schema are stored whole or fail with BAD_OUTPUT: %s',
       async (where) => {
