@@ -7,9 +7,9 @@
 import { types } from 'node:util'
 import { HoldfastError } from '../src/core/errors.ts'
 import { errorData, toFailure } from '../src/core/failure.ts'
-import { placeholderFor, withPlaceholders } from '../src/core/values/structured-clone.ts'
 import { hasSymbolKeys, isPlainData, MERGED_KEYS, objectDataOf } from '../src/core/values/object-data.ts'
 import { classNameOf } from '../src/core/values/plain-data.ts'
+import { placeholderFor, withPlaceholders } from '../src/core/values/structured-clone.ts'
 
 /** The same nesting limit as in `src/backends/codec.ts`. */
 const DEPTH_MAX = 64
@@ -93,7 +93,11 @@ class Copier {
   private copyOther(value: object, depth: number, key: string | number): unknown {
     const earlierCopy = this.findCopy(value, partCount(value))
     if (earlierCopy !== undefined) return earlierCopy
-    const copy = this.copyLeaf(value) ?? this.copyCollection(value, depth) ?? errorData(value) ?? this.copyInstance(value, depth, key)
+    const copy =
+      this.copyLeaf(value) ??
+      this.copyCollection(value, depth) ??
+      errorData(value) ??
+      this.copyInstance(value, depth, key)
     this.remember(value, copy)
     return copy
   }

@@ -4,11 +4,11 @@
  */
 import { hostname } from 'node:os'
 import { type HeartbeatOptions, HeartbeatSender, type WorkerIdentity } from '../actors/maintenance/heartbeat.ts'
+import { SharedIdCheck } from '../actors/maintenance/shared-id-check.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'
-import { SharedIdCheck } from '../actors/maintenance/shared-id-check.ts'
 
 const NAMES_MAX = 10
 

@@ -36,7 +36,13 @@ export const UNKNOWN_TYPE: Failure = {
 /** How each outcome of an expired lease is counted. A requeued job counts as a failed attempt. */
 const OUTCOME_BY_DECISION = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
 
-const STATE_BY_DECISION = { release: 'queued', requeue: 'queued', retry: 'retry_wait', dead: 'dlq', cancel: 'cancelled' } as const
+const STATE_BY_DECISION = {
+  release: 'queued',
+  requeue: 'queued',
+  retry: 'retry_wait',
+  dead: 'dlq',
+  cancel: 'cancelled',
+} as const
 
 export class UnattendedEvents {
   constructor(
@@ -99,7 +105,8 @@ export class UnattendedEvents {
           traceId: job?.traceId ?? null,
           retryInMs: null,
         }
-        for (const { event, ...reported } of reports) this.events.emit(event, withInput({ ...fields, ...reported }, job?.payload ?? ''))
+        for (const { event, ...reported } of reports)
+          this.events.emit(event, withInput({ ...fields, ...reported }, job?.payload ?? ''))
       })
     }
   }

@@ -41,7 +41,16 @@ describe.each([
     ['toJSON after a function', { hidden: () => 1, toJSON: () => 'shown' }],
     ['toJSON that returns null', [withJson(null)]],
     ['toJSON that uses its key', { a: { toJSON: String }, b: [{ toJSON: String }] }],
-    ['toJSON that returns a copy', { a: 1, secret: 2, toJSON() { return { ...this, secret: undefined } } }],
+    [
+      'toJSON that returns a copy',
+      {
+        a: 1,
+        secret: 2,
+        toJSON() {
+          return { ...this, secret: undefined }
+        },
+      },
+    ],
   ])('stores %s as JSON.stringify does', (_case, value) => {
     expect(encode(value)).toBe(JSON.stringify(value))
   })
@@ -69,8 +78,16 @@ describe.each([
     ['the placeholder of an encrypted value', new EncryptedValue('no key')],
     ['a promise from toJSON', withJson(Promise.resolve(1))],
     ['an endless chain of toJSON', endless()],
-    ['keys that become equal', new Map([[withJson('a'), 1], [withJson('a'), 2]])],
+    [
+      'keys that become equal',
+      new Map([
+        [withJson('a'), 1],
+        [withJson('a'), 2],
+      ]),
+    ],
   ])('rejects %s with its path', (_case, lost) => {
-    expect(() => encode({ lost })).toThrow(expect.objectContaining({ code: 'INVALID_PAYLOAD', details: { path: 'input.lost' } }))
+    expect(() => encode({ lost })).toThrow(
+      expect.objectContaining({ code: 'INVALID_PAYLOAD', details: { path: 'input.lost' } }),
+    )
   })
 })

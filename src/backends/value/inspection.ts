@@ -6,8 +6,8 @@
 import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
 import { errorData } from '../../core/failure.ts'
-import { classNameOf } from '../../core/values/plain-data.ts'
 import { hasSymbolKeys, isPlainData, MERGED_KEYS, objectDataOf } from '../../core/values/object-data.ts'
+import { classNameOf } from '../../core/values/plain-data.ts'
 
 export const VALUE_DEPTH_MAX = 64
 export const OBJECT_KEYS_MAX = 10_000
@@ -95,7 +95,10 @@ export class Inspection {
       if (Number.isNaN(value.getTime())) rejectValue(path, 'an invalid Date cannot be serialized')
       this.isJson = false
     } else if (types.isUint8Array(value)) this.visitBytes(value, path)
-    else return needsMarkedFormat(value) ? this.visitMarked(value, path, depth) : this.visitInstance(value, path, depth, key)
+    else
+      return needsMarkedFormat(value)
+        ? this.visitMarked(value, path, depth)
+        : this.visitInstance(value, path, depth, key)
     return value
   }
 
@@ -171,7 +174,9 @@ export class Inspection {
     const data = error === null ? objectDataOf(value, key) : { properties: error }
     if ('problem' in data) rejectValue(path, data.problem)
     // A replacement counts as a level, so that an endless chain of `toJSON` calls reaches the depth limit.
-    return 'properties' in data ? this.visitPlain(data.properties, path, depth) : this.visit(data.replacement, path, depth + 1, key)
+    return 'properties' in data
+      ? this.visitPlain(data.properties, path, depth)
+      : this.visit(data.replacement, path, depth + 1, key)
   }
 
   private visitMap(value: ReadonlyMap<unknown, unknown>, path: string, depth: number): object {
@@ -192,7 +197,11 @@ export class Inspection {
 }
 
 const needsMarkedFormat = (value: object): boolean =>
-  types.isMap(value) || types.isSet(value) || ArrayBuffer.isView(value) || types.isArrayBuffer(value) || value instanceof URL
+  types.isMap(value) ||
+  types.isSet(value) ||
+  ArrayBuffer.isView(value) ||
+  types.isArrayBuffer(value) ||
+  value instanceof URL
 
 function requireSameSize(original: { readonly size: number }, copy: { readonly size: number }, path: string): object {
   if (copy.size < original.size) rejectValue(path, MERGED_KEYS)

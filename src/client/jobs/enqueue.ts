@@ -222,7 +222,8 @@ export function parseMetadata(value: unknown): Readonly<Record<string, unknown>>
   requireMetadataShape(value)
   const encoded = encodeValue(value, 'metadata', LIMITS.metadataBytes)
   // The value has Dates, undefined or other non-JSON values. Convert it to JSON, or reject it.
-  if (typeof encoded !== 'string') return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), rejectNonJson) ?? 'null'))
+  if (typeof encoded !== 'string')
+    return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), rejectNonJson) ?? 'null'))
   const data: unknown = JSON.parse(encoded)
   // A `toJSON` method can return anything.
   requireMetadataShape(data)

@@ -90,7 +90,8 @@ function parseList(options: ListOptions): ParsedList {
   refuseUnknown(options, OPTIONS, 'options')
   const { queue, state, type, limit = DEFAULTS.listLimit, cursor = null, since, until, within } = options
   const { order = 'newest' } = options
-  if (order !== 'newest' && order !== 'oldest') throw invalidArgument('order', `expected 'newest' or 'oldest'; got ${show(order)}`)
+  if (order !== 'newest' && order !== 'oldest')
+    throw invalidArgument('order', `expected 'newest' or 'oldest'; got ${show(order)}`)
   const isOldestFirst = order === 'oldest'
   const times = {
     since: since === undefined ? Number.NEGATIVE_INFINITY : parseInstant(since, 'since'),

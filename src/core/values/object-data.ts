@@ -10,9 +10,7 @@ import { isPlainObject } from './type-checks.ts'
 
 /** `replacement` can be any value, and may need a conversion itself. `properties` is a plain object. */
 export type ObjectData =
-  | { readonly replacement: unknown }
-  | { readonly properties: object }
-  | { readonly problem: string }
+  { readonly replacement: unknown } | { readonly properties: object } | { readonly problem: string }
 
 type Members = Readonly<Record<PropertyKey, unknown>>
 

@@ -7,9 +7,9 @@
 
 import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
+import { hasSymbolKeys } from './object-data.ts'
 import { classNameOf } from './plain-data.ts'
 import { isPlainObject } from './type-checks.ts'
-import { hasSymbolKeys } from './object-data.ts'
 
 /** Describes the omitted parts of an output. `isEntireOutput` is true if the whole output was omitted. */
 export interface OmittedOutput {

@@ -2,8 +2,8 @@
 import { defineJob, type Holdfast, handle, type JobRecord, type ListOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../../support/event.ts'
-import type { SuiteContext } from '../harness.ts'
 import { claim } from '../../support/protocol.ts'
+import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
 
@@ -102,7 +102,10 @@ export function listSuite({ harness }: SuiteContext): void {
     it('rejects a cursor from a list in the other order', async () => {
       const hf = await harness().connect()
       await many(hf, 2, () => 0)
-      for (const [order, other] of [['newest', 'oldest'], ['oldest', 'newest']] as const) {
+      for (const [order, other] of [
+        ['newest', 'oldest'],
+        ['oldest', 'newest'],
+      ] as const) {
         const { cursor } = await hf.list({ order, limit: 1 })
         await expect(hf.list({ order: other, cursor })).rejects.toMatchObject({ details: { field: 'cursor' } })
       }

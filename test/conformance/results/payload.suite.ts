@@ -2,9 +2,9 @@
 import { defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, rejection, within } from '../../support/event.ts'
+import instances, { invite, tenant } from '../../support/handlers/instances.mjs'
 import kindsHandler from '../../support/handlers/kinds.mjs'
 import type { SuiteContext } from '../harness.ts'
-import instances, { invite, tenant } from '../../support/handlers/instances.mjs'
 
 const task = defineJob<unknown, unknown>('task', { retry: retry.none() })
 const KINDS_MODULE = new URL('../../support/handlers/kinds.mjs', import.meta.url)
@@ -135,11 +135,17 @@ export function payloadSuite({ harness }: SuiteContext): void {
 
     it.each(['inline', 'thread', 'process'] as const)('stores the data of class instances: %s', async (where) => {
       const hf = await harness().connect()
-      const handler = where === 'inline' ? handle(task, instances) : inThread(task, INSTANCES_MODULE, { isolation: where })
+      const handler =
+        where === 'inline' ? handle(task, instances) : inThread(task, INSTANCES_MODULE, { isolation: where })
       const job = await hf.enqueue(task, invite(), { metadata: tenant() })
       await harness().worker(hf, { handlers: [handler], concurrency: 1 })
       const { next, refusals, ...values } = (await within(job.result(), 'the job ends')) as Record<string, unknown>
-      const data = { email: 'a@example.org', at: new Date(7), prices: new Map([['first', [{ cents: 250 }]]]), call: { toolName: 'look' } }
+      const data = {
+        email: 'a@example.org',
+        at: new Date(7),
+        prices: new Map([['first', [{ cents: 250 }]]]),
+        call: { toolName: 'look' },
+      }
       expect(values).toStrictEqual({ input: data, step: data, output: data })
       expect(refusals).toEqual(['INVALID_PAYLOAD input.lost', 'INVALID_PAYLOAD input.lost'])
       expect(await hf.get(job.id)).toMatchObject({ progress: data, metadata: { id: 42 } })

@@ -167,7 +167,10 @@ type Rows = Iterator<JobRow, undefined>
 
 /** Merges lists that are sorted by sequence number in the given direction, and returns the first `count` rows. */
 export function firstOf(lists: readonly Rows[], count: number, direction: 1 | -1): readonly JobRow[] {
-  const fronts = new TinyQueue<{ row: JobRow; laterRows: Rows }>([], (a, b) => direction * (a.row.sequence - b.row.sequence))
+  const fronts = new TinyQueue<{ row: JobRow; laterRows: Rows }>(
+    [],
+    (a, b) => direction * (a.row.sequence - b.row.sequence),
+  )
   const pushNextRow = (laterRows: Rows): void => {
     const row = laterRows.next().value
     if (row !== undefined) fronts.push({ row, laterRows })

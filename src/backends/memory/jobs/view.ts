@@ -195,7 +195,9 @@ export function listJobs(queues: ReadonlyMap<string, Queue>, query: Request<'job
   const filter = { states, type, before: sequenceBefore(isOldestFirst ? null : cursor) }
   const after = cursor === null ? 0 : sequenceBefore(cursor)
   const selected = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
-  const lists = selected.flatMap((queue) => (isOldestFirst ? queue?.index.oldest(filter, after) : queue?.index.newest(filter)) ?? [])
+  const lists = selected.flatMap(
+    (queue) => (isOldestFirst ? queue?.index.oldest(filter, after) : queue?.index.newest(filter)) ?? [],
+  )
   // One extra row shows whether there is a next page.
   const rows = firstOf(lists, query.limit + 1, isOldestFirst ? 1 : -1)
   const page = rows.slice(0, query.limit)

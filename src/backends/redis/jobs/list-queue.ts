@@ -96,9 +96,9 @@ export async function openScans(
   const calls = chunksOf(queues, queuesPerCall).map(async (chunk) => {
     const keys = chunk.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
     const times = chunk.map((queue) => createdBeforeIn(queue, cursorPosition))
-    const newestJobs = listOf(await session.servers.run(session.scripts.queue_newest, keys, [sources, order, ...times])).map(
-      numberOf,
-    )
+    const newestJobs = listOf(
+      await session.servers.run(session.scripts.queue_newest, keys, [sources, order, ...times]),
+    ).map(numberOf)
     return chunk.map((queue, index): QueueScan => {
       if (queue === cursorPosition?.queue)
         return { queue, matches: [], before: cursorPosition.before, createdBy: cursorPosition.createdBy }

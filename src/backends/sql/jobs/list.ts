@@ -30,8 +30,11 @@ const toSequences = ({ isOldestFirst }: ListQuery, { before, floor }: Range): Ra
 
 type ListStatement = 'job_list' | 'job_list_by_seq' | 'archive_list' | 'archive_list_queue' | 'archive_list_state'
 
-const readInOrder = ({ isOldestFirst }: ListQuery, name: ListStatement, rows: readonly Row[]): Plan<readonly JobRow[]> =>
-  read<JobRow>(isOldestFirst ? `${name}_ascending` : name, rows)
+const readInOrder = (
+  { isOldestFirst }: ListQuery,
+  name: ListStatement,
+  rows: readonly Row[],
+): Plan<readonly JobRow[]> => read<JobRow>(isOldestFirst ? `${name}_ascending` : name, rows)
 
 export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'>): Plan<Reply<'job.list'>> {
   const before = sequenceBefore(query.cursor)
@@ -166,7 +169,13 @@ function* matchingRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> 
 
 function* liveRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const { query, liveStates, candidateSeqs } = filter
-  const row = { ...bounds, ...toSequences(query, bounds), queue: query.queue, type: query.type, states: liveStates && JSON.stringify(liveStates) }
+  const row = {
+    ...bounds,
+    ...toSequences(query, bounds),
+    queue: query.queue,
+    type: query.type,
+    states: liveStates && JSON.stringify(liveStates),
+  }
   if (candidateSeqs === null) return yield* readInOrder(query, 'job_list', [row])
   const seqs = seqsBetween(candidateSeqs, row)
   return seqs.length === 0 ? [] : yield* readInOrder(query, 'job_list_by_seq', [{ ...row, seqs: JSON.stringify(seqs) }])
@@ -177,7 +186,8 @@ function* archivedRows({ query, finishedStates }: Filter, bounds: Bounds): Plan<
   const { queue, type } = query
   const row = { ...bounds, ...toSequences(query, bounds), type }
   if (queue !== null)
-    return yield* readInOrder(query,
+    return yield* readInOrder(
+      query,
       'archive_list_queue',
       finishedStates.map((state) => ({ ...row, queue, state })),
     )
