@@ -228,7 +228,9 @@ async function queuePosition(session: RedisSession, id: JobId, limit: number): P
   if (numberOf(await session.servers.command('HEXISTS', meta, [meta, 'fair'])) === 1) return null
   const front = await readQueueFront(session, name.queue, limit)
   const position = front.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.local)
-  return position === -1 ? limit : Math.min(position, limit)
+  if (position !== -1) return Math.min(position, limit)
+  // A job that was set aside for another worker's handler is in neither list.
+  return front.length < limit ? null : limit
 }
 
 /** Returns at least the first `limit` runnable jobs in claim order, merged from `fifo` and `ready`. */
