@@ -81,7 +81,7 @@ export function listSuite({ harness }: SuiteContext): void {
         // Redis orders the jobs of different queues by their creation time.
         await harness().advance(5)
       }
-      await hf.runUntilEmpty({ handlers: [handle(task, () => 1)], queues: [nameOf(0)] })
+      await hf.runUntilEmpty({ handlers: [handle(task, () => 1)], queues: [nameOf(0), nameOf(4)] })
       for (const id of ids.filter((_, index) => index % 7 === 1)) await hf.cancel(id)
       await claim(await harness().raw(), { queues: [nameOf(2)], limit: 3 })
       const all = (await pagesOf(hf, { order: 'oldest', limit: 7 })).flat()
