@@ -13,6 +13,7 @@ import { MainChannel, type MainPort } from './main-channel.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capOutput } from './output-cap.ts'
 import { endGroup } from './process-group.ts'
+import { StartedPrograms } from './started-programs.ts'
 
 /** How long a crashing process tries to report its error before it exits. */
 const CRASH_REPORT_MS = 1_000
@@ -60,7 +61,7 @@ function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['r
 function receive(message: ProcessMessage): void {
   switch (message.type) {
     case 'modules':
-      runner = new ModuleRunner(message.modules, channel)
+      runner = new ModuleRunner(message.modules, channel, new StartedPrograms())
       return
     case 'load':
       void runner.tryLoad(message.moduleIndex).then((problem) => post({ type: 'loaded', problem }))

@@ -18,6 +18,7 @@ import type { LoadMessage, LoadReply, RunReply } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
 import { wrapHandler } from './module-middleware.ts'
 import { decodeInput, prepareOutput, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'
+import type { StartedPrograms } from './started-programs.ts'
 import { createContext, type ModuleSetup } from './thread-transport.ts'
 
 interface LoadedModule extends ModuleSetup {
@@ -98,8 +99,11 @@ export class ModuleRunner {
   readonly #modules: readonly string[]
   readonly #channel: MainChannel
   readonly #loaded: LoadedModule[] = []
+  /** Null in a thread, whose programs outlive it. */
+  readonly #programs: StartedPrograms | null
 
-  constructor(modules: readonly string[], channel: MainChannel) {
+  constructor(modules: readonly string[], channel: MainChannel, programs: StartedPrograms | null = null) {
+    this.#programs = programs
     this.#modules = modules
     this.#channel = channel
   }
@@ -124,10 +128,12 @@ export class ModuleRunner {
       const { runMiddleware } = module
       const handler =
         runMiddleware.length === 0 ? module.handler : wrapHandler(module.handler, runMiddleware, request, scope)
+      this.#programs?.begin()
       const outcome = request.isBatch
         ? ([await runBatch(handler, input as readonly ItemMessage[], context)] as const)
         : prepareOutput(await awaitUnlessSuspended(scope, handler(input, context)))
       if (scope.detachedSent !== null) await awaitUnlessSuspended(scope, scope.detachedSent)
+      this.#warnOfPrograms(context)
       this.#channel.flushAttempt(scope)
       return [scope.sentMessages, ...outcome]
     } catch (error) {
@@ -142,6 +148,15 @@ export class ModuleRunner {
     } finally {
       this.#channel.end(scope)
     }
+  }
+
+  #warnOfPrograms({ log }: JobContext<unknown>): void {
+    const programs = this.#programs?.end() ?? []
+    if (programs.length === 0) return
+    log.warn(
+      { code: 'PROGRAM_LEFT_RUNNING', programs },
+      'the handler left a program running, which is killed when its process ends. Await the program, start it in setup(), or start it with detached: true',
+    )
   }
 
   /**

@@ -4,7 +4,7 @@
  * the same error object.
  */
 
-import { AsyncLocalStorage } from 'node:async_hooks'
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import type { InvokeParameters, StepTransport } from '../src/actors/attempt/handler-context.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
@@ -151,8 +151,10 @@ export class ThreadSteps implements StepTransport {
     const stepArguments = reportAsMisuse(type, name, () => toStepArguments(name, options))
     let thrown: unknown
     let latestTry: Promise<unknown> | null = null
+    // Instructions arrive in the async context of the port, and the function must run in that of its caller.
+    const caller = new AsyncResource('holdfast.step')
     const onInstruction = (instruction: StepInstruction): void => {
-      const currentTry = execute(instruction)
+      const currentTry = caller.runInAsyncScope(execute, undefined, instruction)
       if (currentTry === null) return
       latestTry = currentTry
       void Promise.allSettled([currentTry]).then(([settled]) => {

@@ -401,7 +401,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...scheduleCalls(schedules),
     ...stepCalls(engine),
     ...liveOutputCalls(outputs),
-    ...deduplicationCalls({ namespace, backend, definition }),
+    ...deduplicationCalls({ namespace, backend, definition, warn: engine.warn }),
     ...topicCalls(topics),
     ...streamCalls(streams, consumers),
     metrics: () => metrics.text(),

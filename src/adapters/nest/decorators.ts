@@ -98,6 +98,23 @@ interface MetadataReflect {
   defineMetadata(key: string, value: readonly object[], target: object): void
 }
 
+/** The metadata keys of Nest's decorators for routes. */
+const ENHANCERS = {
+  '@UseGuards()': '__guards__',
+  '@UseInterceptors()': '__interceptors__',
+  '@UsePipes()': '__pipes__',
+  '@UseFilters()': '__exceptionFilters__',
+}
+
+/** Returns the decorators of this kind on a method or its class. On a controller class, they are meant for routes. */
+export function findEnhancers(prototype: object, key: string | symbol, isController: boolean): string[] {
+  const reflect = Reflect as unknown as MetadataReflect
+  const targets: object[] = [Reflect.get(prototype, key), ...(isController ? [] : [prototype.constructor])]
+  return Object.entries(ENHANCERS)
+    .filter(([, metadataKey]) => targets.some((target) => reflect.getMetadata(metadataKey, target) !== undefined))
+    .map(([name]) => name)
+}
+
 /** Injects the `Holdfast` client into a constructor parameter or a property. It is equivalent to `@Inject(HOLDFAST)`. */
 export function InjectHoldfast(): (target: object, key: string | symbol | undefined, index?: number) => void {
   // A decorator cannot wait for `import()`, so this function writes the same metadata as Nest's `Inject`.

@@ -1,18 +1,19 @@
 /** Finds the decorated methods of an application, and turns them into handlers. */
-import type { ModuleRef, ModulesContainer } from '@nestjs/core'
+import type { ModulesContainer } from '@nestjs/core'
 import { HoldfastError } from '../../core/errors.ts'
 import { handleBatch } from '../../definitions/batch-handler.ts'
 import { type Handler, handle, inThread } from '../../definitions/handler.ts'
-import { type Declaration, findDeclarations } from './decorators.ts'
+import { type Declaration, findDeclarations, findEnhancers } from './decorators.ts'
 import type { Nest } from './load-nest.ts'
+import { type NestModule, scopedResolver, type Wrapper } from './request-scope.ts'
 
-type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>
-type Wrapper = ReturnType<NestModule['getProviderByKey']>
 type Methods = Record<string | symbol, (input: unknown, context: object) => unknown>
 
 export interface HandlerMethod extends Declaration {
   /** Identifies the method in error messages, such as `MailJobs.send in MailModule`. */
   readonly label: string
+  /** The decorators of the method or its provider that Nest applies only to routes, such as `@UseGuards()`. */
+  readonly ignoredDecorators: readonly string[]
   readonly run: (input: unknown, context: object) => unknown
 }
 
@@ -28,7 +29,13 @@ export function discoverMethods(nest: Nest, modules: ModulesContainer, others: r
       seen.add(wrapper.instance ?? wrapper)
       for (const declaration of findDeclarations(prototype)) {
         const label = `${prototype.constructor.name}.${String(declaration.key)} in ${module.name}`
-        methods.push({ ...declaration, label, run: bindMethod(nest, module, wrapper, declaration.key) })
+        const ignoredDecorators = findEnhancers(prototype, declaration.key, module.controllers.has(wrapper.token))
+        methods.push({
+          ...declaration,
+          label,
+          ignoredDecorators,
+          run: bindMethod(nest, module, wrapper, declaration.key),
+        })
       }
     }
   }
@@ -48,12 +55,8 @@ function bindMethod(nest: Nest, module: NestModule, wrapper: Wrapper, key: strin
     Reflect.apply((instance as Methods)[key] as Methods[string], instance, [input, context])
   if (wrapper.isDependencyTreeStatic() && !wrapper.isTransient)
     return (input, context) => call(wrapper.instance, input, context)
-  const moduleRef = module.getProviderByKey<ModuleRef>(nest.core.ModuleRef).instance
-  return async (input, context) => {
-    const contextId = nest.core.ContextIdFactory.create()
-    moduleRef.registerRequestByContextId(context, contextId)
-    return call(await moduleRef.resolve(wrapper.token, contextId, { strict: true }), input, context)
-  }
+  const resolve = scopedResolver(nest, module, wrapper)
+  return async (input, context) => call(await resolve(context), input, context)
 }
 
 function rejectDuplicates(handlers: readonly Pick<HandlerMethod, 'contract' | 'label'>[]): void {

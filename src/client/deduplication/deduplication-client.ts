@@ -7,6 +7,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState } from '../../core/job.ts'
 import { parseName, refuseUnknown } from '../../core/options/config.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseRunAt } from '../../core/time/instant.ts'
 import { type DeduplicationKey, parseDeduplicationKey } from '../../definitions/deduplication.ts'
@@ -66,6 +67,7 @@ interface Context {
   readonly namespace: string
   readonly backend: BackendActor
   readonly definition: DefinitionContext
+  readonly warn: Warn
 }
 
 const CHANGES = new Set(['job', 'input', 'priority', 'delay', 'runAt', 'metadata'])
@@ -76,7 +78,8 @@ export const deduplicationCalls = (context: Context): DeduplicationClient => ({
   findByKey: (job, key, options = {}) => findByKey(job, key, options, context.backend),
 })
 
-async function update(id: JobId, changes: UpdateOptions, { namespace, backend, definition }: Context): Promise<void> {
+async function update(id: JobId, changes: UpdateOptions, context: Context): Promise<void> {
+  const { namespace, backend, definition } = context
   let edit = parseChanges(id, changes, definition)
   const target = changes.job === undefined ? null : requireJobDefinition(changes.job)
   if (target !== null && edit.payload !== undefined) await checkInput(target, decodeValue(edit.payload))
@@ -98,6 +101,18 @@ async function update(id: JobId, changes: UpdateOptions, { namespace, backend, d
   const result = await backend.ask('job.edit', edit)
   if (result.outcome === 'not_found') throw notFound(id, namespace)
   if (result.outcome === 'started') throw alreadyStarted(id, result.state)
+  if (changes.metadata !== undefined) warnOfRemovedMetadata(toRecord(job), changes.metadata ?? {}, context)
+}
+
+/** The caller may not know that an `enqueue` hook has added metadata, such as the tenant. */
+function warnOfRemovedMetadata({ id, metadata }: JobRecord, replacement: object, { definition, warn }: Context): void {
+  if (definition.middleware.length === 0) return
+  const keys = Object.keys(metadata ?? {}).filter((key) => !Object.hasOwn(replacement, key))
+  if (keys.length === 0) return
+  warn(
+    { code: 'METADATA_REMOVED', job_id: id, keys },
+    'update() removed metadata that a middleware may have added, and enqueue hooks do not run again. Copy these keys from the metadata that get() returns',
+  )
 }
 
 function parseChanges(id: JobId, changes: UpdateOptions, { payloadBytesMax, now }: DefinitionContext): JobEdit {

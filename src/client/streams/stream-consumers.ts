@@ -71,7 +71,14 @@ export class StreamConsumers {
   }
 
   async consume(log: StreamLog, request: ConsumeRequest): Promise<Consumer> {
-    return (await this.#start(log, request)).consumer
+    const { consumer } = await this.#start(log, request)
+    const { middleware, warn } = this.#context.engine
+    if (middleware.some(({ run }) => run !== undefined))
+      warn(
+        { code: 'MIDDLEWARE_SKIPPED', stream: log.name, group: request.group },
+        'run hooks do not wrap stream consumers. Set up their context in the handler, and consume on a client without middleware',
+      )
+    return consumer
   }
 
   async #start(log: StreamLog, { group: name, handler, options }: ConsumeRequest): Promise<Started> {
