@@ -8,8 +8,7 @@ export type WebHandler = (
 ) => Promise<Response>
 
 /** Returns a signal that fires if the client disconnects before the response is complete. */
-export function disconnectSignal(outgoing: ServerResponse): AbortSignal {
-  const controller = new AbortController()
+export function disconnectSignal(outgoing: ServerResponse, controller = new AbortController()): AbortSignal {
   outgoing.once('close', () => {
     if (!outgoing.writableFinished) controller.abort()
   })
@@ -95,9 +94,12 @@ export function headersOf(response: Response, vary: OutgoingHttpHeader | undefin
 
 /** Streams the response with backpressure, and stops if the client disconnects. */
 export async function send(response: Response, outgoing: ServerResponse, disconnected: AbortSignal): Promise<void> {
-  outgoing.writeHead(response.status, headersOf(response, outgoing.getHeader('vary')))
+  const headers = headersOf(response, outgoing.getHeader('vary'))
+  // HTTP/2 forbids this header.
+  if (outgoing.req?.httpVersionMajor > 1) delete headers.connection
+  outgoing.writeHead(response.status, headers)
   for await (const chunk of response.body ?? []) {
-    if (disconnected.aborted) return
+    if (disconnected.aborted) break
     if (!outgoing.write(chunk)) await once(outgoing, 'drain', { signal: disconnected })
   }
   outgoing.end()

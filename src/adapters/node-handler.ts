@@ -1,6 +1,9 @@
 /** Adapts a Fetch API handler to `node:http` and compatible servers. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { isHoldfastError } from '../core/errors.ts'
+import { RESUMABLE_HEADER, reconnectResponse } from '../core/event-stream.ts'
 import { callHandler, disconnectSignal, send, type WebHandler } from './http-exchange.ts'
+import { endWithServer } from './server-close.ts'
 
 export type { WebHandler } from './http-exchange.ts'
 
@@ -9,7 +12,14 @@ export function toNodeHandler(
   handler: (...args: Parameters<WebHandler>) => Response | Promise<Response>,
 ): (incoming: IncomingMessage, outgoing: ServerResponse) => void {
   // Hono's `app.fetch` can return its response synchronously.
-  const asyncHandler: WebHandler = async (request, from) => handler(request, from)
+  const asyncHandler: WebHandler = async (request, from) => {
+    try {
+      return await handler(request, from)
+    } catch (error) {
+      if (shouldReconnect(request, error)) return reconnectResponse()
+      throw error
+    }
+  }
   return (incoming, outgoing) => {
     respond(asyncHandler, incoming, outgoing).catch(() => {
       if (outgoing.headersSent) outgoing.destroy()
@@ -18,9 +28,19 @@ export function toNodeHandler(
   }
 }
 
+/** True if a viewer's route has failed because of a shutdown or an outage, for example in its access check. */
+const shouldReconnect = ({ method, headers }: Request, error: unknown): boolean =>
+  method === 'GET' &&
+  headers.get('accept') === 'text/event-stream' &&
+  isHoldfastError(error) &&
+  (error.code === 'CLOSED' || error.category === 'unavailable')
+
 async function respond(handler: WebHandler, incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
-  const signal = disconnectSignal(outgoing)
-  await send(await callHandler(handler, incoming, { signal }), outgoing, signal)
+  const controller = new AbortController()
+  const signal = disconnectSignal(outgoing, controller)
+  const response = await callHandler(handler, incoming, { signal })
+  if (response.headers.has(RESUMABLE_HEADER)) endWithServer(incoming, outgoing, controller)
+  await send(response, outgoing, signal)
   // Unread body bytes would block the next request on this connection.
   incoming.resume()
 }

@@ -1,4 +1,4 @@
-/** Gives the importer access to the parts of a client that the public API does not expose. */
+/** Gives the importer and the Nest module access to the parts of a client that the public API does not expose. */
 import { HoldfastError } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
 import type { DefinitionContext } from './jobs/enqueue.ts'
@@ -6,6 +6,9 @@ import type { DefinitionContext } from './jobs/enqueue.ts'
 export interface ClientInternals {
   readonly engine: Engine
   readonly definition: DefinitionContext
+  /** Closing these ends the viewers of live output and of progress with CLOSED. */
+  readonly outputs: { close(): void }
+  readonly feeds: { close(): void }
 }
 
 const internalsByClient = new WeakMap<object, ClientInternals>()

@@ -1,4 +1,6 @@
 /** Tests `HoldfastModule` in real Nest applications on the memory store. Decorators are applied as functions. */
+import type { ServerResponse } from 'node:http'
+import { Readable } from 'node:stream'
 import {
   Global,
   Inject,
@@ -8,8 +10,10 @@ import {
   Module,
   type ModuleMetadata,
   Scope,
+  UseGuards,
+  UseInterceptors,
 } from '@nestjs/common'
-import { NestFactory, REQUEST } from '@nestjs/core'
+import { ContextIdFactory, type ContextIdStrategy, NestFactory, REQUEST } from '@nestjs/core'
 import { type BatchJob, defineJob, type Holdfast, handle, type JobContext, retry } from 'holdfast'
 import {
   BatchHandler,
@@ -23,7 +27,7 @@ import {
 } from 'holdfast/nest'
 import { rehearse } from 'holdfast/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { codeOf, eventually, gate, rejection } from '../support/event.ts'
+import { codeOf, eventually, gate, rejection, within } from '../support/event.ts'
 
 const double = defineJob<number, number>('double', { retry: retry.none() })
 const mail = defineJob<number, number>('mail', { queue: 'mail' })
@@ -211,7 +215,105 @@ describe('handlers', () => {
   })
 })
 
+describe('durable providers', () => {
+  const identify = defineJob<null, unknown>('identify', { retry: retry.none() })
+  let connections = 0
+  class Connection {
+    readonly number = ++connections
+    readonly tenant: unknown
+    constructor(request: { readonly tenant?: string }) {
+      this.tenant = request.tenant
+    }
+  }
+  Inject(REQUEST)(Connection, undefined, 0)
+  Injectable({ scope: Scope.REQUEST, durable: true })(Connection)
+
+  function createHandler(scope: Scope) {
+    class Jobs {
+      readonly connection: Connection
+      constructor(connection: Connection) {
+        this.connection = connection
+      }
+      run(): object {
+        return { ...this.connection }
+      }
+    }
+    Inject(Connection)(Jobs, undefined, 0)
+    Injectable({ scope })(Jobs)
+    decorate(Jobs, 'run', JobHandler(identify))
+    return Jobs
+  }
+
+  function useStrategy(tenantOf: (request: JobContext & { headers: { tenant: string } }) => unknown): void {
+    const subTrees = new Map<unknown, ReturnType<typeof ContextIdFactory.create>>()
+    const attach: ContextIdStrategy<never>['attach'] = (contextId, request) => {
+      const tenant = tenantOf(request)
+      const subTree = subTrees.get(tenant) ?? ContextIdFactory.create()
+      subTrees.set(tenant, subTree)
+      return { resolve: ({ isTreeDurable }) => (isTreeDurable ? subTree : contextId), payload: { tenant } }
+    }
+    ContextIdFactory.apply({ attach })
+    onTestFinished(() => ContextIdFactory.apply(undefined as never))
+  }
+
+  const SCOPES = [
+    ['durable', Scope.DEFAULT],
+    ['request-scoped', Scope.REQUEST],
+  ] as const
+
+  it.each(SCOPES)('gives a %s handler the instance of its tenant', async (_name, scope) => {
+    useStrategy(({ metadata }) => metadata?.tenant)
+    connections = 0
+    const { hf } = await start({ imports: [forRoot()], providers: [Connection, createHandler(scope)] })
+    const outputs: unknown[] = []
+    for (const tenant of ['a', 'b', 'a'])
+      outputs.push(await (await hf.enqueue(identify, null, { metadata: { tenant } })).result())
+    expect(outputs).toEqual([
+      { tenant: 'a', number: 1 },
+      { tenant: 'b', number: 2 },
+      { tenant: 'a', number: 1 },
+    ])
+  })
+
+  it.each(SCOPES)('fails only a %s handler that needs a strategy for HTTP requests', async (_name, scope) => {
+    useStrategy(({ headers }) => headers.tenant)
+    class Scoped extends Doubler {}
+    Injectable({ scope: Scope.REQUEST })(Scoped)
+    const { hf } = await start({ imports: [forRoot()], providers: [Connection, createHandler(scope), Scoped] })
+    expect(await run(hf, 2)).toBe(4)
+    const job = await hf.enqueue(identify, null)
+    expect((await rejection(job.result())).message).toContain('Read the tenant from request.metadata')
+  })
+})
+
 describe('lifecycle', () => {
+  it('ends viewers before the HTTP server closes, and lets them reconnect', async () => {
+    const reconnects: string[] = []
+    const reconnect = (hf: Holdfast) => ({
+      onApplicationShutdown: async () =>
+        reconnects.push(await (await hf.watchResponse(id, { headers: new Headers() })).text()),
+    })
+    const providers = [{ provide: 'viewer', inject: [HOLDFAST], useFactory: reconnect }]
+    const app = await NestFactory.create(createModule({ imports: [forRoot({ workers: false })], providers }), {
+      logger: false,
+    })
+    const hf = app.get<Holdfast>(HOLDFAST)
+    const { id } = await hf.enqueue(double, 1)
+    // The application sends the stream itself, so no adapter can end it.
+    app.use(async (_: unknown, outgoing: ServerResponse) => {
+      const { body, headers } = await hf.watchResponse(id, { headers: new Headers() })
+      Readable.fromWeb(body as never).pipe(outgoing.writeHead(200, Object.fromEntries(headers)))
+    })
+    await app.listen(0, '127.0.0.1')
+    onTestFinished(() => app.getHttpServer().closeAllConnections())
+    const response = await fetch(await app.getUrl())
+    const progress = codeOf(async () => {
+      for await (const _ of hf.progress(id));
+    })
+    await within(app.close(), 'the shutdown')
+    expect([await response.text(), await progress, reconnects]).toEqual([':\n\n', 'CLOSED', [':\n\n']])
+  })
+
   /** Starts an application with one running job, and with hooks in the root, a nested and a global module. */
   async function startWithJob(options: Partial<HoldfastModuleOptions>) {
     const events: string[] = []
@@ -300,4 +402,23 @@ it("writes warnings to Nest's logger, each on one line", async () => {
   const { hf } = await start({ imports: [forRoot({ handlers: [handler] })] }, logger)
   await run(hf, 7)
   expect(warnings).toContainEqual([expect.stringMatching(/^two\\nlines \{.*"input":7/), 'Holdfast'])
+})
+
+it('warns of guards and interceptors, which do not apply to handlers', async () => {
+  class Guarded {
+    run(input: number): number {
+      return input
+    }
+  }
+  decorate(Guarded, 'run', JobHandler(mail))
+  decorate(Guarded, 'run', UseGuards({ canActivate: () => false }))
+  UseInterceptors({ intercept: (_, next) => next.handle() })(Guarded)
+  const warnings: string[] = []
+  onTestFinished(() => Logger.overrideLogger(false))
+  const logger = { log: () => {}, error: () => {}, warn: (message: string) => warnings.push(message) }
+  await start({ imports: [forRoot()], providers: [Guarded, Doubler] }, logger)
+  expect(warnings.filter((message) => message.includes('no effect'))).toEqual([
+    expect.stringMatching(/^@UseGuards\(\) .* Guarded\.run in Feature/),
+    expect.stringMatching(/^@UseInterceptors\(\) .* Guarded\.run in Feature/),
+  ])
 })

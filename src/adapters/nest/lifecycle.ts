@@ -8,6 +8,7 @@
  */
 import type { DynamicModule, ModuleMetadata } from '@nestjs/common'
 import type { ModulesContainer } from '@nestjs/core'
+import { clientInternals } from '../../client/client-internals.ts'
 import type { Handler, Holdfast, Worker } from '../../index.ts'
 import { discoverMethods, type HandlerMethod, toHandler, toInlineHandler } from './discovery.ts'
 import type { Nest } from './load-nest.ts'
@@ -53,6 +54,14 @@ export class Lifecycle {
     await Promise.all(this.running.map((worker) => worker.stop(this.#context.settings.stopOptions)))
   }
 
+  /** Nest closes its HTTP server before the client, and waits for every open response. */
+  endViewers(): void {
+    if (!this.#context.ownsClient) return
+    const { outputs, feeds } = clientInternals(this.hf)
+    outputs.close()
+    feeds.close()
+  }
+
   /** Closes the client on the second call, so that all other shutdown hooks can still enqueue jobs. */
   async shutDown(): Promise<void> {
     this.#shutdownHooks += 1
@@ -75,6 +84,9 @@ export class Lifecycle {
       logger.warn('No provider has a @JobHandler() method, so no worker was started. Set workers: false in a producer')
       return
     }
+    for (const { label, ignoredDecorators } of methods)
+      for (const name of ignoredDecorators)
+        logger.warn(`${name} has no effect on the job handler ${label}. Use the middleware option or an input schema`)
     for (const options of assignQueues(settings.workers, handlers)) {
       const worker = await this.hf.worker({ ...options, handlers })
       this.running.push(worker)
@@ -110,6 +122,7 @@ export function createHookModules({ core }: Nest): NonNullable<ModuleMetadata['i
       return {
         onApplicationBootstrap: () => (module === HoldfastLastModule ? lifecycle.start() : undefined),
         onModuleDestroy: () => lifecycle.drain(),
+        beforeApplicationShutdown: () => lifecycle.endViewers(),
         onApplicationShutdown: () => lifecycle.shutDown(),
       }
     }

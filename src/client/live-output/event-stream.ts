@@ -1,6 +1,7 @@
 /** Serves the live output of a job as Server-Sent Events. */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { invalidArgument, isHoldfastError } from '../../core/errors.ts'
+import { COMMENT, EVENT_STREAM_HEADERS, NO_STORE, reconnectResponse } from '../../core/event-stream.ts'
 import type { JobId } from '../../core/job.ts'
 import { show } from '../../core/options/config.ts'
 import { toJson } from '../../core/values/json-value.ts'
@@ -12,16 +13,15 @@ import type { WatchEnd } from './watched-job.ts'
 
 /** Proxies commonly close a connection that has been idle for 30 or 60 s. */
 const KEEP_ALIVE_MS = 15_000
-const COMMENT = ':\n\n'
 /** The id of the final event. An EventSource reconnects when a stream ends, and then sends this id. */
 const END_ID = 'end'
 /** The events that are available at once share a write of about this length. */
 const WRITE_LENGTH = 32 * 1024
 /** The conventional status for a request that the client has cancelled. */
 const CLIENT_CLOSED = 499
-
-const NO_STORE = { 'cache-control': 'no-store, no-transform' }
-const HEADERS = { ...NO_STORE, 'content-type': 'text/event-stream; charset=utf-8', 'x-accel-buffering': 'no' }
+/** How long the response waits for a store that neither answers nor fails, to choose its status. */
+const STATUS_WAIT_MS = 1_000
+const OUTAGE_CHECK_MS = 50
 
 /** The parts of a web `Request` that `watchResponse()` reads. */
 export interface WatchRequest {
@@ -47,27 +47,52 @@ export async function eventStreamResponse(reader: OutputReader, id: JobId, reque
     // The viewer's last entry is read again, because the next event depends on its attempt.
     const after = String(Math.max(0, position - 1))
     watch = new Watch(reader, { id, mayAppear: false, wasSeen: false }, { after, signal })
-    await watch.verify(position)
-    const source = new EventWriter(watch, lastEventId, request, reader.options.timers)
-    return new Response(new ReadableStream(source, { highWaterMark: 0 }), { headers: HEADERS })
+    const verified = watch.verify(position)
+    await waitUnlessUnavailable(verified, reader)
+    const source = new EventWriter({ watch, verified }, lastEventId, request, reader.options.timers)
+    return new Response(new ReadableStream(source, { highWaterMark: 0 }), { headers: EVENT_STREAM_HEADERS })
   } catch (error) {
     await watch?.return()
     if (signal?.aborted === true) return plainResponse(CLIENT_CLOSED, null)
     if (isHoldfastError(error) && error.code === 'JOB_NOT_FOUND') return jobNotFound()
-    if (isHoldfastError(error) && error.details.field === 'after')
-      return plainResponse(400, 'Last-Event-ID is not the id of an event of this job.')
+    if (isHoldfastError(error) && error.code === 'CLOSED') return reconnectResponse()
+    if (isInvalidCursor(error)) return plainResponse(400, 'Last-Event-ID is not the id of an event of this job.')
     throw error
   }
 }
+
+/** Stops waiting during a store outage. A proxy that gets no headers responds with 504, which stops an EventSource. */
+function waitUnlessUnavailable(read: Promise<void>, { options }: OutputReader): Promise<void> {
+  const { backend, clock, timers } = options
+  const waitUntil = clock.monotonic() + STATUS_WAIT_MS
+  let timer: TimerHandle = null
+  const unavailable = new Promise<void>((resolve) => {
+    const check = (): void => {
+      if (backend.contact('job.liveOutput').failuresInARow > 0 || clock.monotonic() >= waitUntil) resolve()
+      else timer = timers.set(check, OUTAGE_CHECK_MS)
+    }
+    timer = timers.set(check, OUTAGE_CHECK_MS)
+  })
+  return Promise.race([read, unavailable]).finally(() => timers.clear(timer))
+}
+
+const isInvalidCursor = (error: unknown): boolean => isHoldfastError(error) && error.details.field === 'after'
 
 const plainResponse = (status: number, text: string | null): Response =>
   new Response(text, { status, headers: NO_STORE })
 
 const jobNotFound = (): Response => plainResponse(404, 'The job does not exist.')
 
+interface OpenedWatch {
+  readonly watch: Watch
+  /** The check of the job and the cursor. It is still pending if the store is unavailable. */
+  readonly verified: Promise<void>
+}
+
 /** Reads the watch only when the connection asks for more, so a slow connection buffers nothing here. */
 class EventWriter {
   readonly #watch: Watch
+  readonly #verified: Promise<void>
   readonly #lastEventId: string | null
   /** The signal of a `Request` stops following its connection once the request is garbage-collected. */
   readonly #request: WatchRequest
@@ -76,8 +101,10 @@ class EventWriter {
   #keepAliveTimer: TimerHandle = null
   #isCancelled = false
 
-  constructor(watch: Watch, lastEventId: string | null, request: WatchRequest, timers: Timers) {
+  constructor({ watch, verified }: OpenedWatch, lastEventId: string | null, request: WatchRequest, timers: Timers) {
     this.#watch = watch
+    this.#verified = verified
+    verified.catch(() => watch.return())
     this.#lastEventId = lastEventId
     this.#request = request
     this.#timers = timers
@@ -112,6 +139,7 @@ class EventWriter {
   async #nextEvents(): Promise<{ readonly text: string; readonly isLast: boolean }> {
     let text = ''
     try {
+      await this.#verified
       while (text === '' || (this.#watch.hasEntry && text.length < WRITE_LENGTH)) {
         const next = await this.#watch.next()
         if (next.done === true) return { text: text + endEvent(this.#watch.state), isLast: true }
@@ -123,6 +151,8 @@ class EventWriter {
       if (code === 'JOB_NOT_FOUND') return { text: text + endEvent('removed'), isLast: true }
       // Without a final event the viewer reconnects, and reaches another server if this one is shutting down.
       if (code === 'CLOSED' || this.#request.signal?.aborted === true) return { text, isLast: true }
+      // The status has been sent, so the viewer gets its 400 when it reconnects.
+      if (isInvalidCursor(error)) return { text, isLast: true }
       throw error
     }
   }

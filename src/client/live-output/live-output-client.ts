@@ -44,7 +44,9 @@ export interface LiveOutputClient {
   /**
    * Returns a `Response` that streams a job's live output as Server-Sent Events, and resumes from the request's
    * `Last-Event-ID` header. The status is 404 if the job does not exist, 400 if the header is invalid, and 204 if the
-   * viewer has already received the final event. Check that the user may see the job before you call this method.
+   * viewer has already received the final event. During a store outage, the stream starts without these checks. A
+   * closed client returns an empty stream, so that the viewer reconnects. Check that the user may see the job before
+   * you call this method.
    */
   watchResponse(id: JobId, request: WatchRequest): Promise<Response>
 }
