@@ -3,6 +3,7 @@
  *
  * `app.all('/jobs/*', dashboard(hf, { authorize: (_, c) => (c.get('user')?.isAdmin ? 'act' : null) }))`
  */
+import { BODY_FORM_HEADER, type BodyForm } from '../core/parsed-body.ts'
 import { beforeWildcard, type HasDashboard, type MountOptions, mount } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
@@ -44,7 +45,12 @@ export function dashboard<Context extends HonoContext = HonoContext>(
 
 /** Rebuilds a request whose body earlier middleware has consumed. Hono caches the body. */
 async function readAgain(request: HonoContext['req']): Promise<Request> {
-  const { url, method, headers, signal } = request.raw
+  const { url, method, signal } = request.raw
+  // Older versions of Hono cache the result of `json()` in place of the text.
+  const { bodyCache } = request as { readonly bodyCache?: { readonly json?: unknown } }
+  const form: BodyForm = bodyCache?.json === undefined ? 'decoded' : 'parsed'
+  const headers = new Headers(request.raw.headers)
+  headers.set(BODY_FORM_HEADER, form)
   return new Request(url, { method, headers, signal, body: await request.text() })
 }
 

@@ -1,6 +1,8 @@
 /** Converts between `node:http` requests and responses and their Fetch API counterparts. */
 import { once } from 'node:events'
 import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
+import { BODY_FORM_HEADER } from '../core/parsed-body.ts'
+import { rebuildBody } from './consumed-body.ts'
 
 export type WebHandler = (
   request: Request,
@@ -40,7 +42,7 @@ function toRequest(
   fields: FrameworkFields = incoming,
 ): Request {
   const { method = 'GET', headers, socket } = incoming
-  const { originalUrl: url = incoming.url ?? '/', body: parsed } = fields
+  const { originalUrl: url = incoming.url ?? '/', body: parsed, rawBody } = fields
   const scheme = 'encrypted' in socket && socket.encrypted === true ? 'https' : 'http'
   const host = headers[':authority'] ?? headers.host ?? 'localhost'
   // Requests that are sent to a proxy carry an absolute URL instead of a path.
@@ -49,9 +51,12 @@ function toRequest(
     name.startsWith(':') || value === undefined ? [] : [[name, [value].flat().join(', ')] as [string, string]],
   )
   const hasBody = method !== 'GET' && method !== 'HEAD'
+  const rebuilt = hasBody && wasBodyParsed(incoming, parsed) ? rebuildBody(parsed, rawBody) : null
+  const requestHeaders = new Headers(headerPairs)
+  if (rebuilt?.form) requestHeaders.set(BODY_FORM_HEADER, rebuilt.form)
   return new Request(`${scheme}://${String(host)}${path}`, {
-    ...{ method, headers: headerPairs, signal },
-    ...(hasBody && { body: wasBodyParsed(incoming, parsed) ? serialize(parsed) : bodyOf(incoming), duplex: 'half' }),
+    ...{ method, headers: requestHeaders, signal },
+    ...(hasBody && { body: rebuilt?.content ?? bodyOf(incoming), duplex: 'half' }),
   })
 }
 
@@ -59,15 +64,12 @@ function toRequest(
 export interface FrameworkFields {
   readonly originalUrl?: string
   readonly body?: unknown
+  /** The body before it was parsed. Koa's parsers set it, and so does Nest's `rawBody` option. */
+  readonly rawBody?: unknown
 }
 
 const wasBodyParsed = ({ readableEnded }: IncomingMessage, parsed: unknown): boolean =>
   readableEnded && parsed !== undefined
-
-const serialize = (parsed: unknown): string | Uint8Array<ArrayBuffer> =>
-  typeof parsed === 'string' || parsed instanceof Uint8Array
-    ? (parsed as string | Uint8Array<ArrayBuffer>)
-    : JSON.stringify(parsed)
 
 /** Cancelling the stream does not destroy the socket, because the response still has to be sent on it. */
 function bodyOf(incoming: IncomingMessage): ReadableStream<Uint8Array> {

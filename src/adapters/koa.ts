@@ -5,7 +5,7 @@
  * `app.use(dashboard(hf, { basePath: '/jobs', authorize }))`
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { callHandler, disconnectSignal, send } from './http-exchange.ts'
+import { callHandler, disconnectSignal, type FrameworkFields, send } from './http-exchange.ts'
 import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
@@ -49,10 +49,10 @@ export function dashboard<Context extends KoaContext = KoaContext>(
       return
     }
     const signal = disconnectSignal(res)
-    const body: unknown = Reflect.get(context.request, 'body')
+    const { body, rawBody } = context.request as FrameworkFields
     // Do not use `context.origin`: in Koa 3 it is the Origin header of the request, which would match itself.
     const handler = handlerFor({ incoming: context, basePath, origin: originOf(`${protocol}://${host}`) })
-    const response = await callHandler(handler, req, { signal, fields: { originalUrl, body } })
+    const response = await callHandler(handler, req, { signal, fields: { originalUrl, body, rawBody } })
     // Send the response directly, because Koa would log an error whenever a client disconnects. The status is still set
     // for outer middleware.
     context.respond = false

@@ -17,6 +17,9 @@ function oldSpaceBytes(): number {
 /** The payloads of one bulk call and its bookkeeping together. The rest of the heap is left for the caller's own data. */
 export const BULK_CALL_BYTES_MAX = Math.floor(oldSpaceBytes() * 0.6)
 
+/** How much memory parsed JSON input may take: that of a command, or that of all HTTP requests together. */
+export const JSON_INPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / HEAP_DIVISOR)
+
 /** How much memory the results of `ctx.parents()` may take, for all running jobs together. */
 export const PARENT_OUTPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / HEAP_DIVISOR)
 

@@ -91,6 +91,13 @@ describe('bad values', () => {
   it.each<[string[], RegExp]>([
     [['enqueue', 'a', '{not json'], /JSON: not valid JSON.*put the JSON in a file and pass @FILE/],
     [['enqueue', 'a', 'Ada'], /JSON: not valid JSON.*'"Ada"'/],
+    [['enqueue', 'a', '{"sum":[0.1234567890123456789]}'], /JSON: sum\[0\]: 0\.1234567890123456789 has more digits/],
+    [['enqueue', 'a', '{}', '--metadata', '{"a":1e-400}'], /--metadata: a: 1e-400 is out of range/],
+    [['signal', 'ID', 'paid', '9007199254740993.0'], /9007199254740993\.0 has more digits/],
+    [['enqueue', 'a', '"Jos\ufffd"'], /contains invalid characters/],
+    [['enqueue', 'a', '1', '--key', 'Jos\ufffd'], /contains invalid characters/],
+    [['replay', 'ID', '--input', '"Jos\ufffd"'], /contains invalid characters/],
+    [['signal', 'ID', 'bezahlt\ufffd'], /contains invalid characters/],
     [['enqueue', 'a', '@missing.json'], /missing\.json: the file cannot be read/],
     [['enqueue', 'a', '1', '--input', '2'], /either as an argument or with --input/],
     [['enqueue', 'a', PRINTED], /input\.url: contains \*\*\*/],

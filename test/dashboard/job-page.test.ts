@@ -237,6 +237,9 @@ test('shows steps, sends a signal, replays from a step and wakes the job', async
   expect(await violations('{}')).toEqual([])
 
   await press('Send signal…')
+  await page.getByLabel('Value (JSON').fill('{"by":1234567890123456789}')
+  await page.getByRole('button', { name: 'Send', exact: true }).click()
+  await page.getByText('1234567890123456789 has more digits').waitFor()
   await page.getByLabel('Value (JSON').fill('{"by":"ada"}')
   await page.getByRole('button', { name: 'Send', exact: true }).click()
   await page.getByText('Signal delivered').waitFor()

@@ -22,6 +22,7 @@ interface RoutedRequest extends Omit<FastifyIncoming, 'host'> {
   readonly hostname: string
   readonly originalUrl: string
   readonly body?: unknown
+  readonly rawBody?: unknown
   readonly routeOptions: { readonly url: string }
 }
 
@@ -37,9 +38,10 @@ export function dashboard<Incoming extends PlatformRequest = MountedRequest>(
   const handlerFor = mount(hf, options)
   return (incoming, outgoing) => {
     if ('writeHead' in outgoing) return respond(incoming as Incoming & MountedRequest, outgoing)
-    const { raw, protocol, host, hostname, originalUrl, body, routeOptions } = incoming as Incoming & RoutedRequest
+    const { raw, protocol, host, hostname, originalUrl, body, rawBody, routeOptions } = incoming as Incoming &
+      RoutedRequest
     const basePath = beforeWildcard(pathOf(originalUrl), routeOptions.url)
     const handler = handlerFor({ incoming, basePath, origin: originOf(`${protocol}://${host ?? hostname}`) })
-    sendReply(handler, raw, outgoing, { originalUrl, body }).catch(() => outgoing.raw.destroy())
+    sendReply(handler, raw, outgoing, { originalUrl, body, rawBody }).catch(() => outgoing.raw.destroy())
   }
 }

@@ -3,7 +3,7 @@
 import { type Command, withJob, withStore } from '../command.ts'
 import { defined, durationFlag, instantFlag, nameFlag, statesFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { findQueue, warnOfCaseTypo } from '../input/find-queue.ts'
-import { readJson, replacementInput } from '../input/job-input.ts'
+import { readJson, replacementInput, requireUtf8Arguments } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
 import { lineLogger } from '../output/line-logger.ts'
 import { showNumber } from '../output/text.ts'
@@ -55,6 +55,7 @@ export const replayCommand: Command = {
   wordFlag: 'id',
   async run(context) {
     const { flags, output } = context
+    requireUtf8Arguments(context)
     const inputJson = textFlag(flags, 'input')
     const children = flags.children === true
     const [fromStep, resume] = [textFlag(flags, 'from-step'), flags.resume === true]
@@ -119,6 +120,7 @@ export const signalCommand: Command = {
   async run(context) {
     const { words, flags, output, warn } = context
     const [, name = '', json] = words
+    requireUtf8Arguments(context)
     const value = json === undefined ? null : revive(await readJson(context, json, 'JSON'))
     const result = await withJob(context, async (store, id) => {
       const outcome = await store.signal(id, name, value, defined({ key: textFlag(flags, 'key') }))

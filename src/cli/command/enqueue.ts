@@ -18,7 +18,7 @@ import {
 } from '../input/arguments.ts'
 import { findJob } from '../input/find-job.ts'
 import { warnOfCaseTypo } from '../input/find-queue.ts'
-import { inputFor, readJson } from '../input/job-input.ts'
+import { inputFor, readJson, requireUtf8Arguments } from '../input/job-input.ts'
 import { parseJson } from '../input/json.ts'
 import { didYouMean } from '../input/suggestions.ts'
 
@@ -74,6 +74,7 @@ export const enqueueCommand: Command = {
     if (json === undefined) throw missingArgument(enqueueCommand)
     if (inputArgument !== undefined && inputFlag !== undefined)
       throw new UsageError('pass the input either as an argument or with --input, not both')
+    requireUtf8Arguments(context)
     const rawValue = await readJson(context, json, 'JSON')
     const options = toOptions(flags)
     const enqueueJob = async (store: Holdfast) => {

@@ -7,9 +7,19 @@ import { existsSync } from 'node:fs'
 import type { Holdfast, JobDetail } from '../../index.ts'
 import { EncryptedValue } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
+import { shorten } from '../output/text.ts'
 import { UsageError } from './arguments.ts'
 import { parseJson, restoreDates, revive, reviveWithSource } from './json.ts'
 import { readStandardInput, readTextFile } from './read-text.ts'
+
+/** Node replaces the bytes of an argument that are not UTF-8, so a value would be garbled and two keys could collide. */
+export function requireUtf8Arguments({ words, flags }: CommandContext): void {
+  const garbled = [...words, ...Object.values(flags)].find((value) => String(value).includes('\ufffd'))
+  if (garbled === undefined) return
+  throw new UsageError(
+    `the argument ${shorten(String(garbled), 60)} contains invalid characters; set the terminal to UTF-8, or put the JSON in a file and pass @FILE`,
+  )
+}
 
 /** `-` reads standard input and `@FILE` reads a file. Invalid JSON is reported before the store is opened. */
 export async function readJson({ warn }: CommandContext, argument: string, subject: string): Promise<unknown> {
@@ -18,8 +28,6 @@ export async function readJson({ warn }: CommandContext, argument: string, subje
   if (argument === '-') return parseJson(await readStandardInput(), 'standard input', onBigInteger)
   const path = argument.replace(/^@/, '')
   if (path !== argument) return parseJson(await readTextFile(path), path, onBigInteger)
-  if (argument.includes('\ufffd'))
-    warn(`${subject}: the argument contains invalid characters; set the terminal to UTF-8`)
   try {
     return parseJson(argument, subject, onBigInteger)
   } catch (error) {

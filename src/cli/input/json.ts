@@ -3,27 +3,40 @@
  * Integers that would lose precision as a number become bigints.
  */
 import { isDeepStrictEqual } from 'node:util'
+import { JSON_INPUT_BYTES_MAX } from '../../core/heap.ts'
+import { describeChange, isExactNumber, isIntegerText, scanJson } from '../../core/values/json-text.ts'
 import { isPlain, reviveKind, toDate, toJson } from '../../core/values/json-value.ts'
 import { isMasked, maskUrls } from '../output/text.ts'
 import { UsageError } from './arguments.ts'
 
 /** Matches a string or a number in valid JSON. Strings are matched so that digits inside them are skipped. */
 const TOKEN = /"(?:[^"\\]+|\\.)*"|-?\d[\d.eE+-]*/g
-/** A number can only overflow or lose precision if the text matches this. */
-const MAY_NOT_FIT = /\d{16}|[eE]\+?\d{3}/
+/** An integer can only lose precision if the text matches this. */
+const MAY_NOT_FIT = /\d{16}/
 
 /**
  * Parses JSON and wraps integers that would lose precision as `$bigint`, which `revive` converts later. Calls `onBigInteger`
- * with the first such integer.
+ * with the first such integer. Rejects any other number that would change.
  */
 export function parseJson(text: string, subject: string, onBigInteger: (digits: string) => void): unknown {
   // Strip the byte order mark that Windows files can start with.
   const json = text.replace(/^\ufeff/, '')
+  const { exceeded, changedNumber } = scanJson(json, {
+    depth: Number.POSITIVE_INFINITY,
+    heapBytes: JSON_INPUT_BYTES_MAX,
+    acceptsNumber: (number) => isIntegerText(number) || isExactNumber(number),
+  })
+  if (exceeded !== null)
+    throw new UsageError(
+      `${subject}: parsing it would take more than ${JSON_INPUT_BYTES_MAX} bytes of memory; store the data elsewhere and pass a reference`,
+    )
   const value = parseText(json, subject)
+  if (changedNumber !== null)
+    throw new UsageError([subject, changedNumber.path, describeChange(changedNumber.text)].filter(Boolean).join(': '))
   if (!MAY_NOT_FIT.test(json)) return value
   const bigIntegers: string[] = []
   const exact = json.replace(TOKEN, (token) => {
-    if (fitsInNumber(token, subject)) return token
+    if (!needsBigInt(token)) return token
     bigIntegers.push(token)
     return `{"$bigint":"${token}"}`
   })
@@ -41,13 +54,9 @@ function parseText(json: string, subject: string): unknown {
   }
 }
 
-function fitsInNumber(token: string, subject: string): boolean {
-  if (token.startsWith('"')) return true
-  const value = Number(token)
-  if (!Number.isFinite(value)) throw new UsageError(`${subject}: ${token} is out of range for a number`)
-  // An integer fits if JavaScript prints it back unchanged, even if it is beyond the safe integer range.
-  return /[.eE]/.test(token) || token === '-0' || String(value) === token
-}
+/** An integer fits if JavaScript prints it back unchanged, even if it is beyond the safe integer range. */
+const needsBigInt = (token: string): boolean =>
+  isIntegerText(token) && token !== '-0' && String(Number(token)) !== token
 
 function syntaxHint(json: string): string {
   if (json.trim() === '') return '; the input is empty'

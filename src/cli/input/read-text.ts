@@ -4,6 +4,7 @@
  */
 import { readFile } from 'node:fs/promises'
 import { buffer } from 'node:stream/consumers'
+import { decodeUnicode } from '../../core/values/unicode-text.ts'
 import { UsageError } from './arguments.ts'
 
 export const readStandardInput = async (): Promise<string> => decodeText(await buffer(process.stdin), 'standard input')
@@ -15,22 +16,10 @@ export async function readTextFile(path: string): Promise<string> {
   return decodeText(bytes, path)
 }
 
-/** JSON starts with ASCII, so the position of a zero in the first two bytes identifies the encoding. */
 export function decodeText(bytes: Buffer, subject: string): string {
-  const [first, second] = bytes
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return decodeAs('utf-16le', bytes, subject)
-  const isBigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && second !== undefined)
-  // Node builds with small ICU data do not support utf-16be.
-  if (isBigEndian && bytes.length % 2 === 0) return decodeAs('utf-16le', Buffer.from(bytes).swap16(), subject)
-  return decodeAs('utf-8', bytes, subject)
-}
-
-function decodeAs(encoding: string, bytes: Buffer, subject: string): string {
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
-  } catch {
-    throw new UsageError(
-      `${subject}: the text is neither UTF-8 nor UTF-16; save it as UTF-8, or convert it, for example with iconv -f latin1 -t utf-8`,
-    )
-  }
+  const text = decodeUnicode(bytes)
+  if (text !== null) return text
+  throw new UsageError(
+    `${subject}: the text is neither UTF-8 nor UTF-16; save it as UTF-8, or convert it, for example with iconv -f latin1 -t utf-8`,
+  )
 }

@@ -22,6 +22,7 @@ import { isUnder, resolvePublicPath } from './public-path.ts'
 import { keyRoutes } from './queues/key-routes.ts'
 import { queueRoutes } from './queues/queue-routes.ts'
 import { errorResponse, errorResponseFor, jsonResponse } from './reply.ts'
+import { RAW_BODY_FIX, wasParsedBefore, withJsonBody } from './request-body.ts'
 import { Router } from './router.ts'
 import { scheduleRoutes } from './schedules/schedule-routes.ts'
 import { buildSession, SESSION_ROUTES } from './session-routes.ts'
@@ -36,10 +37,6 @@ export interface RequestOptions {
   readonly compress: boolean
 }
 
-/** Job inputs are limited to 1 MiB by default. This leaves room for a higher limit and for JSON overhead. */
-const BODY_BYTES_MAX = 16 * 1024 * 1024
-/** A job input has at most 64 levels, and a Map takes three levels in JSON. */
-const BODY_DEPTH_MAX = 256
 const HEALTH_EVERY_MS = 1_000
 
 export class DashboardServer {
@@ -47,6 +44,7 @@ export class DashboardServer {
   readonly #logger: Logger
   readonly #router: Router
   #hasWarnedOfOpenAccess = false
+  #hasWarnedOfBodyParser = false
   #lastHealthCheck: { readonly at: number; readonly health: ReturnType<DataSource['health']> }
 
   constructor(source: DataSource, logger: Logger) {
@@ -126,15 +124,26 @@ export class DashboardServer {
       query: withCurrentParams(new URL(request.url).searchParams),
       headers: request.headers,
       enqueueableJobs: settings.jobs,
-      body: method === 'GET' ? null : await readJsonBody(request),
       redact: this.#createRedactor(settings),
       audit: this.#createAuditor(settings, access),
       traceUrl: settings.traceUrl,
     }
-    const value = await match.route(ctx)
+    const callRoute = (body: RouteContext['body']): Promise<object> => match.route({ ...ctx, body })
+    const value = await (method === 'GET' ? callRoute(null) : withJsonBody(request, callRoute))
+    if (match.route === enqueueJob && wasParsedBefore(request)) this.#warnOfBodyParser()
     // A busy producer would otherwise clear the pages that viewers share with every job.
     if (method !== 'GET' && match.route !== enqueueJob) clearSharedPages(this.#source)
     return value instanceof Response ? value : jsonResponse(value)
+  }
+
+  /** A fraction that the parser has rounded looks like any other number. */
+  #warnOfBodyParser(): void {
+    if (this.#hasWarnedOfBodyParser) return
+    this.#hasWarnedOfBodyParser = true
+    this.#logger.warn(
+      { code: 'BODY_ALREADY_PARSED' },
+      `the application's body parser reads enqueue requests, and may round fractions with more than 15 digits; ${RAW_BODY_FIX}`,
+    )
   }
 
   #createRedactor({ redact }: DashboardSettings): RouteContext['redact'] {
@@ -217,57 +226,4 @@ function pathSegments(url: string, basePath: string): readonly string[] {
   } catch {
     throw invalidArgument('path', 'expected valid URL encoding')
   }
-}
-
-async function readJsonBody(request: Request): Promise<Readonly<Record<string, unknown>>> {
-  const text = await readBodyText(request)
-  if (text === '') return {}
-  if (!/^application\/json\b/i.test(request.headers.get('content-type') ?? ''))
-    throw invalidArgument('content-type', 'expected application/json')
-  requireShallow(text)
-  const value = parseJson(text)
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw invalidArgument('body', 'expected an object')
-  return value as Readonly<Record<string, unknown>>
-}
-
-/** Routes walk the body recursively, so deep nesting would overflow the stack. Checked before parsing, to save memory. */
-function requireShallow(json: string): void {
-  let depth = 0
-  let isInString = false
-  for (let index = 0; index < json.length; index += 1) {
-    const char = json[index]
-    if (char === '\\') index += 1
-    else if (char === '"') isInString = !isInString
-    else if (!isInString && (char === '[' || char === '{')) depth += 1
-    else if (!isInString && (char === ']' || char === '}')) depth -= 1
-    if (depth > BODY_DEPTH_MAX)
-      throw invalidArgument('body', `it is nested deeper than ${BODY_DEPTH_MAX} levels; send a flatter value`)
-  }
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    throw invalidArgument('body', 'expected valid JSON')
-  }
-}
-
-async function readBodyText({ body }: Request): Promise<string> {
-  if (body === null) return ''
-  const decoder = new TextDecoder()
-  let bytes = 0
-  let text = ''
-  for await (const chunk of body) {
-    bytes += chunk.byteLength
-    if (bytes > BODY_BYTES_MAX)
-      throw new HoldfastError(
-        'PAYLOAD_TOO_LARGE',
-        `the request body exceeds the limit of ${BODY_BYTES_MAX} bytes; store the data elsewhere and send a reference`,
-        { details: { field: 'body', limit: BODY_BYTES_MAX } },
-      )
-    text += decoder.decode(chunk, { stream: true })
-  }
-  return text + decoder.decode()
 }

@@ -5,6 +5,7 @@
 
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
+import { describeChange, scanJson } from '../../../core/values/json-text.ts'
 import type { OpenWait } from '../../../explain/step-status.ts'
 import type { Job, JobActionRequest, JobActionResult, JobValues } from '../../job-api.ts'
 import { type Shortcuts, useShortcuts } from '../keys.ts'
@@ -116,6 +117,8 @@ const JsonField = ({ label, rows, text }: { label: string; rows: number; text: S
 )
 
 function parseJson(text: string): unknown {
+  const { changedNumber } = scanJson(text, { depth: Infinity, heapBytes: Infinity })
+  if (changedNumber !== null) throw new Error(`${describeChange(changedNumber.text)}.`)
   try {
     return JSON.parse(text)
   } catch (error) {

@@ -1,0 +1,110 @@
+/** Inspects the numbers, depth and memory needs of JSON text before it is parsed. Browsers load this file too. */
+
+/** Upper estimates of what V8 allocates for an object or array, for a key or value in it, and for a character. */
+const CONTAINER_BYTES = 96
+const ENTRY_BYTES = 24
+const CHAR_BYTES = 2
+/** A double keeps every decimal number of this many digits, and is identified by `DOUBLE_DIGITS_MAX` digits. */
+const EXACT_DIGITS = 15
+const DOUBLE_DIGITS_MAX = 17
+const NUMBER = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/y
+const SHOWN_CHARS = 40
+
+export interface JsonNumber {
+  /** The number as it is written, shortened for a message. */
+  readonly text: string
+  /** Where the number is, such as `input.items[2].id`. Empty if it is the whole value. */
+  readonly path: string
+}
+
+export interface JsonLimits {
+  readonly depth: number
+  readonly heapBytes: number
+  /** Checks a number that is long or has an exponent. Default: `isExactNumber`. */
+  readonly acceptsNumber?: (text: string) => boolean
+}
+
+export interface JsonScan {
+  /** The limit that ended the scan early, if any. */
+  readonly exceeded: 'depth' | 'heapBytes' | null
+  /** An estimate of the size of the parsed value. Many small objects take twenty times the size of their JSON. */
+  readonly heapBytes: number
+  /** The first number that was not accepted. */
+  readonly changedNumber: JsonNumber | null
+}
+
+/** Takes linear time, and accepts invalid JSON, for which only the limits are meaningful. */
+export function scanJson(json: string, limits: JsonLimits): JsonScan {
+  const { acceptsNumber = isExactNumber } = limits
+  /** For each open container, the current index or the current key in quotes. */
+  const path: (number | string)[] = []
+  let [stringStart, stringEnd] = [0, 0]
+  let heapBytes = json.length * CHAR_BYTES
+  let changedNumber: JsonNumber | null = null
+  for (let index = 0; index < json.length; index += 1) {
+    const char = json[index] as string
+    if (char === '"') {
+      stringStart = index
+      for (index += 1; index < json.length && json[index] !== '"'; index += 1) if (json[index] === '\\') index += 1
+      stringEnd = index + 1
+    } else if (char === '[' || char === '{') {
+      heapBytes += CONTAINER_BYTES
+      if (path.push(char === '[' ? 0 : '') > limits.depth) return { exceeded: 'depth', heapBytes, changedNumber }
+    } else if (char === ']' || char === '}') path.pop()
+    else if (char === ',' || char === ':') {
+      heapBytes += ENTRY_BYTES
+      const current = path.pop() ?? ''
+      path.push(typeof current === 'number' ? current + 1 : json.slice(stringStart, stringEnd))
+    } else if (char === '-' || (char >= '0' && char <= '9')) {
+      NUMBER.lastIndex = index
+      const text = NUMBER.exec(json)?.[0] ?? char
+      index += text.length - 1
+      const mayChange = text.length > EXACT_DIGITS || /e/i.test(text)
+      if (changedNumber === null && mayChange && !acceptsNumber(text))
+        changedNumber = { text: shorten(text), path: path.map(pathSegment).join('').replace(/^\./, '') }
+    }
+    if (heapBytes > limits.heapBytes) return { exceeded: 'heapBytes', heapBytes, changedNumber }
+  }
+  return { exceeded: null, heapBytes, changedNumber }
+}
+
+const shorten = (text: string): string => (text.length > SHOWN_CHARS ? `${text.slice(0, SHOWN_CHARS)}…` : text)
+
+const pathSegment = (segment: number | string): string =>
+  typeof segment === 'number' ? `[${segment}]` : `.${shorten(segment.slice(1, -1))}`
+
+export const isIntegerText = (text: string): boolean => /^-?\d+$/.test(text)
+
+/**
+ * True if JavaScript prints the number back with the same decimal value. A fraction can also be a double in the longer
+ * form that C prints, such as 0.10000000000000001.
+ */
+export function isExactNumber(text: string): boolean {
+  const value = Number(text)
+  if (!Number.isFinite(value)) return false
+  const written = toDecimal(text)
+  const equals = (printed: string): boolean => {
+    const { digits, exponent } = toDecimal(printed)
+    return digits === written.digits && (digits === '' || exponent === written.exponent)
+  }
+  if (equals(String(value))) return true
+  const { length } = written.digits
+  return !isIntegerText(text) && length <= DOUBLE_DIGITS_MAX && equals(value.toPrecision(length))
+}
+
+/** Returns the significant digits of a number, which are empty for zero, and the exponent of the first one. */
+function toDecimal(text: string): { readonly digits: string; readonly exponent: number } {
+  const [mantissa = '', exponent = '0'] = text.replace(/^-/, '').split(/e/i)
+  const [whole = '', fraction = ''] = mantissa.split('.')
+  const allDigits = whole + fraction
+  const start = allDigits.search(/[1-9]|$/)
+  let end = allDigits.length
+  while (end > start && allDigits[end - 1] === '0') end -= 1
+  return { digits: allDigits.slice(start, end), exponent: Number(exponent) + whole.length - start }
+}
+
+/** Says why a number that `isExactNumber` has rejected cannot be stored. */
+export function describeChange(text: string): string {
+  const problem = /e[+-]?\d{3}/i.test(text) ? 'is out of range for a number' : 'has more digits than a number can hold'
+  return `${text} ${problem}; pass it as a quoted string`
+}
