@@ -185,7 +185,8 @@ describe('a process', () => {
       },
     })
     const outcome = await within(pool.act('startsProgram', how, services), 'the attempt ends')
-    expect(seen.logs.map(({ message }) => message)).toEqual(['last words'])
+    const warnings = 'exitCode' in how ? [] : [expect.stringContaining('left a program running')]
+    expect(seen.logs.map(({ message }) => message)).toEqual(['last words', ...warnings])
     return { outcome, program }
   }
 

@@ -1,5 +1,4 @@
 /** Reads the JSON body of a write. Rejects it if parsing would change a value or could exhaust the heap. */
-import { isAscii } from 'node:buffer'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { JSON_INPUT_BYTES_MAX } from '../../core/heap.ts'
 import { BODY_FORM_HEADER } from '../../core/parsed-body.ts'
@@ -70,7 +69,7 @@ function decodeBody(bytes: Buffer, headers: Headers): string {
   const wasDecoded = headers.has(BODY_FORM_HEADER)
   const charset = /;\s*charset\s*=\s*"?([\w.:-]{1,40})/i.exec(type)?.[1] ?? 'utf-8'
   // Some clients name a default charset whatever they send, so the name is not a safe way to decode the body.
-  if (!/^utf-?(?:8|16)/i.test(charset) && !isAscii(bytes))
+  if (!/^utf-?(?:8|16)/i.test(charset) && bytes.some((byte) => byte > 0x7f))
     throw invalidArgument('content-type', `the charset ${charset} is not supported; send UTF-8 with charset=utf-8`)
   const text = decodeUnicode(bytes)
   if (text === null) throw invalidArgument('body', 'the text is not valid UTF-8; encode the body as UTF-8')
