@@ -59,12 +59,45 @@ const compile = ({ cron, timeZone }: CronRule): Cron =>
   new Cron(cron, { timezone: timeZone, fixedTimeRule: 'no-wildcard' })
 
 /** Returns the first tick after `at`, or null if there is none. */
-export const cronAfter = (rule: CronRule, at: number): number | null =>
-  compile(rule).nextRun(new Date(at))?.getTime() ?? null
+export function cronAfter(rule: CronRule, at: number): number | null {
+  const next = (cron: Cron, from: number): number | null => cron.nextRun(new Date(from))?.getTime() ?? null
+  const [tick, skipped] = [next(compile(rule), at), skippedAtEndOfDay(rule, at, next)]
+  return skipped === null ? tick : Math.min(skipped, tick ?? skipped)
+}
 
 /** Returns the last tick before `at`, or null if there is none. */
-export const cronBefore = (rule: CronRule, at: number): number | null =>
-  compile(rule).previousRuns(1, new Date(at))[0]?.getTime() ?? null
+export function cronBefore(rule: CronRule, at: number): number | null {
+  const previous = (cron: Cron, from: number): number | null =>
+    cron.previousRuns(1, new Date(from))[0]?.getTime() ?? null
+  const [tick, skipped] = [previous(compile(rule), at), skippedAtEndOfDay(rule, at, previous)]
+  return skipped === null || skipped >= at ? tick : Math.max(skipped, tick ?? skipped)
+}
+
+const MINUTE_MS = 60_000
+const DAY_MS = 86_400_000
+
+/**
+ * croner omits a fixed time if the clock change skips the end of the day, as in America/Nuuk. Returns the time of the
+ * clock change if it skips the local time that `search` finds from `at`, and null otherwise.
+ */
+function skippedAtEndOfDay(
+  { cron, timeZone }: CronRule,
+  at: number,
+  search: (cron: Cron, from: number) => number | null,
+): number | null {
+  const fields = cron.split(' ')
+  const timeFields = fields.slice(0, fields.length === 5 ? 2 : 3)
+  if (!timeFields.every((field) => /^[\d,-]+$/.test(field)) || !timeFields.at(-1)?.includes('23')) return null
+  const offsetMs = (instant: number): number => offsetAt(instant, timeZone) * MINUTE_MS
+  // Local times are represented as if they were UTC.
+  const localTime = search(new Cron(cron, { utcOffset: 0 }), at + offsetMs(at))
+  if (localTime === null) return null
+  const midnight = (Math.floor(localTime / DAY_MS) + 1) * DAY_MS
+  const newOffsetMs = offsetMs(midnight + DAY_MS / 2)
+  const change = midnight - newOffsetMs
+  const skippedMs = offsetMs(change) - offsetMs(change - MINUTE_MS)
+  return midnight - localTime <= skippedMs ? change : null
+}
 
 /**
  * Counts the ticks strictly between two ticks, up to `max`. It uses the fixed UTC offset at `last`, which is ten times
