@@ -39,8 +39,11 @@ describe('with several servers', () => {
     const [first, second] = await Promise.all([start(), start()])
     const dead = await freePort()
     await becomeStandby(first)
+    const warnings: Warning[] = []
     const db = await open(
       `postgres://holdfast@127.0.0.1:${dead},127.0.0.1:${first.port},127.0.0.1:${second.port}/postgres`,
+      {},
+      warnings,
     )
     expect(await portOf(db)).toEqual([String(second.port)])
     let notified = 0
@@ -52,6 +55,7 @@ describe('with several servers', () => {
     const port = await eventually(() => portOf(db).catch(() => null), 'the other server')
     expect(port).toEqual([String(first.port)])
     expect(notified).toBe(1)
+    expect(warnings.filter(({ code }) => code === 'WRITES_MAY_BE_LOST')).toHaveLength(1)
   })
 
   it('fails if the only server is a standby', async () => {

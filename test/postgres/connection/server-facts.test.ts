@@ -68,6 +68,20 @@ test('the identity changes with the start time, timeline, cluster or a crash', (
     expect(readReport({ ...ROW, [name]: 'other' }).identity).not.toBe(identity)
 })
 
+test('the history changes with a failover, but not with a restart', () => {
+  const changes = (name: string): boolean => readReport({ ...ROW, [name]: 'other' }).history !== readReport(ROW).history
+  expect(['started_at', 'system_id', 'timeline', 'statistics_since'].filter(changes)).toEqual(['system_id', 'timeline'])
+})
+
+test('warns after a failover unless the primary had synchronous standbys', () => {
+  const codes: unknown[] = []
+  const settings = new SettingsCheck('h:1', ({ code }) => codes.push(code))
+  settings.afterFailover(factsOf({ synchronous_standby_names: '*' }))
+  expect(codes).toEqual([])
+  settings.afterFailover(factsOf({}))
+  expect(codes).toEqual(['WRITES_MAY_BE_LOST'])
+})
+
 test('warns about a setting once, and again if the problem returns', () => {
   const codes: unknown[] = []
   const settings = new SettingsCheck('h:1', ({ code }, message) => {

@@ -7,7 +7,7 @@ import {
   type ServerReport,
   weakest,
 } from '#dist/src/backends/redis/connection/server-facts.js'
-import { checkSettings } from '#dist/src/backends/redis/connection/settings-check.js'
+import { checkSettings, SettingsCheck } from '#dist/src/backends/redis/connection/settings-check.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 
 const INFO = {
@@ -139,6 +139,29 @@ describe('settings', () => {
     expect(check({ aof_enabled: '0', os: 'Amazon ElastiCache' })).toEqual(['NO_PERSISTENCE'])
     expect(check({ aof_enabled: '0', os: 'Amazon MemoryDB' })).toEqual([])
     expect(check({ aof_enabled: '0', os: 'Amazon ElastiCache' }, 'redis://h?durability=replicated')).toEqual([])
+  })
+
+  test("cause a warning with 'appendfsync no'", () => {
+    const messages: string[] = []
+    checkSettings([report({}, 'no')], parseRedisUrl('redis://h'), ({ code }, text) => messages.push(`${code} ${text}`))
+    expect(messages).toEqual([expect.stringMatching(/^NO_PERSISTENCE .*set 'appendfsync always'/)])
+  })
+
+  const PROMOTED = { run_id: 'r2', master_replid: 'm2', master_replid2: 'm1' }
+  test.each([
+    ['a failover', PROMOTED, '', true],
+    ['a failover with waitReplicas', PROMOTED, '?waitReplicas=1', false],
+    ['a failover of a replicated service', PROMOTED, '?durability=replicated', false],
+    ['a restart with waitReplicas', { run_id: 'r2' }, '?waitReplicas=1', true],
+    ['a restart of a service that syncs each write', { run_id: 'r2' }, '?durability=always', false],
+    ['the first connection of a replica', { master_replid: 'm2', master_replid2: '0000' }, '', false],
+  ])('decide whether writes may be lost after %s', (_, fields, parameters, isLossy) => {
+    const codes: unknown[] = []
+    const settings = new SettingsCheck(parseRedisUrl(`redis://h${parameters}`), ({ code }) => codes.push(code))
+    settings.afterHandshake('h', report({}, 'everysec'))
+    settings.onOpen([report({}, 'everysec')])
+    for (const _reconnect of [1, 2]) settings.afterHandshake('h', report(fields, 'everysec'))
+    expect(codes).toEqual(isLossy ? ['WRITES_MAY_BE_LOST'] : [])
   })
 
   test("are rejected if the topology differs from the URL's", () => {

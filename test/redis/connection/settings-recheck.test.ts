@@ -65,6 +65,21 @@ test('warns when AOF is turned off, without repeating the warnings from opening'
   expect(store.facts()).toMatchObject({ isAofEnabled: false, appendFsync: 'no' })
 })
 
+test.each([
+  ['everysec', ['WRITES_MAY_BE_LOST']],
+  ['always', []],
+] as const)('warns after a restart only if it can lose writes: appendfsync %s', async (appendFsync, expected) => {
+  const server = await RedisServer.start({ appendOnly: true, appendFsync })
+  started.push(server)
+  const warnings: Warning[] = []
+  const store = await open(server.url, {}, warnings)
+  await server.kill()
+  await server.restart()
+  await lookFor('a call after the restart', () => store.run(INCREMENT, ['n'], []))
+  await reconnect(store, server)
+  expect(codes(warnings)).toEqual(expected)
+})
+
 test('checks the settings of a replica that is promoted in a Cluster', async () => {
   const cluster = await RedisCluster.start({ appendOnly: true, maxMemory: '100mb', nodeTimeoutMs: 500 })
   started.push(cluster)
@@ -75,8 +90,9 @@ test('checks the settings of a replica that is promoted in a Cluster', async () 
   expect(store.facts()).toMatchObject({ maxmemoryPolicy: 'noeviction', isCluster: true })
   const { promoted } = await cluster.failover(slotOf('{a}n'))
   await lookFor('a call after the failover', () => store.run(INCREMENT, ['{a}n'], []))
-  expect(codes(warnings)).toEqual(['EVICTION_POLICY'])
-  expect(warnings[0]?.message).toContain(`127.0.0.1:${promoted.port} evicts keys`)
+  expect(codes(warnings)).toEqual(['WRITES_MAY_BE_LOST', 'EVICTION_POLICY'])
+  expect(warnings[0]?.message).toContain(`127.0.0.1:${promoted.port} has failed over`)
+  expect(warnings[1]?.message).toContain(`127.0.0.1:${promoted.port} evicts keys`)
   expect(store.facts().maxmemoryPolicy).toBe('allkeys-lru')
 })
 

@@ -21,6 +21,8 @@ export interface ServerReport {
   readonly isStandby: boolean
   /** Changes after a failover, a restart or a timeline switch. */
   readonly identity: string
+  /** Changes after a failover or a recovery to an earlier time, but not after a restart. */
+  readonly history: string
   readonly facts: ServerFacts
 }
 
@@ -59,6 +61,7 @@ export function readReport(row: unknown): ServerReport {
     versionNumber: Number(text('version_number')),
     isStandby: fields.is_standby === true,
     identity: ['system_id', 'timeline', 'started_at', 'statistics_since'].map(text).join(' '),
+    history: ['system_id', 'timeline'].map(text).join(' '),
     facts: {
       version: text('version').replace(/ .*/, ''),
       encoding: text('encoding'),

@@ -104,6 +104,7 @@ export class ServerWatch {
     if (previous !== undefined && isSameServer) return previous
     this.report = report
     if (previous !== undefined) {
+      if (previous.history !== report.history) this.options.settings.afterFailover(previous.facts)
       this.changesSeen += 1
       this.options.changes.announce()
     }

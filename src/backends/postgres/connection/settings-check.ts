@@ -3,7 +3,7 @@
  * returns.
  */
 import type { Warn } from '../../../core/telemetry.ts'
-import type { ServerFacts } from './server-facts.ts'
+import { durabilityOf, type ServerFacts } from './server-facts.ts'
 
 interface Problem {
   readonly code: 'NO_FSYNC' | 'ASYNCHRONOUS_COMMIT' | 'NO_FULL_PAGE_WRITES' | 'ISOLATION'
@@ -27,6 +27,15 @@ export class SettingsCheck {
       if (!alreadyReported.has(code))
         this.warn({ code, server: this.server }, `PostgreSQL at ${this.server} ${message}`)
     }
+  }
+
+  /** Warns unless the previous primary, which had these settings, waited for a standby at each commit. */
+  afterFailover(previous: ServerFacts): void {
+    if (durabilityOf(previous) === 'replicated') return
+    this.warn(
+      { code: 'WRITES_MAY_BE_LOST', server: this.server },
+      `PostgreSQL at ${this.server} has failed over or was restored, so it may have lost the latest jobs, results and events; to make a failover safe, set 'synchronous_standby_names'`,
+    )
   }
 }
 

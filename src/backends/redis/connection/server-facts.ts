@@ -8,6 +8,8 @@ export interface ServerReport {
   readonly compatibleVersion: string
   readonly runId: string
   readonly replicationId: string
+  /** Set if the server continues the history of another server, as a promoted replica does. */
+  readonly isPromoted?: true
   readonly isPrimary: boolean
   readonly isLoading: boolean
   readonly maxmemory: number
@@ -27,6 +29,7 @@ export function readReport(info: RedisReply, appendFsync: RedisReply): ServerRep
     compatibleVersion: text('redis_version'),
     runId: text('run_id'),
     replicationId: text('master_replid'),
+    ...(/[^0]/.test(text('master_replid2')) && { isPromoted: true }),
     // Services behind a proxy may omit the role. If such a server is a replica, it rejects writes anyway.
     isPrimary: text('role') === 'master' || text('role') === '',
     isLoading: text('loading') === '1',

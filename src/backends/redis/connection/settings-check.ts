@@ -1,11 +1,12 @@
 /**
  * Checks that the server settings are safe for jobs. Opening the store fails on settings that lose jobs silently.
  * Settings that may lose jobs, or that turn out to be unsafe on a later connection, produce one warning per server. The
- * warning is repeated if the setting is fixed and then becomes unsafe again.
+ * warning is repeated if the setting is fixed and then becomes unsafe again. A restart or failover produces a warning
+ * if the settings do not protect acknowledged writes from it.
  */
 import { unsupported } from '../../shared/connection-errors.ts'
 import { addressOf, type RedisLocation } from './location.ts'
-import type { ServerReport } from './server-facts.ts'
+import { isSameServer, type ServerReport } from './server-facts.ts'
 
 export type Warn = (fields: Readonly<Record<string, unknown>>, message: string) => void
 
@@ -20,6 +21,7 @@ interface Problem {
 export class SettingsCheck {
   /** The problem codes that the last check found on each server. */
   private readonly problemsByServer = new Map<string, ReadonlySet<string>>()
+  private readonly reportsByServer = new Map<string, ServerReport>()
   private isOpened = false
 
   constructor(
@@ -38,9 +40,30 @@ export class SettingsCheck {
     const previousCodes = this.problemsByServer.get(server)
     const problems = findProblems([report], this.location, server)
     this.problemsByServer.set(server, new Set(problems.map(({ code }) => code)))
+    const previous = this.reportsByServer.get(server)
+    this.reportsByServer.set(server, report)
     if (!this.isOpened) return
+    const loss = possibleLoss(previous, report, this.location)
+    if (loss !== null) this.warn({ code: 'WRITES_MAY_BE_LOST', server }, `Redis at ${server} ${loss}`)
     for (const { code, fields, message } of problems) if (!previousCodes?.has(code)) this.warn(fields, message)
   }
+}
+
+const LOST = 'so it may have lost the latest jobs, results and events'
+const FAILED_OVER = `has failed over or was restored from a snapshot, ${LOST}; to make a failover safe, add waitReplicas=1 to the URL`
+const RESTARTED = `has restarted, ${LOST}; to make a restart safe, set 'appendonly yes' and 'appendfsync always'`
+
+/** Describes how the server may have lost writes since `previous`, which is undefined for a new node of a Cluster. */
+function possibleLoss(previous: ServerReport | undefined, now: ServerReport, location: RedisLocation): string | null {
+  if (previous !== undefined && isSameServer(previous, now)) return null
+  const { durability, waitReplicas } = location
+  if (durability === 'replicated' || now.facts.host === 'MemoryDB') return null
+  if (now.isPromoted) return waitReplicas > 0 ? null : FAILED_OVER
+  // The replication id alone also changes when the first replica connects.
+  if (previous === undefined || previous.runId === now.runId) return null
+  const { isAofEnabled, appendFsync } = previous.facts
+  const isSynced = durability === undefined ? isAofEnabled && appendFsync === 'always' : durability === 'always'
+  return isSynced ? null : RESTARTED
 }
 
 export function checkSettings(reports: readonly ServerReport[], location: RedisLocation, warn: Warn): void {
@@ -54,6 +77,8 @@ export function checkSettings(reports: readonly ServerReport[], location: RedisL
 
 const AOF_DISABLED =
   "has AOF persistence disabled, so a restart loses jobs; set 'appendonly yes' and 'appendfsync always' (or 'everysec'), or pass durability=always if the host persists writes by other means"
+const NEVER_SYNCED =
+  "never syncs its append-only file, so a machine crash can lose jobs; set 'appendfsync always' (or 'everysec')"
 const ELASTICACHE =
   'is ElastiCache, which loses jobs on a failure unless the cluster has durability enabled; if it does, pass durability=replicated (sync) or everysec (async), otherwise use MemoryDB'
 
@@ -81,13 +106,16 @@ function findProblems(reports: readonly ServerReport[], location: RedisLocation,
       isRefused: policy.startsWith('allkeys-') && !location.allowEviction,
     })
   }
-  const withoutAof = reports.find(({ facts }) => !facts.isAofEnabled && facts.host !== 'MemoryDB')
-  if (withoutAof !== undefined && location.durability === undefined) {
+  const unsynced = reports.find(
+    ({ facts }) => (!facts.isAofEnabled || facts.appendFsync === 'no') && facts.host !== 'MemoryDB',
+  )
+  if (unsynced !== undefined && location.durability === undefined) {
     const code = 'NO_PERSISTENCE'
+    const problem = unsynced.facts.isAofEnabled ? NEVER_SYNCED : AOF_DISABLED
     problems.push({
       code,
       fields: { code, server },
-      message: `Redis at ${server} ${withoutAof.facts.host === 'ElastiCache' ? ELASTICACHE : AOF_DISABLED}`,
+      message: `Redis at ${server} ${unsynced.facts.host === 'ElastiCache' ? ELASTICACHE : problem}`,
       isRefused: false,
     })
   }
