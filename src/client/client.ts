@@ -347,7 +347,7 @@ function createServices(platform: Platform) {
     enqueue: (job, input, enqueueOptions, added) => jobs.enqueue(job, input, enqueueOptions, added),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,
-    parents: (job) => parentsOf(job, backend),
+    parents: (job) => parentsOf(job, backend, warn),
   }
   const metricsContext = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }
   const metrics = createMetrics({ ...metricsContext, outputs, registry: options.metrics })

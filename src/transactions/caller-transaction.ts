@@ -28,6 +28,10 @@ export interface AsynchronousTransaction {
    */
   probe(): Promise<void> | null
   execute(text: string, values: TransactionValue[]): TransactionRows | PromiseLike<TransactionRows>
+  /** Set if `execute` still runs a statement after the transaction has ended, which then commits on its own. */
+  readonly canOutliveTransaction?: boolean
+  /** Set if the library accepts a statement while another is pending, and runs them in order. */
+  readonly isPipelined?: boolean
   /** Calls `listener` once after commit or rollback. Absent if the library does not report that. */
   readonly onEnd?: (listener: () => void) => void
 }

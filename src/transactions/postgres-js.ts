@@ -13,6 +13,8 @@ export function adaptPostgresJs(value: unknown): CallerTransaction | null {
   return {
     dialect: 'postgres',
     isSynchronous: false,
+    canOutliveTransaction: true,
+    isPipelined: true,
     requireOpen: () => {},
     probe: () => probe(async (text) => unsafe(text)),
     execute: async (text, values) => rowsOf(await unsafe(text, values)),

@@ -44,7 +44,7 @@ function adaptHandle(value: unknown): CallerTransaction | null {
   const requireOpen = (): void => {}
   if (handle.isSynchronous !== true) {
     const execute: TransactionHandle['execute'] = (text, values) => handle.execute(text, values)
-    return { dialect, isSynchronous: false, requireOpen, probe: () => null, execute }
+    return { dialect, isSynchronous: false, canOutliveTransaction: true, requireOpen, probe: () => null, execute }
   }
   const execute = (text: string, values: TransactionValue[]) => requireSynchronous(handle.execute(text, values))
   return { dialect, isSynchronous: true, requireOpen, execute }

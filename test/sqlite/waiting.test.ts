@@ -107,7 +107,7 @@ test("stores the dependencies of jobs enqueued in a caller's transaction when it
   const path = freshPath()
   const file = openStore({ path }, clock)
   const database = new Database(path)
-  const transactional = new SqliteTransactional({ path, namespace: 'test', readonly: false, clock })
+  const transactional = new SqliteTransactional({ path, namespace: 'test', readonly: false, clock, warn: () => {} })
   const enqueue = (one: ReturnType<typeof job>) =>
     awaitSteps(transactional.enqueue(one), async (text, values) => database.prepare(text).all(...values) as never[])
   database.exec('BEGIN IMMEDIATE')

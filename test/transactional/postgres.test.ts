@@ -4,6 +4,7 @@ import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { describeLibraries } from './library.suite.ts'
 import { openDatabase } from './postgres-fixture.ts'
 import { POSTGRES_LIBRARIES } from './postgres-libraries.ts'
+import { describeOutsideWrites } from './postgres-outside-write.suite.ts'
 import { describeSteps } from './postgres-step.suite.ts'
 
 let server: PostgresServer
@@ -20,5 +21,6 @@ afterAll(async () => {
 })
 
 describeLibraries('enqueueTx on PostgreSQL', POSTGRES_LIBRARIES, () => database.fixture())
+describeOutsideWrites(() => database.fixture())
 describeSteps('row', () => database.fixture())
 describeSteps('batch', () => database.fixture({ batch_lease: '1' }))

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { freshPath } from '../sqlite/support.ts'
 import { codeOf, rejection } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
+import { recordWarnings } from '../support/warnings.ts'
 
 const mail = defineJob('mail', { input: z.object({ to: z.string() }) })
 const slow = defineJob('slow', { input: z.string().refine(async () => true) })
@@ -39,6 +40,18 @@ describe('enqueueTx on a better-sqlite3 Database', () => {
     })()
     const id = (await job)?.id ?? ''
     expect(await hf.get(id)).toMatchObject({ input: { to: 'ada' } })
+  })
+
+  it.each([
+    ['NORMAL', [{ code: 'ASYNCHRONOUS_COMMIT', msg: expect.stringContaining('PRAGMA synchronous = FULL') }]],
+    ['FULL', []],
+  ])('warns once if a power failure can lose the commit: synchronous = %s', async (level, expected) => {
+    const { logger, warnings } = recordWarnings()
+    const client = await connect(`sqlite:${path}`, { logger })
+    db.pragma(`synchronous = ${level}`)
+    for (const to of ['ada', 'bob']) db.transaction(() => void client.enqueueTx(db, mail, { to }))()
+    await client.close()
+    expect([warnings, count('holdfast_job')]).toMatchObject([expected, 2])
   })
 
   it.each<[string, (hf: Holdfast, db: Database.Database) => unknown, string]>([

@@ -40,6 +40,12 @@ export const CHILDREN_PREVIEW = 25
  */
 export const POLL_BACKOFF = { firstMs: 2_000, longestMs: 3_600_000 } as const
 
+/**
+ * A store may stop following a completed replay's chain of failed sources after this many jobs, which bounds the time
+ * that an acknowledgement takes. `resolve_by_replay.lua` has the same limit.
+ */
+export const REPLAY_CHAIN_MAX = 100
+
 /** The maximum number of children in one reply entry. The rest follow after these have been notified. */
 export const CHILDREN_MAX = 500
 

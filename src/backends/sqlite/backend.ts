@@ -76,8 +76,8 @@ export class SqliteBackend implements Backend {
   private constructor(private readonly options: SqliteBackendOptions) {
     const isMemory = options.path === MEMORY_PATH
     this.capabilities = isMemory ? SQLITE_MEMORY_CAPABILITIES : SQLITE_CAPABILITIES
-    const { path, namespace, clock, readonly = false } = options
-    this.transactional = isMemory ? null : new SqliteTransactional({ path, namespace, clock, readonly })
+    const { path, namespace, clock, warn, readonly = false } = options
+    this.transactional = isMemory ? null : new SqliteTransactional({ path, namespace, clock, warn, readonly })
     this.longReads = isMemory ? null : new LongReads({ path, namespace })
   }
 

@@ -8,6 +8,7 @@ import { resolve } from 'node:path'
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import type { EnqueueResult, LeaseRef } from '../protocol/index.ts'
 import { enqueue } from '../sql/jobs/enqueue.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
@@ -32,15 +33,19 @@ export interface SqliteTransactionalOptions {
   readonly namespace: string
   readonly readonly: boolean
   readonly clock: Clock
+  readonly warn: Warn
 }
 
 /** Not every library reports the number of changed rows, but all of them return the rows of a RETURNING clause. */
 const RETURNING_CLAUSE = '\nRETURNING 1 AS written'
 const SELECT_MAIN_FILE = "SELECT file FROM pragma_database_list WHERE name = 'main'"
+const SELECT_SYNCHRONOUS = 'SELECT synchronous FROM pragma_synchronous'
+const SYNCHRONOUS_FULL = 2
 
 export class SqliteTransactional implements TransactionalEnqueue {
   readonly dialect = 'sqlite'
   private readonly path: string
+  private isDurabilityChecked = false
 
   constructor(private readonly options: SqliteTransactionalOptions) {
     this.path = resolve(options.path)
@@ -80,8 +85,19 @@ export class SqliteTransactional implements TransactionalEnqueue {
     }
     // @guard sqlite-transaction-checks-database
     this.requireSameFile(firstValue(yield { text: SELECT_MAIN_FILE, values: [] }))
+    if (!this.isDurabilityChecked) yield* this.checkDurability()
     // The namespace id is not cached, because the transaction that created the namespace may be rolled back.
     return { ns: yield* this.namespace(), now: Math.floor(this.options.clock.now()) }
+  }
+
+  /** Checks only the first transaction, so that the others need no extra statement. */
+  private *checkDurability(): TransactionSteps<void> {
+    this.isDurabilityChecked = true
+    if (Number(firstValue(yield { text: SELECT_SYNCHRONOUS, values: [] })) >= SYNCHRONOUS_FULL) return
+    this.options.warn(
+      { code: 'ASYNCHRONOUS_COMMIT', path: this.path },
+      `your connection to ${this.path} does not sync each commit to disk, so a power failure can lose the latest transactions with their jobs and events; run PRAGMA synchronous = FULL on it`,
+    )
   }
 
   private requireSameFile(file: unknown): void {

@@ -7,6 +7,7 @@ import { HoldfastError } from '../../core/errors.ts'
 import { heapBytesOf, PARENT_OUTPUT_BYTES_MAX } from '../../core/heap.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import type { ParentJob } from '../../definitions/dependencies.ts'
 import { createDependencies } from './parents.ts'
 import { eachJob } from './relatives.ts'
@@ -28,7 +29,11 @@ const UNTRACKED_BYTES = 64 * 1024
 const ADVICE =
   'Read the outputs one at a time with hf.result(id), using the ids in (await hf.get(ctx.jobId)).parents, or raise --max-old-space-size'
 
-export async function parentsOf(reader: ParentsReader, backend: BackendActor): Promise<readonly ParentJob[]> {
+export async function parentsOf(
+  reader: ParentsReader,
+  backend: BackendActor,
+  warn: Warn,
+): Promise<readonly ParentJob[]> {
   const {
     parents: ids = [],
     awaitsReplays,
@@ -47,16 +52,20 @@ export async function parentsOf(reader: ParentsReader, backend: BackendActor): P
       [...replayIds.values()].flatMap((id) => id ?? []),
       backend,
     )
-    return ids.map((id) => {
+    const missing: JobId[] = []
+    const parentJobs = ids.map((id): ParentJob => {
       const [parent, replayId] = [parents.get(id), replayIds.get(id)]
       const replay = replayId === undefined ? undefined : replays.get(replayId)
       const isLost = replayId === undefined ? awaitsReplays && parent === undefined : replay === undefined
       // A replay is retained only for the children that its source had when the replay was enqueued.
       if (isLost && !allowsMissingParents && !acceptsFailedParents) throw replayLost(reader.id, id)
+      if (parent === undefined || isLost || decoder.withoutOutput.has(replayId ?? id)) missing.push(id)
       if (parent === undefined) return { id, type: null, state: null, output: undefined, failure: null }
       if (replay === undefined) return parent
       return awaitsReplays ? replay : { ...parent, output: replay.output }
     })
+    if (missing.length > 0 && !allowsMissingParents) warnOfMissingOutputs(reader.id, missing, warn)
+    return parentJobs
   } catch (error) {
     decoder.release()
     throw error
@@ -66,6 +75,8 @@ export async function parentsOf(reader: ParentsReader, backend: BackendActor): P
 }
 
 class OutputDecoder {
+  /** The completed jobs whose output is not stored. The output of a handler that returns nothing is stored. */
+  readonly withoutOutput = new Set<JobId>()
   readonly #reader: ParentsReader
   #bytes = 0
   #reservation: Reservation | null = null
@@ -89,6 +100,7 @@ class OutputDecoder {
   }
 
   #decode({ id, type, state, output: encoded, lastFailure }: StoredJob): ParentJob {
+    if (state === 'completed' && encoded === null) this.withoutOutput.add(id)
     const output = encoded === null ? undefined : decodeValue(encoded)
     this.#bytes += heapBytesOf(output)
     if (this.#bytes > UNTRACKED_BYTES) this.#reserve()
@@ -130,6 +142,14 @@ function releaseUnused(current: ParentsReader['attempt']): void {
 
 function release(reservation: Reservation): void {
   if (reservations.delete(reservation)) reservedBytes -= reservation.bytes
+}
+
+/** This is not an error, because a handler that reads only the states of its parents still works. */
+function warnOfMissingOutputs(jobId: JobId, missing: readonly JobId[], warn: Warn): void {
+  warn(
+    { code: 'PARENT_OUTPUT_MISSING', job_id: jobId, parent_id: missing[0], parents: missing.length },
+    `ctx.parents() returned undefined for the output of ${missing[0]}, because that parent or its output has expired, was removed or could not be stored. Keep parents and their outputs until their children have finished`,
+  )
 }
 
 function replayLost(jobId: JobId, parent: JobId): HoldfastError {

@@ -17,6 +17,7 @@ import { withHookTrigger } from '../../core/hooks.ts'
 import { isCancelledWithParent, type JobDefinition, type JobId, type JobState } from '../../core/job.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { type EnqueueManyContext, storeJobs } from '../jobs/enqueue-many.ts'
 import { type ReplayContext, replayed } from '../jobs/replay.ts'
@@ -26,7 +27,7 @@ import { eachJob, readJobs } from './relatives.ts'
 import { retainParents } from './replay-parents.ts'
 import { placeReplays } from './replay-positions.ts'
 
-type Context = EnqueueManyContext & ReplayContext
+type Context = EnqueueManyContext & ReplayContext & { readonly warn: Warn }
 
 /** A further round is needed only while parents are still failing, so two are nearly always enough. */
 const ROUNDS_MAX = 10
@@ -162,6 +163,8 @@ class ReplayPlan {
     )
     const ids = [...new Set(dependencies.map(({ child }) => child))].filter((id) => !this.#next.has(id))
     const states = await readStates(ids, backend)
+    const missing = dependencies.find(({ parent, child }) => this.#failed.has(parent) && states.get(child) === null)
+    if (missing !== undefined) warnOfMissingChild(missing, this.#context.warn)
     // Cancellation spreads asynchronously. A child that has not been notified yet would be missed, and then cancelled.
     await dependencyResolver.deliver(dependencies.filter(({ child }) => states.get(child) === 'waiting'))
     const candidates = ids.filter((id) => states.get(id) === 'cancelled' || states.get(id) === 'waiting')
@@ -301,6 +304,13 @@ class ReplayPlan {
     for (const { id, after } of descendants) for (const parent of after?.parents ?? []) sets.get(parent)?.delete(id)
     return new Map([...sets].map(([id, set]) => [id, [...set]]))
   }
+}
+
+function warnOfMissingChild({ parent, child }: Dependency, warn: Warn): void {
+  warn(
+    { code: 'REPLAY_CHILD_MISSING', job_id: parent, child_id: child },
+    `the child ${child} of ${parent} is no longer stored, so neither it nor its descendants are replayed. If they were cancelled, enqueue them again, and raise keepCancelled`,
+  )
 }
 
 const sourceOf = ({ replayOf }: JobDefinition): JobId => replayOf as JobId

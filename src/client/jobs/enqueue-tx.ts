@@ -12,6 +12,7 @@ import type { EnqueueResult } from '../../backends/protocol/index.ts'
 import { awaitSteps, runSteps, type TransactionalEnqueue } from '../../backends/transactional.ts'
 import { type HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import {
   type AsynchronousTransaction,
@@ -20,6 +21,7 @@ import {
   requireDialect,
   type SynchronousTransaction,
 } from '../../transactions/caller-transaction.ts'
+import { warnIfOutsideTransaction } from '../../transactions/outside-write.ts'
 import { recogniseTransaction } from '../../transactions/recognise.ts'
 import { dependenciesOf, requireIds, withParents } from '../dependencies/parents.ts'
 import { type DefinitionContext, type EnqueueTarget, prepareJob, toTarget, validateJob } from './enqueue.ts'
@@ -29,6 +31,7 @@ export interface EnqueueTxContext {
   readonly definition: DefinitionContext
   readonly dependencyResolver: DependencyResolver
   readonly spans: SpanSwitch
+  readonly warn: Warn
 }
 
 export interface EnqueueTxRequest {
@@ -136,7 +139,7 @@ function prepareWithParents(
 }
 
 async function enqueueAsync(
-  { backend, definition, dependencyResolver, spans }: EnqueueTxContext,
+  { backend, definition, dependencyResolver, spans, warn }: EnqueueTxContext,
   caller: AsynchronousTransaction,
   request: EnqueueTxRequest,
   transaction: object,
@@ -155,6 +158,7 @@ async function enqueueAsync(
     })
     store.written?.(prepared, result, caller.onEnd ?? null)
     if (prepared.after !== undefined) caller.onEnd?.(() => dependencyResolver.register(dependenciesOf([prepared])))
+    await warnIfOutsideTransaction(caller, warn)
     return result
   } catch (error) {
     throw toHoldfastError(store, error)

@@ -76,7 +76,7 @@ async function planReplay(
   const startAt = runAt?.(index) ?? null
   const definition = { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) }
   const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
-  const job = await buildReplay(source, replayOptions, { backend, clock, definition })
+  const job = await buildReplay(source, replayOptions, { backend, clock, definition, warn })
   const inherited = await inheritedSteps(source.id, options, { backend, payloadBytesMax })
   warnOfResumeAfterHook(source, inherited, warn)
   return { ...job, ...inherited }

@@ -10,6 +10,7 @@ import { parseName } from '../../core/options/config.ts'
 import { replayMetadata } from '../../core/origin.ts'
 import { parseRunAt } from '../../core/time/instant.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
+import { type ChainContext, warnIfChildrenKeepWaiting } from '../dependencies/replay-chain.ts'
 import type { EnqueueManyContext } from './enqueue-many.ts'
 
 export interface ReplayContext extends Pick<EnqueueManyContext, 'backend'> {
@@ -21,11 +22,13 @@ export interface ReplayContext extends Pick<EnqueueManyContext, 'backend'> {
 export async function buildReplay(
   source: StoredJob,
   options: ReplayOptions,
-  context: ReplayContext,
+  context: ReplayContext & ChainContext,
 ): Promise<JobDefinition> {
   const replay = replayed(source, options, context)
   const children = await childrenOf(source, context.backend)
-  return children.length === 0 ? replay : { ...replay, children: [...children, ...(replay.children ?? [])] }
+  if (children.length === 0) return replay
+  await warnIfChildrenKeepWaiting({ source, queue: replay.queue, children }, context)
+  return { ...replay, children: [...children, ...(replay.children ?? [])] }
 }
 
 /** Copies the source's settings into a new job, and applies the replay options. */

@@ -10,8 +10,9 @@ import { HoldfastError } from '../../core/errors.ts'
 import type { UnplacedEvent } from '../../definitions/stream.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import type { AsynchronousTransaction, SynchronousTransaction } from '../../transactions/caller-transaction.ts'
+import { warnIfOutsideTransaction } from '../../transactions/outside-write.ts'
 import { throughTransaction, toHoldfastError, transactionalStore } from '../jobs/enqueue-tx.ts'
-import type { StreamLog } from './stream-log.ts'
+import type { StreamContext, StreamLog } from './stream-log.ts'
 
 interface Prepared {
   readonly log: StreamLog
@@ -24,10 +25,14 @@ type Positions = readonly TransactionalPublished[]
  * `prepare` validates the caller's arguments before anything is written. Errors are thrown inside an open synchronous
  * transaction, and are rejections otherwise.
  */
-export const publishTx = (backend: BackendActor, transaction: unknown, prepare: () => Prepared): Promise<Positions> =>
+export const publishTx = (
+  { backend, warn }: StreamContext,
+  transaction: unknown,
+  prepare: () => Prepared,
+): Promise<Positions> =>
   throughTransaction(backend, transaction, {
     writeSync: (caller) => traced(prepare(), (prepared) => publishSync(backend, caller, prepared)),
-    writeAsync: async (caller) => traced(prepare(), (prepared) => publishAsync(backend, caller, prepared)),
+    writeAsync: async (caller) => traced(prepare(), (prepared) => publishAsync({ backend, warn }, caller, prepared)),
   })
 
 const traced = <T>({ log, events }: Prepared, store: (prepared: Prepared) => T): T =>
@@ -58,7 +63,7 @@ function publishSync(backend: BackendActor, caller: SynchronousTransaction, prep
 }
 
 async function publishAsync(
-  backend: BackendActor,
+  { backend, warn }: Pick<StreamContext, 'backend' | 'warn'>,
   caller: AsynchronousTransaction,
   prepared: Prepared,
 ): Promise<Positions> {
@@ -78,6 +83,7 @@ async function publishAsync(
     }
     if (positions === null) throw noStream(event.stream)
     store.published?.(event, caller.onEnd ?? null)
+    await warnIfOutsideTransaction(caller, warn)
     return positions
   } catch (error) {
     throw toHoldfastError(store, error)

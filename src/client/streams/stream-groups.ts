@@ -11,6 +11,7 @@ import type {
 } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { parseInteger, parseName, show } from '../../core/options/config.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import {
   type EventPlace,
   type GroupInfo,
@@ -18,7 +19,7 @@ import {
   type StreamEvent,
   toStreamEvent,
 } from '../../definitions/stream.ts'
-import type { StreamLog } from './stream-log.ts'
+import type { StreamContext, StreamLog } from './stream-log.ts'
 
 /** The events that `readNext()` returns. */
 export interface EventBatch<Events = Record<string, unknown>> extends ReadonlyArray<StreamEvent<Events>> {
@@ -56,12 +57,14 @@ interface PartitionRead {
 export class StreamGroups {
   readonly #log: StreamLog
   readonly #backend: BackendActor
+  readonly #warn: Warn
   /** Caches the groups that are known to exist. */
   readonly #knownGroups = new Set<string>()
 
-  constructor(log: StreamLog, backend: BackendActor) {
+  constructor(log: StreamLog, { backend, warn }: StreamContext) {
     this.#log = log
     this.#backend = backend
+    this.#warn = warn
   }
 
   async read(reads: readonly { readonly partition: number; readonly after: number; readonly limit: number }[]) {
@@ -103,6 +106,11 @@ export class StreamGroups {
       positions.map(({ offset }, partition) => ({ partition, after: offset, limit: share })),
     )
     const missed = pages.reduce((sum, { after, read }) => sum + Math.max(0, read.first - 1 - after), 0)
+    if (missed > 0)
+      this.#warn(
+        { code: 'EVENTS_MISSED', stream: this.#log.name, group: name, events: missed },
+        'events were removed before they were consumed; read more often, or retain events for longer',
+      )
     const events = pages.map(({ read }) => [...read.events])
     let remaining = limit - events.reduce((sum, { length }) => sum + length, 0)
     for (const { partition, read } of pages) {
@@ -136,8 +144,8 @@ export class StreamGroups {
 
   async seek(name: string, to: 'start' | 'end' | EventPlace): Promise<void> {
     const group = parseName(name, 'group')
-    const partitions = await this.#log.open()
-    const partitionNumbers = Array.from({ length: partitions }, (_, partition) => partition)
+    // The cached partition count is outdated if another process has deleted and recreated the stream.
+    const partitionNumbers = [...(await this.#log.describe()).partitions.keys()]
     const targets =
       to === 'start' || to === 'end'
         ? partitionNumbers.map((partition) => ({ partition, offset: to }))

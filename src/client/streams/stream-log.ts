@@ -30,6 +30,8 @@ export class StreamLog {
   readonly #options: ParsedStream
   readonly #context: StreamContext
   #opening: Promise<number> | null = null
+  /** The partition count with which this process last published, until the stream is found to have another. */
+  #publishedCount: number | null = null
   #prunedAt = Number.NEGATIVE_INFINITY
   /** Counts publish calls, to distribute events without a key round-robin across the partitions. */
   #keylessHash: number
@@ -61,6 +63,12 @@ export class StreamLog {
     this.#opening = null
   }
 
+  /** Called after this client has deleted the stream. A new partition count then needs no warning. */
+  onDeleted(): void {
+    this.#publishedCount = null
+    this.forget()
+  }
+
   /** Registers the stream again, after it was found to be deleted. Returns its partition count. */
   reopen(): Promise<number> {
     this.forget()
@@ -72,6 +80,7 @@ export class StreamLog {
     if (this.name === FEED) await this.#requireFeed()
     const described = await this.#describe([{ stream: this.name, partitions, keep }])
     const storedCount = described.partitions.length
+    this.#warnIfRecreated(storedCount)
     if (partitions !== null && storedCount !== partitions)
       throw invalidArgument('partitions', `the stream ${this.name} has ${storedCount} partitions, not ${partitions}`, {
         stored: storedCount,
@@ -88,7 +97,21 @@ export class StreamLog {
 
   /** Reads the current state of the stream from the store, without creating the stream. */
   async find(): Promise<Stream | undefined> {
-    return (await this.#context.backend.ask('stream.describe', { changes: [], names: [this.name] })).streams[0]
+    const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: [this.name] })
+    if (streams[0] !== undefined && this.#warnIfRecreated(streams[0].partitions.length)) this.forget()
+    return streams[0]
+  }
+
+  /** The store accepts an event for any partition that exists, so only this comparison reveals an outdated count. */
+  #warnIfRecreated(partitions: number): boolean {
+    const previous = this.#publishedCount
+    if (previous === null || previous === partitions) return false
+    this.#publishedCount = null
+    this.#context.warn(
+      { code: 'STREAM_RECREATED', stream: this.name, partitions },
+      `the stream ${this.name} was deleted and now has ${partitions} partitions instead of ${previous}. Events that this process has published since then may be out of order for their keys. Stop the publishers before you delete a stream`,
+    )
+    return true
   }
 
   /** Like `find`, but creates the stream, also if it was deleted since it was opened. */
@@ -144,6 +167,7 @@ export class StreamLog {
         throw new HoldfastError('INVALID_STATE', problem, { details: { stream: this.name } })
       }
       positions.push(...stored)
+      if (this.#opening === opening) this.#publishedCount = partitionCount
     }
     this.applyRetention()
     return positions

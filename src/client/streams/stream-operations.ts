@@ -74,7 +74,7 @@ export class StreamOperations {
     const cached = this.#opened.get(key)
     if (cached !== undefined) return cached
     const log = new StreamLog(stream, parsed, this.#context)
-    const opened = { log, groups: new StreamGroups(log, this.#context.backend) }
+    const opened = { log, groups: new StreamGroups(log, this.#context) }
     this.#opened.set(key, opened)
     return opened
   }
@@ -108,19 +108,19 @@ export class StreamOperations {
 
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
   publishTx(transaction: unknown, stream: string, event: NewStreamEvent, options: PublishOptions = {}) {
-    const { backend, payloadBytesMax } = this.#context
+    const { payloadBytesMax } = this.#context
     const prepare = () => {
       const { log } = this.#open(stream, {})
       refuseFeed(log)
       checkPublishOptions(options)
       return { log, events: [prepareEvent({ ...event, ...options }, payloadBytesMax)] }
     }
-    return publishTx(backend, transaction, prepare).then(firstPosition)
+    return publishTx(this.#context, transaction, prepare).then(firstPosition)
   }
 
   publishManyTx(transaction: unknown, stream: string, events: readonly NewStreamEvent[]) {
-    const { backend, payloadBytesMax } = this.#context
-    return publishTx(backend, transaction, () => {
+    const { payloadBytesMax } = this.#context
+    return publishTx(this.#context, transaction, () => {
       const { log } = this.#open(stream, {})
       refuseFeed(log)
       return { log, events: prepareEvents(events, payloadBytesMax) }
@@ -158,7 +158,7 @@ export class StreamOperations {
       )
     refuseUnknown(options, DELETE_OPTIONS, 'options')
     const existed = await deleteStream(log, this.#context.backend, parseFlag(options.force, 'force'))
-    for (const opened of this.#opened.values()) if (opened.log.name === log.name) opened.log.forget()
+    for (const opened of this.#opened.values()) if (opened.log.name === log.name) opened.log.onDeleted()
     return existed
   }
 

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { codeOf, eventually, gate, rejection } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
+import { recordWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const EVENTS = [...'abcdefgh'].map((key) => ({ type: 'created', value: 'old', key }))
@@ -55,6 +56,32 @@ export function streamDeleteSuite({ capabilities, harness }: SuiteContext): void
       const [{ partitions = [] } = {}] = await hf.streams()
       expect([partitions.length, partitions.reduce((sum, { end }) => sum + end, 0)]).toEqual([2, length])
     }
+  })
+
+  it('warns a publisher that the stream was recreated with more partitions, and then uses them', async () => {
+    const { logger, warnings } = recordWarnings()
+    const [hf, other] = [await harness().connect(), await harness().connect({ logger })]
+    const orders = other.stream('orders')
+    await orders.publishMany(EVENTS)
+    await hf.deleteStream('orders')
+    const places = await hf.stream('orders', { partitions: 4 }).publishMany(EVENTS)
+    await orders.publishMany(EVENTS)
+    // A publisher makes the same check once a minute, when it applies retention.
+    await orders.prune()
+    expect(warnings).toMatchObject([{ code: 'STREAM_RECREATED', stream: 'orders', partitions: 4 }])
+    expect(await orders.publishMany(EVENTS)).toMatchObject(places.map(({ partition }) => ({ partition })))
+    await other.deleteStream('orders')
+    await orders.publishMany(EVENTS)
+    expect(warnings).toHaveLength(1)
+  })
+
+  it('seeks in every partition of a stream that another client has recreated', async () => {
+    const [hf, other] = [await harness().connect(), await harness().connect()]
+    await other.stream('orders').groups()
+    await hf.deleteStream('orders')
+    await hf.stream('orders', { partitions: 4 }).publishMany(EVENTS)
+    await other.stream('orders').seek('billing', 'end')
+    expect(await hf.stream('orders').lag('billing')).toBe(0)
   })
 
   it('refuses to delete a stream with an active consumer, and stops the consumer if forced', async () => {

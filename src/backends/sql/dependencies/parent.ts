@@ -5,7 +5,13 @@
  */
 import type { JobDefinition, JobId, TerminalState } from '../../../core/job.ts'
 import { isTrigger } from '../../../core/trigger.ts'
-import { CHILDREN_MAX, type Dependency, type FinishedParent, type WithFinishedParents } from '../../protocol/index.ts'
+import {
+  CHILDREN_MAX,
+  type Dependency,
+  type FinishedParent,
+  REPLAY_CHAIN_MAX,
+  type WithFinishedParents,
+} from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { freeKeys, type KeyedJobRow, releaseDeferred } from '../deduplication/stored-keys.ts'
 import { finishRow, type JobFinish } from '../jobs/finish.ts'
@@ -199,13 +205,11 @@ function parentRow({ id, to, isRemoval, output, ...jobFinish }: JobFinish): Row 
   }
 }
 
-/** A completed replay resolves its whole chain of sources. This is the longest chain that is followed. */
-const REPLAYS_MAX = 100
-
+/** A completed replay resolves its chain of sources. */
 function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
   const resolved: ParentRow[] = []
   let current = replay
-  for (let depth = 0; depth < REPLAYS_MAX; depth += 1) {
+  for (let depth = 0; depth < REPLAY_CHAIN_MAX; depth += 1) {
     const source = current.replay_of
     if (source === null || queueOf(source) !== queueOf(current.id)) break
     const [sourceRow] = yield* read<SourceRow>('parent_states', [{ id: source }])
