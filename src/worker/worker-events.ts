@@ -88,12 +88,12 @@ export interface SlotEventFields {
 }
 
 const EVENTS = new Set<string>([
-  'active',
   'completed',
   'failed',
   'retrying',
   'dead',
   'cancelled',
+  'active',
   'progress',
   'lost',
   'stalled',
