@@ -147,18 +147,20 @@ export interface Holdfast
   logs(id: JobId, options?: LogOptions): Promise<readonly LogLine[]>
   /**
    * Cancels a job. A job that is not running is cancelled immediately. If the job is running, Holdfast aborts its
-   * `ctx.signal`. With `force`, Holdfast also revokes the lease without waiting for the handler to stop. Rejects with
-   * JOB_NOT_FOUND if the job does not exist.
+   * `ctx.signal`. With `force`, Holdfast also revokes the lease without waiting for the handler to stop, and
+   * does the same to the job's attached sub-jobs. Rejects with JOB_NOT_FOUND if the job does not exist.
    */
   cancel(id: JobId, options?: { readonly force?: boolean }): Promise<'cancelled' | 'requested' | 'already_terminal'>
   /**
    * Deletes a job with its input, output, attempts, logs and idempotency key. Rejects with JOB_NOT_FOUND if the job
-   * does not exist, and with INVALID_STATE if it is running. Cancel a running job first.
+   * does not exist, and with INVALID_STATE if it is running or a failure hook still needs it. Cancel a running job
+   * first.
    */
   remove(id: JobId): Promise<void>
   /**
    * Deletes the jobs of a queue that match `options`, and returns how many were deleted. Each job is deleted with its
-   * data, as in `remove()`. Jobs are deleted in small batches. An interrupted purge can be repeated safely.
+   * data, as in `remove()`. Jobs are deleted in small batches. An interrupted purge can be repeated safely. A job
+   * that a failure hook still needs is kept, with the warning `PURGE_INCOMPLETE`.
    */
   purge(queue: string, options: PurgeOptions): Promise<number>
   /**
@@ -298,6 +300,7 @@ function createServices(platform: Platform) {
     definition,
     warn,
     unpin: (ids, count) => dependencyResolver.unpin(ids, count),
+    stopSubJobs: (id) => subJobs.tree.stop(id),
   })
   const cancelRunning = (id: JobId): void => {
     for (const runtime of runtimes) runtime.cancel(id)
@@ -307,6 +310,7 @@ function createServices(platform: Platform) {
   const subJobs = createSubJobs({
     ...{ backend, retention, definition, spans, checkTopics, cancelRunning, onFinished },
     unpin: (ids) => dependencyResolver.unpin(ids),
+    notify: (parents) => dependencyResolver.notify(parents),
   })
   const dependencyResolver: DependencyResolver = new DependencyResolver({
     backend,
@@ -317,7 +321,7 @@ function createServices(platform: Platform) {
   })
   const jobs = new JobOperations({
     ...{ namespace, backend, clock, results, feeds, outputs, retention, definition, cancelRunning, checkTopics },
-    ...{ dependencyResolver, spans, warn },
+    ...{ dependencyResolver, spans, timers, warn, payloadBytesMax, subJobTree: subJobs.tree },
   })
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({
@@ -363,7 +367,6 @@ function createServices(platform: Platform) {
     runtimes,
     metrics,
     definition,
-    hooks,
     feed: options.feed,
   }
 }
@@ -392,7 +395,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     progress: (id: JobId) => feeds.find(id),
     logs: (id: JobId, options?: LogOptions) => jobs.logs(id, options),
     cancel: (id: JobId, options?: { readonly force?: boolean }) => jobs.cancel(id, options),
-    remove: (id: JobId) => removeJob(id, { namespace, backend, results, hooks: services.hooks }),
+    remove: (id: JobId) => removeJob(id, { ...engine, results }),
     purge: (queue: string, options: PurgeOptions) => purgeJobs(engine, queue, options),
     replay: (id: JobId, options?: ReplayOptions) => jobs.replay(id, options),
     retryNow: (id: JobId) => jobs.retryNow(id),

@@ -9,11 +9,12 @@ import { polledCounts } from './cached-counts.ts'
 import { readChildIds, readLinkedJobs, readStates } from './dependencies/linked-jobs.ts'
 import { withForeignCalls } from './foreign-calls.ts'
 import { replayOnce } from './jobs/replay-once.ts'
+import type { ResumeContext } from './subjobs/replay-progress.ts'
 
 /** No job emits this many values, so a query from here returns no chunks. */
 const BEYOND_LAST_VALUE = 2 ** 31 - 1
 
-type Context = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax' | 'warn'>
+type Context = Pick<Engine, 'clock' | 'logger'> & ResumeContext
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
 export const finalizeClient = <Calls extends ClientMethods>(engine: Context, calls: Calls): Calls & DashboardClient =>
@@ -21,10 +22,10 @@ export const finalizeClient = <Calls extends ClientMethods>(engine: Context, cal
 
 export const dataSourceOf = (
   calls: ClientMethods,
-  { backend, clock, payloadBytesMax, warn }: Omit<Context, 'logger'>,
+  { backend, clock, ...resuming }: Omit<Context, 'logger'>,
 ): DataSource => ({
   ...calls,
-  replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax, warn }),
+  replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, ...resuming }),
   stepHeads: async (job) => (calls.capabilities.steps ? toRecords((await readHeads(job, backend)).steps) : []),
   linkedJobs: (ids) => readLinkedJobs(ids, backend),
   states: (ids) => readStates(ids, backend),

@@ -5,7 +5,7 @@
  */
 
 /**
- * - `hook`: enqueues the job's `onDead` or `onCancelled` job.
+ * - `hook`: enqueues the job's `onDead` or `onCancelled` job, once its attached sub-jobs have stopped.
  * - `subjob`: is registered on a sub-job. It starts the next sub-jobs and resumes the caller.
  * - `caller`: is registered on a caller, once per call. It cancels the call's unfinished sub-jobs.
  * - `output`: retains the job until its viewers have read the end of its live output.
@@ -19,6 +19,13 @@ export const TRIGGER_PREFIX = '~'
 export const triggerId = (kind: TriggerKind, argument = ''): string => `${TRIGGER_PREFIX}${kind}/${argument}`
 
 export const isTrigger = (id: string): boolean => id.startsWith(TRIGGER_PREFIX)
+
+/**
+ * A hook job is built from the record of its job, and the hook finds nested sub-jobs through the records of their
+ * callers. A store therefore refuses to delete a finished job while such a trigger is pending.
+ */
+export const needsRecord = (id: string): boolean =>
+  id.startsWith(triggerId('hook')) || id.startsWith(triggerId('caller'))
 
 /** `kind` is a plain string, because a later release may have stored a kind that this release does not know. */
 export function parseTrigger(id: string): { readonly kind: string; readonly argument: string } {

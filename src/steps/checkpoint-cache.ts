@@ -36,6 +36,8 @@ export interface NamedCheckpoints {
   readonly isLost?: boolean
   /** True if all sub-jobs of an `invoke` are enqueued. */
   readonly isEnqueued?: boolean
+  /** The progress that the sub-jobs of an `invoke` inherit in a replay. */
+  readonly progress?: Payload
 }
 
 export class CheckpointCache {
@@ -87,7 +89,11 @@ export class CheckpointCache {
       const { name, kind, outcome } = head
       const stored = this.#checkpointsByName.get(name)
       if (stored !== undefined && head.lost !== undefined) {
-        this.#checkpointsByName.set(name, { ...stored, isLost: head.lost })
+        this.#checkpointsByName.set(name, {
+          ...stored,
+          isLost: head.lost,
+          ...(head.holdsProgress && { progress: step.value }),
+        })
         this.#countBookkeeping(step.value)
         continue
       }

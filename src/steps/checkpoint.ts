@@ -34,6 +34,11 @@ export interface StepHead {
   readonly subJobs?: SubJobsHead
   /** Set in the checkpoint that repeats the start of an `invoke` once all of its sub-jobs are stored. */
   readonly isEnqueued?: true
+  /**
+   * Set in the checkpoint that repeats the start of an inherited `invoke` to hold the progress of its sub-jobs (see
+   * `sub-job-progress.ts`). That checkpoint also has `lost: false`, so that workers of 0.6.1 skip it.
+   */
+  readonly holdsProgress?: true
   /** The sub-job whose failure has failed an `invoke`, and the index of its input. */
   readonly failedSubJob?: { readonly id: JobId; readonly index: number }
 }

@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto'
 import { decodeValue } from '../backends/codec.ts'
 import type { StoredCheckpoint } from '../backends/protocol/index.ts'
-import type { JobId } from '../core/job.ts'
+import type { JobId, Payload } from '../core/job.ts'
 import { ulidOf } from '../core/random.ts'
 import { parseTrigger, triggerId } from '../core/trigger.ts'
 import { headOf, type SubJobsHead } from './checkpoint.ts'
@@ -32,6 +32,8 @@ export interface StoredCall {
   readonly head: SubJobsHead
   readonly group: Group
   readonly inherited: readonly InheritedResult[]
+  /** What the sub-jobs inherit in a replay (see `sub-job-progress.ts`). `describeCall` does not set it. */
+  readonly progress?: Payload | undefined
 }
 
 const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'

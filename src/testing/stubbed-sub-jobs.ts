@@ -46,6 +46,8 @@ export class StubbedSubJobs {
         settings: prepared.settings,
         count: prepared.count,
         validate: () => this.#host.holdTime(prepared.validate()),
+        // No sub-job is stored, and `rehearse` compares the inputs of the runs itself.
+        matches: async () => true,
         enqueue: async (call) => {
           await this.#host.holdTime(this.#runOnce(call, request.method, inputs))
           await resumeCaller(call.group)

@@ -51,6 +51,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   child_poll: 'SEARCH child USING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
   child_find: 'SEARCH child USING PRIMARY KEY (ns=? AND id=?)',
   dependency_pending: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=?)',
+  dependency_pending_trigger: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=? AND child>?)',
   dependency_due: 'SEARCH holdfast_child USING COVERING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
   parent_find: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   parent_expiring: 'SEARCH holdfast_parent USING INDEX holdfast_parent_leaving (ns=? AND look_at<?)',

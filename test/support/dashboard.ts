@@ -33,9 +33,9 @@ export interface Fixture {
 export function fixtureOn(backend: Backend): Fixture {
   const client = connectWith({ ...PLATFORM, backend, options: { logger: silent } })
   const engine = {
-    clock: systemClock,
-    payloadBytesMax: 2 ** 20,
+    ...PLATFORM,
     warn: () => {},
+    payloadBytesMax: 2 ** 20,
     backend: new BackendActor({ ...PLATFORM, backend }),
   }
   return { client, source: dataSourceOf(client, engine), store: backend }

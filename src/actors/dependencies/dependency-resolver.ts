@@ -79,7 +79,7 @@ export class DependencyResolver {
   #notified: Notified[] = []
   /** Parents that no child needs any more. The next `dependency.due` call lets retention delete them. */
   #unusedParents: UnusedParent[] = []
-  /** The triggers that have failed in this round, by job. They do not run again until the next `processDue`. */
+  /** The triggers that have failed in this round, by job. Only `notify` and `processDue` run them again. */
   readonly #failedTriggers = new Map<JobId, Set<string>>()
   readonly #dueWaiters = new Set<{ stepsLeft: number; readonly resolve: () => void }>()
   #isDue = false
@@ -115,6 +115,15 @@ export class DependencyResolver {
   /** Notifies these children now of the parents that have finished. Rejects if the store fails. */
   deliver(dependencies: readonly Dependency[]): Promise<void> {
     return this.#notifyIfFinished(dependencies)
+  }
+
+  /** Runs these triggers now, outside a round, and confirms those that succeed. Rejects if the store fails. */
+  async runTriggers(triggers: readonly FiredTrigger[]): Promise<void> {
+    const postponed = new Set(await this.#triggers.fire(triggers))
+    const notified = triggers.flatMap((each) =>
+      postponed.has(each) ? [] : [{ parent: each.parent, children: [each.child] }],
+    )
+    if (notified.length > 0) await this.#options.backend.ask('dependency.due', { notified, forget: [], limit: 0 })
   }
 
   /**
@@ -221,6 +230,7 @@ export class DependencyResolver {
         else notifications.push(this.#notificationFor(finished, child))
       }
     await this.#sendNotifications(notifications)
+    for (const { parent, child } of triggers) this.#failedTriggers.get(parent)?.delete(child)
     for (const { parent, child } of await this.#triggers.fire(triggers))
       this.#failedTriggers.set(parent, (this.#failedTriggers.get(parent) ?? new Set<string>()).add(child))
     this.#notified.push(...this.#withoutFailedTriggers(parents))

@@ -24,7 +24,7 @@ export interface Invocation {
   readonly name: string
   readonly method: InvokeMethod
   readonly isDetached: boolean
-  /** Called only if sub-jobs remain to be enqueued. Throws or rejects if the arguments are invalid. */
+  /** Called only if the call has no result yet. Throws or rejects if the arguments are invalid. */
   readonly prepare: () => PreparedSubJobs | Promise<PreparedSubJobs>
 }
 
@@ -75,12 +75,14 @@ export class SubJobCall {
     const { step, head } = earlier?.begin ?? {}
     if (step === undefined || head?.subJobs === undefined) return
     const inherited = decodeValue(step.value) as readonly InheritedResult[] | undefined
-    this.#call = describeCall(checkpoints.owner.job.id, name, head.subJobs, inherited ?? [])
+    const call = describeCall(checkpoints.owner.job.id, name, head.subJobs, inherited ?? [])
+    this.#call = { ...call, progress: earlier?.progress }
   }
 
   async run(): Promise<unknown> {
     const { checkpoints, earlier } = this.#parts
     const isEnqueued = this.#call !== null && earlier?.isEnqueued === true
+    if (isEnqueued) this.#warnIfInputsChanged(this.#parts.prepare)
     const call = isEnqueued && this.#call !== null ? this.#call : await this.#start()
     // The previous attempt may have died between the marker and its own check.
     if (isEnqueued && checkpoints.owner.job.attempt > 1 && call.group.size > 0) await this.#advance(call)
@@ -101,6 +103,7 @@ export class SubJobCall {
     const { type, queue, count } = call.head
     if (type !== subJobs.type || queue !== subJobs.queue || count !== subJobs.count)
       throw changedInputsError(name, call.head, subJobs)
+    this.#warnIfInputsChanged(() => prepared)
     if (call.group.size === 0) return call
     const firstTry = this.#begin(call).then(() => this.#enqueue(call, prepared))
     // Otherwise another result could let the handler return before its detached sub-jobs exist.
@@ -110,6 +113,24 @@ export class SubJobCall {
       retryAfterMs = await this.#enqueue(call, prepared)
     }
     return call
+  }
+
+  /**
+   * The handler pairs the results with its inputs by position. The check runs in the background, because a delay would
+   * change which wait wins a race. Its own failure does not affect the call.
+   */
+  #warnIfInputsChanged(prepare: Invocation['prepare']): void {
+    const call = this.#call
+    if (call === null || call.head.count < 2) return
+    const { env, job } = this.#parts.checkpoints.owner
+    const check = async (): Promise<void> => {
+      if (await (await prepare()).matches(call)) return
+      env.warn(
+        { code: 'SUB_JOB_INPUTS_CHANGED', job_id: job.id, step: call.name },
+        `the inputs of the step '${call.name}' differ from those of an earlier run, so its results may belong to other inputs. Compute the inputs in a step`,
+      )
+    }
+    check().catch(() => undefined)
   }
 
   async #prepare(): Promise<PreparedSubJobs> {

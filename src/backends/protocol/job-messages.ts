@@ -247,8 +247,11 @@ export interface ExpiredLease extends LeaseRef, Pick<ClaimedJob, 'attempt' | 'ma
 
 export type CancelOutcome = 'cancelled' | 'requested' | 'already_terminal' | 'not_found'
 export type PromoteOutcome = 'promoted' | 'invalid_state' | 'not_found'
-/** `running` means that the job was not removed and its attempt continues. */
-export type RemoveOutcome = 'removed' | 'running' | 'not_found'
+/**
+ * - `running`: the job was not removed, and its attempt continues.
+ * - `pending`: the job has finished, and was not removed because an unconfirmed trigger needs it (see `needsRecord`).
+ */
+export type RemoveOutcome = 'removed' | 'running' | 'pending' | 'not_found'
 
 /** A job record as a store returns it, with its values still encoded. */
 export interface StoredJob

@@ -230,7 +230,12 @@ export interface StoreProtocol {
   /** Removes jobs in the same way as `job.remove`. The last batch returns a null cursor. */
   'queue.purge': {
     request: Purge
-    reply: WithFinishedParents & { readonly removed: number; readonly cursor: string | null }
+    reply: WithFinishedParents & {
+      readonly removed: number
+      readonly cursor: string | null
+      /** The matching jobs for which `job.remove` would answer `pending`. Absent if there are none. */
+      readonly pending?: readonly JobId[]
+    }
   }
   /**
    * Removes up to `limit` finished jobs and outputs that exceed retention by age or count. Also promotes due jobs and

@@ -45,6 +45,7 @@ export const SHARED_STATEMENTS = [
   'dependency_list',
   'dependency_notified',
   'dependency_pending',
+  'dependency_pending_trigger',
   'due_promote',
   'due_queues',
   'event_drop',

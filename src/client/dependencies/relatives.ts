@@ -1,17 +1,23 @@
 /** Reads the parents and children of a job. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import type { StoredJob } from '../../backends/protocol/index.ts'
+import { childrenAfter } from '../../actors/kernel/store-reads.ts'
+import { CHILDREN_MAX, type StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDetail, JobId, JobRelative } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
+import { TRIGGER_PREFIX } from '../../core/trigger.ts'
 
 /** Records include inputs and outputs, so the size of a batch follows the size of the records read so far. */
 const READ = { firstJobs: 4, maxJobs: 20, bytes: 2 * 1024 * 1024 } as const
 
 /** Yields the jobs that exist, in order, and holds only one batch of them in memory. */
-export async function* eachJob(ids: readonly JobId[], backend: BackendActor): AsyncGenerator<StoredJob> {
+export async function* eachJob(
+  ids: readonly JobId[],
+  backend: BackendActor,
+  page: { readonly childrenAfter?: JobId } = {},
+): AsyncGenerator<StoredJob> {
   let largestBytes = 1
   for (let from = 0, size: number = READ.firstJobs; from < ids.length; ) {
-    const { jobs } = await backend.ask('job.get', { ids: ids.slice(from, from + size) })
+    const { jobs } = await backend.ask('job.get', { ids: ids.slice(from, from + size), ...page })
     for (const job of jobs) {
       if (job === null) continue
       largestBytes = Math.max(largestBytes, job.payload.length + (job.output?.length ?? 0))
@@ -19,6 +25,22 @@ export async function* eachJob(ids: readonly JobId[], backend: BackendActor): As
     }
     from += size
     size = Math.min(READ.maxJobs, Math.ceil(READ.bytes / largestBytes))
+  }
+}
+
+/** Yields the jobs that exist, each with the ids of all its triggers. */
+export async function* eachWithTriggers(
+  ids: readonly JobId[],
+  backend: BackendActor,
+): AsyncGenerator<readonly [StoredJob, readonly string[]]> {
+  for await (const job of eachJob(ids, backend, { childrenAfter: TRIGGER_PREFIX })) {
+    let page = job.children?.ids ?? []
+    const triggers = [...page]
+    while (page.length >= CHILDREN_MAX) {
+      page = await childrenAfter(job.id, page.at(-1) ?? '', backend)
+      triggers.push(...page)
+    }
+    yield [job, triggers]
   }
 }
 

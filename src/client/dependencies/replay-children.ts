@@ -22,12 +22,13 @@ import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { type EnqueueManyContext, storeJobs } from '../jobs/enqueue-many.ts'
 import { type ReplayContext, replayed } from '../jobs/replay.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
+import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import { createDependencies } from './parents.ts'
 import { eachJob, readJobs } from './relatives.ts'
 import { retainParents } from './replay-parents.ts'
 import { placeReplays } from './replay-positions.ts'
 
-type Context = EnqueueManyContext & ReplayContext & { readonly warn: Warn }
+type Context = EnqueueManyContext & ReplayContext & ResumeContext
 
 /** A further round is needed only while parents are still failing, so two are nearly always enough. */
 const ROUNDS_MAX = 10
@@ -54,18 +55,7 @@ export async function replayWithChildren(
     if (replay.steps === undefined) return jobs
     const all: JobDefinition[] = []
     for (const job of jobs)
-      all.push(
-        job.steps
-          ? job
-          : {
-              ...job,
-              ...(await inheritedSteps(
-                sourceOf(job),
-                { resume: true },
-                { backend: context.backend, payloadBytesMax: context.definition.payloadBytesMax },
-              )),
-            },
-      )
+      all.push(job.steps ? job : { ...job, ...(await inheritedSteps(sourceOf(job), { resume: true }, context)) })
     return all
   }
   const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> => {

@@ -2,15 +2,16 @@
  * Enqueues the `onDead` or `onCancelled` job of a finished job. The store retains the finished job and reports its
  * trigger until these steps have succeeded, each of which is idempotent:
  *
- * 1. Enqueue the hook job, with a derived id and a deduplication key.
- * 2. Register `HOOK_ENQUEUED_MARKER` on the finished job.
- * 3. Unpin the finished job, so that retention applies to it.
+ * 1. Wait until the job's attached sub-jobs have stopped, so that the hook can undo all of their work.
+ * 2. Enqueue the hook job, with a derived id and a deduplication key.
+ * 3. Register `HOOK_ENQUEUED_MARKER` on the finished job.
+ * 4. Unpin the finished job, so that retention applies to it.
  */
 
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
-import { isWrapped, requireReadable, unreadableError } from '../../backends/value/envelope.ts'
+import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import {
   BEFORE_HOOK_TRIGGERS,
   type DueHook,
@@ -27,6 +28,8 @@ export interface HookTriggerContext extends HookJobContext {
   readonly backend: BackendActor
   /** Unpins the jobs that have no more than `triggerCount` children and triggers. */
   readonly unpin: (ids: readonly JobId[], triggerCount: number) => void
+  /** Cancels the attached sub-jobs of a job at every depth. Returns true if all of them have stopped. */
+  readonly stopSubJobs: (id: JobId) => Promise<boolean>
 }
 
 /** The batch is small because job records include their inputs. */
@@ -47,12 +50,6 @@ export class HookTrigger implements TriggerHandler {
     for (const ids of chunksOf([...failed], () => 1, { size: BATCH_SIZE }))
       for (const { id } of await this.#enqueuePending(ids)) postponed.add(id)
     return triggers.filter(({ parent }) => postponed.has(parent))
-  }
-
-  /** Enqueues a pending hook job. Throws VALUE_UNREADABLE if only a process with the key can build the hook job. */
-  async enqueueBeforeRemoval(id: JobId): Promise<void> {
-    const [postponed] = await this.#enqueuePending([id])
-    if (postponed !== undefined) requireReadable(postponed.payload)
   }
 
   /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was postponed. */
@@ -82,9 +79,13 @@ export class HookTrigger implements TriggerHandler {
     return sources.filter((_, index) => !isStored[index])
   }
 
-  /** Returns false if the queue rejected the hook job, or if this process cannot decode the input to copy. */
+  /** Returns false if a sub-job still runs, the queue rejected the hook job, or the input cannot be decoded here. */
   async #enqueue(source: StoredJob, hook: DueHook): Promise<boolean> {
     const { backend, warn } = this.#context
+    // The triggers of a caller sort before the listed page, so only the count includes them.
+    const mayBeCaller = (source.children?.count ?? 0) > (source.children?.ids.length ?? 0)
+    // @guard hook-waits-for-sub-jobs
+    if (mayBeCaller && !(await this.#context.stopSubJobs(source.id))) return false
     if (isWrapped(source.payload)) {
       const { code, message } = unreadableError(source.payload)
       warn(

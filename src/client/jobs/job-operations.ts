@@ -9,7 +9,6 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../../core/job.ts'
 import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
-import type { Warn } from '../../core/telemetry.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest, JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
 import type { Middleware } from '../../definitions/middleware.ts'
@@ -27,6 +26,8 @@ import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
+import type { ResumeContext } from '../subjobs/replay-progress.ts'
+import type { SubJobTree } from '../subjobs/sub-job-tree.ts'
 import { addMiddleware, prepareJob, toTarget, validateJob } from './enqueue.ts'
 import { accepted } from './enqueue-errors.ts'
 import { type EnqueueManyContext, enqueueMany } from './enqueue-many.ts'
@@ -38,12 +39,12 @@ import { type LogOptions, parseLogQuery, toLogLine } from './job-logs.ts'
 import { toDetail, toRecord } from './job-record.ts'
 import { buildReplay } from './replay.ts'
 
-export interface JobOperationsContext extends EnqueueManyContext {
+export interface JobOperationsContext extends EnqueueManyContext, ResumeContext {
+  readonly subJobTree: SubJobTree
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds
   readonly outputs: OutputReader
   readonly clock: Clock
-  readonly warn: Warn
   readonly retention: Retention
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
@@ -193,6 +194,7 @@ export class JobOperations {
     if (outcome === 'not_found') throw this.#notFound(id)
     if (outcome === 'requested' || (outcome === 'cancelled' && force)) cancelRunning(id)
     if (outcome === 'cancelled') results.notify(id)
+    if (force) await this.#context.subJobTree.stop(id, true)
     return outcome
   }
 
@@ -212,8 +214,7 @@ export class JobOperations {
         details: { jobId: id, state: source.state },
       })
     }
-    const { backend, definition } = this.#context
-    const steps = await inheritedSteps(id, options, { backend, payloadBytesMax: definition.payloadBytesMax })
+    const steps = await inheritedSteps(id, options, this.#context)
     const replay = await buildReplay(source, options, this.#context)
     const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
     warnOfResumeAfterHook(source, rootReplay, this.#context.warn)

@@ -1,12 +1,15 @@
 /** Deletes jobs and all their data before retention would: one job by id, or the jobs of a queue by state and age. */
-import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import type { Reply } from '../../backends/protocol/index.ts'
+import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
+import { readStates } from '../../actors/kernel/store-reads.ts'
+import type { RemoveOutcome, Reply, WithFinishedParents } from '../../backends/protocol/index.ts'
+import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import type { JobId, JobState } from '../../core/job.ts'
+import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { parseName, refuseUnknown } from '../../core/options/config.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
+import { needsRecord, type TriggerKind, triggerId } from '../../core/trigger.ts'
 import type { Engine } from '../../worker/engine.ts'
-import type { HookTrigger } from '../hooks/hook-trigger.ts'
+import { eachWithTriggers, readJobs } from '../dependencies/relatives.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 import { isJobId } from './job-id.ts'
@@ -27,36 +30,68 @@ const PURGE_OPTIONS = new Set(['state', 'olderThan'])
 /** Jobs per store call. Each call blocks other clients for a few milliseconds. */
 const PURGE_BATCH_SIZE = 200
 
-export interface RemovalContext {
-  readonly namespace: string
-  readonly backend: BackendActor
-  readonly results: ResultWaiters
-  readonly hooks: HookTrigger
-}
+type Context = Pick<Engine, 'namespace' | 'backend' | 'dependencyResolver' | 'warn'>
 
-const isFailed = (state: JobState | null | undefined): boolean => state === 'dlq' || state === 'cancelled'
+const PENDING_CAUSES =
+  "A hook waits until the job's sub-jobs have stopped, and until its queue's enqueueRate accepts it"
 
-export async function removeJob(id: JobId, { namespace, backend, results, hooks }: RemovalContext): Promise<void> {
+export async function removeJob(id: JobId, context: Context & { readonly results: ResultWaiters }): Promise<void> {
+  const { namespace, backend, results } = context
   if (!isJobId(id)) throw notFound(id, namespace)
   // Check first that the job exists, because a resend after a lost reply reports `not_found` for a job that it
   // removed.
   const { states } = await backend.ask('job.states', { ids: [id] })
-  // A hook job is built from the job's record, so a job that has just failed must get it before the record is deleted.
-  if (isFailed(states[0])) await hooks.enqueueBeforeRemoval(id)
-  const { outcomes } = await backend.ask('job.remove', { ids: [id] })
-  if (outcomes[0] === 'running') {
+  const reply = await backend.ask('job.remove', { ids: [id] })
+  const [outcome] = reply.outcomes[0] === 'pending' ? await removeAfterTriggers([id], context) : reply.outcomes
+  if (outcome === 'running') {
     const problem = 'the job is running; cancel it first, with force if its handler does not stop, then remove it'
     throw invalidState(problem, { jobId: id, state: 'running' })
   }
-  if (outcomes[0] === 'not_found' && states[0] === null) throw notFound(id, namespace)
+  if (outcome === 'pending') {
+    const job = (await readJobs([id], backend)).get(id)
+    // Only a process that can decode the input can build the hook job.
+    if (job !== undefined) requireReadable(job.payload)
+    const problem = `a pending failure hook needs the job. ${PENDING_CAUSES}. Remove the job later, or cancel it with force to stop its sub-jobs`
+    throw invalidState(problem, { jobId: id, state: job?.state })
+  }
+  if (outcome === 'not_found' && states[0] === null) throw notFound(id, namespace)
   results.notify(id)
+  await warnIfUnfinished(reply, context)
 }
 
-export async function purgeJobs(
-  { backend, dependencyResolver }: Pick<Engine, 'backend' | 'dependencyResolver'>,
-  name: string,
-  options: Partial<PurgeOptions> = {},
-): Promise<number> {
+/** Runs the triggers for which the store has kept these finished jobs, and tries again to remove the jobs. */
+async function removeAfterTriggers(ids: readonly JobId[], context: Context): Promise<readonly RemoveOutcome[]> {
+  const { backend, dependencyResolver } = context
+  const fired: FiredTrigger[] = []
+  for await (const [{ id: parent, state }, triggers] of eachWithTriggers(ids, backend))
+    if (isTerminal(state)) fired.push(...triggers.filter(needsRecord).map((child) => ({ parent, child, state })))
+  await dependencyResolver.runTriggers(fired)
+  return (await backend.ask('job.remove', { ids })).outcomes
+}
+
+/** A store reports the triggers of an unfinished job that it has deleted, as if the job had been cancelled. */
+async function warnIfUnfinished(
+  { finishedParents = [] }: WithFinishedParents,
+  { backend, warn }: Context,
+): Promise<void> {
+  const affected = finishedParents.filter(({ children, isResolvedByReplay }) => {
+    const has = (kind: TriggerKind): boolean => children.some((child) => child.startsWith(triggerId(kind)))
+    return !isResolvedByReplay && (has('hook') || (has('subjob') && has('caller')))
+  })
+  // A reply may also report jobs that another call has finished.
+  const states = await readStates(
+    affected.map(({ parent }) => parent),
+    backend,
+  )
+  const ids = [...states.keys()].filter((id) => states.get(id) === null)
+  if (ids.length === 0) return
+  warn(
+    { code: 'UNFINISHED_JOB_DELETED', job_id: ids[0], count: ids.length },
+    'a job was deleted before it had finished, so its failure hooks do not run, and no hook waits for its sub-jobs. Cancel such a job before you delete it',
+  )
+}
+
+export async function purgeJobs(context: Context, name: string, options: Partial<PurgeOptions> = {}): Promise<number> {
   const queue = parseName(name, 'queue')
   refuseUnknown(options, PURGE_OPTIONS, 'options')
   if (options.state === undefined)
@@ -64,16 +99,24 @@ export async function purgeJobs(
   const states = parseStates(options.state)
   if (states.includes('running')) throw invalidState('state: running jobs cannot be removed; cancel them first')
   const olderThanMs = options.olderThan === undefined ? 0 : parseDuration(options.olderThan, 'olderThan')
-  // Enqueue the pending hook jobs first, as `removeJob` does.
-  if (states.some(isFailed)) await dependencyResolver.processDue()
   let removed = 0
+  const keptIds: JobId[] = []
   let cursor: string | null = null
   do {
     const request = { queue, states, olderThanMs, limit: PURGE_BATCH_SIZE, cursor }
-    const reply: Reply<'queue.purge'> = await backend.ask('queue.purge', request)
-    removed += reply.removed
+    const reply: Reply<'queue.purge'> = await context.backend.ask('queue.purge', request)
+    await warnIfUnfinished(reply, context)
+    const { pending = [] } = reply
+    const outcomes = pending.length === 0 ? [] : await removeAfterTriggers(pending, context)
+    removed += reply.removed + outcomes.filter((outcome) => outcome === 'removed').length
+    keptIds.push(...pending.filter((_, index) => outcomes[index] === 'pending'))
     cursor = reply.cursor
   } while (cursor !== null)
+  if (keptIds.length > 0)
+    context.warn(
+      { code: 'PURGE_INCOMPLETE', queue, job_id: keptIds[0], count: keptIds.length },
+      `the purge kept ${keptIds.length} job(s) that a pending failure hook needs. ${PENDING_CAUSES}. Purge again later`,
+    )
   return removed
 }
 

@@ -14,11 +14,12 @@ import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
 import { warnOfResumeAfterHook } from '../hooks/resume-warning.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
+import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
 import { buildReplay } from './replay.ts'
 
-type Context = Pick<Engine, 'backend' | 'clock' | 'payloadBytesMax' | 'warn'>
+type Context = Pick<Engine, 'clock'> & ResumeContext
 
 /** The batch is small because job records include their inputs and outputs. */
 const BATCH_SIZE = 50
@@ -68,8 +69,9 @@ async function skipEarlierReplays(
 async function planReplay(
   source: StoredJob | undefined,
   { mark, askedAt, runAt, index, ...options }: ReplayOnceOptions & { readonly index: number },
-  { backend, clock, payloadBytesMax, warn }: Context,
+  context: Context,
 ): Promise<PlannedReplay> {
+  const { backend, clock, payloadBytesMax, warn } = context
   if (source === undefined) return 'gone'
   if (!isTerminal(source.state)) return 'open'
   const usesSharedMark = askedAt !== undefined && source.state === 'dlq'
@@ -77,7 +79,7 @@ async function planReplay(
   const definition = { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) }
   const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
   const job = await buildReplay(source, replayOptions, { backend, clock, definition, warn })
-  const inherited = await inheritedSteps(source.id, options, { backend, payloadBytesMax })
+  const inherited = await inheritedSteps(source.id, options, context)
   warnOfResumeAfterHook(source, inherited, warn)
   return { ...job, ...inherited }
 }

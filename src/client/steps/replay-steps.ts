@@ -13,8 +13,8 @@ import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { headOf, headText, isReceipts } from '../../steps/checkpoint.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from '../../steps/sub-jobs.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
-import type { ResultsContext } from '../subjobs/group-results.ts'
 import { adaptInheritedCalls } from '../subjobs/replay-calls.ts'
+import { ProgressReader, type ResumeContext } from '../subjobs/replay-progress.ts'
 
 /** How many names an error lists. */
 const NAMES_MAX = 20
@@ -22,7 +22,7 @@ const NAMES_MAX = 20
 export async function inheritedSteps(
   source: JobId,
   { fromStep, resume }: ReplayOptions,
-  context: ResultsContext,
+  context: ResumeContext,
 ): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
   const { backend } = context
   const isResumed = parseFlag(resume, 'resume')
@@ -32,7 +32,8 @@ export async function inheritedSteps(
   // Receipts record the enqueues inside a step. They are keyed by the id of the source, so the replay cannot use them.
   const checkpoints = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const selected = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
-  const inherited = await adaptInheritedCalls(source, selected, context)
+  const reader = new ProgressReader(context, (subJob) => inheritedSteps(subJob, { resume: true }, context))
+  const inherited = await adaptInheritedCalls(source, selected, reader)
   const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: COPIED_EPOCH })
   return {
     steps: inherited.map((step) => ({ number: step.number, head: inheritedHead(step), value: step.value })),

@@ -1,8 +1,10 @@
 /** Builds and stores the sub-jobs of one call. Any run of the caller may repeat this, because their ids are fixed. */
+import { isDeepStrictEqual } from 'node:util'
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { traced } from '../../actors/kernel/spans.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { PreparedSubJobs, SubJobRequest } from '../../actors/steps/sub-job-service.ts'
+import { decodeValue } from '../../backends/codec.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
@@ -10,7 +12,9 @@ import { refuseUnknown } from '../../core/options/config.ts'
 import { withOrigin } from '../../core/origin.ts'
 import { type InvokeSettings, UNAVAILABLE_OPTIONS, withInputIndex } from '../../core/steps/invoke-arguments.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
-import { groupTrigger, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
+import { decodeProgress, restoreSubJob } from '../../steps/sub-job-progress.ts'
+import { groupTrigger, idsInInputOrder, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
+import { eachJob } from '../dependencies/relatives.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import {
   addMiddleware,
@@ -28,6 +32,8 @@ export type GroupEnqueueContext = Pick<EnqueueManyContext, 'backend' | 'definiti
 const isAvailable = (option: string): boolean => !UNAVAILABLE_OPTIONS.includes(option)
 const SHARED_OPTIONS = [...ENQUEUE_OPTIONS, 'settle', 'detached'].filter(isAvailable)
 const VALID_OPTIONS = { invoke: new Set(SHARED_OPTIONS), invokeMany: new Set([...SHARED_OPTIONS, 'concurrency']) }
+/** Inputs that are added, removed or reordered move the others too, so a sample finds nearly every such change. */
+const COMPARED_INPUTS_MAX = 20
 
 export class GroupEnqueue implements PreparedSubJobs {
   readonly settings: InvokeSettings
@@ -84,13 +90,30 @@ export class GroupEnqueue implements PreparedSubJobs {
     return traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
   }
 
-  #build({ group, inherited }: StoredCall): readonly JobDefinition[] {
+  async matches(call: StoredCall): Promise<boolean> {
+    if (this.count !== call.head.count) return false
+    const stride = Math.ceil(this.count / COMPARED_INPUTS_MAX)
+    const ids = idsInInputOrder(call)
+    for await (const { id, payload } of eachJob(
+      ids.filter((_, index) => index % stride === 0),
+      this.#context.backend,
+    )) {
+      const current = this.#entries[ids.indexOf(id)]?.job.payload ?? ''
+      if (!isDeepStrictEqual(decodeValue(payload), decodeValue(current))) return false
+    }
+    return true
+  }
+
+  #build({ group, inherited, progress }: StoredCall): readonly JobDefinition[] {
     const inheritedIndexes = new Set(inherited.map(([index]) => index))
     const trigger = groupTrigger('subjob', group)
     const after = { parents: [trigger], onFailure: 'run' } as const
+    const saved = decodeProgress(progress)
     return this.#entries
-      .filter((_, index) => !inheritedIndexes.has(index))
-      .map(({ job }, position) => ({
+      .flatMap(({ job }, index) =>
+        inheritedIndexes.has(index) ? [] : [{ ...job, ...restoreSubJob(saved.get(index)) }],
+      )
+      .map((job, position) => ({
         ...job,
         id: subJobId(group, position),
         metadata: withOrigin(job.metadata, { invokedBy: group.caller }),

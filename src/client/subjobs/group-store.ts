@@ -3,8 +3,9 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { Merger, resultReader } from '../../actors/kernel/merger.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
-import type { Dependency, NewSignal, ParentNotification } from '../../backends/protocol/index.ts'
+import type { Dependency, NewSignal, ParentNotification, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
+import { BEFORE_HOOK_TRIGGERS } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
@@ -21,14 +22,17 @@ export interface GroupStoreContext {
 }
 
 const BATCH_SIZE = 500
+/** The batch is small because job records include their inputs. */
+const RECORDS_BATCH_SIZE = 20
 
 /** `call` must return one result per item. */
 function batched<Item, Result>(
   call: (items: readonly Item[]) => Promise<readonly Result[]>,
+  size = BATCH_SIZE,
 ): (items: readonly Item[]) => Promise<readonly Result[]> {
   const merger = new Merger<readonly Item[], readonly Result[]>({
     inFlightMax: 1,
-    sizeMax: BATCH_SIZE,
+    sizeMax: size,
     waitingMax: Number.POSITIVE_INFINITY,
     size: ({ length }) => length,
     join: (requests) => requests.flat() as readonly Item[],
@@ -40,7 +44,7 @@ function batched<Item, Result>(
   })
   return async (items) => {
     const results: Result[] = []
-    for (const batch of chunksOf(items, () => 1, { size: BATCH_SIZE })) results.push(...(await merger.send(batch)))
+    for (const batch of chunksOf(items, () => 1, { size })) results.push(...(await merger.send(batch)))
     return results
   }
 }
@@ -48,6 +52,11 @@ function batched<Item, Result>(
 export class GroupStore {
   readonly #context: GroupStoreContext
   readonly #states = batched(async (ids: readonly JobId[]) => (await this.#backend.ask('job.states', { ids })).states)
+  readonly #get = batched(
+    async (ids: readonly JobId[]) =>
+      (await this.#backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })).jobs,
+    RECORDS_BATCH_SIZE,
+  )
   readonly #signal = batched(
     async (signals: readonly NewSignal[]) => (await this.#backend.ask('job.signal', { signals })).outcomes,
   )
@@ -72,6 +81,11 @@ export class GroupStore {
   async states(ids: readonly JobId[]): Promise<States> {
     const states = await this.#states(ids)
     return new Map(ids.map((id, index) => [id, states[index] ?? null]))
+  }
+
+  /** The `children` of the returned job are its hook triggers, followed by the few triggers that sort after them. */
+  async withHookTriggers(id: JobId): Promise<StoredJob | null> {
+    return (await this.#get([id]))[0] ?? null
   }
 
   /** Returns false if the caller has finished or is missing. The store then never reports the trigger. */
@@ -99,15 +113,19 @@ export class GroupStore {
     return heads.some(({ isEnqueued, signal }) => isEnqueued === true && signal === groupSignal(group))
   }
 
-  async cancel(group: Group, allIds: readonly JobId[]): Promise<void> {
+  /** Returns false if one of the jobs is still running. */
+  async cancel(group: Group, allIds: readonly JobId[], force = false): Promise<boolean> {
     const { retention, cancelRunning, onFinished } = this.#context
     const retentionMs = retentionIn(retention, queueOf(group.idPrefix)).cancelledMs
+    let haveStopped = true
     for (const ids of chunksOf(allIds, () => 1, { size: BATCH_SIZE })) {
-      const { outcomes } = await this.#backend.ask('job.cancel', { ids, force: false, retentionMs })
+      const { outcomes } = await this.#backend.ask('job.cancel', { ids, force, retentionMs })
+      haveStopped &&= !outcomes.includes('requested')
       for (const [index, id] of ids.entries()) {
-        if (outcomes[index] === 'requested') cancelRunning(id)
+        if (outcomes[index] === (force ? 'cancelled' : 'requested')) cancelRunning(id)
         if (outcomes[index] === 'cancelled') onFinished(id)
       }
     }
+    return haveStopped
   }
 }

@@ -1,6 +1,7 @@
 /**
  * The triggers of sub-jobs and their callers (see `core/trigger.ts`). When a sub-job finishes, its trigger starts the
- * next sub-jobs and resumes the caller. When a caller finishes, its trigger cancels the unfinished sub-jobs.
+ * next sub-jobs and resumes the caller. When a caller finishes, its trigger cancels the unfinished sub-jobs. If a job
+ * further up has a hook, that trigger stays pending until they have stopped, so that the store keeps the caller.
  *
  * A sub-job's trigger also pins the job until its caller has completed or is deleted. Until then, the caller or a
  * replay of it may need the output, and a repeated enqueue must find the id.
@@ -11,6 +12,7 @@ import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
 import { GroupScan, type States } from './group-scan.ts'
 import type { GroupStore } from './group-store.ts'
+import type { SubJobTree } from './sub-job-tree.ts'
 
 /** The number of groups whose scan one client caches. */
 const SCANS_MAX = 1_000
@@ -21,8 +23,9 @@ const needsSubJobs = (callerState: JobState | null = null): boolean =>
 
 export class GroupTriggers {
   readonly #store: GroupStore
+  readonly #tree: SubJobTree
   readonly #unpin: (ids: readonly JobId[]) => void
-  /** Least recently used first. The dependency resolver runs one handler at a time, so no scan is used concurrently. */
+  /** Least recently used first. Only the dependency resolver's round advances a scan, one handler at a time. */
   readonly #scans = new Map<string, GroupScan>()
 
   readonly subjob: TriggerHandler = {
@@ -38,11 +41,19 @@ export class GroupTriggers {
   }
 
   readonly caller: TriggerHandler = {
-    fire: (triggers) => this.#forEachGroup(triggers, 'child', (group, fired) => this.#onCallerFinished(group, fired)),
+    fire: async (triggers) => {
+      await this.#forEachGroup(triggers, 'child', (group, fired) => this.#onCallerFinished(group, fired))
+      const callers = [...new Set(triggers.map(({ parent }) => parent))]
+      const isNeeded = await Promise.all(callers.map((id) => this.#tree.isNeededByHook(id)))
+      const stopping = new Set<JobId>()
+      for (const [index, id] of callers.entries()) if (isNeeded[index] && !(await this.#tree.stop(id))) stopping.add(id)
+      return triggers.filter(({ parent }) => stopping.has(parent))
+    },
   }
 
-  constructor(store: GroupStore, unpin: (ids: readonly JobId[]) => void) {
+  constructor(store: GroupStore, tree: SubJobTree, unpin: (ids: readonly JobId[]) => void) {
     this.#store = store
+    this.#tree = tree
     this.#unpin = unpin
   }
 
@@ -92,6 +103,7 @@ export class GroupTriggers {
     const callerState = await this.#advance(group, scan, ids)
     // @guard sub-job-stays-pinned-for-caller
     if (!needsSubJobs(callerState)) this.#unpin(ids)
+    if (hasFinished(callerState) && !group.isDetached) await this.#tree.retryHooks(group.caller)
     return hasFinished(callerState) || !mustResumeCaller(group, scan)
   }
 
@@ -111,7 +123,10 @@ export class GroupTriggers {
     if (group.isDetached) await this.advance(group)
     else await this.#cancelUnfinished(group, this.#cachedScan(group), states)
     const finished = subJobIds(group).filter((id) => states.get(id) !== null && hasFinished(states.get(id)))
-    this.#unpin([...triggers.map(({ parent }) => parent), ...(needsSubJobs(states.get(group.caller)) ? [] : finished)])
+    const callers = triggers.map(({ parent }) => parent)
+    if (!needsSubJobs(states.get(group.caller))) this.#unpin([...callers, ...finished])
+    // Otherwise the caller keeps this trigger, through which a later `cancel` with `force` finds the sub-jobs.
+    else if (group.isDetached || finished.length === group.size) this.#unpin(callers)
     return true
   }
 

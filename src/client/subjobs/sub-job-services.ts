@@ -7,21 +7,24 @@ import { GroupEnqueue, type GroupEnqueueContext } from './group-enqueue.ts'
 import { readOutcome } from './group-results.ts'
 import { GroupStore, type GroupStoreContext } from './group-store.ts'
 import { GroupTriggers } from './group-triggers.ts'
+import { SubJobTree, type SubJobTreeContext } from './sub-job-tree.ts'
 
-export interface SubJobsContext extends GroupEnqueueContext, GroupStoreContext {
+export interface SubJobsContext extends GroupEnqueueContext, GroupStoreContext, SubJobTreeContext {
   readonly unpin: (ids: readonly JobId[]) => void
 }
 
 export interface SubJobs {
   readonly service: SubJobService
   readonly triggers: TriggerHandlers
+  readonly tree: SubJobTree
   /** Signals the caller that the group has finished. */
   readonly resumeCaller: (group: Group) => Promise<unknown>
 }
 
 export function createSubJobs(context: SubJobsContext): SubJobs {
   const store = new GroupStore(context)
-  const groups = new GroupTriggers(store, context.unpin)
+  const tree = new SubJobTree(store, context)
+  const groups = new GroupTriggers(store, tree, context.unpin)
   const results = { backend: context.backend, payloadBytesMax: context.definition.payloadBytesMax }
   return {
     service: {
@@ -31,6 +34,7 @@ export function createSubJobs(context: SubJobsContext): SubJobs {
       readOutcome: (call, method, failedId) => readOutcome(call, method, failedId, results),
     },
     triggers: { subjob: groups.subjob, caller: groups.caller },
+    tree,
     resumeCaller: (group) => store.resumeCaller(group, undefined),
   }
 }

@@ -2,8 +2,8 @@
 --!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: source after limit min_age_ms clock_skew_ms states
 --! flags: allow-oom
---! returns: the number of jobs removed, the sequence to continue after (empty if this source is exhausted), and 1 if a
---!   follow-up was released
+--! returns: the number of jobs removed, the sequence to continue after (empty if this source is exhausted), 1 if a
+--!   follow-up was released, and the finished jobs that were kept for a pending trigger
 -- Removes old jobs from one source, in arrival order. Age counts from the finish time for finished jobs, and from the
 -- enqueue time for waiting jobs. `source` is a letter as in job_list. `states` filters `aside`: q queued, s scheduled,
 -- h waiting, w retry_wait. The scan continues `clock_skew_ms` past the cutoff, in case the server's clock was set back.
@@ -17,7 +17,7 @@
 local BYTES_MAX = 524288
 local _, placeholder_count = check_keys()
 check_permissions(meta, MOVE_COMMANDS)
-local cutoff = now - min_age_ms
+local cutoff, kept_ids = now - min_age_ms, {}
 
 -- Purges the front of `fifo`. An entry is `<run_at 13><sequence 14><id>`. The placeholders of removed jobs have no id.
 -- They are dropped too, but are not counted.
@@ -50,7 +50,9 @@ local function purge_finished(set)
   local is_exhausted = #ids < tonumber(limit) or enqueued_at(ids[#ids]) > cutoff + clock_skew_ms
   for index, run_text in ipairs(read('HMGET', run, ids)) do
     local job = run_text and parse_run(run_text)
-    if not job or tonumber(job.updated) <= cutoff then purged_ids[#purged_ids + 1] = ids[index] end
+    if not job or tonumber(job.updated) <= cutoff then
+      table.insert(job and has_pending_trigger(ids[index]) and kept_ids or purged_ids, ids[index])
+    end
   end
   remove_finished(purged_ids)
   return { #purged_ids, is_exhausted and '' or scored_ids[#scored_ids] }
@@ -93,5 +95,5 @@ else
   local finished_sets = { c = completed, k = cancelled, d = dlq }
   reply = purge_finished(finished_sets[source])
 end
-if dedupe_state.has_released then reply[3] = 1 end
+reply[3], reply[4] = dedupe_state.has_released and 1 or 0, kept_ids
 return reply

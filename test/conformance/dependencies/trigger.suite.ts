@@ -278,13 +278,13 @@ export function triggerSuite({ capabilities, harness }: SuiteContext): void {
 
     it('pins a job beyond a retention count, and reports its trigger after the job is removed', async () => {
       const raw = await harness().raw()
-      const jobs = [await put(raw, { children: [HOOK] }), await put(raw, { children: [HOOK] }), await put(raw)]
+      const jobs = [await put(raw, { children: [OUTPUT] }), await put(raw, { children: [OUTPUT] }), await put(raw)]
       const [forgotten = '', removed = '', plain = ''] = jobs.map(({ id }) => id)
       for (const _ of jobs) await settle(raw, complete(await claimOne(raw)))
       const retentionCounts = { all: { completed: 1, cancelled: null, dlq: null }, queues: {} }
       await maintain(raw, { retentionCounts })
       expect((await due(raw)).expiring.map(({ parent }) => parent).toSorted()).toEqual([forgotten, removed])
-      await due(raw, { notified: [{ parent: forgotten, children: [HOOK] }], forget: [forgotten], limit: 0 })
+      await due(raw, { notified: [{ parent: forgotten, children: [OUTPUT] }], forget: [forgotten], limit: 0 })
       await maintain(raw, { retentionCounts })
       expect([await stateOf(raw, forgotten), await stateOf(raw, removed)]).toEqual([null, 'completed'])
 
@@ -292,9 +292,22 @@ export function triggerSuite({ capabilities, harness }: SuiteContext): void {
       // Maintenance drops a queue that has had no jobs for two days.
       await harness().advance(72 * HOUR)
       await maintain(raw)
-      const finished = [{ parent: removed, state: 'completed', children: [HOOK] }]
+      const finished = [{ parent: removed, state: 'completed', children: [OUTPUT] }]
       expect(sorted((await due(await harness().raw())).pendingParents)).toEqual(finished)
       expect(await due(raw, { notified: finished })).toEqual(NOTHING_DUE)
+    })
+
+    it('refuses to remove or purge a finished job until its hook and caller triggers are confirmed', async () => {
+      const raw = await harness().raw()
+      const purge = { queue: 'default', states: ['cancelled'], olderThanMs: 0, limit: 100, cursor: null } as const
+      for (const trigger of [HOOK, '~caller/default/a']) {
+        const { id } = await put(raw, { children: [trigger, OUTPUT] })
+        await cancel(raw, id)
+        expect((await raw.call('job.remove', { ids: [id] })).outcomes).toEqual(['pending'])
+        expect(await raw.call('queue.purge', purge)).toMatchObject({ removed: 0, pending: [id] })
+        await due(raw, { notified: [{ parent: id, children: [trigger] }], limit: 0 })
+        expect(await raw.call('queue.purge', purge)).toMatchObject({ removed: 1 })
+      }
     })
 
     it('keeps a job waiting for a trigger id until it is notified', async () => {

@@ -157,6 +157,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['dependency_count', over, undefined],
   ['dependency_list', (index) => ({ ...over(index), after: '', limit: 1 }), undefined],
   ['dependency_pending', (index) => ({ ...over(index), news: 1, limit: 1 }), undefined],
+  ['dependency_pending_trigger', over, undefined],
   ['dependency_notified', (index) => ({ parent: over(index).id, child: waiting(index).id }), undefined],
   ['dependency_due', () => ({}), undefined],
   ['parent_find', waiting, undefined],

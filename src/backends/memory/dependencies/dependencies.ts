@@ -47,6 +47,10 @@ export class Dependencies {
     return this.parents.isPinned(row.definition.id, now)
   }
 
+  hasPendingTrigger(id: JobId): boolean {
+    return this.parents.hasPendingTrigger(id)
+  }
+
   /** Called for every job that is removed. */
   onRemoved(id: JobId): void {
     this.parents.onRemoved(id)

@@ -3,7 +3,7 @@
  * protects its parent from retention, and outlives a removed parent until all children have been notified.
  */
 import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../../core/job.ts'
-import { isTrigger } from '../../../core/trigger.ts'
+import { isTrigger, needsRecord } from '../../../core/trigger.ts'
 import { CHILDREN_MAX, CHILDREN_PREVIEW, type FinishedParent, type Reply, type Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import type { JobRow } from '../jobs/row.ts'
@@ -112,6 +112,11 @@ export class ParentIndex {
     if (this.entries.size === 0 || !this.entries.has(id)) return false
     this.expiring.add(id, now)
     return true
+  }
+
+  /** Returns true if the job has finished, and a trigger that has not been confirmed needs its record. */
+  hasPendingTrigger(id: JobId): boolean {
+    return this.pendingParents.has(id) && [...(this.entries.get(id)?.pending ?? [])].some(needsRecord)
   }
 
   /** Called for every job that is removed. */

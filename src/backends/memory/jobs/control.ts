@@ -15,6 +15,7 @@ import { type JobRow, recordAttempt } from './row.ts'
 export interface JobAccess {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly running: InFlightSet<JobRow>
+  readonly dependencies: { hasPendingTrigger(id: JobId): boolean }
   queue(name: string): Queue
   forget(row: JobRow): void
   onFinished(row: JobRow): void
@@ -73,6 +74,8 @@ function finishWithoutAck(store: JobAccess, row: JobRow, { now, retentionMs, dea
 export function remove(store: JobAccess, row: JobRow | undefined, now: number): RemoveOutcome {
   if (row === undefined) return 'not_found'
   if (row.state === 'running') return 'running'
+  // @guard memory-remove-keeps-pending-hook
+  if (isTerminal(row.state) && store.dependencies.hasPendingTrigger(row.definition.id)) return 'pending'
   if (isTerminal(row.state)) store.forget(row)
   else {
     finishWithoutAck(store, row, { now, retentionMs: 0 })

@@ -6,6 +6,7 @@ import { isTerminal, type JobId, type TerminalState } from '../../../core/job.ts
 import {
   DEFERRED_TYPES_MAX,
   type QueueType,
+  type RemoveOutcome,
   type Reply,
   type Request,
   type RetentionCounts,
@@ -116,7 +117,7 @@ function deadLetterUnknown(
 
 interface PurgeContext {
   readonly now: number
-  readonly remove: (row: JobRow) => unknown
+  readonly remove: (row: JobRow) => RemoveOutcome
 }
 
 /**
@@ -132,15 +133,17 @@ export function purge(
   const isOld = ({ state, updatedAt, createdAt }: JobRow): boolean =>
     now - (isTerminal(state) ? updatedAt : createdAt) >= olderThanMs
   let removed = 0
+  const pending: JobId[] = []
+  const reply = (next: string | null) => ({ removed, cursor: next, ...(pending.length > 0 && { pending }) })
   for (const row of rows) {
     const { definition, sequence, state } = row
     if (sequence <= after || definition.queue !== queue || state === 'running' || !states.includes(state)) continue
     if (!isOld(row)) continue
-    if (removed >= limit) return { removed, cursor: toPurgeCursor({ order: 0, after: sequence - 1 }) }
-    remove(row)
-    removed += 1
+    if (removed + pending.length >= limit) return reply(toPurgeCursor({ order: 0, after: sequence - 1 }))
+    if (remove(row) === 'pending') pending.push(definition.id)
+    else removed += 1
   }
-  return { removed, cursor: null }
+  return reply(null)
 }
 
 /** Returns the oldest finished jobs that exceed the retention count for their queue and state. Scans every row. */

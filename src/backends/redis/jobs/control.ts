@@ -205,7 +205,12 @@ async function usedMemory({ servers, namespace }: RedisSession): Promise<{ reado
 
 // Removes jobs that are not running: by id, or by purging the old jobs of a queue in batches.
 
-const REMOVE_OUTCOMES: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'running', n: 'not_found' }
+const REMOVE_OUTCOMES: Readonly<Record<string, RemoveOutcome>> = {
+  m: 'removed',
+  r: 'running',
+  p: 'pending',
+  n: 'not_found',
+}
 
 /** Is called for a queue in which jobs were removed. `hasReleased` is true if that released a follow-up. */
 type OnRemoved = (queue: string, hasReleased: boolean) => void
@@ -253,13 +258,15 @@ export async function purge(
   const maxJobs = Math.min(limit, source === 'a' ? BATCH.moves : BATCH.leases)
   const letters = states.map((state) => WAITING_STATE_LETTERS[state] ?? '').join('')
   const args = [source, after, maxJobs, olderThanMs, SET_BACK_MS, letters]
-  const [removed, lastSequence, isReleased] = listOf(
+  const [removed, lastSequence, isReleased, kept] = listOf(
     await session.runOnJobs('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )
   if (numberOf(removed) > 0) onRemoved(queue, isReleased === 1)
   const next = textOf(lastSequence) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(lastSequence) }
+  const pending = listOf(kept).map((local) => `${queue}/${textOf(local)}`)
   return {
     removed: numberOf(removed),
+    ...(pending.length > 0 && { pending }),
     cursor: next.order < sources.length ? toPurgeCursor(next) : null,
     ...session.dependencyQueues.takeFinished(),
   }

@@ -1,6 +1,6 @@
 /**
  * Removes and purges jobs. A job that has not started is cancelled with zero retention, and a finished job is deleted
- * from the archive. Running jobs are never removed.
+ * from the archive. Running jobs are never removed, and neither are finished jobs that a pending trigger needs.
  */
 import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
 import type { FinishedParent, RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
@@ -23,6 +23,7 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
     for (const { id, state } of jobRows) if (state === 'running') outcomes.set(id, 'running')
     const removal = yield* removeUnchanged(jobRows)
     for (const id of removal.ids) outcomes.set(id, 'removed')
+    for (const id of removal.keptIds) outcomes.set(id, 'pending')
     finishedParents.push(...removal.finishedParents)
     pendingIds = pendingIds.filter((id) => !outcomes.has(id))
   }
@@ -43,6 +44,8 @@ type RemovableRow = Pick<FoundRow, 'id' | 'state' | 'token'>
 
 interface Removal {
   readonly ids: readonly JobId[]
+  /** The finished jobs that a pending trigger needs. */
+  readonly keptIds: readonly JobId[]
   readonly finishedParents: readonly FinishedParent[]
 }
 
@@ -51,8 +54,12 @@ interface Removal {
  * other tables, so the cheap `job_delete` is tried first.
  */
 function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<Removal> {
-  const finished = jobRows.filter(({ id, state }) => isTerminal(readState(state, id)))
-  const pending = jobRows.filter((row) => !finished.includes(row) && row.state !== 'running')
+  const archived = jobRows.filter(({ id, state }) => isTerminal(readState(state, id)))
+  const pending = jobRows.filter((row) => !archived.includes(row) && row.state !== 'running')
+  // No trigger becomes pending after its job has finished, so this read needs no lock.
+  const kept = yield* read<{ parent: JobId }>('dependency_pending_trigger', byId(archived.map(({ id }) => id)))
+  const keptIds = kept.map(({ parent }) => parent)
+  const finished = archived.filter(({ id }) => !keptIds.includes(id))
   const archiveRemoval = yield* write('archive_remove', byId(finished.map(({ id }) => id)))
   yield* change('parent_drop', byId(finished.map(({ id }) => id)))
   const deletions = pending.map(({ id, state, token }) => ({ id, from: state, token }))
@@ -64,7 +71,7 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<Removal> {
   )
   const unremoved = new Set([...unwrittenItems(finished, archiveRemoval), ...unwrittenItems(undeleted, cancellation)])
   const ids = [...finished, ...pending].flatMap((row) => (unremoved.has(row) ? [] : [row.id]))
-  return { ids, finishedParents: cancellation.finishedParents }
+  return { ids, keptIds, finishedParents: cancellation.finishedParents }
 }
 
 interface ScannedRow extends RemovableRow {
@@ -96,12 +103,13 @@ export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge
   const expiredRows = rows.filter(
     (row) => row.lane === queue && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
   )
-  const { ids, finishedParents } = yield* removeUnchanged(expiredRows)
+  const { ids, keptIds, finishedParents } = yield* removeUnchanged(expiredRows)
   const last = rows.at(-1)
   // Jobs are scanned in enqueue order, so once a job is too recent, all later ones are too. `SET_BACK_MS` allows for a
   // clock that was set back in between.
   const isScanComplete = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
   const next = isScanComplete ? { order: order + 1, after: 0 } : { order, after: last.seq }
   const cursor = next.order < scans.length ? toPurgeCursor(next) : null
-  return { removed: ids.length, cursor, ...finishedParentsField(finishedParents) }
+  const pending = keptIds.length > 0 && { pending: keptIds }
+  return { removed: ids.length, cursor, ...pending, ...finishedParentsField(finishedParents) }
 }

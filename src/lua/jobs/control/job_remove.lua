@@ -2,7 +2,8 @@
 --!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: ...
 --! flags: allow-oom
---! returns: one letter per id: m removed, r running, n not found; then ! if a follow-up was released
+--! returns: one letter per id: m removed, r running, p finished with a pending trigger, n not found; then ! if a
+--!   follow-up was released
 -- Removes jobs that are not running, with all of their data. It also cleans up after a job whose definition was deleted
 -- by hand.
 --@include lib/now
@@ -17,6 +18,8 @@ for index, id in ipairs(ARGV) do
   local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
   if def and is_running(run_text) then
     letters[index] = 'r'
+  elseif def and string.find(run_text or '', '^[CKD]') and has_pending_trigger(id) then
+    letters[index] = 'p'
   else
     letters[index] = def and 'm' or 'n'
     remove_job(id, def, run_text)

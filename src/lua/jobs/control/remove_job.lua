@@ -5,6 +5,17 @@ local function is_running(run_text)
   return run_text and string.find(run_text, '^[RX]') ~= nil
 end
 
+-- Returns whether a hook or caller trigger of a job has not been confirmed. Such a trigger needs the job's record.
+local function has_pending_trigger(id)
+--@if dependencies
+  for _, prefix in ipairs({ 'a~hook', 'a~caller' }) do
+    -- The character 0 follows the slash. See parent_record.lua for the letter a.
+    if #child_members(id, prefix .. '/', prefix .. '0', 1) > 0 then return true end
+  end
+--@end
+  return false
+end
+
 -- Removes a job that is not running, whatever its state. For a corrupt job, everything stored under its id is deleted.
 -- A later claim drops any entry that still refers to it.
 local function remove_job(id, def, run_text)

@@ -1,0 +1,64 @@
+/** Tests that deleting jobs loses no pending hook, and warns about the hooks of unfinished jobs. */
+import { describe, expect, it } from 'vitest'
+import { codeOf } from '../../support/event.ts'
+import { over } from '../../support/faulty-backend.ts'
+import { charge, runHooks } from '../../support/hooks.ts'
+import { recordWarnings } from '../../support/warnings.ts'
+import type { SuiteContext } from '../harness.ts'
+
+export function hookDeletionSuite({ harness }: SuiteContext): void {
+  describe('failure hooks: deletion', () => {
+    it('runs the hook of a job that another client cancels just before the store deletes it', async () => {
+      const raw = await harness().raw()
+      const next: string[] = []
+      const hf = await harness().connect({
+        wrap: (backend) =>
+          over(backend, {
+            call: async (type, request) => {
+              if (type === 'job.remove' || type === 'queue.purge')
+                await raw.call('job.cancel', { ids: next.splice(0), force: false, retentionMs: null })
+              return backend.call(type, request)
+            },
+          }),
+      })
+      const [removed, purged] = [await hf.enqueue(charge, 1), await hf.enqueue(charge, 2)]
+      next.push(removed.id)
+      await hf.remove(removed.id)
+      next.push(purged.id)
+      expect(await hf.purge('default', { state: 'cancelled' })).toBe(1)
+      expect(await runHooks(hf)).toMatchObject([{ id: removed.id }, { id: purged.id }])
+      expect((await hf.list({ queue: 'default' })).jobs).toEqual([])
+    })
+
+    it('keeps a job whose hook is postponed from remove, purge and a retention count', async () => {
+      const { warnings, logger } = recordWarnings()
+      const hf = await harness().connect({ logger, retention: { cancelled: { count: 1 } } })
+      await hf.setPolicy('hooks', { enqueueRate: { limit: 1, per: '1h' } })
+      const ids: string[] = []
+      for (const input of [1, 2, 3]) ids.push((await hf.enqueue(charge, input)).id)
+      await hf.cancel(ids[0] ?? '')
+      expect(await runHooks(hf)).toHaveLength(1)
+      for (const id of ids.slice(1)) await hf.cancel(id)
+      expect(await codeOf(hf.remove(ids[1] ?? ''))).toBe('INVALID_STATE')
+      expect(await hf.purge('default', { state: 'cancelled' })).toBe(1)
+      expect(warnings.map(({ code }) => code)).toContain('PURGE_INCOMPLETE')
+      await hf.maintain()
+      await hf.maintain()
+      await hf.setPolicy('hooks', { enqueueRate: null })
+      expect(await hf.purge('default', { state: 'cancelled' })).toBe(2)
+      expect((await runHooks(hf)).map(({ id }) => id)).toEqual(ids.slice(1))
+      expect(warnings.map(({ code }) => code)).not.toContain('UNFINISHED_JOB_DELETED')
+    })
+
+    it.each(['remove', 'purge'])('warns if %s deletes an unfinished job that has hooks', async (method) => {
+      const { warnings, logger } = recordWarnings()
+      const hf = await harness().connect({ logger })
+      const deleteJob = (id: string) => (method === 'remove' ? hf.remove(id) : hf.purge('default', { state: 'queued' }))
+      await deleteJob((await hf.enqueue('plain', 1)).id)
+      const before = warnings.map(({ code }) => code)
+      await deleteJob((await hf.enqueue(charge, 1)).id)
+      expect(warnings.map(({ code }) => code)).toEqual([...before, 'UNFINISHED_JOB_DELETED'])
+      expect(before).not.toContain('UNFINISHED_JOB_DELETED')
+    })
+  })
+}
