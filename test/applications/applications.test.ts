@@ -21,11 +21,16 @@ const count = range.length
 const featureNames = process.env.HOLDFAST_APP_FEATURES?.split(',')
 const arbitrary = applications(await loadFeatures(featureNames))
 const timeout = 300_000 + count * 500
+/** A run against a planted bug only has to fail, so it stops at the first broken rule and shrinks nothing. */
+const stopsAtFirstFailure = process.env.HOLDFAST_DIST !== undefined
 
 /** The generator must keep producing these situations, or the rules about them would pass without being tested. */
 const SITUATIONS = [
   'a caller receives the results of its sub-jobs',
   'a failure hook runs',
+  'a hook undoes the booking of a sub-job',
+  'a replay resumes a sub-job',
+  'a purge deletes a job with a hook',
   'a viewer follows live output',
   'a child runs with zero retention',
   'a job is cancelled',
@@ -50,6 +55,7 @@ test('generated applications behave as expected on the memory store in virtual t
       throw new Error(`the application with HOLDFAST_SEED=${seed} could not run`, { cause })
     })
     for (const situation of run.reached) reached.add(situation)
+    if (stopsAtFirstFailure && run.violations.length > 0) expect.fail(report(seed, run))
     if (run.violations[0] !== undefined) failures.push({ seed, rule: run.violations[0].rule, run })
   }
   // Each broken rule gets its own report, so that a frequent fault does not hide a rare one.

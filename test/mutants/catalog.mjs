@@ -111,6 +111,19 @@ export const MUTANTS = [
     store: 'memory',
     test: 'failure hooks: delivery does not run the hook again when a job with children expires much later',
   },
+  {
+    guard: 'hook-waits-for-sub-jobs',
+    change: 'false',
+    file: 'test/applications/applications.test.ts',
+    test: 'generated applications behave as expected on the memory store in virtual time',
+  },
+  {
+    guard: 'memory-remove-keeps-pending-hook',
+    change: 'false',
+    file: 'test/conformance/hooks/hooks.test.ts',
+    store: 'memory',
+    test: 'keeps a job whose hook is postponed from remove, purge and a retention count',
+  },
 
   // Dispatcher
   {
@@ -750,6 +763,12 @@ export const MUTANTS = [
     file: 'test/conformance/subjobs/subjobs.test.ts',
     store: 'memory',
     test: 'the lifetime of sub-jobs needs no retention, and leaves no job behind with keepCompleted: 0',
+  },
+  {
+    guard: 'replay-resumes-sub-jobs',
+    change: 'false',
+    file: 'test/applications/applications.test.ts',
+    test: 'generated applications behave as expected on the memory store in virtual time',
   },
   {
     guard: 'sub-jobs-respect-concurrency',

@@ -8,6 +8,9 @@ const cancelled = perRun(() => new Set<Job>())
 /** The position in the history at which a job that was not running was cancelled. */
 const cancelledAt = perRun(() => new Map<Job, number>())
 
+/** The ids of the jobs that the application tried to cancel with `force`. */
+export const forcedIds = perRun(() => new Set<string>())
+
 export const isCancelled = (job: Job, run: Run): boolean => cancelled(run).has(job)
 
 /** A running job that is asked to stop can still complete or fail first. */
@@ -22,6 +25,7 @@ async function stopsOnRequest(run: Run, jobId: string): Promise<boolean> {
 
 export async function cancel(run: Run, job: Job, force: boolean): Promise<void> {
   const jobId = run.idOf(job)
+  if (force) forcedIds(run).add(jobId)
   const outcome = await run.hf.cancel(jobId, { force }).catch(nullIfNotFound)
   const position = run.log(`cancel of ${run.label(jobId)}: ${outcome}`)
   if (outcome !== 'cancelled' && !(outcome === 'requested' && (await stopsOnRequest(run, jobId)))) return

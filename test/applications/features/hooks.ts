@@ -5,6 +5,7 @@ import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'
 import { POLL_MS, type Run } from '../run.ts'
+import { onHookStart } from './bookings.ts'
 import { isCancelled } from './cancel.ts'
 
 const options = { queue: 'hooks', retry: retry.fixed(100, 300), maxCrashes: 100 }
@@ -53,6 +54,7 @@ export default {
           handle(hook, ({ id }, { jobId, leaseEpoch }) => {
             const { calls, claims } = state(run)
             run.log(`${hook.type} of ${run.label(id)} runs`)
+            onHookStart(run, id)
             // A job that is deleted and created again has the same id, and repeats its lease epochs.
             const isOnlyJob = (calls.get(id)?.jobId ?? jobId) === jobId && !claims.has(`${jobId} ${leaseEpoch}`)
             run.expect('each hook job is created once', isOnlyJob, `${run.label(id)} has two hook jobs`)
