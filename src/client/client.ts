@@ -48,6 +48,8 @@ import { type DeduplicationClient, deduplicationCalls } from './deduplication/de
 import { reportChildFinished } from './dependencies/child-events.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
 import { HookTrigger } from './hooks/hook-trigger.ts'
+import { LateHooks } from './hooks/late-hooks.ts'
+import { WorkerDefinitions } from './hooks/worker-definitions.ts'
 import { definitionContext } from './jobs/definition-context.ts'
 import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
@@ -248,10 +250,11 @@ export async function connect(
 /** Builds a client, registers its topics and applies its `codec` and `feed` options. */
 export async function openClient(platform: Platform): Promise<Holdfast> {
   const codec = platform.options?.codec
+  const warn: Engine['warn'] = (fields, message) => services.engine.warn(fields, message)
   const backend =
     codec === undefined
       ? platform.backend
-      : (await import('./codec/codec-backend.ts')).withCodec(platform.backend, codec)
+      : (await import('./codec/codec-backend.ts')).withCodec(platform.backend, codec, warn)
   const services = createServices({ ...platform, backend })
   const client = createClient(services)
   registerInternals(client, services)
@@ -277,6 +280,7 @@ function createServices(platform: Platform) {
   const meter: MeterSwitch = { on: tracing }
   const spans: SpanSwitch = { on: tracing }
   const attemptCounts = new AttemptCounts()
+  const warn = platform.warn ?? toWarn(options.logger, clock)
   const backend = new BackendActor({
     ...platform,
     callDeadlineMs: options.callDeadlineMs,
@@ -284,7 +288,6 @@ function createServices(platform: Platform) {
     onFinishedParents: (parents) => dependencyResolver.notify(parents),
     onEnqueueResent: (resent) => warnOfUnsafeResend(resent, retention, warn),
   })
-  const warn = platform.warn ?? toWarn(options.logger, clock)
   const results = new ResultWaiters({ namespace, backend, clock, timers })
   const runtimes = new Set<Runtime>()
   const feeds = new ProgressFeeds({ namespace, backend, clock, timers })
@@ -295,20 +298,31 @@ function createServices(platform: Platform) {
     outputs.notify(id)
   }
   const definition = definitionContext({ middleware: options.middleware, backend, clock, random, payloadBytesMax })
+  const unpin = (ids: readonly JobId[], count: number): void => dependencyResolver.unpin(ids, count)
   const hooks: HookTrigger = new HookTrigger({
     backend,
     definition,
     warn,
-    unpin: (ids, count) => dependencyResolver.unpin(ids, count),
+    unpin,
     stopSubJobs: (id) => subJobs.tree.stop(id),
   })
+  const definitions = new WorkerDefinitions(backend, clock, () => [...runtimes].map(({ published }) => published))
+  const lateHooks = new LateHooks({ backend, clock, timers, warn, retention, definitions, hooks, unpin })
+  const beforeFailure = (ids: readonly JobId[]): Promise<void> => lateHooks.beforeFailure(ids)
   const cancelRunning = (id: JobId): void => {
     for (const runtime of runtimes) runtime.cancel(id)
   }
-  const topics = new TopicOperations({ backend, retention, topics: options.topics, cancelRunning, onFinished })
+  const topics = new TopicOperations({
+    backend,
+    retention,
+    topics: options.topics,
+    cancelRunning,
+    onFinished,
+    beforeFailure,
+  })
   const checkTopics = (definitions: readonly JobDefinition[]): Promise<void> => topics.check(definitions)
   const subJobs = createSubJobs({
-    ...{ backend, retention, definition, spans, checkTopics, cancelRunning, onFinished },
+    ...{ backend, retention, definition, spans, checkTopics, cancelRunning, onFinished, warn, beforeFailure },
     unpin: (ids) => dependencyResolver.unpin(ids),
     notify: (parents) => dependencyResolver.notify(parents),
   })
@@ -316,12 +330,13 @@ function createServices(platform: Platform) {
     backend,
     retention,
     warn,
-    triggers: { ...subJobs.triggers, hook: hooks, output: outputTrigger },
+    triggers: { ...subJobs.triggers, hook: hooks, late: lateHooks, output: outputTrigger },
+    beforeFailure,
     onFinished: reportChildFinished(runtimes, onFinished),
   })
   const jobs = new JobOperations({
     ...{ namespace, backend, clock, results, feeds, outputs, retention, definition, cancelRunning, checkTopics },
-    ...{ dependencyResolver, spans, timers, warn, payloadBytesMax, subJobTree: subJobs.tree },
+    ...{ dependencyResolver, spans, timers, warn, beforeFailure, payloadBytesMax, subJobTree: subJobs.tree },
   })
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({
@@ -338,6 +353,7 @@ function createServices(platform: Platform) {
     unknownTypeMs,
     onFinished,
     dependencyResolver,
+    lateHooks,
     fireSchedules: () => schedules.fireDue(),
     workers: () => [...runtimes],
   })
@@ -346,6 +362,7 @@ function createServices(platform: Platform) {
     namespace,
     ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onFinished, dependencyResolver },
     ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, attemptCounts },
+    lateHooks,
     inspect: options.inspect,
     middleware: options.middleware,
     enqueue: (job, input, enqueueOptions, added) => jobs.enqueue(job, input, enqueueOptions, added),

@@ -106,7 +106,7 @@ export interface HealthOptions {
 const HEALTH_OPTIONS = new Set(['rights'])
 
 export interface StoreOperationsContext
-  extends Pick<Engine, 'backend' | 'clock' | 'retention' | 'unknownTypeMs' | 'onFinished'> {
+  extends Pick<Engine, 'backend' | 'clock' | 'retention' | 'unknownTypeMs' | 'onFinished' | 'lateHooks'> {
   /** The workers of this client, including those that stopped with a fatal error. */
   readonly workers: () => readonly LocalWorker[]
   readonly dependencyResolver: DependencyResolver
@@ -168,6 +168,7 @@ export class StoreOperations {
   async maintain(): Promise<Maintained> {
     const { backend, clock, retention, unknownTypeMs, onFinished, workers, dependencyResolver, fireSchedules } =
       this.#context
+    const { lateHooks } = this.#context
     await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
     // If this client has a worker, it emits the events for jobs that finish here, as it does for its own maintenance.
     const unattended: LocalWorker['unattended'] = workers().find(({ fatal }) => fatal === null)?.unattended ?? {
@@ -181,17 +182,24 @@ export class StoreOperations {
       clock,
       leaseMs: DEFAULTS.leaseMs,
       retention,
+      beforeExpiry: (leases) => lateHooks.beforeExpiry(leases),
       onReaped: (each) => unattended.reaped(each),
       onDependenciesDue: () => dependencyResolver.processDue(),
     })
+    const hookTasks: Promise<void>[] = []
     const maintenance = {
       backend,
       retention,
       unknownTypeMs,
       onUnknown: (ids: readonly JobId[]) => unattended.deadLettered(ids, UNKNOWN_TYPE),
-      onOverdue: (ids: readonly JobId[]) => unattended.deadLettered(ids, DEADLINE_PASSED),
+      onOverdue: (ids: readonly JobId[]) => {
+        hookTasks.push(lateHooks.afterDeadline(ids))
+        unattended.deadLettered(ids, DEADLINE_PASSED)
+      },
     }
-    return { reaped, ...(await maintainStore(maintenance)), fired: await fireSchedules() }
+    const maintained = await maintainStore(maintenance)
+    await Promise.all(hookTasks)
+    return { reaped, ...maintained, fired: await fireSchedules() }
   }
 
   /** Resolves within about 2 s and reports problems in the result. Rejects only with INVALID_ARGUMENT. */

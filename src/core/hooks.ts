@@ -1,9 +1,11 @@
 /**
  * The rules for the failure hooks `onDead` and `onCancelled`. A job carries its hooks in its origin, so a process
- * can enqueue the hook job without knowing either job definition.
+ * can enqueue the hook job without knowing either job definition. A job that was enqueued without a hook can get it
+ * later, as a late hook in the id of a trigger.
  */
 import { hash } from 'node:crypto'
-import type { HookName, JobDefinition, JobId, JobRecord } from './job.ts'
+import type { HookName, JobDefinition, JobId, JobRecord, JobState } from './job.ts'
+import { DEFAULTS } from './options/config.ts'
 import { type HookSettings, originOf } from './origin.ts'
 import { ulidOf } from './random.ts'
 import { triggerId } from './trigger.ts'
@@ -13,7 +15,14 @@ export interface DueHook {
   readonly settings: HookSettings
   /** Every process derives the same id for the hook job. */
   readonly id: JobId
+  readonly isLate: boolean
 }
+
+/** The type and queue of each hook. The worker of a hook job fills in its other settings. */
+export type HookTargets = Readonly<Partial<Record<HookName, Pick<HookSettings, 'type' | 'queue'>>>>
+
+/** A job's late hooks are visible only if it was read with `childrenAfter: BEFORE_HOOK_TRIGGERS`. */
+type HookedJob = Pick<JobRecord, 'metadata'> & { readonly children?: { readonly ids: readonly string[] } }
 
 export const HOOK_TRIGGER = triggerId('hook')
 
@@ -23,8 +32,41 @@ export const HOOK_TRIGGER = triggerId('hook')
  */
 export const HOOK_ENQUEUED_MARKER = triggerId('hook', 'enqueued')
 
-/** The cursor for a page of children that starts with the two ids above, however many other children a job has. */
+/** The cursor for a page of children that starts with the triggers of hooks, however many other children a job has. */
 export const BEFORE_HOOK_TRIGGERS = HOOK_TRIGGER.slice(0, -1)
+
+const LATE_PREFIX = triggerId('late')
+export const HOOK_NAMES: readonly HookName[] = ['onDead', 'onCancelled']
+const LATE_SETTINGS = { retry: null, timeoutMs: null, maxCrashes: DEFAULTS.maxCrashes, keepResultMs: null }
+
+export const hookTargets = (hooks: HookTargets, names = HOOK_NAMES): HookTargets =>
+  Object.fromEntries(
+    names.flatMap((name) => {
+      const hook = hooks[name]
+      return hook === undefined ? [] : [[name, { type: hook.type, queue: hook.queue }]]
+    }),
+  )
+
+/** Returns the id of the trigger that gives the job those of `hooks` that it lacks, or null if it lacks none. */
+export function lateHookTrigger(job: HookedJob, hooks: HookTargets): string | null {
+  const names = HOOK_NAMES.filter((name) => hooks[name] !== undefined && findHook(job, name) === undefined)
+  if (names.length === 0) return null
+  return LATE_PREFIX + Buffer.from(JSON.stringify(hookTargets(hooks, names))).toString('base64url')
+}
+
+function findHook({ metadata, children }: HookedJob, name: HookName): Pick<DueHook, 'settings' | 'isLate'> | undefined {
+  const settings = originOf(metadata)?.hooks?.[name]
+  if (settings !== undefined) return { settings, isLate: false }
+  for (const id of children?.ids ?? []) {
+    if (!id.startsWith(LATE_PREFIX)) continue
+    const target = (JSON.parse(Buffer.from(id.slice(LATE_PREFIX.length), 'base64url').toString()) as HookTargets)[name]
+    if (target !== undefined) return { settings: { ...LATE_SETTINGS, ...target }, isLate: true }
+  }
+  return undefined
+}
+
+export const hookNameFor = (state: JobState): HookName | null =>
+  state === 'dlq' ? 'onDead' : state === 'cancelled' ? 'onCancelled' : null
 
 /** Adds the trigger to a new job whose origin has hooks. */
 export const withHookTrigger = (job: JobDefinition): JobDefinition =>
@@ -32,12 +74,11 @@ export const withHookTrigger = (job: JobDefinition): JobDefinition =>
 
 /** Returns the hook for the state of a stored job, or null if the job has none or has not failed. */
 export function findDueHook(
-  job: Pick<JobRecord, 'id' | 'state' | 'metadata' | 'createdAt' | 'finishedAt'>,
+  job: HookedJob & Pick<JobRecord, 'id' | 'state' | 'createdAt' | 'finishedAt'>,
 ): DueHook | null {
-  if (job.state !== 'dlq' && job.state !== 'cancelled') return null
-  const name = job.state === 'dlq' ? 'onDead' : 'onCancelled'
-  const settings = originOf(job.metadata)?.hooks?.[name]
-  if (settings === undefined) return null
+  const name = hookNameFor(job.state)
+  const hook = name === null ? undefined : findHook(job, name)
+  if (name === null || hook === undefined) return null
   const digest = hash('sha256', JSON.stringify([name, job.id]), 'buffer')
-  return { name, settings, id: `${settings.queue}/${ulidOf(job.finishedAt ?? job.createdAt, digest)}` }
+  return { name, ...hook, id: `${hook.settings.queue}/${ulidOf(job.finishedAt ?? job.createdAt, digest)}` }
 }

@@ -32,7 +32,11 @@ export interface JobOrigin {
   readonly hooks?: FailureHooks
   /** Set on a hook job. */
   readonly hookOf?: HookCause
+  /** The options that the enqueue has set to their default value, which the worker's definition must not replace. */
+  readonly overrides?: readonly Override[]
 }
+
+export type Override = 'timeout' | 'maxCrashes' | 'concurrencyKey'
 
 /** The validated failure hooks of a job definition. */
 export interface FailureHooks {

@@ -6,11 +6,12 @@
 
 /**
  * - `hook`: enqueues the job's `onDead` or `onCancelled` job, once its attached sub-jobs have stopped.
+ * - `late`: names the hooks that a job got after its enqueue. It is registered together with `hook`.
  * - `subjob`: is registered on a sub-job. It starts the next sub-jobs and resumes the caller.
  * - `caller`: is registered on a caller, once per call. It cancels the call's unfinished sub-jobs.
  * - `output`: retains the job until its viewers have read the end of its live output.
  */
-export type TriggerKind = 'hook' | 'subjob' | 'caller' | 'output'
+export type TriggerKind = 'hook' | 'late' | 'subjob' | 'caller' | 'output'
 
 /** Queue names cannot contain this character. It also sorts after them, so triggers are listed after all children. */
 export const TRIGGER_PREFIX = '~'

@@ -1,5 +1,6 @@
 /** The options `onDead` and `onCancelled` of a job definition, and their validation. */
 import { invalidArgument, invalidJobOption } from '../core/errors.ts'
+import { HOOK_NAMES } from '../core/hooks.ts'
 import type { Failure, HookName, JobId, RetryPolicy } from '../core/job.ts'
 import { show } from '../core/options/config.ts'
 import type { FailureHooks, HookSettings } from '../core/origin.ts'
@@ -38,8 +39,6 @@ export interface HookContract<Input> {
 
 /** A job definition, as far as this file reads it. */
 type Definition = Omit<HookSettings, 'retry'> & { readonly retry: RetryPolicy | ((...args: never) => unknown) | null }
-
-const HOOK_NAMES: readonly HookName[] = ['onDead', 'onCancelled']
 
 /** Every job stores its hooks and the hooks of those hooks, so their number is limited. */
 const HOOKS_MAX = 16

@@ -70,7 +70,10 @@ export interface KeyStatus extends Pick<KeyUsage, 'key' | 'pause' | 'blockedBy' 
 }
 
 /** The first job of a partition. The other jobs in the partition wait for it. */
-export type Head = Pick<JobRecord, 'id' | 'state' | 'runAt' | 'workerId'>
+export interface Head extends Pick<JobRecord, 'id' | 'state' | 'runAt' | 'workerId'> {
+  /** Absent unless the job is suspended. */
+  readonly steps?: StepStanding
+}
 
 interface Described {
   /** A human-readable description. */
@@ -203,10 +206,7 @@ function notDue({ state, runAt }: JobRecord, { nowMs, steps }: ExplainContext): 
   const signals = state === 'scheduled' && steps !== undefined ? awaitedSignals(steps) : []
   if (signals.length > 0) {
     const when = inMs === 0 ? 'at the next worker poll' : `in ${formatDuration(inMs)}`
-    const text = `it is waiting for the signal ${listNames(
-      signals.map((name) => `'${name}'`),
-      ' or ',
-    )}, and resumes without a signal ${when}`
+    const text = `it is waiting for the signal ${listNames(signals.map(quote), ' or ')}, and resumes without a signal ${when}`
     return { kind: 'not_due', at: runAt, inMs, signals, text }
   }
   const subject = state === 'retry_wait' ? 'its next attempt is due' : 'it is due'
@@ -367,13 +367,23 @@ function headBlockers({ head, nowMs }: ExplainContext): readonly Blocker[] {
   return [{ kind: 'behind_head', jobId, state, text: `it is blocked by ${jobId}, which ${describeHead(head, nowMs)}` }]
 }
 
-function describeHead({ state, runAt, workerId }: Head, nowMs: number): string {
+function describeHead({ state, runAt, workerId, steps }: Head, nowMs: number): string {
   const inTime = formatDuration(Math.max(0, runAt - nowMs))
   if (state === 'running') return `is running on ${workerId ?? 'a worker'}`
-  if (state === 'scheduled') return `is due in ${inTime}`
+  if (state === 'scheduled') return describeSuspension(steps) ?? `is due in ${inTime}`
   if (state === 'retry_wait') return `retries in ${inTime}`
   return state === 'waiting' ? 'is waiting for its parent' : 'is ready and has not started'
 }
+
+/** Returns null unless the job waits for something other than a time. Its `runAt` is then only an upper bound. */
+function describeSuspension(steps: StepStanding | undefined): string | null {
+  if (steps?.invoking !== undefined)
+    return `is waiting for its sub-jobs in step ${listNames(steps.invoking.map(quote))}`
+  const signals = steps === undefined ? [] : awaitedSignals(steps)
+  return signals.length === 0 ? null : `is waiting for the signal ${listNames(signals.map(quote), ' or ')}`
+}
+
+const quote = (name: string): string => `'${name}'`
 
 function followUpBlocker({ followUpOf: jobId, deduplication }: JobRecord, context: ExplainContext): Blocker | null {
   if (jobId === undefined || deduplication === undefined) return null

@@ -163,7 +163,9 @@ async function readBlockingHead(
   )
   const blockingBacklog = blockingBacklogs.find(({ head }) => head.id !== id)
   if (blockingBacklog === undefined) return null
-  return (await backend.ask('job.get', { ids: [blockingBacklog.head.id] })).jobs[0] ?? null
+  const [head = null] = (await backend.ask('job.get', { ids: [blockingBacklog.head.id] })).jobs
+  if (head?.state !== 'scheduled') return head
+  return { ...head, ...(await readStepStatus(head, backend, { running: [], attempts: [] })) }
 }
 
 const oldPartitions = ({ partitions: count, partitionsBefore: before }: Topic, partition: number): readonly number[] =>

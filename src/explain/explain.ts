@@ -380,9 +380,11 @@ function summarize(
   switch (job.state) {
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
-    case 'scheduled':
-      if (blockers[0]?.kind === 'sub_jobs') return blockers[0].text.replace('it is waiting', 'waiting')
+    case 'scheduled': {
+      const wait = blockers.find(({ kind }) => kind === 'sub_jobs' || kind === 'not_due')
+      if (wait?.kind === 'sub_jobs') return wait.text.replace('it is waiting', 'waiting')
       return `${waitText(job, steps, nowMs) ?? `${notDueText(job, attempts, blockers)}; becomes ready in ${timeUntilDue}`}${reason}`
+    }
     case 'queued':
       return readySummary(job, error, reason)
     case 'running': {

@@ -1,7 +1,7 @@
 /** Explains the link between a failed job and its hook job, in both directions. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../backends/protocol/index.ts'
-import { BEFORE_HOOK_TRIGGERS, findDueHook, HOOK_ENQUEUED_MARKER, HOOK_TRIGGER } from '../core/hooks.ts'
+import { BEFORE_HOOK_TRIGGERS, findDueHook, HOOK_ENQUEUED_MARKER, HOOK_TRIGGER, hookNameFor } from '../core/hooks.ts'
 import type { HookName, JobId, JobRecord, JobState } from '../core/job.ts'
 
 /** The hook job of a job that was dead-lettered or cancelled. */
@@ -18,11 +18,12 @@ export interface HookStatus {
 
 /** Returns null if the job has not failed, or has no hook for its state. */
 export async function readHookStatus(job: StoredJob, backend: BackendActor): Promise<HookStatus | null> {
-  const due = findDueHook(job)
-  if (due === null) return null
+  if (hookNameFor(job.state) === null) return null
   // The triggers are read first, so that a hook job that is enqueued in between is not reported as deleted.
   const { jobs } = await backend.ask('job.get', { ids: [job.id], childrenAfter: BEFORE_HOOK_TRIGGERS })
   const triggerIds = jobs[0]?.children?.ids ?? []
+  const due = findDueHook({ ...job, children: { ids: triggerIds } })
+  if (due === null) return null
   const isPending = triggerIds.includes(HOOK_TRIGGER) && !triggerIds.includes(HOOK_ENQUEUED_MARKER)
   const { states } = await backend.ask('job.states', { ids: [due.id] })
   return { hook: due.name, id: due.id, type: due.settings.type, state: states[0] ?? (isPending ? 'pending' : null) }

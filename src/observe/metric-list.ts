@@ -49,6 +49,7 @@ export const METRICS = {
     'Step calls by job type and outcome: done or failed. Excludes stored results, sleeps and waits',
   ),
   holdfast_step_duration_seconds: histogram(['queue', 'type'], 'Step run time, for all outcomes'),
+  holdfast_signals_unread_total: counter(['queue', 'type'], 'Signals that a job had not consumed when it completed'),
   holdfast_sub_jobs_invoked_total: counter(
     ['queue', 'type'],
     'Sub-jobs created by ctx.invoke and ctx.invokeMany, by their own queue and type',

@@ -203,6 +203,7 @@ export class Tally implements Meter {
       metrics.holdfast_attempt_duration_seconds.declare(queue, type)
       metrics.holdfast_step_duration_seconds.declare(queue, type)
       metrics.holdfast_snoozes_total.declare(queue, type)
+      metrics.holdfast_signals_unread_total.declare(queue, type)
       metrics.holdfast_sub_jobs_invoked_total.declare(queue, type)
       metrics.holdfast_schedules_fired_total.declare(queue, type)
       metrics.holdfast_schedules_skipped_total.declare(queue, type)
@@ -260,6 +261,10 @@ export class Tally implements Meter {
   stepped({ queue, type }: ClaimedJob, outcome: 'done' | 'failed', ms: number): void {
     this.#metrics.holdfast_steps_total.at(queue, type, outcome).value += 1
     this.#metrics.holdfast_step_duration_seconds.at(queue, type).add(ms)
+  }
+
+  signalsUnread({ queue, type }: ClaimedJob, count: number): void {
+    this.#metrics.holdfast_signals_unread_total.at(queue, type).value += count
   }
 
   blocked(ms: number): void {

@@ -184,7 +184,7 @@ export function requireCapacity(name: string, bytes: number, payloadBytesMax: nu
   if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLargeError(name, bytes)
 }
 
-const ADVICE = 'continue in a new job and pass the state to it with `ctx.enqueue`'
+const ADVICE = 'continue in a new job and pass the state to it with `ctx.enqueue` (with `unique: null` if it is unique)'
 
 const tooManyError = (name: string) =>
   badStep('too_many', name, `'${name}': the job has reached the limit of ${RECORDS_MAX} checkpoints; ${ADVICE}`)

@@ -7,7 +7,9 @@ import type { ActorServices } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
+import type { ReaperOptions } from '../actors/maintenance/reaper.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
+import type { Heartbeat } from '../backends/protocol/index.ts'
 import { captureContext, type InContext, timersIn } from '../core/async-context.ts'
 import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
@@ -59,6 +61,15 @@ export interface LogRetention {
   readonly level: LogLevel
 }
 
+/** Attaches the hooks of workers' job definitions to jobs that lack them. `client/hooks/late-hooks.ts` implements it. */
+export interface LateHookService extends Required<Pick<ReaperOptions, 'beforeExpiry'>> {
+  readonly beforeStart: AttemptEnvironment['attachHooks']
+  /** Enqueues the hooks of jobs that the store has dead-lettered because of their deadline. Never rejects. */
+  afterDeadline(ids: readonly JobId[]): Promise<void>
+  /** Warns about recent failures that should have run one of this worker's hooks. Never rejects. */
+  warnOfMissed(worker: Pick<Heartbeat, 'queues' | 'definitions'>): Promise<void>
+}
+
 /** The services and settings that a worker shares with its client. */
 export interface Engine extends ActorServices {
   readonly namespace: string
@@ -82,6 +93,7 @@ export interface Engine extends ActorServices {
   ) => ReturnType<AttemptEnvironment['enqueue']>
   readonly publish: PublishEvent
   readonly dependencyResolver: DependencyResolver
+  readonly lateHooks: LateHookService
   readonly subJobs: AttemptEnvironment['subJobs']
   readonly parents: AttemptEnvironment['parents']
   /** Called after the store has confirmed that a job finished. */

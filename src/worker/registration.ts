@@ -5,9 +5,12 @@
 import { hostname } from 'node:os'
 import { type HeartbeatOptions, HeartbeatSender, type WorkerIdentity } from '../actors/maintenance/heartbeat.ts'
 import { SharedIdCheck } from '../actors/maintenance/shared-id-check.ts'
+import type { Heartbeat, PublishedDefinition } from '../backends/protocol/index.ts'
+import { hookTargets } from '../core/hooks.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
+import type { JobContract } from '../definitions/job-definition.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const NAMES_MAX = 10
@@ -19,15 +22,33 @@ export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, h
   warnIfNoQueueMatches(settings, engine.warn)
   const shortestLeaseMs = Math.min(leaseMs, ...typeLeases.values())
   // `types` lists every type, because earlier releases do not read `queueTypes`.
-  const member = { id, queues, ...handlers.handledBy(), types: handlers.types, leaseMs: shortestLeaseMs }
+  const handled = { ...handlers.handledBy(), types: handlers.types, ...publishDefinitions(settings) }
+  const member = { id, queues, ...handled, leaseMs: shortestLeaseMs }
   const mayShareId = !settings.isIdGenerated && engine.backend.backend.capabilities.sameHostProcesses
   return registerMember(engine, member, { ...hooks, sharedIdCheck: mayShareId ? new SharedIdCheck(engine) : null })
+}
+
+/** Returns the heartbeat field with the definitions that matter to a process that cancels or recovers a job. */
+export function publishDefinitions({ handlers }: WorkerSettings): Pick<Heartbeat, 'definitions'> {
+  const definitions = handlers.values().flatMap((handler) => {
+    const published = toPublished(handler.contract)
+    return published === null ? [] : { ...published, ...handlers.handledBy([handler]).queueTypes?.[0] }
+  })
+  return definitions.length === 0 ? {} : { definitions }
+}
+
+/** A lower crash limit is not published, because the next worker that claims the job applies it. */
+function toPublished({ type, hooks, maxCrashes, retry }: JobContract): PublishedDefinition | null {
+  const allowsMoreCrashes = maxCrashes > DEFAULTS.maxCrashes
+  if (hooks === undefined && !allowsMoreCrashes) return null
+  const attempts = typeof retry === 'object' && retry !== null && { attempts: retry.attempts }
+  return { type, ...(hooks && { hooks: hookTargets(hooks) }), ...(allowsMoreCrashes && { maxCrashes, ...attempts }) }
 }
 
 /** Registers a worker or a stream consumer. The store lists consumers as workers. */
 export function registerMember(
   { backend, clock, timers, random, warn, attemptCounts, release }: WorkerEngine,
-  member: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'queueTypes' | 'leaseMs'>,
+  member: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'queueTypes' | 'leaseMs' | 'definitions'>,
   hooks: HeartbeatHooks,
 ): HeartbeatSender {
   const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }

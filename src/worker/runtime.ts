@@ -27,10 +27,11 @@ import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
 import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
 import { Scheduler } from '../actors/schedules/scheduler.ts'
 import { CheckpointReader } from '../actors/steps/checkpoint-reader.ts'
+import { UnreadSignals } from '../actors/steps/unread-signals.ts'
 import { warnOfBlockedPartitions } from '../actors/topics/blocked-partitions.ts'
 import { PartitionAssignment } from '../actors/topics/partition-assignment.ts'
 import { decodeValue } from '../backends/codec.ts'
-import type { Ack, AckResult } from '../backends/protocol/index.ts'
+import type { Ack, AckResult, Heartbeat } from '../backends/protocol/index.ts'
 import { delay } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
@@ -41,7 +42,7 @@ import { logAttempt } from '../core/telemetry.ts'
 import type { ThreadHandler } from '../definitions/handler.ts'
 import { bindEngine, bindMiddleware, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
 import { prefetchLimitOf } from './prefetch-limit.ts'
-import { registerWorker } from './registration.ts'
+import { publishDefinitions, registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { WaitingSlots } from './waiting-slots.ts'
 import { attemptFields, runningFields, WorkerListeners } from './worker-events.ts'
@@ -65,7 +66,10 @@ export class Runtime {
   private readonly partitionAssignment: PartitionAssignment
   private readonly scheduler: Scheduler
   private readonly updates: UpdateWriter
+  /** Background store calls that a shutdown waits for briefly. None of them rejects. */
+  private readonly tasks = new Set<Promise<void>>()
   readonly unattended: UnattendedEvents
+  readonly published: Pick<Heartbeat, 'queues' | 'definitions'>
   private readonly actors: readonly Parameters<Supervisor['start']>[0][]
   private readonly pool: PoolActor | null
   private stopping: Promise<void> | null = null
@@ -81,6 +85,7 @@ export class Runtime {
   ) {
     const engine = bindEngine(shared)
     this.engine = engine
+    this.published = { queues: settings.queues, ...publishDefinitions(settings) }
     this.unattended = new UnattendedEvents(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
@@ -119,17 +124,18 @@ export class Runtime {
       mayClaim: () => this.mayClaim,
       onAcknowledged: (outcome, ackResult) => this.onAcknowledged(outcome, ackResult),
       onLost: (actor) => this.onLeaseLost(actor),
-      onDeadlined: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
+      onDeadlined: (ids) => this.onDeadlined(ids),
       onError: (error) => this.onCallFailed(error),
     })
     const reaper = new Reaper({
       ...{ backend, clock, leaseMs, timers, random, warn, retention, unknownTypeMs },
       reapMs: settings.reapMs,
       afterGap: () => this.keeper.afterGap(),
+      beforeExpiry: (leases) => engine.lateHooks.beforeExpiry(leases),
       onReaped: (reaped) => this.onReaped(reaped),
       onDependenciesDue: () => engine.dependencyResolver.processDue(),
       onUnknown: (ids) => this.unattended.deadLettered(ids, UNKNOWN_TYPE),
-      onOverdue: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
+      onOverdue: (ids) => this.onDeadlined(ids),
     })
     this.keeper = keeper
     this.shutdown = new Shutdown({
@@ -167,12 +173,16 @@ export class Runtime {
     const { backend, publish, parents, spans, meter } = this.engine
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
     const recall = (queue: string, key: string | undefined): void => recallJobs(this.engine, queue, 'paused', key)
+    const isStopping = (): boolean => this.stopping !== null
+    const steps = new CheckpointReader({ backend, timers, clock, meter, spans, isStopping })
     return {
       ...{ backend, clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
       ...{ pool, lostSlots, updates, publish, parents, spans, transaction: settings.transaction },
       ...bindMiddleware(this.engine, settings),
-      steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
+      steps,
+      attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
+      unreadSignals: new UnreadSignals(steps, meter, warn),
       unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),
       pauses: new RateLimitPauses({ backend, timers, warn, recall }),
       onActive: (job) => {
@@ -188,6 +198,7 @@ export class Runtime {
   async start(): Promise<void> {
     this.stopListening = this.engine.backend.backend.onChange(() => this.engine.inContext(() => this.keeper.renewNow()))
     this.waitingSlots.start()
+    this.track(this.engine.lateHooks.warnOfMissed(this.published))
     try {
       await this.pool?.start()
       for (const actor of this.actors) {
@@ -260,6 +271,7 @@ export class Runtime {
     const { dependencyResolver } = this.engine
     let seenRounds = 0
     const makeJobsReady = async (): Promise<boolean> => {
+      if (this.tasks.size > 0) await Promise.all(this.tasks)
       await dependencyResolver.flush()
       // A round that has already ended counts too. It may have released a job after the store answered the last claim.
       if (dependencyResolver.finishedRounds === seenRounds) return this.scheduler.fireAll()
@@ -318,8 +330,15 @@ export class Runtime {
     await this.supervisor.stop()
     await this.pool?.stop()
     const { dependencyResolver, timers } = this.engine
+    if (this.dispatcher.isQuiet && this.tasks.size > 0)
+      await Promise.race([Promise.all(this.tasks), delay(DEFAULTS.stopSilenceMs, timers, true)])
     if (this.dispatcher.isQuiet && dependencyResolver.isBusy) await flushBriefly(dependencyResolver, timers)
     await delay(0, timers)
+  }
+
+  private track(task: Promise<void>): void {
+    this.tasks.add(task)
+    void task.then(() => this.tasks.delete(task))
   }
 
   private onAcknowledged({ actor, ack }: PendingAck, ackResult: AckResult): void {
@@ -338,6 +357,8 @@ export class Runtime {
       this.events.emitAttemptEvents(ack.kind, fields, actor.job.payload)
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
+    if (state === 'completed' && ack.retentionMs !== 0 && actor.mayHaveSignals)
+      this.track(actor.env.unreadSignals.check(actor.job))
     this.engine.onFinished(actor.job.id)
     const schedule = originOf(actor.job.metadata)?.schedule
     if (schedule?.isAwaited === true) this.scheduler.onRunFinished(schedule.id)
@@ -347,6 +368,11 @@ export class Runtime {
   private isObserved(kind: Ack['kind'], state: JobState): boolean {
     if (kind !== 'complete' || state !== 'completed') return true
     return this.events.has('completed') || this.engine.logger.isLevelEnabled('debug')
+  }
+
+  private onDeadlined(ids: readonly JobId[]): void {
+    this.track(this.engine.lateHooks.afterDeadline(ids))
+    this.unattended.deadLettered(ids, DEADLINE_PASSED)
   }
 
   private onReaped(reaped: Reaped): void {

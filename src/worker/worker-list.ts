@@ -71,7 +71,7 @@ export const listWorkers = async (backend: BackendActor): Promise<readonly Worke
   infosOf(await seenWorkers(backend))
 
 function toWorkerInfo(
-  { heartbeatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, ...worker }: StoredWorker,
+  { heartbeatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, definitions: _definitions, ...worker }: StoredWorker,
   nowMs: number,
 ): WorkerInfo {
   return {

@@ -34,6 +34,7 @@ const SITUATIONS = [
   'a viewer follows live output',
   'a child runs with zero retention',
   'a job is cancelled',
+  'a hook from a later deployment runs',
   'a job runs again after Snooze',
   'a job runs again after RateLimited',
   'an updated job runs',

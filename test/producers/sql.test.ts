@@ -75,7 +75,8 @@ test('stores the same row as the client, in ordinary and fair queues', async () 
     [nested(64), { delay: '90m', timeout: 1_500 }, { delay: '90 minutes', timeout: '1.5 s' }],
     [
       { traceId: 5, metadata: { traceId: 't' } },
-      { runAt: future, timeout: 0 },
+      // For the function, a timeout of 0 is the same as no timeout argument.
+      { runAt: future },
       { run_at: future, timeout: '0' },
     ],
     [{ trace_id: 'i' }, { runAt: new Date(0), deadline: future }, { run_at: new Date(0), deadline: future }],

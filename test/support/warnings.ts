@@ -15,3 +15,9 @@ export function recordWarnings(): { readonly logger: Logger; readonly warnings: 
   }
   return { logger: pino({ level: 'warn' }, { write }), warnings }
 }
+
+/** Like `recordWarnings`, but `withCode` returns only the warnings with one code. */
+export function captureWarnings(): { readonly logger: Logger; withCode(code: string): LoggedWarning[] } {
+  const { logger, warnings } = recordWarnings()
+  return { logger, withCode: (code) => warnings.filter((warning) => warning.code === code) }
+}

@@ -9,8 +9,9 @@ import type { InContext } from '../../core/async-context.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
+import type { HookTargets } from '../../core/hooks.ts'
 import { type Failure, failureClass, type Payload, type RetryPolicy, type SnoozeScope } from '../../core/job.ts'
-import { originOf, ownMetadata } from '../../core/origin.ts'
+import { ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
 import type { ParentJob } from '../../definitions/dependencies.ts'
@@ -27,7 +28,9 @@ import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
 import type { CheckpointReader } from '../steps/checkpoint-reader.ts'
 import type { SubJobService } from '../steps/sub-job-service.ts'
+import type { UnreadSignals } from '../steps/unread-signals.ts'
 import type { Enqueued } from './attempt-updates.ts'
+import { crashLimit } from './definition-defaults.ts'
 import type { Inspect } from './lifecycle.ts'
 import type { RateLimitPauses } from './rate-limit-pauses.ts'
 import type { UnreadableJobs } from './unreadable-jobs.ts'
@@ -63,6 +66,7 @@ export interface AttemptEnvironment {
   readonly logLevel: LogLevel
   /** Reads the checkpoints that earlier runs have stored. */
   readonly steps: CheckpointReader
+  readonly unreadSignals: UnreadSignals
   readonly pauses: RateLimitPauses
   readonly unreadableJobs: UnreadableJobs
   readonly transaction: OpenTransaction | null
@@ -73,6 +77,11 @@ export interface AttemptEnvironment {
   readonly enqueue: (job: JobContract | string, input: unknown, options: EnqueueOptions) => Promise<Enqueued>
   readonly publish: PublishEvent
   readonly subJobs: SubJobService
+  /**
+   * Stores the hooks that the job was enqueued without, or returns null if it has them all. Resolves to false if the
+   * handler must not start, because the store is unavailable or the job has finished.
+   */
+  readonly attachHooks: (job: ClaimedJob, hooks: HookTargets) => Promise<boolean> | null
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
 }
 
@@ -106,34 +115,34 @@ export function attemptsAfterError(env: AttemptEnvironment, job: ClaimedJob): nu
   return isFinal ? job.attempt : expectedAttempts(env, job)
 }
 
+const expectedCrashes = (env: AttemptEnvironment, job: ClaimedJob): number =>
+  crashLimit(job, env.handlers.get(job)?.contract.maxCrashes)
+
 /**
  * Returns the counts that decide whether the job survives a crash. The reaper applies the stored limit, and the next
  * worker applies the limit of the inherited policy, so the lower one counts.
  */
 export function crashCountsOf(env: AttemptEnvironment, job: ClaimedJob): AttemptCounts {
-  const maxAttempts = expectedAttempts(env, job)
-  return maxAttempts < job.maxAttempts ? { ...job, maxAttempts } : job
+  const maxAttempts = Math.min(job.maxAttempts, expectedAttempts(env, job))
+  const maxCrashes = Math.min(job.maxCrashes, expectedCrashes(env, job))
+  return maxAttempts < job.maxAttempts || maxCrashes < job.maxCrashes ? { ...job, maxAttempts, maxCrashes } : job
 }
 
 /**
- * Returns a failure if crashes have used all the attempts of the job's inherited policy, and null otherwise. The reaper
- * requeues such a job, because a policy is stored with a job only when its handler fails.
+ * Returns a failure if crashes have reached a limit that the job inherits from this worker, and null otherwise. The
+ * reaper requeues such a job, because it applies the limits that are stored with the job.
  */
 export function exhaustedFailure(env: AttemptEnvironment, job: ClaimedJob): Failure | null {
   if (job.attempt === 1) return null
+  const maxCrashes = expectedCrashes(env, job)
+  if (maxCrashes < job.maxCrashes && job.crashes >= maxCrashes) {
+    const message = `the job was not run again: its consecutive crashes have reached the maxCrashes of its definition, which is ${maxCrashes}. Replay the job to run it again`
+    return { code: 'CRASH_LOOP', message }
+  }
   const limit = expectedAttempts(env, job)
   if (limit >= job.maxAttempts || job.attempt <= limit) return null
   const message = `the job was not run again: its worker died during attempt ${job.attempt - 1}, and its retry policy has an attempt limit of ${limit}. Replay the job to run it again`
   return { code: 'MAX_ATTEMPTS_EXCEEDED', message }
-}
-
-/** Called if the worker's job definition has hooks. Only the hooks that were stored with a job at enqueue can run. */
-export function warnIfHooksMissing({ warn }: AttemptEnvironment, { id, type, metadata }: ClaimedJob): void {
-  if (originOf(metadata)?.hooks !== undefined) return
-  warn(
-    { code: 'HOOKS_MISSING', job_id: id, type },
-    `the definition of '${type}' has failure hooks, but this job was enqueued without them, so they will not run. It was enqueued by type name, or with a definition that has no hooks. Enqueue it with the definition that sets onDead or onCancelled`,
-  )
 }
 
 /** The timeout for a retry policy function. The attempt keeps its slot and its lease while the function runs. */
@@ -282,7 +291,8 @@ export async function ackFailure(
   const failure =
     resolved.policyError === undefined ? attempt.failure : { ...attempt.failure, policyError: resolved.policyError }
   const maxAttempts = job.retry !== null || job.maxAttemptsFixed ? job.maxAttempts : policy.attempts
-  const counts: AttemptCounts = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes: job.maxCrashes }
+  const maxCrashes = expectedCrashes(env, job)
+  const counts: AttemptCounts = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes }
   const decision = decideFailure(failure, counts, policy, env.random)
   const { cancelledMs, deadMs } = retentionOf(env.retention, job)
   const failed = { id, token, durationMs, failure }

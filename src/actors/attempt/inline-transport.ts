@@ -3,6 +3,7 @@
  * handlers in threads and processes reach it through `thread-services.ts`. Everything costly is created on first use.
  */
 import { encodeValue } from '../../backends/codec.ts'
+import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
 import { isDetachedCall } from '../../core/steps/invoke-arguments.ts'
 import { requireFunction } from '../../core/steps/misuse.ts'
@@ -84,8 +85,14 @@ export class InlineTransport implements ContextTransport {
 
   async enqueueRequest(request: StepEnqueue): Promise<Enqueued> {
     const { id, deduplicated } = await enqueueFrom(this.#requireLease(), request)
+    if (deduplicated && this.isRunning(id)) warnOfOwnDuplicate(this.#owner, id)
     // Plain data instead of the job handle, so that it can be sent to a thread or returned as the job's output.
     return { id, deduplicated }
+  }
+
+  /** Returns true if this call of the handler runs the job. */
+  protected isRunning(id: JobId): boolean {
+    return id === this.#owner.job.id
   }
 
   publish(...[stream, type, value, options]: Parameters<JobContext['publish']>): ReturnType<JobContext['publish']> {
@@ -125,6 +132,13 @@ export function jobInfoOf({ env, job }: AttemptOwner): JobInfo {
     metadata: ownMetadata(job.metadata),
     traceId: job.traceId,
   }
+}
+
+function warnOfOwnDuplicate({ env, job }: AttemptOwner, id: JobId): void {
+  env.warn(
+    { code: 'DEDUPLICATED_AGAINST_SELF', job_id: id, type: job.type },
+    'ctx.enqueue created no job, because the calling job holds the same unique or idempotency key. To continue a unique job in a new job, pass { unique: null, debounce: { key, wait: 0 } }, or only { unique: null } in a topic. An idempotency key must differ for each job',
+  )
 }
 
 function createLog(owner: AttemptOwner): JobLogger {

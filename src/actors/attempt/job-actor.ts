@@ -25,16 +25,19 @@ import {
   ackSuspension,
   exhaustedFailure,
   type Suspension,
-  warnIfHooksMissing,
   withUpdate,
 } from './attempt.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
+import { warnIfKeyMissing, withDefaults } from './definition-defaults.ts'
 import { type CallOwner, HandlerCall } from './handler-call.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import { failureOf } from './user-values.ts'
 
 /** The time that a thread gets to start and load its module. After that, the timeout of the attempt runs anyway. */
 const THREAD_START_MS = 30_000
+
+/** How long a job is postponed if its hooks could not be stored. */
+const HOOKS_RETRY_MS = 1_000
 
 /** Called once with the ack for the store, or with null if the lease is lost and no ack may be sent. */
 export type OverListener = (actor: JobActor, ack: Ack | null) => void
@@ -93,7 +96,7 @@ export class JobActor implements CallOwner, Member {
   private updateBuffer: AttemptUpdates | null = null
 
   constructor(job: ClaimedJob, env: AttemptEnvironment, hooks: JobHooks) {
-    this.job = job
+    this.job = withDefaults(job, env.handlers.get(job)?.contract)
     this.env = env
     this.hooks = hooks
     this.startedAt = hooks.claimedAt
@@ -132,6 +135,10 @@ export class JobActor implements CallOwner, Member {
     return this.updateBuffer
   }
 
+  get mayHaveSignals(): boolean {
+    return this.job.resumed === true || this.updateBuffer?.steps?.usesSignals === true
+  }
+
   /** How long the attempt has been running, or its final duration once it is over. */
   get durationMs(): number {
     return this.finalDurationMs ?? this.elapsedMs()
@@ -151,6 +158,20 @@ export class JobActor implements CallOwner, Member {
       this.fail({ code: 'UNKNOWN_JOB_TYPE', message })
       return
     }
+    const { hooks } = handler.contract
+    const attaching = hooks === undefined ? null : this.env.attachHooks(this.job, hooks)
+    if (attaching === null) this.startWith(handler, createCall)
+    else void attaching.then((mayStart) => this.startOrRelease(handler, createCall, mayStart))
+  }
+
+  private async startOrRelease(handler: Handler<unknown>, createCall: CreateCall, mayStart: boolean): Promise<void> {
+    await this.renewIfStalled()
+    if (this.isOver) return
+    if (mayStart) this.startWith(handler, createCall)
+    else this.end({ ...ackRelease(this.env, this.job, null), delayMs: HOOKS_RETRY_MS })
+  }
+
+  private startWith(handler: Handler<unknown>, createCall: CreateCall): void {
     const exhausted = exhaustedFailure(this.env, this.job)
     // @guard crash-respects-inherited-attempts
     if (exhausted !== null) {
@@ -162,7 +183,7 @@ export class JobActor implements CallOwner, Member {
       queueMicrotask(() => this.isOver || this.end(this.postponeAck(unreadableError(this.job.payload), null)))
       return
     }
-    if (handler.contract.hooks !== undefined) warnIfHooksMissing(this.env, this.job)
+    warnIfKeyMissing(this.job, handler.contract, this.env.warn)
     const delay = this.hooks.startDelay(this.job)
     if (delay === null) this.prepare(handler, createCall)
     else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))
@@ -352,8 +373,15 @@ export class JobActor implements CallOwner, Member {
   /** Live output that does not fit in the ack is stored first. */
   private acknowledge(ack: Ack | null): void {
     const drained = ack === null ? null : (this.updateBuffer?.output?.drain(ack.kind === 'wait') ?? null)
-    if (drained === null) this.sendAck(ack)
-    else void drained.then(() => this.sendAck(ack))
+    if (drained === null) this.checkSignalsAndSend(ack)
+    else void drained.then(() => this.checkSignalsAndSend(ack))
+  }
+
+  /** An ack without retention deletes the job's signals. The runtime checks other jobs after the ack, which is exact. */
+  private checkSignalsAndSend(ack: Ack | null): void {
+    if (ack?.kind === 'complete' && ack.retentionMs === 0 && this.mayHaveSignals)
+      void this.env.unreadSignals.check(this.job).then(() => this.sendAck(ack))
+    else this.sendAck(ack)
   }
 
   private sendAck(ack: Ack | null): void {

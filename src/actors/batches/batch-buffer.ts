@@ -59,11 +59,11 @@ export class BatchBuffer {
   add(actor: JobActor, { size, maxWaitMs, byKey }: BatchSettings, now: number, capacity: number): number {
     const { job, env } = actor
     if (this.isEmpty) this.hasLastAttempts = false
-    const { type, queue, attempt, crashes, maxCrashes, timeoutMs, concurrencyKey = '' } = job
+    const { type, queue, attempt, crashes, timeoutMs, concurrencyKey = '' } = job
     // A job whose first attempt crashed has no stored retry policy yet. Another crash would apply the job's stored
     // limit, and a thrown error the handler's limit, so the lower one counts.
     const crashCounts = crashCountsOf(env, job)
-    const { maxAttempts } = attempt === 1 ? job : crashCounts
+    const { maxAttempts, maxCrashes } = attempt === 1 ? job : crashCounts
     const maxJobs = batchSizeOf(size, { attempt, maxAttempts, crashes, maxCrashes })
     const key = `${type}\n${queue}\n${attempt}\n${maxJobs}\n${timeoutMs}\n${byKey ? concurrencyKey : ''}`
     let batch = this.open.get(key)

@@ -1,7 +1,7 @@
 /** Carries out the `ctx` calls of a batch. It differs from the transport of a single job only in logs and progress. */
 import { encodeValue } from '../../backends/codec.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import type { Payload } from '../../core/job.ts'
+import type { JobId, Payload } from '../../core/job.ts'
 import { loggedLine } from '../../core/values/log-fields.ts'
 import type { JobLogger } from '../../definitions/job-context.ts'
 import { storedLogLevel } from '../attempt/attempt.ts'
@@ -38,6 +38,10 @@ export class BatchTransport extends InlineTransport {
     const stored = this.#report()
     this.#progressTimer = env.timers.set(() => this.flushProgress(), PROGRESS_INTERVAL_MS, true)
     await stored
+  }
+
+  protected override isRunning(id: JobId): boolean {
+    return this.members.some(({ owner }) => owner.job.id === id)
   }
 
   flushProgress(): void {

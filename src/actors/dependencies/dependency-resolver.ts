@@ -36,6 +36,8 @@ export interface DependencyResolverOptions {
   readonly retention: Retention
   readonly warn: Warn
   readonly triggers: TriggerHandlers
+  /** Called with the children that a notification may cancel or dead-letter, before it is sent. */
+  readonly beforeFailure?: (ids: readonly JobId[]) => Promise<void>
   /** Called for each child that was cancelled or dead-lettered because of a parent. */
   readonly onFinished: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
@@ -297,6 +299,8 @@ export class DependencyResolver {
 
   async #sendNotifications(notifications: readonly ParentNotification[]): Promise<void> {
     for (const batch of chunksOf(notifications, () => 1, { size: BATCH_SIZE })) {
+      const endangered = batch.filter(({ parentOutcome }) => parentOutcome !== 'completed').map(({ child }) => child)
+      if (endangered.length > 0) await this.#options.beforeFailure?.(endangered)
       const { outcomes } = await this.#options.backend.ask('dependency.notify', {
         notifications: batch,
         lostAfterMs: PARENT_LOST_AFTER_MS,

@@ -9,6 +9,7 @@
 import type { Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Deadline, Deadlines } from '../../core/time/deadlines.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
 
 interface QueuedRequest<Q, R> {
   readonly request: Q
@@ -253,3 +254,29 @@ export function resultReader<T>(results: readonly T[]): (count: number) => T[] {
 
 const hadNoEffect = (error: unknown): boolean =>
   isHoldfastError(error) && error.retryable && error.details.outcome === 'notDone'
+
+const BATCH_SIZE = 500
+
+/** Merges concurrent calls for lists of items. `call` must return one result per item. */
+export function batched<Item, Result>(
+  call: (items: readonly Item[]) => Promise<readonly Result[]>,
+  size = BATCH_SIZE,
+): (items: readonly Item[]) => Promise<readonly Result[]> {
+  const merger = new Merger<readonly Item[], readonly Result[]>({
+    inFlightMax: 1,
+    sizeMax: size,
+    waitingMax: Number.POSITIVE_INFINITY,
+    size: ({ length }) => length,
+    join: (requests) => requests.flat() as readonly Item[],
+    split: (results, requests) => {
+      const next = resultReader(results)
+      return requests.map(({ length }) => next(length))
+    },
+    call,
+  })
+  return async (items) => {
+    const results: Result[] = []
+    for (const batch of chunksOf(items, () => 1, { size })) results.push(...(await merger.send(batch)))
+    return results
+  }
+}

@@ -15,6 +15,8 @@ export interface Meter {
   lost(job: ClaimedJob): void
   /** A step function returned or threw. */
   stepped(job: ClaimedJob, outcome: 'done' | 'failed', ms: number): void
+  /** A job completed with `count` signals that it did not consume. The meters of older releases lack this method. */
+  signalsUnread?(job: ClaimedJob, count: number): void
   /** The event loop was blocked for `ms` milliseconds. */
   blocked(ms: number): void
   /** Called for every store call, with the promise of its reply. */
@@ -43,6 +45,10 @@ const combineMeters = (first: Meter, second: Meter): Meter => ({
   stepped(job, outcome, ms) {
     first.stepped(job, outcome, ms)
     second.stepped(job, outcome, ms)
+  },
+  signalsUnread(job, count) {
+    first.signalsUnread?.(job, count)
+    second.signalsUnread?.(job, count)
   },
   blocked(ms) {
     first.blocked(ms)

@@ -26,6 +26,7 @@ export interface WorkerIdentity
     'id' | 'queues' | 'types' | 'queueTypes' | 'host' | 'pid' | 'nodeVersion' | 'version' | 'release'
   > {
   readonly leaseMs: number
+  readonly definitions?: NonNullable<Heartbeat['definitions']>
 }
 
 export interface HeartbeatOptions extends ActorServices {

@@ -8,7 +8,7 @@
 
 import { isProvenUnstarted } from '../../backends/prefetch-rules.ts'
 import type { AckResult, ExpiredLease, ReapDecision, TypeReport } from '../../backends/protocol/index.ts'
-import { decideExpiry, expiryFailure } from '../../backends/rules.ts'
+import { type AttemptCounts, decideExpiry, expiryFailure } from '../../backends/rules.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -39,6 +39,8 @@ export interface ReaperOptions extends ActorServices {
   readonly maintainMs?: number
   /** Renews this process's leases after a stall, so that the reaper does not recover them. Returns null otherwise. */
   readonly afterGap: () => Promise<void> | null
+  /** Called before leases are recovered. Returns the counts of the jobs whose limits come from a worker's definition. */
+  readonly beforeExpiry?: (leases: readonly ExpiredLease[]) => Promise<ReadonlyMap<JobId, AttemptCounts>>
   /** Called for each expired lease that this reaper recovered. */
   readonly onReaped: (reaped: Reaped) => void
   /** Delivers pending dependency notifications. */
@@ -116,7 +118,10 @@ export class Reaper extends Actor<ReaperMessage> {
 
 /** Recovers all expired leases in batches. Returns the number of leases that this call recovered. */
 export async function reapExpired(
-  options: Pick<ReaperOptions, 'backend' | 'clock' | 'leaseMs' | 'retention' | 'onReaped' | 'onDependenciesDue'>,
+  options: Pick<
+    ReaperOptions,
+    'backend' | 'clock' | 'leaseMs' | 'retention' | 'beforeExpiry' | 'onReaped' | 'onDependenciesDue'
+  >,
 ): Promise<number> {
   const { backend, clock, leaseMs, retention, onReaped, onDependenciesDue } = options
   let decisions: readonly Reaped[] = []
@@ -138,9 +143,11 @@ export async function reapExpired(
     }
     const detector = await loadCrashDetector(backend, clock, leaseMs)
     const waiting = await findWaiting(backend, expired)
+    const counts = await options.beforeExpiry?.(expired)
     decisions = expired.map((lease) => {
       const started = !isProvenUnstarted(lease) && !waiting.has(lease.id)
-      return { lease, ack: decideLease(lease, started, detector.hasDied(lease), retention) }
+      const withLimits = { ...lease, ...counts?.get(lease.id) }
+      return { lease, ack: decideLease(withLimits, started, detector.hasDied(lease), retention) }
     })
   }
 }

@@ -54,6 +54,7 @@ const neverSettles = (): Promise<never> => new Promise(() => undefined)
 
 export class StepRun implements RunningSteps {
   readonly unawaited = new Unawaited()
+  usesSignals = false
   /** Called if calls are still in progress after the handler has returned. */
   onOutlivesHandler: () => void = () => undefined
   readonly #owner: AttemptOwner
@@ -143,6 +144,7 @@ export class StepRun implements RunningSteps {
   }
 
   waitFor(name: string, options: WaitForOptions): Promise<unknown> {
+    this.usesSignals = true
     return this.#wait(name, () => {
       const { end: waitEnd, signal } = reportAsMisuse('waitFor', name, () => parseWaitFor(parseStepName(name), options))
       return { name, kind: 'signal', waitEnd, signal }

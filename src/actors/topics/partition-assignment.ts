@@ -17,7 +17,7 @@ import { listWorkers } from '../kernel/store-reads.ts'
 
 export interface PartitionAssignmentOptions extends ActorServices {
   readonly queues: readonly string[]
-  /** The queues that the application declares as topics. The store is asked once which other queues are topics. */
+  /** The queues that the application declares as topics. The store knows which other queues are topics. */
   readonly declaredTopics: readonly string[]
   /** For short-lived workers: claim from every partition, without taking ownership away from other workers. */
   readonly claimsAllPartitions: boolean
@@ -40,6 +40,8 @@ export interface TopicPartitions {
 /** The minimum time between refreshes caused by hints, which are mostly about jobs. It grows with the worker count. */
 const REFRESH_MS = 1_000
 const REFRESH_MS_PER_WORKER = 50
+/** How often a worker without topics checks whether one of its queues has become a topic. */
+const DISCOVERY_MS = 60_000
 
 export class PartitionAssignment {
   private readonly owners = new Map<string, PartitionOwners>()
@@ -87,13 +89,11 @@ export class PartitionAssignment {
     return this.partitions
   }
 
-  /**
-   * Rereads topics and workers, unless this worker has no topics. Never rejects: on an error, the old assignment stays.
-   */
+  /** Rereads topics and workers. Never rejects: on an error, the old assignment stays. */
   refresh(): Promise<void> {
-    const { backend, warn } = this.options
-    if (!backend.backend.capabilities.partitions || (this.hasReadTopics && this.topics.length === 0))
-      return Promise.resolve()
+    const { backend, clock, warn } = this.options
+    const isDue = !this.hasReadTopics || this.topics.length > 0 || clock.monotonic() - this.refreshedAt >= DISCOVERY_MS
+    if (!backend.backend.capabilities.partitions || !isDue) return Promise.resolve()
     this.inFlight ??= this.reassign()
       .catch((error: HoldfastError) => {
         if (error.code !== 'CLOSED') warn({ code: error.code }, "could not refresh the worker's topic partitions")

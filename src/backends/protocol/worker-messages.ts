@@ -2,7 +2,19 @@
  * Protocol messages for worker heartbeats. Every few seconds each worker reports that it is alive and what it is
  * running. Operators and `explain` read this data, and the reaper uses it to decide whether a lease holder has died.
  */
+import type { HookTargets } from '../../core/hooks.ts'
 import type { SeriesNumbers } from '../../core/series.ts'
+
+/** The part of a worker's job definition that other processes need to cancel or dead-letter a job of that type. */
+export interface PublishedDefinition {
+  readonly type: string
+  /** Absent if the definition applies in all of the worker's queues. */
+  readonly queue?: string
+  readonly hooks?: HookTargets
+  readonly maxCrashes?: number
+  /** The attempt limit of the retry policy. Set only together with `maxCrashes`. */
+  readonly attempts?: number
+}
 
 /** The status that a worker reports. */
 export interface Heartbeat {
@@ -49,6 +61,8 @@ export interface Heartbeat {
   readonly isWaitingForJobs?: boolean
   /** The types of the jobs that the worker recently postponed because it lacks their codec or key. Absent if none. */
   readonly unreadableTypes?: readonly string[]
+  /** The definitions that have failure hooks or a raised crash limit. Absent if there are none. */
+  readonly definitions?: readonly PublishedDefinition[]
   /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
 }

@@ -45,6 +45,9 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
       ...(Array.isArray(info.topics) ? { topics: stringsOrEmpty(info.topics) } : {}),
       ...(Array.isArray(info.groups) ? { groups: stringsOrEmpty(info.groups) } : {}),
       ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(parseStep) } : {}),
+      ...(Array.isArray(info.definitions)
+        ? { definitions: info.definitions.filter((each) => isText(each?.type)) }
+        : {}),
       ...(info.isWaitingForJobs === true ? { isWaitingForJobs: true } : {}),
       ...(Array.isArray(info.unreadableTypes) ? { unreadableTypes: stringsOrEmpty(info.unreadableTypes) } : {}),
       heartbeatAgoMs: Math.max(0, heartbeatAgoMs),

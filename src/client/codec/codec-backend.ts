@@ -5,11 +5,13 @@
 import type { Backend } from '../../backends/backend.ts'
 import type { MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
-import { unwrapPayload, wrapPayload } from '../../backends/value/envelope.ts'
+import { isWrapped, unwrapPayload, wrapPayload } from '../../backends/value/envelope.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import type { Codec } from '../../core/values/codec.ts'
 import { MESSAGE_VALUES, type MessageValues, mapDefinition, mapField, type Transform } from './message-values.ts'
 
-export function withCodec(backend: Backend, codec: Codec): Backend {
+export function withCodec(backend: Backend, codec: Codec, warn: Warn): Backend {
+  const checkInputs = plainInputCheck(warn)
   const wrap: Transform = (payload) => wrapPayload(payload, codec)
   const unwrap: Transform = (payload) => unwrapPayload(payload, codec)
   return {
@@ -27,6 +29,7 @@ export function withCodec(backend: Backend, codec: Codec): Backend {
     async call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
       const values: MessageValues<T> = MESSAGE_VALUES[type]
       const reply = await backend.call(type, values.request?.(request, wrap) ?? request)
+      if (type === 'job.ackAndClaim') checkInputs(reply as Reply<'job.ackAndClaim'>)
       return values.reply?.(reply, unwrap) ?? reply
     },
     subscribe: (queues, listener, onCancel) => backend.subscribe(queues, listener, onCancel),
@@ -34,6 +37,22 @@ export function withCodec(backend: Backend, codec: Codec): Backend {
     onChange: (listener) => backend.onChange(listener),
     keepLeases: (terms) => backend.keepLeases(terms),
     close: () => backend.close(),
+  }
+}
+
+/** Warns once per job type, because a whole backlog is plain when an application starts to use a codec. */
+function plainInputCheck(warn: Warn): (reply: Reply<'job.ackAndClaim'>) => void {
+  const warnedTypes = new Set<string>()
+  return ({ claimResults }) => {
+    for (const { jobs } of claimResults)
+      for (const { id, type, payload } of jobs) {
+        if (isWrapped(payload) || warnedTypes.has(type)) continue
+        warnedTypes.add(type)
+        warn(
+          { code: 'PLAIN_INPUT', job_id: id, type },
+          'the input of a job is stored without the codec, so it is not encrypted. Its producer has no codec, or enqueues with SQL',
+        )
+      }
   }
 }
 

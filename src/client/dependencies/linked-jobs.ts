@@ -1,6 +1,7 @@
 /** The batched reads from which the dashboard builds the graph around a job. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { CHILDREN_MAX } from '../../backends/protocol/index.ts'
+import { BEFORE_HOOK_TRIGGERS, findDueHook, hookNameFor } from '../../core/hooks.ts'
 import type { JobId, JobState } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import { isTrigger } from '../../core/trigger.ts'
@@ -20,8 +21,14 @@ export async function readLinkedJobs(
   const jobs = new Map<JobId, LinkedJob>()
   for await (const job of eachJob(ids.filter(isJobId), backend)) {
     const parentIds = originOf(job.metadata)?.parents ?? []
-    const hookJob = await readHookStatus(job, backend)
-    jobs.set(job.id, { ...toRecord(job), parentIds, hookJob, children: job.children ?? { count: 0, ids: [] } })
+    jobs.set(job.id, { ...toRecord(job), parentIds, hookJob: null, children: job.children ?? { count: 0, ids: [] } })
+  }
+  // Only the triggers of a job show its late hooks. They are read in batches, because most failed jobs have no hook.
+  const failedIds = [...jobs.values()].filter(({ state }) => hookNameFor(state) !== null).map(({ id }) => id)
+  for await (const job of eachJob(failedIds, backend, { childrenAfter: BEFORE_HOOK_TRIGGERS })) {
+    const linked = jobs.get(job.id)
+    if (linked !== undefined && findDueHook(job) !== null)
+      jobs.set(job.id, { ...linked, hookJob: await readHookStatus(job, backend) })
   }
   return jobs
 }

@@ -18,7 +18,7 @@ import {
   parseText,
   refuseUnknown,
 } from '../../core/options/config.ts'
-import { refuseOrigin, withOrigin } from '../../core/origin.ts'
+import { type Override, refuseOrigin, withOrigin } from '../../core/origin.ts'
 import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
 import { resolveConcurrencyKey } from '../../definitions/concurrency-key.ts'
@@ -190,7 +190,7 @@ function toDefinition(
     keepResultMs: keepResult === undefined ? target.keepResultMs : parseDuration(keepResult, 'keepResult'),
     replayOf: null,
   }
-  const withParents = withAfter(withHooks(definition, target), options, context)
+  const withParents = withAfter(withHooks(withOverrides(definition, target, options), target), options, context)
   if (keyHash !== undefined) context.requireTopics()
   const job = keyHash === undefined ? withParents : Object.assign(withParents, { keyHash })
   const deduplication = resolveDeduplication(target, input, options)
@@ -199,6 +199,15 @@ function toDefinition(
 
 export const parsePriority = (value: unknown): number =>
   parseInteger(value, 'priority', -LIMITS.priority - 1, LIMITS.priority)
+
+/** A stored default value looks like a setting that the producer did not know, so an explicit one needs a record. */
+function withOverrides(job: JobDefinition, target: EnqueueTarget, options: EnqueueOptions): JobDefinition {
+  const overrides: Override[] = []
+  if (options.timeout !== undefined && job.timeoutMs === null) overrides.push('timeout')
+  if (options.maxCrashes === DEFAULTS.maxCrashes) overrides.push('maxCrashes')
+  if (options.concurrencyKey === null && target.concurrencyKey !== undefined) overrides.push('concurrencyKey')
+  return overrides.length === 0 ? job : { ...job, metadata: withOrigin(job.metadata, { overrides }) }
+}
 
 const withHooks = (job: JobDefinition, { hooks }: EnqueueTarget): JobDefinition =>
   hooks === undefined ? job : withHookTrigger({ ...job, metadata: withOrigin(job.metadata, { hooks }) })

@@ -48,6 +48,8 @@ export interface JobOperationsContext extends EnqueueManyContext, ResumeContext 
   readonly retention: Retention
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
+  /** Attaches the hooks that the jobs were enqueued without. */
+  readonly beforeFailure: (ids: readonly JobId[]) => Promise<void>
 }
 
 const CANCEL_OPTIONS = new Set(['force'])
@@ -185,6 +187,7 @@ export class JobOperations {
     const force = parseFlag(options.force, 'force')
     const job = await this.#requireJob(id)
     const { backend, retention, cancelRunning, results } = this.#context
+    await this.#context.beforeFailure([id])
     const { outcomes } = await backend.ask('job.cancel', {
       ids: [id],
       force,
@@ -217,7 +220,7 @@ export class JobOperations {
     const steps = await inheritedSteps(id, options, this.#context)
     const replay = await buildReplay(source, options, this.#context)
     const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
-    warnOfResumeAfterHook(source, rootReplay, this.#context.warn)
+    await warnOfResumeAfterHook(source, rootReplay, this.#context)
     if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))
     return isOnce ? this.#storeOnce(rootReplay, allowMissing) : this.#storeReplay(rootReplay, allowMissing)
   }

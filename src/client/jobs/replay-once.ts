@@ -80,7 +80,7 @@ async function planReplay(
   const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
   const job = await buildReplay(source, replayOptions, { backend, clock, definition, warn })
   const inherited = await inheritedSteps(source.id, options, context)
-  warnOfResumeAfterHook(source, inherited, warn)
+  await warnOfResumeAfterHook(source, inherited, { backend, warn })
   return { ...job, ...inherited }
 }
 

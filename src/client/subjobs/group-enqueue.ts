@@ -11,6 +11,7 @@ import type { JobDefinition, JobId } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import { withOrigin } from '../../core/origin.ts'
 import { type InvokeSettings, UNAVAILABLE_OPTIONS, withInputIndex } from '../../core/steps/invoke-arguments.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { decodeProgress, restoreSubJob } from '../../steps/sub-job-progress.ts'
 import { groupTrigger, idsInInputOrder, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
@@ -26,8 +27,12 @@ import {
 } from '../jobs/enqueue.ts'
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
+import { rejectTopicCycle } from './topic-cycle.ts'
 
-export type GroupEnqueueContext = Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'>
+export interface GroupEnqueueContext
+  extends Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'> {
+  readonly warn: Warn
+}
 
 const isAvailable = (option: string): boolean => !UNAVAILABLE_OPTIONS.includes(option)
 const SHARED_OPTIONS = [...ENQUEUE_OPTIONS, 'settle', 'detached'].filter(isAvailable)
@@ -38,6 +43,7 @@ const COMPARED_INPUTS_MAX = 20
 export class GroupEnqueue implements PreparedSubJobs {
   readonly settings: InvokeSettings
   readonly count: number
+  readonly #caller: JobId
   readonly #request: SubJobRequest
   readonly #context: GroupEnqueueContext
   readonly #entries: readonly { readonly target: EnqueueTarget; readonly job: JobDefinition }[]
@@ -48,6 +54,7 @@ export class GroupEnqueue implements PreparedSubJobs {
     const { method, settings, entries } = request
     this.settings = settings
     this.count = entries.length
+    this.#caller = caller
     this.#request = request
     this.#context = context
     // `parseInvokeArguments` has rejected the unavailable options, except for those that are turned off.
@@ -81,7 +88,11 @@ export class GroupEnqueue implements PreparedSubJobs {
         throw withInputIndex(this.#request.method, index, error)
       }
     }
-    await this.#context.checkTopics(this.#entries.slice(0, 1).map(({ job }) => job))
+    const { backend, checkTopics, warn } = this.#context
+    await checkTopics(this.#entries.slice(0, 1).map(({ job }) => job))
+    if (this.#entries[0]?.job.keyHash === undefined) return
+    const { queue: topic, detached } = this.settings
+    await rejectTopicCycle({ caller: this.#caller, topic, isDetached: detached === true }, backend, warn)
   }
 
   async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null> {

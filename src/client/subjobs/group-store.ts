@@ -1,6 +1,6 @@
 /** The store calls for groups of sub-jobs. Concurrent calls of many small groups are merged into batches. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { Merger, resultReader } from '../../actors/kernel/merger.ts'
+import { batched } from '../../actors/kernel/merger.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import type { Dependency, NewSignal, ParentNotification, StoredJob } from '../../backends/protocol/index.ts'
@@ -19,35 +19,13 @@ export interface GroupStoreContext {
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
   readonly onFinished: (id: JobId) => void
+  /** Attaches the hooks that the jobs were enqueued without. */
+  readonly beforeFailure: (ids: readonly JobId[]) => Promise<void>
 }
 
 const BATCH_SIZE = 500
 /** The batch is small because job records include their inputs. */
 const RECORDS_BATCH_SIZE = 20
-
-/** `call` must return one result per item. */
-function batched<Item, Result>(
-  call: (items: readonly Item[]) => Promise<readonly Result[]>,
-  size = BATCH_SIZE,
-): (items: readonly Item[]) => Promise<readonly Result[]> {
-  const merger = new Merger<readonly Item[], readonly Result[]>({
-    inFlightMax: 1,
-    sizeMax: size,
-    waitingMax: Number.POSITIVE_INFINITY,
-    size: ({ length }) => length,
-    join: (requests) => requests.flat() as readonly Item[],
-    split: (results, requests) => {
-      const next = resultReader(results)
-      return requests.map(({ length }) => next(length))
-    },
-    call,
-  })
-  return async (items) => {
-    const results: Result[] = []
-    for (const batch of chunksOf(items, () => 1, { size })) results.push(...(await merger.send(batch)))
-    return results
-  }
-}
 
 export class GroupStore {
   readonly #context: GroupStoreContext
@@ -119,6 +97,7 @@ export class GroupStore {
     const retentionMs = retentionIn(retention, queueOf(group.idPrefix)).cancelledMs
     let haveStopped = true
     for (const ids of chunksOf(allIds, () => 1, { size: BATCH_SIZE })) {
+      await this.#context.beforeFailure(ids)
       const { outcomes } = await this.#backend.ask('job.cancel', { ids, force, retentionMs })
       haveStopped &&= !outcomes.includes('requested')
       for (const [index, id] of ids.entries()) {

@@ -66,7 +66,7 @@ export class ProgressReader {
     const stored = [...indexes.keys()].filter((id) => states.get(id) !== null)
     for await (const job of eachJob(await this.#withProgress(stored), backend)) {
       const inherited = await this.#inherit(job.id)
-      warnOfResumeAfterHook(job, inherited, warn)
+      await warnOfResumeAfterHook(job, inherited, { backend, warn })
       unfinished.push(...this.#count(call, saveSubJob(indexes.get(job.id) ?? 0, job.id, inherited)))
     }
     return { completed, unfinished }

@@ -33,6 +33,8 @@ export interface TopicOperationsContext {
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
   readonly onFinished: (id: JobId) => void
+  /** Attaches the hooks that the jobs were enqueued without. */
+  readonly beforeFailure: (ids: readonly JobId[]) => Promise<void>
 }
 
 const FAIL_HEAD_OPTIONS = new Set(['reason', 'id'])
@@ -165,6 +167,7 @@ export class TopicOperations {
     const { backend, retention, cancelRunning, onFinished } = this.#context
     const retentionMs = retentionIn(retention, queueOf(id)).deadMs
     const dead = { code: 'HEAD_FAILED', message }
+    await this.#context.beforeFailure([id])
     const { outcomes } = await backend.ask('job.cancel', { ids: [id], force: true, retentionMs, dead })
     // The call may be a resend after a lost reply. If the job has our code or is no longer stored, the call counts as
     // successful, so that the next head is not failed as well.

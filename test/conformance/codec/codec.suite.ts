@@ -13,6 +13,7 @@ import {
 import { describe, expect, it } from 'vitest'
 import { codeOf, eventually, gate, rejection, within } from '../../support/event.ts'
 import { charge, runHooks } from '../../support/hooks.ts'
+import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 import { echo, keyed, storeEveryKind, task } from './workload.ts'
 
@@ -30,6 +31,15 @@ export function codecSuite({ capabilities, harness }: SuiteContext): void {
     it('returns every kind of value unchanged', async () => {
       const { store } = harness()
       await storeEveryKind(await harness().connect(keyed(1)), capabilities.transactionalEnqueue ? store : null)
+    })
+
+    it('warns about an input that was stored without the codec', async () => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ ...keyed(1), logger })
+      await hf.enqueue(echo, 'encrypted')
+      const { id } = await (await harness().connect()).enqueue(echo, 'plain')
+      await hf.runUntilEmpty({ handlers: [echoing] })
+      expect(withCode('PLAIN_INPUT')).toMatchObject([{ job_id: id }])
     })
 
     it('finishes workflows that began without a codec and continued under two keys', async () => {

@@ -1,6 +1,5 @@
 /** Tests that a job has its hooks however it was created, and what a hook job inherits. */
 import { defineJob, type HookInput, handle, inThread, retry } from 'holdfast'
-import { pino } from 'pino'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { VALUE_DEPTH_MAX } from '#dist/src/backends/value/inspection.js'
@@ -144,16 +143,6 @@ export function hookEnqueueSuite({ harness, capabilities }: SuiteContext): void 
       const hf = await harness().connect({ topics: { hooks: { partitions: 2 } } })
       const { id } = await hf.enqueue(charge, 1)
       expect(await runHooks(hf, declining)).toMatchObject([{ id }])
-    })
-
-    it('warns about a job that was enqueued by type name', async () => {
-      const lines: string[] = []
-      const hf = await harness().connect({ logger: pino({ level: 'warn' }, { write: (line) => lines.push(line) }) })
-      await hf.enqueue(charge, 1)
-      const { id } = await hf.enqueue('charge', 2)
-      expect(await runHooks(hf, declining)).toMatchObject([{ input: 1 }])
-      const warnings = lines.map((line) => JSON.parse(line)).filter(({ code }) => code === 'HOOKS_MISSING')
-      expect(warnings).toMatchObject([{ job_id: id }])
     })
   })
 }

@@ -51,17 +51,15 @@ test('names the job definition before the option', () => {
     expect(() => defineJob('a', { [option]: 'x' })).toThrow(new RegExp(`^defineJob\\('a'\\)\\.${option}: expected`))
 })
 
-test('describes missing hooks, and a deadline that passes during a suspension', async () => {
-  const { client, world, process, warnings } = virtualClient(() => ({}))
-  const withHook = defineJob<null>('caller', { onDead: defineJob('hook') })
+test('describes a deadline that passes during a suspension', async () => {
+  const { client, world, process } = virtualClient(() => ({}))
   const scene = async () => {
     const { id } = await client.enqueue(caller, null, { deadline: new Date(process.now() + 5_000) })
-    await client.worker({ handlers: [handle(withHook, (_, ctx) => ctx.sleep('rest', '1h'))] })
+    await client.worker({ handlers: [handle(caller, (_, ctx) => ctx.sleep('rest', '1h'))] })
     await delay(60_000, process)
     return client.get(id)
   }
   const job = scene()
   await settledAt(world, job)
   expect((await job)?.lastFailure?.message).toBe('the deadline passed while the job was waiting to start or resume')
-  expect(warnings.find(({ code }) => code === 'HOOKS_MISSING')?.msg).toContain('a definition that has no hooks')
 })

@@ -1,0 +1,40 @@
+/**
+ * Applies the worker's job definition to a job whose producer did not have it: a job from SQL, HTTP, the CLI or an
+ * importer, or one that was enqueued before a deployment. A setting that is stored with the job always wins.
+ */
+import { decodeValue } from '../../backends/codec.ts'
+import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
+import { type Override, originOf } from '../../core/origin.ts'
+import type { Warn } from '../../core/telemetry.ts'
+import type { JobContract } from '../../definitions/job-definition.ts'
+
+const overrides = ({ metadata }: Pick<ClaimedJob, 'metadata'>, option: Override): boolean =>
+  originOf(metadata)?.overrides?.includes(option) === true
+
+/** Fills in the timeout and `keepResult`. Returns the same object if there is nothing to fill in. */
+export function withDefaults(job: ClaimedJob, contract: JobContract | undefined): ClaimedJob {
+  if (contract === undefined) return job
+  const timeoutMs = job.timeoutMs ?? (overrides(job, 'timeout') ? null : contract.timeoutMs)
+  const keepResultMs = job.keepResultMs ?? contract.keepResultMs
+  return timeoutMs === job.timeoutMs && keepResultMs === job.keepResultMs ? job : { ...job, timeoutMs, keepResultMs }
+}
+
+/** `withDefaults` leaves `maxCrashes` alone, because workers and reapers must derive prefetching from the same value. */
+export const crashLimit = (job: Pick<ClaimedJob, 'maxCrashes' | 'metadata'>, ofDefinition = job.maxCrashes): number =>
+  job.maxCrashes === DEFAULTS.maxCrashes && !overrides(job, 'maxCrashes') ? ofDefinition : job.maxCrashes
+
+/** The store applies a concurrency key when it leases the job, so a worker can only report that the key is missing. */
+export function warnIfKeyMissing(job: ClaimedJob, { concurrencyKey }: JobContract, warn: Warn): void {
+  if (concurrencyKey === undefined || job.concurrencyKey !== undefined || overrides(job, 'concurrencyKey')) return
+  try {
+    if (concurrencyKey(decodeValue(job.payload) as never) === null) return
+  } catch {
+    // The key function has never seen this input. The schema or the handler reports what is wrong with it.
+    return
+  }
+  warn(
+    { code: 'CONCURRENCY_KEY_MISSING', job_id: job.id, type: job.type },
+    `the definition of '${job.type}' gives this job a concurrency key, but the job was enqueued without one, so no limit or pause per key applies to it. Enqueue it with the definition, or pass the key`,
+  )
+}

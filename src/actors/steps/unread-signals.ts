@@ -1,0 +1,45 @@
+/**
+ * Reports the signals that a completed job has not consumed. The check costs a read, so it covers only the jobs that
+ * waited for a signal, or that had signals or checkpoints when they were claimed.
+ */
+import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import type { Warn } from '../../core/telemetry.ts'
+import { SUB_JOBS_SIGNAL_PREFIX } from '../../steps/sub-jobs.ts'
+import type { MeterSwitch } from '../kernel/meter.ts'
+import type { CheckpointReader } from './checkpoint-reader.ts'
+
+/** The largest checkpoint number that every backend can store. A read after it returns only the signals. */
+const LAST_CHECKPOINT = 2 ** 14 - 1
+const LOGGED_NAMES_MAX = 10
+
+/** Holdfast sends the other signals itself, to end a wait early or to resume a caller. */
+const isFromApplication = (name: string): boolean => name !== '' && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX)
+
+export class UnreadSignals {
+  constructor(
+    private readonly reader: CheckpointReader,
+    private readonly meter: MeterSwitch,
+    private readonly warn: Warn,
+  ) {}
+
+  /** Never rejects. */
+  check(job: ClaimedJob): Promise<void> {
+    return this.readAndReport(job).catch(({ code, message }: HoldfastError) => {
+      if (code !== 'CLOSED')
+        this.warn({ code, err: message, job_id: job.id }, 'could not check a completed job for unread signals')
+    })
+  }
+
+  private async readAndReport(job: ClaimedJob): Promise<void> {
+    const { jobSteps } = await this.reader.read({ id: job.id, after: LAST_CHECKPOINT })
+    const names = (jobSteps?.signals ?? []).map(({ name }) => name).filter(isFromApplication)
+    if (names.length === 0) return
+    this.meter.on?.signalsUnread?.(job, names.length)
+    const signals = [...new Set(names)].slice(0, LOGGED_NAMES_MAX)
+    this.warn(
+      { code: 'SIGNALS_UNREAD', job_id: job.id, type: job.type, count: names.length, signals },
+      'a job completed with signals that it did not read, and no other job receives them. Check the signal names, or read the remaining signals with ctx.waitFor and timeout: 0 before the handler returns',
+    )
+  }
+}

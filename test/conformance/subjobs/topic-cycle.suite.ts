@@ -1,0 +1,58 @@
+/** Tests sub-jobs that lead back to the topic of a caller, and the explanation of a job behind a suspended head. */
+import { handle, type JobContext } from 'holdfast'
+import { describe, expect, it } from 'vitest'
+import { captureWarnings } from '../../support/warnings.ts'
+import type { SuiteContext } from '../harness.ts'
+import { caller, echo, UNSERVED } from './jobs.ts'
+
+const topics = { orders: { partitions: 1 }, audit: { partitions: 1 } }
+const ORDERS = { topic: 'orders', key: 'a' } as const
+
+const workerOptions = (run: (ctx: JobContext, input: unknown) => unknown) => ({
+  queues: ['default', 'orders', 'audit'],
+  handlers: [handle(caller, (input, ctx) => run(ctx, input)), handle(echo, (input) => input)],
+})
+
+export function topicCycleSuite({ harness }: SuiteContext): void {
+  describe('sub-jobs and topics', () => {
+    it.each([0, 1, 3])('rejects a call that leads back to the topic through %i other jobs', async (depth) => {
+      const hf = await harness().connect({ topics })
+      const { id } = await hf.enqueue(caller, depth, ORDERS)
+      await hf.runUntilEmpty(
+        workerOptions((ctx, left) => {
+          if (left === 0) return ctx.invoke('back', echo, 1, ORDERS).catch(({ code, details }) => [code, details.field])
+          return ctx.invoke('next', caller, Number(left) - 1, left === 2 ? { topic: 'audit', key: 'a' } : {})
+        }),
+      )
+      expect(await hf.get(id)).toMatchObject({ state: 'completed', output: ['INVALID_ARGUMENT', 'topic'] })
+      expect((await hf.list({ type: 'echo' })).jobs).toEqual([])
+    })
+
+    it('only warns if a call in between is detached', async () => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ topics, logger })
+      const { id } = await hf.enqueue(caller, 'root', ORDERS)
+      const options = workerOptions(async (ctx, input) => {
+        if (input !== 'root') return ctx.invoke('back', echo, 7, ORDERS)
+        void ctx.invoke('next', caller, 'next', { detached: true })
+        return ctx.waitFor('go', { timeout: '1h' })
+      })
+      await hf.runUntilEmpty(options)
+      expect(withCode('TOPIC_CYCLE')).toMatchObject([{ queue: 'orders', msg: expect.stringContaining(id) }])
+      await hf.signal(id, 'go')
+      await hf.runUntilEmpty(options)
+      expect((await hf.stats()).counts).toMatchObject({ completed: 3 })
+    })
+
+    it.each([
+      ["its sub-jobs in step 'part'", (ctx: JobContext) => ctx.invoke('part', echo, 1, UNSERVED)],
+      ["the signal 'go'", (ctx: JobContext) => ctx.waitFor('go', { timeout: '3650d' })],
+    ])('explains that the head of a partition waits for %s', async (text, wait) => {
+      const hf = await harness().connect({ topics })
+      const [head, next] = [await hf.enqueue(caller, null, ORDERS), await hf.enqueue(echo, null, ORDERS)]
+      await hf.runUntilEmpty(workerOptions(wait))
+      const blocker = (await hf.explain(next.id))?.blockers.find(({ kind }) => kind === 'behind_head')
+      expect(blocker?.text).toBe(`it is blocked by ${head.id}, which is waiting for ${text}`)
+    })
+  })
+}
