@@ -13,15 +13,18 @@ import type { ErrorMessage, MainMessage, ThreadMessage } from './handler-protoco
 import { type Line, LogWindow } from './log-window.ts'
 
 /** The limit on unanswered calls per thread. A handler that never awaits its calls gets OVERLOADED beyond it. */
-const CALLS_MAX = 10_000
+export const CALLS_MAX = 10_000
+
+/** Progress is sent before these messages, so that the main thread knows between which steps it was reported. */
+const STEP_MESSAGES = new Set<ThreadMessage['type']>(['step', 'transaction', 'stepped', 'wait', 'invoke', 'interest'])
 
 /** The state of one attempt in this thread: its signal, whether it has ended, and how many messages it has sent. */
 export class TaskScope {
   readonly task: number
   sentMessages = 0
   isEnded = false
-  /** Called before the outcome is sent, to flush pending progress. */
-  onEnd: () => void = () => undefined
+  /** Sends the progress value that is waiting for its interval. */
+  flushProgress: () => void = () => undefined
   /** Called before the outcome is sent, to report steps that were never awaited. */
   onStepsEnd: (() => void) | null = null
   /** Set while emitted values wait to be sent. They precede every other message, to keep their order with steps. */
@@ -120,7 +123,7 @@ export class MainChannel {
   flushAttempt(scope: TaskScope): void {
     this.flush()
     scope.flushOutput?.()
-    scope.onEnd()
+    scope.flushProgress()
     scope.onStepsEnd?.()
   }
 
@@ -160,8 +163,9 @@ export class MainChannel {
         )
       } else {
         this.#lastCall += 1
-        this.#send(scope, build(this.#lastCall))
-        this.#calls.set(this.#lastCall, { task: scope.task, onInstruction, resolve, reject })
+        const id = this.#lastCall
+        this.#send(scope, build(id))
+        this.#calls.set(id, { task: scope.task, onInstruction, resolve, reject })
       }
     })
     // The handler need not await the promise, so a rejection must not end the thread.
@@ -195,6 +199,7 @@ export class MainChannel {
   }
 
   #send(scope: TaskScope, message: ThreadMessage): void {
+    if (STEP_MESSAGES.has(message.type)) scope.flushProgress()
     scope.flushOutput?.()
     this.#port.postMessage(message)
     scope.sentMessages += 1

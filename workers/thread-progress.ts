@@ -1,8 +1,8 @@
 /**
  * Throttles `ctx.progress` for one attempt in a thread, so that frequent reports cannot flood the main thread. The
  * first value is sent immediately. Within the next interval only the latest value is sent, when the interval or
- * the attempt ends. Log lines are not throttled this way, because the last line before a crash matters most (see
- * `log-window.ts`).
+ * the attempt ends, or before the next step. Log lines are not throttled this way, because the last line before a crash
+ * matters most (see `log-window.ts`).
  */
 import type { HoldfastError } from '../src/core/errors.ts'
 import { sendable } from './clonable.ts'
@@ -21,7 +21,7 @@ export class ThreadProgress {
   constructor(scope: TaskScope, channel: MainChannel) {
     this.#scope = scope
     this.#channel = channel
-    scope.onEnd = () => this.#flush()
+    scope.flushProgress = () => this.#flush()
   }
 
   report(reported: unknown): Promise<void> {

@@ -43,6 +43,8 @@ export interface NamedCheckpoints {
 export class CheckpointCache {
   /** The jobs that steps have enqueued, by key. */
   readonly receipts = new Map<string, JobId>()
+  /** True if the last checkpoint that was read marks a worker shutdown. */
+  endsWithShutdown = false
   readonly #payloadBytesMax: number
   readonly #checkpointsByName = new Map<string, NamedCheckpoints>()
   readonly #usedNames = new Set<string>()
@@ -66,6 +68,11 @@ export class CheckpointCache {
     return this.#bytes
   }
 
+  /** The checkpoints of earlier runs, in the order in which their calls were first stored. */
+  get stored(): ReadonlyMap<string, NamedCheckpoints> {
+    return this.#checkpointsByName
+  }
+
   /** True while there are stored results that the handler may still request. */
   get isReplaying(): boolean {
     return this.#unreadResults > 0
@@ -81,6 +88,7 @@ export class CheckpointCache {
       const head = headOf(step)
       // @guard step-numbers-continue-after-resume
       this.#lastNumber = step.number
+      this.endsWithShutdown = head.isShutdown === true
       if (isReceipts(head)) {
         for (const [key, id] of decodeValue(step.value) as [string, JobId][]) this.receipts.set(key, id)
         this.#countBookkeeping(step.value)

@@ -39,6 +39,8 @@ export interface StepHead {
    * `sub-job-progress.ts`). That checkpoint also has `lost: false`, so that workers of 0.6.1 skip it.
    */
   readonly holdsProgress?: true
+  /** Set in the bookkeeping checkpoint of a run that a worker shutdown stopped between steps. */
+  readonly isShutdown?: true
   /** The sub-job whose failure has failed an `invoke`, and the index of its input. */
   readonly failedSubJob?: { readonly id: JobId; readonly index: number }
 }

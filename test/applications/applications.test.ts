@@ -32,6 +32,7 @@ const SITUATIONS = [
   'a replay resumes a sub-job',
   'a purge deletes a job with a hook',
   'a viewer follows live output',
+  'a deployment changes the steps',
   'a child runs with zero retention',
   'a job is cancelled',
   'a hook from a later deployment runs',

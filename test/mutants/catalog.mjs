@@ -1008,6 +1008,14 @@ export const MUTANTS = [
     test: 'a batch handler (inline) dead-letters for a thrown PermanentError only a job that ran alone',
   },
 
+  // Live output
+  {
+    guard: 'output-resumes-at-named-call',
+    change: 'true',
+    file: 'test/applications/applications.test.ts',
+    test: 'generated applications behave as expected on the memory store in virtual time',
+  },
+
   // Transactions
   {
     guard: 'enqueue-requires-open-transaction',

@@ -5,9 +5,10 @@
  *
  * A buffer starts open. It rejects updates once the lease is lost, and ignores them once the attempt has ended.
  */
-import type { Checkpoint, JobUpdate, LeaseRef, NewLogLine, OutputChunk } from '../../backends/protocol/index.ts'
+import type { Ack, Checkpoint, JobUpdate, LeaseRef, NewLogLine, OutputChunk } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
+import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
 
 export interface Enqueued {
   readonly id: JobId
@@ -63,6 +64,16 @@ export interface RunningSteps {
   readonly failure: Failure | null
   /** The number of steps and waits that have returned to the handler. */
   readonly resultCount: number
+  /** The handler's calls and their returns, in order. Empty unless the job has resumed. */
+  readonly callEvents: readonly CallEvent[]
+  /** Set if the job was suspended, or released between steps. */
+  readonly resumePoint: ResumePoint | null
+  /** Resolves when the checkpoints of earlier runs have been read, or could not be read. */
+  whenLoaded(): Promise<void> | null
+  /** Returns the number of the checkpoint in which an earlier run stored the result of this call. */
+  resultNumberOf(name: string): number | undefined
+  /** Calls `report`, unless the progress comes from code that an earlier run has already run. */
+  reportProgress(report: () => Promise<void>): Promise<void>
   /** Called when the attempt ends, even if steps are still running. */
   attemptEnded(hasReturned: boolean): void
 }
@@ -75,12 +86,14 @@ export interface EmittedOutput {
   readonly isWritable: boolean
   /** Like `isWritable`, but also true while values wait for their numbers. */
   readonly hasUnsent: boolean
+  /** Called when `RunningSteps.callEvents` has grown. */
+  onCallEvent(): void
   take(): readonly OutputChunk[]
   onWriteStored(): void
   /** `finalError` is null if the write will be retried. */
   onWriteFailed(finalError: HoldfastError | null): void
   /** Resolves when the remaining values fit in the ack. Returns null if they already do. */
-  drain(isSuspended: boolean): Promise<void> | null
+  drain(ack: Ack): Promise<void> | null
   /** Returns the chunks for the ack, including those in flight. */
   end(): readonly OutputChunk[]
 }
@@ -117,6 +130,8 @@ export class AttemptUpdates {
   steps: RunningSteps | null = null
   /** Null until the handler emits a value. */
   output: EmittedOutput | null = null
+  /** True once the attempt has reported progress. */
+  hasReported = false
   private progress: Payload | null = null
   private lines: NewLogLine[] = []
   /** The number of the last log line. The store uses these numbers to ignore resent lines. */
@@ -141,6 +156,7 @@ export class AttemptUpdates {
    */
   report(progress: Payload): Promise<void> {
     if (this.leaseLostError !== null) throw this.leaseLostError
+    this.hasReported = true
     this.progress = progress
     if (this.whenStored === null && this.owner.mayWrite(this)) this.whenStored = newDeferred()
     this.owner.onBufferChanged(this)

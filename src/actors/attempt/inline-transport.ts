@@ -60,9 +60,15 @@ export class InlineTransport implements ContextTransport {
   progress(value: unknown): Promise<void> {
     const { env, job, updates } = this.#requireLease()
     const progress = encodeValue(value, 'progress', env.payloadBytesMax)
-    const stored = updates.report(progress)
-    env.onProgress(job, progress)
-    return stored
+    const report = (): Promise<void> => {
+      const stored = updates.report(progress)
+      env.onProgress(job, progress)
+      return stored
+    }
+    if (job.resumed !== true) return report()
+    // Creating the steps registers them with `updates`.
+    if (updates.steps === null) void this.steps
+    return updates.steps?.reportProgress(report) ?? report()
   }
 
   /** Throws LEASE_LOST. */

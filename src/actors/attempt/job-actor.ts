@@ -372,7 +372,7 @@ export class JobActor implements CallOwner, Member {
 
   /** Live output that does not fit in the ack is stored first. */
   private acknowledge(ack: Ack | null): void {
-    const drained = ack === null ? null : (this.updateBuffer?.output?.drain(ack.kind === 'wait') ?? null)
+    const drained = ack === null ? null : (this.updateBuffer?.output?.drain(ack) ?? null)
     if (drained === null) this.checkSignalsAndSend(ack)
     else void drained.then(() => this.checkSignalsAndSend(ack))
   }

@@ -34,6 +34,8 @@ export class AttemptServices implements ThreadServices {
   }
 
   progress(value: unknown): Promise<void> {
+    // The inline transport would otherwise create steps of its own, to check whether the code is replayed.
+    if (this.#owner.job.resumed === true) void this.steps
     return this.#inline.progress(value)
   }
 

@@ -7,6 +7,7 @@ import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { OutputChunk } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
+import type { ResumePoint } from '../../steps/resume-point.ts'
 
 /** Starts a line with a binary value in Base64. No JSON text starts with this character. */
 const BINARY_PREFIX = '!'
@@ -15,10 +16,13 @@ export interface ChunkHeader {
   readonly attempt: number
   /** The size of the job's live output, up to and including this chunk. */
   readonly totalBytes: number
-  /**
-   * Set if the chunk marks a suspension: the number of step and wait results that the handler had received. Such a
-   * chunk has no values, but uses one number.
-   */
+  /** Set if the chunk's values were emitted inside steps. */
+  readonly isInStep?: true
+  /** Set if the chunk marks a suspension. Such a chunk has no values, but uses one number. */
+  readonly resumeAt?: ResumePoint
+  /** In a mark: the number of values outside steps that the handler had emitted. */
+  readonly valueCount?: number
+  /** In a mark: the number of results that the handler had received. Workers of 0.6.1 and earlier use only this. */
   readonly suspendedAfter?: number
 }
 

@@ -2,19 +2,24 @@
  * Buffers the values that one attempt passes to `ctx.emit` until they are stored. `AttemptUpdates` adds them to the
  * attempt's job updates and to its ack.
  *
- * A buffer first opens: it reads where earlier runs stopped, and pins the job if necessary. It then seals its values
- * into chunks. A sealed chunk never changes, and stays in the buffer until the store confirms it. Every write starts at
- * the oldest unconfirmed chunk, so no order of arrival can leave a gap.
+ * A buffer first opens: it reads where earlier runs stopped, and pins the job if necessary. If the run resumes a
+ * suspended one, its values then pass through a `ReplayFilter`. The buffer seals the remaining values into chunks. A
+ * sealed chunk never changes, and stays in the buffer until the store confirms it. Every write starts at the oldest
+ * unconfirmed chunk, so no order of arrival can leave a gap.
  */
-import type { OutputChunk } from '../../backends/protocol/index.ts'
+import type { Ack, OutputChunk } from '../../backends/protocol/index.ts'
 import { delay } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { LIVE_OUTPUT_BYTES_MAX, liveOutputFull, unstorableValue } from '../../core/live-output.ts'
 import { retentionOf } from '../../definitions/retention.ts'
+import type { ResumePoint } from '../../steps/resume-point.ts'
 import { type AttemptOwner, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type Deferred, type EmittedOutput, newDeferred } from '../attempt/attempt-updates.ts'
-import { type ChunkHeader, encodeLine, formatChunk, type ParsedChunk, parseChunk } from './chunk.ts'
+import { type ChunkHeader, encodeLine, formatChunk, type ParsedChunk } from './chunk.ts'
+import { countStoredValues, readLastChunk, readResumePoint } from './earlier-output.ts'
 import { needsPin, OUTPUT_TRIGGER } from './output-pin.ts'
+import { PackedLines } from './packed-lines.ts'
+import { ReplayFilter } from './replay-filter.ts'
 
 /** A chunk ends with the value that brings it to this size. */
 const CHUNK_BYTES = 32 * 1024
@@ -33,11 +38,13 @@ interface SealedChunk {
   readonly bytes: number
 }
 
-/** A value that was emitted before the buffer was open. */
-interface EarlyValue {
-  readonly line: string
-  /** The number of step and wait results that the handler had received. Null inside a step. */
-  readonly resultCount: number | null
+/** Consecutive values that wait for the buffer to open, or for the filter. */
+interface QueuedValues {
+  readonly lines: PackedLines
+  readonly isInStep: boolean
+  /** The number of call events that preceded the values. */
+  readonly eventCount: number
+  bytes: number
 }
 
 const lineBytes = (line: string): number => Buffer.byteLength(line) + 1
@@ -46,24 +53,35 @@ export class OutputBuffer implements EmittedOutput {
   error: HoldfastError | null = null
   readonly #owner: AttemptOwner
   readonly #needsPin: boolean
-  /** Null once the buffer is open. */
-  #early: EarlyValue[] | null = []
+  #queued: QueuedValues[] = []
+  #queuedBytes = 0
+  /** True while the buffer opens, and while it passes queued values to the filter. */
+  #isBusy = true
   #attempt: number
-  /** Set if this run resumes a suspended one. See `ChunkHeader`. */
-  #resumesAfter: number | undefined
+  /** Null unless this run resumes a suspended one. */
+  #resumed: { readonly mark: ParsedChunk; readonly point: ResumePoint; readonly filter: ReplayFilter } | null = null
+  /** The number of the handler's call events that the filter has seen. */
+  #followedCount = 0
+  /** Set when the attempt is over, if the values that the filter still holds need a decision. */
+  #needsDecision = false
   #lastNumber = 0
   #totalBytes = 0
   #hasNewValues = false
+  /** The number of new values outside steps. */
+  #valueCount = 0
   #lines: string[] = []
+  #areLinesInStep = false
   #unsealedBytes = 0
   #sealed: SealedChunk[] = []
   #inFlightCount = 0
-  /** The size of all values that are not stored yet. */
+  /** The size of the values in `#lines` and `#sealed`. */
   #bufferedBytes = 0
   #whenRoom: Deferred | null = null
-  #isSuspended = false
+  /** Set if the next run continues this attempt. */
+  #suspension: { readonly point: ResumePoint; readonly resultCount: number } | null = null
   #onDrained: (() => void) | null = null
   #isStopped = false
+  #isFull = false
 
   constructor(owner: AttemptOwner) {
     const { env, job } = owner
@@ -76,24 +94,23 @@ export class OutputBuffer implements EmittedOutput {
   /** Throws BAD_EMIT, which also fails the attempt: a handler that does not await `emit` must not lose values silently. */
   emit(value: unknown, isInStep: boolean): Promise<void> {
     if (this.error !== null) throw this.error
-    const { env, updates } = this.#owner
+    const { env } = this.#owner
     let line: string
     try {
       line = encodeLine(value, env.payloadBytesMax)
     } catch (error) {
       throw this.reject(unstorableValue(error as HoldfastError))
     }
-    const resultCount = isInStep ? null : (updates.steps?.resultCount ?? 0)
-    if (this.#early === null) this.#append(line, resultCount)
-    else {
-      this.#early.push({ line, resultCount })
-      this.#bufferedBytes += lineBytes(line)
-      if (this.#bufferedBytes > LIVE_OUTPUT_BYTES_MAX) this.reject(liveOutputFull())
-    }
+    if (this.#isBusy || this.#resumed !== null) this.#enqueue(line, isInStep)
+    else this.#append(line, isInStep)
     if (this.error !== null) throw this.error
-    if (this.#bufferedBytes <= BUFFER_BYTES) return RESOLVED
+    if (this.#hasRoom) return RESOLVED
     this.#whenRoom ??= newDeferred()
     return this.#whenRoom.promise
+  }
+
+  onCallEvent(): void {
+    if (!this.#isBusy && this.#resumed?.filter.isHolding === true) void this.#processQueue()
   }
 
   /** Rejects all further values and aborts the attempt. The values before the error are still stored. */
@@ -110,7 +127,7 @@ export class OutputBuffer implements EmittedOutput {
   }
 
   get hasUnsent(): boolean {
-    return this.#early !== null || this.isWritable
+    return this.#isBusy || this.isWritable
   }
 
   take(): readonly OutputChunk[] {
@@ -138,8 +155,13 @@ export class OutputBuffer implements EmittedOutput {
     if (finalError !== null && (wasWriting || finalError.code === 'LEASE_LOST')) this.#stop(finalError)
   }
 
-  drain(isSuspended: boolean): Promise<void> | null {
-    this.#isSuspended = isSuspended
+  drain({ kind }: Ack): Promise<void> | null {
+    const { steps } = this.#owner.updates
+    const point = steps?.resumePoint ?? null
+    if (steps !== null && point !== null) this.#suspension = { point, resultCount: steps.resultCount }
+    // After a retry or a release, the next run reaches the held values again.
+    this.#needsDecision = kind !== 'retry' && kind !== 'release'
+    if (!this.#isBusy && this.#resumed !== null) void this.#processQueue()
     if (this.#isDrained) return null
     return new Promise((resolve) => {
       this.#onDrained = resolve
@@ -152,40 +174,83 @@ export class OutputBuffer implements EmittedOutput {
     this.#isStopped = true
     this.#seal()
     // Without new values, the mark of the previous suspension is still the last chunk, and still correct.
-    if (this.#isSuspended && this.#hasNewValues)
-      this.#addChunk({ ...this.#header, suspendedAfter: this.#owner.updates.steps?.resultCount ?? 0 })
+    if (this.#suspension !== null && this.#hasNewValues)
+      this.#addMark(this.#suspension.point, this.#suspension.resultCount)
+    this.#warnIfSkipped()
     return this.#sealed.map(({ chunk }) => chunk)
   }
 
   /** An ack without retention carries no update, so a pinned job stores everything first. */
   get #isDrained(): boolean {
-    return this.#isStopped || (this.#early === null && this.#bufferedBytes <= (this.#needsPin ? 0 : ACK_BYTES_MAX))
+    return this.#isStopped || (!this.#isBusy && this.#bufferedBytes <= (this.#needsPin ? 0 : ACK_BYTES_MAX))
+  }
+
+  get #hasRoom(): boolean {
+    return this.#bufferedBytes + this.#queuedBytes <= BUFFER_BYTES
   }
 
   get #header(): ChunkHeader {
     return { attempt: this.#attempt, totalBytes: this.#totalBytes }
   }
 
-  /** Returns false if the value exceeds the job's limit. */
-  #append(line: string, resultCount: number | null): boolean {
-    // The suspended run has already emitted the values of the code that is now being replayed.
-    if (resultCount !== null && this.#resumesAfter !== undefined && resultCount <= this.#resumesAfter) return true
+  #enqueue(line: string, isInStep: boolean): void {
+    const eventCount = this.#owner.updates.steps?.callEvents.length ?? 0
+    let last = this.#queued.at(-1)
+    if (last === undefined || last.isInStep !== isInStep || last.eventCount !== eventCount) {
+      last = { lines: new PackedLines(), isInStep, eventCount, bytes: 0 }
+      this.#queued.push(last)
+    }
+    const bytes = lineBytes(line)
+    last.lines.push(line)
+    last.bytes += bytes
+    this.#queuedBytes += bytes
+    const retainedBytes = this.#resumed?.filter.retainedBytes ?? 0
+    if (this.#queuedBytes + retainedBytes > LIVE_OUTPUT_BYTES_MAX) this.reject(liveOutputFull())
+    if (!this.#isBusy) void this.#processQueue()
+  }
+
+  #append(line: string, isInStep: boolean): void {
+    if (this.#isFull || this.#isStopped) return
     const bytes = lineBytes(line)
     if (this.#totalBytes + bytes > LIVE_OUTPUT_BYTES_MAX) {
+      this.#isFull = true
       this.reject(liveOutputFull())
-      return false
+      return
     }
+    if (isInStep !== this.#areLinesInStep) this.#seal()
+    this.#areLinesInStep = isInStep
+    if (!isInStep) this.#valueCount += 1
     this.#hasNewValues = true
     this.#totalBytes += bytes
     this.#bufferedBytes += bytes
     this.#unsealedBytes += bytes
     if (this.#lines.push(line) === 1) this.#owner.updates.onEmitted()
     if (this.#unsealedBytes >= CHUNK_BYTES) this.#seal()
-    return true
   }
 
   #seal(): void {
-    if (this.#lines.length > 0) this.#addChunk(this.#header)
+    if (this.#lines.length > 0) this.#addChunk({ ...this.#header, ...(this.#areLinesInStep && { isInStep: true }) })
+  }
+
+  #addMark(point: ResumePoint, suspendedAfter: number): void {
+    const { mark, point: earlier = point, filter } = this.#resumed ?? {}
+    // A run can stop before it gets as far as the previous one, for example at a wait that a deployment has added.
+    const furthest = filter?.isPastPoint === false ? { ...point, ...earlier } : point
+    const resumeAt = { ...furthest, checkpoint: Math.max(point.checkpoint, earlier.checkpoint) }
+    const valueCount = Math.max(mark?.valueCount ?? 0, filter?.ignoredCount ?? 0) + this.#valueCount
+    this.#addChunk({ ...this.#header, resumeAt, valueCount, suspendedAfter })
+  }
+
+  #warnIfSkipped(): void {
+    if (this.#resumed === null) return
+    const { mark, filter } = this.#resumed
+    const skipped = filter.ignoredCount - (mark.valueCount ?? filter.ignoredCount)
+    if (skipped <= 0) return
+    const { env, job } = this.#owner
+    env.warn(
+      { code: 'OUTPUT_SKIPPED', job_id: job.id, type: job.type, values: skipped },
+      'a resumed job emitted additional values in code that it had already run, and viewers do not receive them. Emit them inside a step',
+    )
   }
 
   #addChunk(header: ChunkHeader): void {
@@ -197,7 +262,7 @@ export class OutputBuffer implements EmittedOutput {
   }
 
   #wakeWaiters(): void {
-    if (this.#bufferedBytes <= BUFFER_BYTES) {
+    if (this.#hasRoom) {
       this.#whenRoom?.resolve()
       this.#whenRoom = null
     }
@@ -207,7 +272,8 @@ export class OutputBuffer implements EmittedOutput {
   /** Discards the buffer, because the store will not accept it. */
   #stop(error: HoldfastError): void {
     this.#isStopped = true
-    this.#early = null
+    this.#isBusy = false
+    this.#queued = []
     this.#lines = []
     this.#sealed = []
     this.reject(error)
@@ -215,13 +281,11 @@ export class OutputBuffer implements EmittedOutput {
     this.#onDrained?.()
   }
 
-  /** Retries for as long as the store is unavailable. */
-  async #open(): Promise<void> {
+  /** Retries for as long as the store is unavailable. Returns null if the buffer has stopped. */
+  async #read<T>(storeCall: () => Promise<T>): Promise<T | null> {
     while (!this.#isStopped) {
       try {
-        const [lastChunk] = await Promise.all([this.#readLastChunk(), this.#pin()])
-        if (!this.#isStopped) this.#continueAfter(lastChunk)
-        return
+        return await storeCall()
       } catch (thrown) {
         const error = thrown as HoldfastError
         if (error.retryable) await delay(RETRY_DELAY_MS, this.#owner.env.timers)
@@ -229,6 +293,15 @@ export class OutputBuffer implements EmittedOutput {
         postponeIfUnreadable(this.#owner, error)
       }
     }
+    return null
+  }
+
+  async #open(): Promise<void> {
+    await this.#read(async () => {
+      const [lastChunk] = await Promise.all([readLastChunk(this.#owner), this.#pin()])
+      if (lastChunk !== null) this.#continueAfter(lastChunk, await readResumePoint(this.#owner, lastChunk))
+    })
+    await this.#processQueue()
   }
 
   async #pin(): Promise<void> {
@@ -237,31 +310,45 @@ export class OutputBuffer implements EmittedOutput {
     await env.backend.ask('dependency.create', { dependencies: [{ parent: job.id, child: OUTPUT_TRIGGER }] })
   }
 
-  /** Even attempt 1 may follow an earlier run, because a release and a suspension leave no attempt count behind. */
-  async #readLastChunk(): Promise<ParsedChunk | null> {
-    const { env, job } = this.#owner
-    const readPage = async (after: number) =>
-      (await env.backend.ask('job.liveOutput', { queries: [{ id: job.id, after }] })).pages[0]
-    // Every value and every suspension mark together cannot reach this number, so the page has no chunks.
-    const last = (await readPage(2 * LIVE_OUTPUT_BYTES_MAX))?.last ?? 0
-    const chunk = last === 0 ? undefined : (await readPage(last - 1))?.chunks[0]
-    return chunk === undefined ? null : parseChunk(chunk)
+  #continueAfter(lastChunk: ParsedChunk, point: ResumePoint | null): void {
+    // The job's own attempt count restarts after a suspension, and a release does not increase it.
+    this.#attempt = point === null ? Math.max(this.#attempt, lastChunk.attempt + 1) : lastChunk.attempt
+    this.#totalBytes = lastChunk.totalBytes
+    this.#lastNumber = lastChunk.end
+    if (point === null) return
+    const filter = new ReplayFilter({
+      point,
+      resultNumberOf: (name) => this.#owner.updates.steps?.resultNumberOf(name),
+      countStored: async () => (await this.#read(() => countStoredValues(this.#owner, lastChunk))) ?? new Map(),
+      accept: (line) => this.#append(line, false),
+    })
+    this.#resumed = { mark: lastChunk, point, filter }
   }
 
-  #continueAfter(lastChunk: ParsedChunk | null): void {
-    if (lastChunk !== null) {
-      const { attempt, totalBytes, suspendedAfter, end } = lastChunk
-      // The job's own attempt count restarts after a suspension, and a release does not increase it.
-      this.#attempt = suspendedAfter === undefined ? Math.max(this.#attempt, attempt + 1) : attempt
-      this.#resumesAfter = suspendedAfter
-      this.#totalBytes = totalBytes
-      this.#lastNumber = end
+  /** Handles the queued values and the handler's call events in the order in which they happened. */
+  async #processQueue(): Promise<void> {
+    const { updates } = this.#owner
+    const filter = this.#resumed?.filter ?? null
+    this.#isBusy = true
+    while (!this.#isStopped) {
+      const [values] = this.#queued
+      const isEventNext = filter !== null && this.#followedCount < (values?.eventCount ?? Number.POSITIVE_INFINITY)
+      const event = isEventNext ? updates.steps?.callEvents[this.#followedCount] : undefined
+      if (event !== undefined) {
+        this.#followedCount += 1
+        await updates.steps?.whenLoaded()
+        await filter?.follow(event)
+      } else if (values !== undefined) {
+        this.#queued.shift()
+        if (filter !== null) await (values.isInStep ? filter.decideHeld() : filter.add(values.lines, values.bytes))
+        // The filter has taken the values outside steps.
+        values.lines.drain((line) => this.#append(line, values.isInStep))
+        this.#queuedBytes -= values.bytes
+      } else if (this.#needsDecision && filter?.isHolding === true) await filter.decideHeld()
+      else break
     }
-    const early = this.#early ?? []
-    this.#early = null
-    this.#bufferedBytes = 0
-    for (const { line, resultCount } of early) if (!this.#append(line, resultCount)) break
-    this.#owner.updates.onEmitted()
+    this.#isBusy = false
+    updates.onEmitted()
     this.#wakeWaiters()
   }
 }

@@ -42,6 +42,8 @@ export class Checkpoints {
   readonly time = new StoreTime()
   /** The total number of signals sent to the job, as of the last read. */
   signalCount = 0
+  /** True once all checkpoints of earlier runs have been read. */
+  isLoaded = false
   /**
    * Set while a wait is about to end. Steps await it before they take a checkpoint number. Otherwise a loop of fast
    * steps would starve the wait.
@@ -86,6 +88,7 @@ export class Checkpoints {
   /** Reads the new checkpoints and the current signals. */
   async refresh(): Promise<void> {
     for (let more = true; more; ) more = await this.retryWhileUnavailable(() => this.#readNextPage())
+    this.isLoaded = true
   }
 
   /** Retries a store call for as long as the store is unavailable and the attempt is active. */

@@ -10,6 +10,8 @@ interface PendingResult {
 }
 
 export class OrderedResults {
+  /** The highest number that has been delivered. */
+  highest = 0
   readonly #defer: Timers['defer']
   /** Sorted in descending order, so the next result is the last element. */
   readonly #waiting: PendingResult[] = []
@@ -56,6 +58,7 @@ export class OrderedResults {
     this.#isSorted = true
     const first = this.#waiting.pop()
     if (first !== undefined) {
+      this.highest = Math.max(this.highest, first.number)
       first.deliver()
       if (this.#waiting.length > 0 || this.#emptyWaiters.length > 0) this.#schedule()
       return

@@ -5,6 +5,7 @@
  */
 
 import type { TimerHandle, Timers } from '../../core/clock.ts'
+import type { HoldfastError } from '../../core/errors.ts'
 import { tagWithStep } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest } from '../../core/steps/awaited.ts'
@@ -15,11 +16,14 @@ import { endOf } from '../../steps/checkpoint.ts'
 import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
+import { type CallEvent, PENDING_NAMES_MAX, type ResumePoint } from '../../steps/resume-point.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
+import type { Suspension } from '../attempt/attempt.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import { type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { PendingInvocations } from './pending-invocations.ts'
+import { ReplayedProgress, type Report, SHUTDOWN_HEAD } from './replayed-progress.ts'
 import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
@@ -55,6 +59,8 @@ const neverSettles = (): Promise<never> => new Promise(() => undefined)
 export class StepRun implements RunningSteps {
   readonly unawaited = new Unawaited()
   usesSignals = false
+  readonly callEvents: CallEvent[] = []
+  resumePoint: ResumePoint | null = null
   /** Called if calls are still in progress after the handler has returned. */
   onOutlivesHandler: () => void = () => undefined
   readonly #owner: AttemptOwner
@@ -64,6 +70,13 @@ export class StepRun implements RunningSteps {
   readonly #running = new Map<string, StepCall | StepTransaction>()
   /** The number of calls that have not returned to the handler yet. */
   #pendingCalls = 0
+  /** Their names. A call after an abort is left out, because the code before it may have been cut short. */
+  readonly #pendingNames = new Set<string>()
+  /** Null unless the job has resumed. */
+  readonly #progress: ReplayedProgress | null
+  /** True if a shutdown has interrupted a step, or code between steps. The next run then repeats that work. */
+  #wasCutShort = false
+  #hasReturnedSinceAbort = false
   /** The number of calls that have returned, and the time of the handler's last call or result. */
   #returnedCalls = 0
   #activeAt = 0
@@ -85,6 +98,7 @@ export class StepRun implements RunningSteps {
     this.#checkpoints = new Checkpoints(owner, defer)
     this.#waits = new StepWaits(this.#checkpoints, () => this.#checkIdle())
     this.#receipts = new StepReceipts(this.#checkpoints)
+    this.#progress = owner.job.resumed === true ? new ReplayedProgress(this.#checkpoints) : null
     owner.updates.steps = this
   }
 
@@ -92,12 +106,24 @@ export class StepRun implements RunningSteps {
     return this.#returnedCalls
   }
 
+  whenLoaded(): Promise<void> | null {
+    return this.#checkpoints.isLoaded ? null : (this.#checkpoints.load(false)?.catch(() => undefined) ?? null)
+  }
+
+  resultNumberOf(name: string): number | undefined {
+    return this.#checkpoints.cache.stored.get(name)?.end?.step.number
+  }
+
+  reportProgress(report: Report): Promise<void> {
+    return this.#progress?.report(report, this.#running.size > 0) ?? report()
+  }
+
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
     return this.#receipts.enqueueOnce(step, key, enqueue)
   }
 
   step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
-    const result = this.#trackCall(async () => {
+    const result = this.#trackCall(name, async () => {
       parseStepName(name)
       requireFunction('step', name, run)
       const settings = reportAsMisuse('step', name, () => parseStepOptions(name, options))
@@ -110,7 +136,7 @@ export class StepRun implements RunningSteps {
   }
 
   transaction(name: string, commit: Commit): Promise<unknown> {
-    const result = this.#trackCall(async () => {
+    const result = this.#trackCall(name, async () => {
       const write = reportAsMisuse('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
       const earlier = await this.#lookUpStep(parseStepName(name), 'transaction', false)
       if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
@@ -125,7 +151,7 @@ export class StepRun implements RunningSteps {
         this.#receipts.discard(name)
         return this.#checkpoints.deliverStored(stored)
       } catch (error) {
-        this.#checkpoints.cache.free(name)
+        this.#onStepThrew(name)
         throw error
       } finally {
         this.#onStepFinished(name)
@@ -203,6 +229,7 @@ export class StepRun implements RunningSteps {
 
   storeDetached(): Promise<unknown> | null {
     this.#hasReturned = true
+    this.#progress?.flush()
     const stored = this.#invocations?.storeDetached() ?? null
     if (stored === null) return null
     this.onOutlivesHandler()
@@ -226,6 +253,7 @@ export class StepRun implements RunningSteps {
     const loading = this.#checkpoints.load(isLoadNeeded)
     if (loading !== null) await loading
     const earlier = cache.use(name, kind)
+    if (earlier !== null) this.#progress?.onStoredCall()
     if (earlier !== null && earlier.end !== null) return earlier
     try {
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
@@ -276,11 +304,16 @@ export class StepRun implements RunningSteps {
       return await result
     } catch (error) {
       if (this.#running.has(name)) {
-        this.#checkpoints.cache.free(name)
+        this.#onStepThrew(name)
         this.#onStepFinished(name)
       }
       throw error
     }
+  }
+
+  #onStepThrew(name: string): void {
+    this.#checkpoints.cache.free(name)
+    this.#wasCutShort ||= this.#isInterrupted
   }
 
   #onStepFinished(name: string): void {
@@ -314,7 +347,7 @@ export class StepRun implements RunningSteps {
     const onOpen = (wait: OpenWait): void => {
       openWait = wait
     }
-    const result = this.#trackCall(() => call(use, onOpen))
+    const result = this.#trackCall(name, () => call(use, onOpen))
     return Awaited.of(tagWithStep(name, result), (interest, isNew) => {
       onInterest(interest)
       use.isReused ||= use.interest === 'lost' && interest !== 'lost'
@@ -355,8 +388,11 @@ export class StepRun implements RunningSteps {
   /**
    * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
    */
-  async #trackCall(call: () => Promise<unknown>): Promise<unknown> {
+  async #trackCall(name: string, call: () => Promise<unknown>): Promise<unknown> {
     this.#pendingCalls += 1
+    if (this.#owner.abortedBy === null) this.#pendingNames.add(name)
+    else this.#wasCutShort ||= !this.#hasReturnedSinceAbort
+    this.#addCallEvent(name, false)
     this.#markActive()
     try {
       return await call()
@@ -368,9 +404,20 @@ export class StepRun implements RunningSteps {
     } finally {
       this.#pendingCalls -= 1
       this.#returnedCalls += 1
+      this.#pendingNames.delete(name)
+      this.#hasReturnedSinceAbort = this.#owner.abortedBy !== null
+      this.#addCallEvent(name, true)
+      this.#progress?.onReturned(name)
       this.#markActive()
       this.#checkIdle()
     }
+  }
+
+  #addCallEvent(name: string, hasReturned: boolean): void {
+    const { job, isOver, updates } = this.#owner
+    if (job.resumed !== true || isOver) return
+    this.callEvents.push({ name, hasReturned })
+    updates.output?.onCallEvent()
   }
 
   #markActive(): void {
@@ -409,12 +456,24 @@ export class StepRun implements RunningSteps {
     }
     const awaits = waits.flatMap(({ signal }) => (signal === null ? [] : [signal]))
     const reason = abortReason('SUSPENDED', 'the job is suspended and will resume in a later run', job.id)
-    this.#owner.abort(reason, {
+    this.#suspend(reason, {
       kind: 'wait',
       delayMs: Math.ceil(delayMs),
       awaits,
       signalsSeen: this.#checkpoints.signalCount,
     })
+  }
+
+  /** Ends the attempt at a point from which the next run continues. */
+  #suspend(reason: HoldfastError, suspension: Suspension): void {
+    this.resumePoint = {
+      checkpoint: this.#checkpoints.order.highest,
+      pending: [...this.#pendingNames].slice(0, PENDING_NAMES_MAX),
+      ...(suspension.kind === 'release' && { isShutdown: true }),
+    }
+    this.#owner.abort(reason, suspension)
+    // The owner ignores a suspension while its middleware is finishing.
+    if (!this.#owner.isOver) this.resumePoint = null
   }
 
   #recheckIn(ms: number): void {
@@ -430,8 +489,12 @@ export class StepRun implements RunningSteps {
         this.#idleWaiters.push(resolve)
       })
     }
-    const reason = abortReason('SHUTTING_DOWN', 'the worker is stopping', this.#owner.job.id)
-    this.#owner.abort(reason, { kind: 'release' })
+    const { job, isOver } = this.#owner
+    const reason = abortReason('SHUTTING_DOWN', 'the worker is stopping', job.id)
+    // Without a checkpoint, the next run repeats everything and can start a new attempt.
+    const hasCheckpoints = job.resumed === true || this.#checkpoints.cache.last > 0
+    if (hasCheckpoints && !this.#wasCutShort && !isOver) this.#suspend(reason, { kind: 'release' })
+    else this.#owner.abort(reason, { kind: 'release' })
     return neverSettles()
   }
 
@@ -462,9 +525,14 @@ export class StepRun implements RunningSteps {
 
   attemptEnded(hasReturned: boolean): void {
     this.#waits.storeLosses(true)
-    const { env, job, abortedBy } = this.#owner
+    if (this.callEvents.length === 0) this.#progress?.flushIfUndecided()
+    const { env, job, abortedBy, updates } = this.#owner
     if (hasReturned) this.#receipts.clear()
     else this.#receipts.flush()
+    // Checkpoint numbers are known only after a read, and a run that has reported nothing changes nothing.
+    const isNumbered = job.resumed !== true || this.#checkpoints.isLoaded
+    if (this.resumePoint?.isShutdown === true && updates.hasReported && isNumbered)
+      this.#checkpoints.writeBookkeeping(SHUTDOWN_HEAD, '[]')
     this.#waits.clear()
     for (const notify of this.#attemptEndListeners.splice(0)) notify()
     env.timers.clear(this.#quietTimer)

@@ -17,8 +17,9 @@ export interface OutputEntry<Value = unknown> {
   /** Pass this as `after` to continue with the next entry, in any process. */
   readonly cursor: string
   /**
-   * Increases when the handler starts again after a failure, a crash, a snooze or a shutdown. A UI should then discard
-   * the earlier entries. It stays the same when a suspended job resumes.
+   * Increases when the handler starts again after a failure, a crash, a snooze or an interruption by a shutdown. A UI
+   * should then discard the earlier entries. It stays the same when a job resumes after a wait, or after a shutdown
+   * between two steps.
    */
   readonly attempt: number
 }

@@ -12,6 +12,8 @@ async function view(run: Run, jobId: string, values: number[]): Promise<void> {
   for (let after: string | null = null, isFinished = false; !isFinished; ) {
     const watch = run.hf.watch<number>(jobId, { after })
     for await (const entry of watch) {
+      // `deployments.ts` checks the values that are not numbers.
+      if (typeof entry.value !== 'number') continue
       const isInOrder = entry.value > (values.at(-1) ?? 0)
       run.expect('a viewer gets each value once and in order', isInOrder, `${entry.value} followed ${values}`)
       after = entry.cursor as string

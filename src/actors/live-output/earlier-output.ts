@@ -1,0 +1,52 @@
+/** Reads what earlier runs of a job have stored, so that a new run can continue its live output. */
+import type { OutputPage } from '../../backends/protocol/index.ts'
+import { LIVE_OUTPUT_BYTES_MAX } from '../../core/live-output.ts'
+import { headOf } from '../../steps/checkpoint.ts'
+import { type ResumePoint, resumePointAfter } from '../../steps/resume-point.ts'
+import { type AttemptOwner, leaseEpochOf } from '../attempt/attempt-owner.ts'
+import { readSteps } from '../kernel/store-reads.ts'
+import { type ParsedChunk, parseChunk } from './chunk.ts'
+
+/** Bounds the memory of a comparison with the stored values. */
+const DISTINCT_VALUES_MAX = 100_000
+
+async function readPage({ env, job }: AttemptOwner, after: number): Promise<OutputPage | null> {
+  return (await env.backend.ask('job.liveOutput', { queries: [{ id: job.id, after }] })).pages[0] ?? null
+}
+
+/** Even attempt 1 may follow an earlier run, because a release and a suspension leave no attempt count behind. */
+export async function readLastChunk(owner: AttemptOwner): Promise<ParsedChunk | null> {
+  // Every value and every suspension mark together cannot reach this number, so the page has no chunks.
+  const last = (await readPage(owner, 2 * LIVE_OUTPUT_BYTES_MAX))?.last ?? 0
+  const chunk = last === 0 ? undefined : (await readPage(owner, last - 1))?.chunks[0]
+  return chunk === undefined ? null : parseChunk(chunk)
+}
+
+/** Returns null unless the chunk marks a suspension. */
+export async function readResumePoint({ env, job }: AttemptOwner, chunk: ParsedChunk): Promise<ResumePoint | null> {
+  if (chunk.resumeAt !== undefined) return chunk.resumeAt
+  if (chunk.suspendedAfter === undefined) return null
+  const checkpoints = await readSteps(job.id, env.backend)
+  const earlier = checkpoints.filter((step) => headOf(step).leaseEpoch !== leaseEpochOf(job))
+  return resumePointAfter(chunk.suspendedAfter, earlier)
+}
+
+/** Counts the values that the attempt of `mark` has emitted outside steps, by their encoding. */
+export async function countStoredValues(owner: AttemptOwner, mark: ParsedChunk): Promise<Map<string, number>> {
+  const counts = new Map<string, number>()
+  for (let after = 0; after < mark.end && counts.size <= DISTINCT_VALUES_MAX; ) {
+    const chunks = (await readPage(owner, after))?.chunks ?? []
+    after = chunks.at(-1)?.end ?? mark.end
+    for (const stored of chunks) {
+      const { attempt, isInStep, end, lines } = parseChunk(stored)
+      if (attempt !== mark.attempt || isInStep === true || end > mark.end || counts.size > DISTINCT_VALUES_MAX) continue
+      for (const line of lines) counts.set(line, (counts.get(line) ?? 0) + 1)
+    }
+  }
+  if (counts.size > DISTINCT_VALUES_MAX)
+    owner.env.warn(
+      { code: 'OUTPUT_MAY_REPEAT', job_id: owner.job.id, type: owner.job.type },
+      `the steps of a resumed job have changed, and the job has emitted more than ${DISTINCT_VALUES_MAX} different values outside steps. Viewers may receive some of them again. Emit long streams inside a step`,
+    )
+  return counts
+}

@@ -1,0 +1,114 @@
+/**
+ * Keeps the progress of a resumed job from going backwards. The handler runs again from the top and repeats its early
+ * reports. They are held back until the run has caught up with its checkpoints, and dropped when a finished call follows.
+ */
+import { RECEIPTS_HEAD } from '../../steps/checkpoint.ts'
+import { COPIED_EPOCH } from '../../steps/waterfall.ts'
+import type { Checkpoints } from './checkpoints.ts'
+
+/** An empty list of receipts. As the last checkpoint, it shows that the code after the last result has run too. */
+export const SHUTDOWN_HEAD = { ...RECEIPTS_HEAD, isShutdown: true } as const
+
+/** Stores one progress value. */
+export type Report = () => Promise<void>
+
+interface EarlierRuns {
+  /** The names of the finished calls that have not returned in this run. */
+  readonly unread: Set<string>
+  readonly lastFinished: string | undefined
+  /** A wait that a deployment has added is younger, and may come anywhere in the handler. */
+  readonly oldestWait: string | undefined
+  /** True if the last run stopped at a call, and not somewhere after its last result. */
+  readonly hasStoppedAtCall: boolean
+}
+
+const RESOLVED = Promise.resolve()
+
+export class ReplayedProgress {
+  readonly #checkpoints: Checkpoints
+  #earlier: EarlierRuns | null = null
+  #loading: Promise<void> | null = null
+  #held: Report | null = null
+  #hasNewResult = false
+  #hasCaughtUp = false
+
+  constructor(checkpoints: Checkpoints) {
+    this.#checkpoints = checkpoints
+  }
+
+  /** Reports while a step is running describe new work, so they are never held. */
+  report(report: Report, isStepRunning: boolean): Promise<void> {
+    this.#held = null
+    if (isStepRunning || !this.#isReplaying) return report()
+    this.#held = report
+    if (this.#earlier !== null) return RESOLVED
+    // A signal alone also marks a job as resumed, so only the checkpoints show whether any code is replayed.
+    if (this.#loading === null) {
+      this.#loading = this.#load()
+      // The handler need not await the promise.
+      this.#loading.catch(() => undefined)
+    }
+    return this.#loading
+  }
+
+  /** Called when the handler calls a step or wait that has a checkpoint. */
+  onStoredCall(): void {
+    this.#held = null
+  }
+
+  onReturned(name: string): void {
+    if (this.#hasCaughtUp || !this.#checkpoints.isLoaded) return
+    this.#earlier ??= this.#readEarlierRuns()
+    if (this.#earlier.unread.delete(name)) this.#held = null
+    else this.#hasNewResult = true
+    if (name === this.#earlier.oldestWait) this.#hasCaughtUp = true
+    if (!this.#isReplaying) this.flush()
+  }
+
+  /** Stores the held report, and holds no further ones. */
+  flush(): void {
+    this.#catchUp().catch(() => undefined)
+  }
+
+  /** A handler without steps may end before the read does, and its last report must not be lost. */
+  flushIfUndecided(): void {
+    if (this.#earlier === null) this.flush()
+  }
+
+  async #load(): Promise<void> {
+    const isLoaded = await this.#checkpoints.load(true)?.then(
+      () => true,
+      () => false,
+    )
+    if (this.#checkpoints.owner.isOver) return
+    if (isLoaded) this.#earlier ??= this.#readEarlierRuns()
+    if (!isLoaded || !this.#isReplaying) await this.#catchUp()
+  }
+
+  async #catchUp(): Promise<void> {
+    const report = this.#held
+    this.#held = null
+    this.#hasCaughtUp = true
+    await report?.()
+  }
+
+  get #isReplaying(): boolean {
+    if (this.#hasCaughtUp || this.#earlier === null) return !this.#hasCaughtUp
+    const { unread, lastFinished, hasStoppedAtCall } = this.#earlier
+    // A step that a deployment has removed stays unread forever.
+    if (this.#hasNewResult) return lastFinished !== undefined && unread.has(lastFinished)
+    return unread.size > 0 || hasStoppedAtCall
+  }
+
+  #readEarlierRuns(): EarlierRuns {
+    const { stored, endsWithShutdown } = this.#checkpoints.cache
+    // A replay that has only inherited checkpoints has no progress yet.
+    const hasRun = [...stored.values()].some(({ begin, end }) => (end ?? begin)?.head.leaseEpoch !== COPIED_EPOCH)
+    const calls = hasRun || endsWithShutdown ? [...stored] : []
+    const finished = calls.flatMap(([name, { end }]) => (end === null ? [] : { name, number: end.step.number }))
+    const names = finished.sort((left, right) => left.number - right.number).map(({ name }) => name)
+    const oldestWait = calls.find(([, { end, isLost }]) => end === null && isLost !== true)?.[0]
+    const hasStoppedAtCall = oldestWait !== undefined || endsWithShutdown
+    return { unread: new Set(names), lastFinished: names.at(-1), oldestWait, hasStoppedAtCall }
+  }
+}
