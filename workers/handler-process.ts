@@ -35,8 +35,30 @@ function post(message: FromProcess | ThreadMessage, onSent: SendCallback = () =>
   if (process.connected) send?.(message, onSent)
 }
 
+/** Counts the log lines that no longer use memory in this process. See `log-window.ts`. */
+const consumedLines = new Int32Array(1)
+const consumeLine = (): void => void Atomics.add(consumedLines, 0, 1)
+let isChannelFull = false
+
+/**
+ * Node queues messages without a limit when the channel is full, and calls callbacks only when the handler yields. A line
+ * therefore gets a callback only while the channel is full.
+ */
+function postLine(message: ThreadMessage): void {
+  if (isChannelFull) {
+    post(message, () => {
+      isChannelFull = false
+      consumeLine()
+    })
+    return
+  }
+  restoreListeners()
+  isChannelFull = process.connected && send?.(message) === false
+  consumeLine()
+}
+
 const port: MainPort = {
-  postMessage: post,
+  postMessage: (message) => (message.type === 'log' ? postLine(message) : post(message)),
   on: (_event, listener) => {
     forwardToChannel = listener
   },
@@ -44,7 +66,7 @@ const port: MainPort = {
   unref: () => undefined,
 }
 
-const channel = new MainChannel(port)
+const channel = new MainChannel(port, consumedLines)
 let runner = new ModuleRunner([], channel)
 
 /** Sends the outcome. A few values can be cloned to a thread but not serialized to another process. */
@@ -111,7 +133,10 @@ capOutput()
 restoreListeners()
 // An explicit `ref()` keeps the process alive even if a handler removes the listeners. Bun has no such method.
 process.channel?.ref?.()
+// A message without a callback reports a closed channel here. `exitWithGroup` then ends the process.
+process.on('error', () => undefined)
 process.on('uncaughtException', (error) => {
+  channel.flush()
   post({ type: 'dying', failure: toFailure(error) }, () => exit(1))
   // A fallback in case the channel is closed or full.
   setTimeout(() => exit(1), CRASH_REPORT_MS)

@@ -1,6 +1,6 @@
 /**
- * Flow control for the log lines of one handler thread, so that a handler that logs endlessly cannot exhaust the time
- * or memory of the main thread.
+ * Flow control for the log lines of one handler thread or process, so that a handler that logs endlessly cannot exhaust
+ * the time of the main thread, or the memory of either side.
  *
  * A line is sent immediately while fewer than `WINDOW` lines are unconsumed, so the last line before a crash still
  * arrives. The main thread counts the consumed lines in shared memory, which works even if the handler never yields.

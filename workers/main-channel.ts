@@ -96,7 +96,6 @@ export class MainChannel {
   readonly #port: MainPort
   readonly #calls = new Map<number, Call>()
   readonly #earlyAborts = new Map<number, AbortReason>()
-  /** Null in a process, where the IPC channel is read only as fast as the main event loop can manage. */
   readonly #window: LogWindow | null
   #current: TaskScope | null = null
   #lastCall = 0

@@ -18,7 +18,7 @@ import type { TopicKey } from '../src/definitions/topic.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { LogLevel, ThreadContract, ThreadEnqueue } from './handler-protocol.ts'
-import type { MainChannel, TaskScope } from './main-channel.ts'
+import { CALLS_MAX, type MainChannel, type TaskScope } from './main-channel.ts'
 import { ThreadOutput } from './thread-output.ts'
 import { ThreadProgress } from './thread-progress.ts'
 import { currentStepCall, ThreadSteps } from './thread-steps.ts'
@@ -42,6 +42,7 @@ class ThreadTransport implements ContextTransport {
   readonly job: JobInfo
   readonly context: unknown
   readonly log: JobLogger
+  readonly requestsMax = CALLS_MAX
   readonly #scope: TaskScope
   readonly #channel: MainChannel
   readonly #middleware: readonly Middleware[]

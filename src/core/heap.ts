@@ -23,6 +23,9 @@ export const JSON_INPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / HEAP_DIVISOR)
 /** How much memory the results of `ctx.parents()` may take, for all running jobs together. */
 export const PARENT_OUTPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / HEAP_DIVISOR)
 
+/** How many calls one inline handler may have pending. A call takes up to 3 kB, and all may take half of the heap. */
+export const PENDING_CALLS_MAX = Math.min(100_000, Math.floor(oldSpaceBytes() / 2 / 3_000))
+
 /** Upper estimates of what V8 allocates for an object and for each of its entries. */
 const OBJECT_BYTES = 96
 const ENTRY_BYTES = 24

@@ -10,6 +10,7 @@ import type { JobContext, JobLogger } from '../../definitions/job-context.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 import type { Enqueued } from './attempt-updates.ts'
+import { PendingCalls, rejectOnThrow } from './pending-calls.ts'
 
 type Context = JobContext<unknown>
 
@@ -30,6 +31,8 @@ export interface ContextTransport
   extends Pick<Context, 'context' | 'signal' | 'log' | 'progress' | 'emit' | 'publish' | 'parents'> {
   readonly job: JobInfo
   readonly steps: StepTransport
+  /** The most calls of `enqueue`, `publish` and `parents` that can be pending at once. */
+  readonly requestsMax: number
   enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Promise<Enqueued>
 }
 
@@ -39,9 +42,15 @@ export interface ContextTransport
  */
 export class HandlerContext implements Context {
   readonly #transport: ContextTransport
+  #pendingCalls: PendingCalls | null = null
 
   constructor(transport: ContextTransport) {
     this.#transport = transport
+  }
+
+  get #pending(): PendingCalls {
+    this.#pendingCalls ??= new PendingCalls(this.#transport)
+    return this.#pendingCalls
   }
 
   get jobId(): JobId {
@@ -104,31 +113,31 @@ export class HandlerContext implements Context {
   }
   get enqueue(): Context['enqueue'] {
     return (job, input, options) =>
-      suppressUnhandledRejection(() => this.#transport.enqueue(job as JobContract | string, input, options))
+      this.#pending.request(() => this.#transport.enqueue(job as JobContract | string, input, options))
   }
   get publish(): Context['publish'] {
-    return (...args) => suppressUnhandledRejection(() => this.#transport.publish(...args))
+    return (...args) => this.#pending.request(() => this.#transport.publish(...args))
   }
   get parents(): Context['parents'] {
-    return () => suppressUnhandledRejection(() => this.#transport.parents())
+    return () => this.#pending.request(() => this.#transport.parents())
   }
   get step(): Context['step'] {
-    return (...args) => rejectOnThrow(() => this.#transport.steps.step(...args)) as Promise<never>
+    return (...args) => this.#pending.step(() => this.#transport.steps.step(...args)) as Promise<never>
   }
   get transaction(): Context['transaction'] {
-    return (name, run) => rejectOnThrow(() => this.#transport.steps.transaction(name, run)) as Promise<never>
+    return (name, run) => this.#pending.step(() => this.#transport.steps.transaction(name, run)) as Promise<never>
   }
   get sleep(): Context['sleep'] {
-    return (...args) => rejectOnThrow(() => this.#transport.steps.sleep(...args)) as Promise<never>
+    return (...args) => this.#pending.step(() => this.#transport.steps.sleep(...args)) as Promise<never>
   }
   get waitFor(): Context['waitFor'] {
-    return (...args) => rejectOnThrow(() => this.#transport.steps.waitFor(...args)) as Promise<never>
+    return (...args) => this.#pending.step(() => this.#transport.steps.waitFor(...args)) as Promise<never>
   }
   get invoke(): Context['invoke'] {
-    return (...args) => rejectOnThrow(() => this.#transport.steps.invoke('invoke', ...args)) as Promise<never>
+    return (...args) => this.#pending.step(() => this.#transport.steps.invoke('invoke', ...args)) as Promise<never>
   }
   get invokeMany(): Context['invokeMany'] {
-    return (...args) => rejectOnThrow(() => this.#transport.steps.invoke('invokeMany', ...args)) as Promise<never>
+    return (...args) => this.#pending.step(() => this.#transport.steps.invoke('invokeMany', ...args)) as Promise<never>
   }
   get race(): Context['race'] {
     return race
@@ -136,19 +145,3 @@ export class HandlerContext implements Context {
 }
 
 const toDate = (epochMs: number | null): Date | null => (epochMs === null ? null : new Date(epochMs))
-
-/** Returns the promise of `call` untouched: attaching a listener to a step or a wait would count as awaiting it. */
-function rejectOnThrow<T>(call: () => Promise<T>): Promise<T> {
-  try {
-    return call()
-  } catch (error) {
-    return suppressUnhandledRejection(() => Promise.reject(error))
-  }
-}
-
-/** A handler need not await the promise, so its rejection must not be an unhandled one that ends the process. */
-function suppressUnhandledRejection<T>(call: () => Promise<T>): Promise<T> {
-  const promise = rejectOnThrow(call)
-  promise.catch(() => undefined)
-  return promise
-}

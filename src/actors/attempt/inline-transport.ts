@@ -3,6 +3,7 @@
  * handlers in threads and processes reach it through `thread-services.ts`. Everything costly is created on first use.
  */
 import { encodeValue } from '../../backends/codec.ts'
+import { PENDING_CALLS_MAX } from '../../core/heap.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
 import { isDetachedCall } from '../../core/steps/invoke-arguments.ts'
@@ -24,6 +25,7 @@ import { createJobLog } from './job-log.ts'
 import { serializeLogLine } from './log-line.ts'
 
 export class InlineTransport implements ContextTransport {
+  readonly requestsMax = PENDING_CALLS_MAX
   readonly #owner: AttemptOwner
   #job: JobInfo | null = null
   #log: JobLogger | null = null

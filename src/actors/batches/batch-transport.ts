@@ -30,14 +30,14 @@ export class BatchTransport extends InlineTransport {
     return this.#log
   }
 
-  override async progress(value: unknown): Promise<void> {
+  override progress(value: unknown): Promise<void> {
     const { env, job, isOver } = this.batch
     if (isOver) throw leaseLost(job, 'its batch has ended')
     this.#progress = encodeValue(value, 'progress', env.payloadBytesMax)
-    if (this.#progressTimer !== null) return
+    if (this.#progressTimer !== null) return Promise.resolve()
     const stored = this.#report()
     this.#progressTimer = env.timers.set(() => this.flushProgress(), PROGRESS_INTERVAL_MS, true)
-    await stored
+    return stored.then(() => undefined)
   }
 
   protected override isRunning(id: JobId): boolean {

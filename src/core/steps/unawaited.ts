@@ -5,6 +5,8 @@
 import { Awaited, type InterestListener } from './awaited.ts'
 
 const NAMES_MAX = 10
+/** Failed calls stay tracked until they are awaited, so a loop that never awaits them would fill the heap. */
+const CALLS_MAX = 20_000
 
 export class Unawaited {
   /** Names of the steps that have lost a race. */
@@ -18,7 +20,7 @@ export class Unawaited {
   /** Tracks a call and returns a function that stops tracking it. */
   add(name: unknown): () => void {
     const call = { name: typeof name === 'string' ? name : typeof name }
-    this.#calls.add(call)
+    if (this.#calls.size < CALLS_MAX) this.#calls.add(call)
     return () => void this.#calls.delete(call)
   }
 

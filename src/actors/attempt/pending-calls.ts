@@ -1,0 +1,116 @@
+/**
+ * Bounds the memory of `ctx` calls that a handler does not await. A loop that never yields can make millions of calls
+ * before the first one settles, so a refusal must be synchronous and must not allocate. Handler threads load this file.
+ */
+import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
+import { outcomeOf } from '../../core/steps/awaited.ts'
+import type { JobLogger } from '../../definitions/job-context.ts'
+
+/** Equal to the limit on the checkpoints of a job, so more calls could never succeed. */
+const STEPS_MAX = 10_000
+
+interface Transport {
+  readonly log: JobLogger
+  readonly requestsMax: number
+}
+
+export class PendingCalls {
+  readonly #transport: Transport
+  #requests = 0
+  #steps = 0
+  #tooManyRequests: HoldfastError | null = null
+  #tooManySteps: HoldfastError | null = null
+  #hasWarned = false
+
+  constructor(transport: Transport) {
+    this.#transport = transport
+  }
+
+  /** Starts a call of `enqueue`, `publish` or `parents`. Its rejection is never an unhandled one. */
+  request<T>(call: () => Promise<T>): Promise<T> {
+    const limit = this.#transport.requestsMax
+    if (this.#requests >= limit) {
+      this.#tooManyRequests ??= new HoldfastError(
+        'OVERLOADED',
+        `more than ${limit} calls of ctx.enqueue, ctx.publish or ctx.parents are pending. Await earlier calls before making more`,
+        { details: { limit, outcome: 'notDone' } },
+      )
+      return this.#refuse(this.#tooManyRequests)
+    }
+    const promise = rejectOnThrow(call)
+    this.#requests += 1
+    promise.then(this.#onRequestSettled, this.#onRequestFailed)
+    return promise
+  }
+
+  /** Starts a step or a wait. Returns its promise untouched, because a listener would count as awaiting it. */
+  step<T>(call: () => Promise<T>): Promise<T> {
+    if (this.#steps >= STEPS_MAX) {
+      this.#tooManySteps ??= new HoldfastError(
+        'BAD_STEP',
+        `more than ${STEPS_MAX} steps and waits are pending, which exceeds the limit of ${STEPS_MAX} checkpoints. Split the work into several jobs`,
+        { details: { reason: 'too_many', limit: STEPS_MAX } },
+      )
+      return this.#refuse(this.#tooManySteps)
+    }
+    const promise = rejectOnThrow(call)
+    this.#steps += 1
+    outcomeOf(promise).then(this.#onStepSettled, this.#onStepSettled)
+    return promise
+  }
+
+  readonly #onStepSettled = (): void => {
+    this.#steps -= 1
+  }
+
+  readonly #onRequestSettled = (): void => {
+    this.#requests -= 1
+  }
+
+  readonly #onRequestFailed = (error: unknown): void => {
+    this.#requests -= 1
+    if (isHoldfastError(error) && error.code === 'OVERLOADED') this.#warn(error)
+  }
+
+  #refuse(error: HoldfastError): Promise<never> {
+    this.#warn(error)
+    return rejection(error)
+  }
+
+  /** A handler that does not await its calls never sees their errors. */
+  #warn({ message }: HoldfastError): void {
+    if (this.#hasWarned) return
+    this.#hasWarned = true
+    this.#transport.log.warn({ code: 'CALLS_REFUSED' }, `calls of the handler were refused: ${message}`)
+  }
+}
+
+export function rejectOnThrow<T>(call: () => Promise<T>): Promise<T> {
+  try {
+    return call()
+  } catch (error) {
+    return rejection(error)
+  }
+}
+
+let latest: { readonly error: unknown; readonly promise: Promise<never> } | null = null
+
+const forgetLatest = (): void => {
+  latest = null
+}
+
+const isSameError = (left: unknown, right: unknown): boolean =>
+  left === right ||
+  (isHoldfastError(left) && isHoldfastError(right) && left.code === right.code && left.message === right.message)
+
+/**
+ * Returns a rejected promise that does not count as unhandled. Each such promise stays in memory until the handler
+ * yields, so calls that fail in the same way until then share one.
+ */
+function rejection(error: unknown): Promise<never> {
+  if (latest === null || !isSameError(latest.error, error)) {
+    latest = { error, promise: Promise.reject(error) }
+    latest.promise.catch(forgetLatest)
+  }
+  return latest.promise
+}
