@@ -132,6 +132,14 @@ export class CheckpointCache {
     return stored
   }
 
+  /** Returns the finished calls that this run has not asked for, provided that it has also used new names. */
+  unmatchedNames(): readonly string[] {
+    if (!this.isReplaying || [...this.#usedNames].every((name) => this.#checkpointsByName.has(name))) return []
+    return [...this.#checkpointsByName].flatMap(([name, { end }]) =>
+      end === null || this.#usedNames.has(name) ? [] : name,
+    )
+  }
+
   /** Makes a name available again after its call has failed without storing a checkpoint. */
   free(name: string): void {
     this.#usedNames.delete(name)

@@ -51,6 +51,8 @@ interface PendingCheckpoint {
 export interface RunningSteps {
   /** Calls `enqueue` unless an earlier call of the step has enqueued a job with this key. */
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
+  /** True if the running step with this name is a transaction. */
+  isTransaction(step: string): boolean
   /** Resolves when the running steps have finished or their grace period is over. Returns null if none is running. */
   drainSteps(failure: Failure): Promise<unknown> | null
   /**

@@ -248,10 +248,11 @@ export class Checkpoints {
     updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
   }
 
-  /** Stores a bookkeeping checkpoint if there is room. Nothing waits for the write. */
-  writeBookkeeping(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, consumedSignal?: number): void {
+  /** Stores a bookkeeping checkpoint and returns true if there is room. Nothing waits for the write. */
+  writeBookkeeping(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, consumedSignal?: number): boolean {
     const entry = this.cache.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value, consumedSignal)
     if (entry !== null) this.owner.updates.record(entry, true).catch(() => undefined)
+    return entry !== null
   }
 
   /** Delivers, in order, a result that an earlier run or a transaction has stored. */

@@ -49,6 +49,11 @@ export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnTy
   const { job, input, options } = enqueue
   const { env } = owner
   const scope = currentStep.getStore()
+  if (scope?.owner === owner && owner.updates.steps?.isTransaction(scope.name) === true)
+    env.warn(
+      { code: 'ENQUEUE_OUTSIDE_TRANSACTION', job_id: owner.job.id, type: owner.job.type, step: scope.name },
+      'ctx.enqueue was called inside ctx.transaction, and its job runs even if the transaction rolls back. Use hf.enqueueTx(tx, …)',
+    )
   if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options)
   scope.keys ??= new EnqueueKeys()
   const enqueueKey = scope.keys.next(enqueue, env.payloadBytesMax)

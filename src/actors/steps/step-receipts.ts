@@ -75,13 +75,18 @@ export class StepReceipts {
   }
 
   flush(): void {
-    const { cache } = this.#checkpoints
+    const { cache, owner } = this.#checkpoints
     const keys = [...this.#unwritten.values()].flat()
     this.clear()
     this.#flushMs = keys.length === 0 ? FLUSH_MS_MIN : Math.min(2 * this.#flushMs, FLUSH_MS_MAX)
     for (let start = 0; start < keys.length; start += BATCH_MAX) {
       const batch = keys.slice(start, start + BATCH_MAX).map((key) => [key, cache.receipts.get(key)])
-      this.#checkpoints.writeBookkeeping(RECEIPTS_HEAD, JSON.stringify(batch))
+      if (this.#checkpoints.writeBookkeeping(RECEIPTS_HEAD, JSON.stringify(batch))) continue
+      owner.env.warn(
+        { code: 'RECEIPTS_FULL', job_id: owner.job.id, type: owner.job.type },
+        'a step has enqueued more jobs than Holdfast can record. If the step runs again, it repeats the jobs that retention has removed. Split it into several steps',
+      )
+      return
     }
   }
 }

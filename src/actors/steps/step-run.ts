@@ -118,6 +118,10 @@ export class StepRun implements RunningSteps {
     return this.#progress?.report(report, this.#running.size > 0) ?? report()
   }
 
+  isTransaction(step: string): boolean {
+    return this.#running.get(step) instanceof StepTransaction
+  }
+
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
     return this.#receipts.enqueueOnce(step, key, enqueue)
   }
@@ -523,6 +527,18 @@ export class StepRun implements RunningSteps {
     })
   }
 
+  /** A step whose name has changed has run twice. One removed and one added step look the same, so this only warns. */
+  #warnOfUnmatchedSteps(): void {
+    const { cache } = this.#checkpoints
+    const steps = cache.unmatchedNames().slice(0, LOGGED_NAMES_MAX)
+    if (steps.length === 0) return
+    const { env, job } = this.#owner
+    env.warn(
+      { code: 'STEPS_UNMATCHED', job_id: job.id, type: job.type, steps },
+      'a resumed job never asked for the results of these steps, and ran steps with new names. If the steps were renamed, or their names contain a time or a random value, they have run twice',
+    )
+  }
+
   attemptEnded(hasReturned: boolean): void {
     this.#waits.storeLosses(true)
     if (this.callEvents.length === 0) this.#progress?.flushIfUndecided()
@@ -537,6 +553,7 @@ export class StepRun implements RunningSteps {
     for (const notify of this.#attemptEndListeners.splice(0)) notify()
     env.timers.clear(this.#quietTimer)
     env.timers.clear(this.#drainTimer)
+    if (hasReturned) this.#warnOfUnmatchedSteps()
     const unawaited = hasReturned ? this.unawaited.names : []
     if (unawaited.length > 0)
       env.warn(

@@ -58,7 +58,7 @@ export const replayCommand: Command = {
     requireUtf8Arguments(context)
     const inputJson = textFlag(flags, 'input')
     const children = flags.children === true
-    const [fromStep, resume] = [textFlag(flags, 'from-step'), flags.resume === true]
+    const [fromStep, resume] = [textFlag(flags, 'from-step'), flags.resume === true || undefined]
     if (fromStep !== undefined && resume) throw new UsageError('pass either --from-step or --resume, not both')
     const input = inputJson === undefined ? undefined : { value: await readJson(context, inputJson, '--input') }
     const options = defined({ queue: nameFlag(flags, 'queue'), runAt: instantFlag(flags, 'run-at'), fromStep, resume })

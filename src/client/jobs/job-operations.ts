@@ -25,6 +25,7 @@ import type { OutputReader } from '../live-output/output-reader.ts'
 import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
+import { warnIfStepsRepeat } from '../steps/repeated-steps.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import type { SubJobTree } from '../subjobs/sub-job-tree.ts'
@@ -219,6 +220,7 @@ export class JobOperations {
     }
     const steps = await inheritedSteps(id, options, this.#context)
     const replay = await buildReplay(source, options, this.#context)
+    await warnIfStepsRepeat(source, options, this.#context)
     const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
     await warnOfResumeAfterHook(source, rootReplay, this.#context)
     if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))

@@ -1,5 +1,6 @@
 /** Tests `ctx.transaction`, which runs a step inside a database transaction of the application. */
 import { defineJob, handle, inThread, type JobContext, retry, type WorkerOptions } from 'holdfast'
+import { pino } from 'pino'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef, Request } from '#dist/src/backends/protocol/index.js'
@@ -70,6 +71,19 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
         return [await Promise.race([booking, stop]), await booking]
       })
       expect(output).toEqual(['stopped', 'booked'])
+    })
+
+    it('warns of ctx.enqueue inside a transaction, but not inside a step', async () => {
+      const lines: { code?: string; step?: string }[] = []
+      const logger = pino({ level: 'warn' }, { write: (line: string) => lines.push(JSON.parse(line)) })
+      const hf = await harness().connect({ logger })
+      await hf.enqueue(task, 1)
+      const handler = handle(task, async (_, { step, transaction, enqueue }) => {
+        await step('plain', () => enqueue('other', 1, { queue: 'other' }))
+        await transaction('book', () => void enqueue('other', 2, { queue: 'other' }))
+      })
+      await hf.runUntilEmpty({ handlers: [handler], transaction: open })
+      expect(lines.filter(({ code }) => code === 'ENQUEUE_OUTSIDE_TRANSACTION')).toMatchObject([{ step: 'book' }])
     })
 
     const rowsOf = async (id: string): Promise<number> =>
