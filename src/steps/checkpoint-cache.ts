@@ -132,12 +132,19 @@ export class CheckpointCache {
     return stored
   }
 
-  /** Returns the finished calls that this run has not asked for, provided that it has also used new names. */
-  unmatchedNames(): readonly string[] {
-    if (!this.isReplaying || [...this.#usedNames].every((name) => this.#checkpointsByName.has(name))) return []
-    return [...this.#checkpointsByName].flatMap(([name, { end }]) =>
-      end === null || this.#usedNames.has(name) ? [] : name,
-    )
+  /** Returns the stored results that this run has not asked for, in the order of their checkpoint numbers. */
+  unreadResults(): readonly { readonly name: string; readonly number: number }[] {
+    if (!this.isReplaying) return []
+    return [...this.#checkpointsByName]
+      .flatMap(([name, { end }]) =>
+        end === null || this.#usedNames.has(name) ? [] : { name, number: end.step.number },
+      )
+      .sort((left, right) => left.number - right.number)
+  }
+
+  /** True if this run has used a name that no earlier run has stored. */
+  get hasNewNames(): boolean {
+    return [...this.#usedNames].some((name) => !this.#checkpointsByName.has(name))
   }
 
   /** Makes a name available again after its call has failed without storing a checkpoint. */

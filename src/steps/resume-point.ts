@@ -2,13 +2,15 @@
 import type { StoredCheckpoint } from '../backends/protocol/index.ts'
 import { headOf, isReceipts } from './checkpoint.ts'
 
-/** Keeps a stored point small if thousands of waits are open. */
-export const PENDING_NAMES_MAX = 20
+/** Keeps a stored point small if thousands of waits are open, or thousands of steps were removed. */
+const NAMES_MAX = 20
 
 /** It is stored with the job's live output, so the format must stay readable. */
 export interface ResumePoint {
   /** The handler had received the results in all checkpoints up to this number. */
   readonly checkpoint: number
+  /** Exceptions to `checkpoint`: the names of results that the handler had not asked for. */
+  readonly skipped?: readonly string[]
   /** The names of the steps and waits that the handler had called, and that had not returned. */
   readonly pending: readonly string[]
   /** Set if a worker shutdown stopped the run between steps. */
@@ -19,6 +21,36 @@ export interface ResumePoint {
 export interface CallEvent {
   readonly name: string
   readonly hasReturned: boolean
+}
+
+/** Returns the number of the checkpoint in which an earlier run stored the result of this call. */
+export type ResultNumberOf = (name: string) => number | undefined
+
+/** `highest` is the number of the last result that the handler has received. `unread` must be in ascending order. */
+export function resumePointOf(
+  highest: number,
+  pending: Iterable<string>,
+  unread: readonly { readonly name: string; readonly number: number }[],
+): ResumePoint {
+  const checkpoint = Math.min(highest, (unread[NAMES_MAX]?.number ?? Number.POSITIVE_INFINITY) - 1)
+  const skipped = unread.filter(({ number }) => number <= checkpoint).map(({ name }) => name)
+  return { checkpoint, pending: [...pending].slice(0, NAMES_MAX), ...(skipped.length > 0 && { skipped }) }
+}
+
+export function hasReceived({ checkpoint, skipped }: ResumePoint, name: string, numberOf: ResultNumberOf): boolean {
+  return (numberOf(name) ?? Number.POSITIVE_INFINITY) <= checkpoint && skipped?.includes(name) !== true
+}
+
+/** Returns the results that the handler has received in either of two runs. */
+export function receivedInEither(
+  points: readonly [ResumePoint, ResumePoint],
+  numberOf: ResultNumberOf,
+): Required<Pick<ResumePoint, 'checkpoint' | 'skipped'>> {
+  const names = new Set(points.flatMap(({ skipped = [] }) => skipped))
+  return {
+    checkpoint: Math.max(...points.map(({ checkpoint }) => checkpoint)),
+    skipped: [...names].filter((name) => !points.some((point) => hasReceived(point, name, numberOf))),
+  }
 }
 
 /** Reconstructs the point for a worker of 0.6.1 or earlier, which stores only how many results the handler had received. */
@@ -36,5 +68,5 @@ export function resumePointAfter(resultCount: number, checkpoints: readonly Stor
       remaining -= 1
     }
   }
-  return { checkpoint, pending: [...pending].slice(0, PENDING_NAMES_MAX) }
+  return resumePointOf(checkpoint, pending, [])
 }

@@ -12,7 +12,7 @@ import { delay } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { LIVE_OUTPUT_BYTES_MAX, liveOutputFull, unstorableValue } from '../../core/live-output.ts'
 import { retentionOf } from '../../definitions/retention.ts'
-import type { ResumePoint } from '../../steps/resume-point.ts'
+import { type ResultNumberOf, type ResumePoint, receivedInEither } from '../../steps/resume-point.ts'
 import { type AttemptOwner, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type Deferred, type EmittedOutput, newDeferred } from '../attempt/attempt-updates.ts'
 import { type ChunkHeader, encodeLine, formatChunk, type ParsedChunk } from './chunk.ts'
@@ -236,7 +236,7 @@ export class OutputBuffer implements EmittedOutput {
     const { mark, point: earlier = point, filter } = this.#resumed ?? {}
     // A run can stop before it gets as far as the previous one, for example at a wait that a deployment has added.
     const furthest = filter?.isPastPoint === false ? { ...point, ...earlier } : point
-    const resumeAt = { ...furthest, checkpoint: Math.max(point.checkpoint, earlier.checkpoint) }
+    const resumeAt = { ...furthest, ...receivedInEither([point, earlier], this.#resultNumberOf) }
     const valueCount = Math.max(mark?.valueCount ?? 0, filter?.ignoredCount ?? 0) + this.#valueCount
     this.#addChunk({ ...this.#header, resumeAt, valueCount, suspendedAfter })
   }
@@ -310,6 +310,8 @@ export class OutputBuffer implements EmittedOutput {
     await env.backend.ask('dependency.create', { dependencies: [{ parent: job.id, child: OUTPUT_TRIGGER }] })
   }
 
+  readonly #resultNumberOf: ResultNumberOf = (name) => this.#owner.updates.steps?.resultNumberOf(name)
+
   #continueAfter(lastChunk: ParsedChunk, point: ResumePoint | null): void {
     // The job's own attempt count restarts after a suspension, and a release does not increase it.
     this.#attempt = point === null ? Math.max(this.#attempt, lastChunk.attempt + 1) : lastChunk.attempt
@@ -318,7 +320,7 @@ export class OutputBuffer implements EmittedOutput {
     if (point === null) return
     const filter = new ReplayFilter({
       point,
-      resultNumberOf: (name) => this.#owner.updates.steps?.resultNumberOf(name),
+      resultNumberOf: this.#resultNumberOf,
       countStored: async () => (await this.#read(() => countStoredValues(this.#owner, lastChunk))) ?? new Map(),
       accept: (line) => this.#append(line, false),
     })

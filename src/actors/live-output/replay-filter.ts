@@ -8,13 +8,12 @@
  *
  * The call after a value is not known when the value is emitted, so values of the first kind are held until then.
  */
-import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
+import { type CallEvent, hasReceived, type ResultNumberOf, type ResumePoint } from '../../steps/resume-point.ts'
 import { PackedLines } from './packed-lines.ts'
 
 export interface ReplayFilterParts {
   readonly point: ResumePoint
-  /** Returns the number of the checkpoint in which an earlier run stored the result of this call. */
-  readonly resultNumberOf: (name: string) => number | undefined
+  readonly resultNumberOf: ResultNumberOf
   /** Counts the stored values outside steps, by their encoding. Called at most once. */
   readonly countStored: () => Promise<Map<string, number>>
   readonly accept: (line: string) => void
@@ -59,7 +58,7 @@ export class ReplayFilter {
 
   async follow({ name, hasReturned }: CallEvent): Promise<void> {
     const { point, resultNumberOf } = this.#parts
-    const isOld = (resultNumberOf(name) ?? Number.POSITIVE_INFINITY) <= point.checkpoint
+    const isOld = hasReceived(point, name, resultNumberOf)
     const isPending = point.pending.includes(name)
     if (!hasReturned && (isOld || isPending)) {
       this.#uncalled.delete(name)

@@ -16,7 +16,7 @@ import { endOf } from '../../steps/checkpoint.ts'
 import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
-import { type CallEvent, PENDING_NAMES_MAX, type ResumePoint } from '../../steps/resume-point.ts'
+import { type CallEvent, type ResumePoint, resumePointOf } from '../../steps/resume-point.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import type { Suspension } from '../attempt/attempt.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
@@ -470,11 +470,9 @@ export class StepRun implements RunningSteps {
 
   /** Ends the attempt at a point from which the next run continues. */
   #suspend(reason: HoldfastError, suspension: Suspension): void {
-    this.resumePoint = {
-      checkpoint: this.#checkpoints.order.highest,
-      pending: [...this.#pendingNames].slice(0, PENDING_NAMES_MAX),
-      ...(suspension.kind === 'release' && { isShutdown: true }),
-    }
+    const { order, cache } = this.#checkpoints
+    const point = resumePointOf(order.highest, this.#pendingNames, cache.unreadResults())
+    this.resumePoint = suspension.kind === 'release' ? { ...point, isShutdown: true } : point
     this.#owner.abort(reason, suspension)
     // The owner ignores a suspension while its middleware is finishing.
     if (!this.#owner.isOver) this.resumePoint = null
@@ -530,11 +528,11 @@ export class StepRun implements RunningSteps {
   /** A step whose name has changed has run twice. One removed and one added step look the same, so this only warns. */
   #warnOfUnmatchedSteps(): void {
     const { cache } = this.#checkpoints
-    const steps = cache.unmatchedNames().slice(0, LOGGED_NAMES_MAX)
-    if (steps.length === 0) return
+    if (!cache.isReplaying || !cache.hasNewNames) return
+    const steps = cache.unreadResults().map(({ name }) => name)
     const { env, job } = this.#owner
     env.warn(
-      { code: 'STEPS_UNMATCHED', job_id: job.id, type: job.type, steps },
+      { code: 'STEPS_UNMATCHED', job_id: job.id, type: job.type, steps: steps.slice(0, LOGGED_NAMES_MAX) },
       'a resumed job never asked for the results of these steps, and ran steps with new names. If the steps were renamed, or their names contain a time or a random value, they have run twice',
     )
   }

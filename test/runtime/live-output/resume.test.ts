@@ -48,6 +48,14 @@ describe('live output after a deployment', () => {
     expect(valuesOf(await run(['a b !x ~w !y ~v !z', deployed, deployed], { signals: ['w', 'v'] }))).toBe('x y z')
   })
 
+  test.each([1, 30])('includes the values of %i finished steps that the earlier runs had skipped', async (count) => {
+    const names = range(count).map((index) => `s${index}`)
+    const reporting = names.map((name) => `${name} !${name}`).join(' ')
+    const versions = [`${names.join(' ')} b ~w`, 'b ~w !x ~v', `${reporting} b ~w !x ~v`]
+    // The first version emits nothing, so the second one starts the output.
+    expect(valuesOf(await run(versions, { signals: ['w', 'v'] }))).toBe(`x ${names.join(' ')}`)
+  })
+
   test('warns only if a value was added to code that the job has already run', async () => {
     expect(await run(['a !x b ~w', 'a !x !added b ~w'])).toMatchObject({ output: '1:x', warnings: ['OUTPUT_SKIPPED'] })
     expect((await run(['a !x@ b ~w !y', 'a !x@ b ~w !y'])).warnings).toEqual([])
