@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { codeOf, rejection } from '../../support/event.ts'
 import { losingReplies } from '../../support/faulty-backend.ts'
+import { recordWarnings } from '../../support/warnings.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 interface Orders {
@@ -199,7 +200,8 @@ export function streamClientSuite(context: SuiteContext): void {
   }
 
   it('prunes only up to the slowest group unless forced, and then reports the missed events', async () => {
-    const orders = ordersOf(await harness().connect())
+    const { logger, warnings } = recordWarnings()
+    const orders = ordersOf(await harness().connect({ logger }))
     await publish(orders, 10)
     await orders.readNext('slow')
     await orders.ack('fast', await orders.readNext('fast'))
@@ -211,6 +213,7 @@ export function streamClientSuite(context: SuiteContext): void {
     })
     const next = await orders.readNext('slow')
     expect([idsOf(next), next.missed]).toEqual([[9, 10], 6])
+    expect(warnings.at(-1)).toMatchObject({ code: 'EVENTS_MISSED', group: 'slow', events: 6 })
     expect((await orders.groups()).map(({ lag, partitions }) => [lag, partitions[0]?.missed])).toEqual([
       [0, 0],
       [2, 6],
