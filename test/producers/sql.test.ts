@@ -75,10 +75,10 @@ test('stores the same row as the client, in ordinary and fair queues', async () 
     [nested(64), { delay: '90m', timeout: 1_500 }, { delay: '90 minutes', timeout: '1.5 s' }],
     [
       { traceId: 5, metadata: { traceId: 't' } },
-      // For the function, a timeout of 0 is the same as no timeout argument.
-      { runAt: future },
+      { runAt: future, timeout: 0 },
       { run_at: future, timeout: '0' },
     ],
+    [null, { metadata, timeout: 0 }, { metadata, timeout: '0' }],
     [{ trace_id: 'i' }, { runAt: new Date(0), deadline: future }, { run_at: new Date(0), deadline: future }],
     [{ traceId: 'i' }, { metadata, concurrencyKey: 'c' }, { metadata, concurrency_key: 'c' }],
     [1.5, { traceId: 't', idempotencyKey: 'k' }, { trace_id: 't', idempotency_key: 'k' }],
