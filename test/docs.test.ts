@@ -1,4 +1,4 @@
-/** Checks that generated pages are up to date, and that links and cited tests exist. */
+/** Checks that generated pages are up to date, that links resolve, and that every guarantee has a test. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -48,16 +48,20 @@ test('every field in the API reference has a description', () => {
   expect(fields.filter(({ description }) => description === '').map(({ name }) => name)).toEqual([])
 })
 
-test('every guarantee in docs/reference/guarantees.md cites test files and titles that exist', () => {
-  const text = readFileSync(join(root, 'docs/reference/guarantees.md'), 'utf8')
-  const cited = [...text.matchAll(/`(test\/[^`]+?\.(?:ts|mjs))`(?:: ("[^"]+"(?:, "[^"]+")*))?/g)]
-  expect(cited.filter(([, , titles]) => titles !== undefined).length).toBeGreaterThan(20)
-  const missing = cited.flatMap(([, file = '', titles = '']) => {
-    if (!existsSync(join(root, file))) return [file]
-    const source = readFileSync(join(root, file), 'utf8').replaceAll("\\'", "'")
-    return (titles.match(/"[^"]+"/g) ?? []).filter((title) => !source.includes(title.slice(1, -1)))
-  })
-  expect(missing).toEqual([])
+test('tests cite every guarantee in docs/reference/guarantees.md, and no unknown id', () => {
+  const idsIn = (text: string, lines: RegExp): string[] =>
+    (text.match(lines) ?? []).flatMap((line) => line.match(/\b[A-Z]\d+\b/g) ?? [])
+  const page = readFileSync(join(root, 'docs/reference/guarantees.md'), 'utf8')
+  const guaranteed = idsIn(page, /^\| [A-Z]\d[^|]*/gm)
+  const notGuaranteed = idsIn(page, /^- [A-Z]\d+:/gm)
+  const known = [...guaranteed, ...notGuaranteed]
+  const cited = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.(test|suite)\.ts$/.test(name))
+    .flatMap((name) => idsIn(readFileSync(join(root, 'test', name), 'utf8'), /^ *\/\/ Guarantees: .*/gm))
+  expect(guaranteed.length).toBeGreaterThan(100)
+  expect(known).toEqual([...new Set(known)])
+  expect(guaranteed.filter((id) => !cited.includes(id))).toEqual([])
+  expect(cited.filter((id) => !known.includes(id))).toEqual([])
 })
 
 const DOCS = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })

@@ -19,6 +19,8 @@ import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
 import { storeOptions } from '../support/store-options.ts'
 
+// Guarantees: W9.
+
 const task = defineJob<number, number>('task')
 
 const healthThat = (hf: Holdfast, is: (health: Health) => boolean, what: string): Promise<Health> =>

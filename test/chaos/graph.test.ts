@@ -21,6 +21,8 @@ import { everyJob, nextNumber, readLedger } from './ledgers/ledger.ts'
 import type { Field } from './processes.suite.ts'
 import { Promises } from './promises.ts'
 
+// Guarantees: G3.
+
 const LEASE_MS = 1_000
 const NAMESPACE = 'graph'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 1_000)

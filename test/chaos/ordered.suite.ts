@@ -20,6 +20,8 @@ import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledgers/ledger.ts'
 import type { Field } from './processes.suite.ts'
 
+// Guarantees: K1.
+
 const LEASE_MS = 1_000
 const NAMESPACE = 'ordered'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 1_500)

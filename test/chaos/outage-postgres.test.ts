@@ -5,6 +5,8 @@ import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { postgresOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
 
+// Guarantees: P9.
+
 outageSuite({
   ground: async () => {
     const server = await PostgresServer.start()

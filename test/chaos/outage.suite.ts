@@ -19,6 +19,8 @@ import { type Member, producer, workerMember } from './crew.ts'
 import type { Outage } from './faults.ts'
 import { duplicatesOf, LedgerTail, readLedger, violations } from './ledgers/ledger.ts'
 
+// Guarantees: D3.
+
 const SECONDS = Number(process.env.HOLDFAST_OUTAGE_SECONDS ?? 0)
 const WORKER = { lease: 2_000, reap: 500, poll: 500, concurrency: 4, workMs: 30 }
 const RESUMES_MS = 5_000

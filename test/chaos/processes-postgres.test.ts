@@ -3,6 +3,8 @@ import { MIXED_LEASES, miscountsAfterBatches } from '../postgres/dump.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { processesSuite } from './processes.suite.ts'
 
+// Guarantees: P9.
+
 processesSuite({
   jobs: 3_000,
   field: async () => {

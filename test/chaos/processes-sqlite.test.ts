@@ -3,6 +3,8 @@ import { miscounts } from '../sqlite/dump.ts'
 import { freshPath } from '../sqlite/support.ts'
 import { processesSuite } from './processes.suite.ts'
 
+// Guarantees: S1.
+
 processesSuite({
   jobs: 3_000,
   field: async () => {

@@ -20,6 +20,8 @@ import { Member, trouble } from './crew.ts'
 import { FIELDS } from './fields.ts'
 import { StepLedger } from './ledgers/step-ledger.ts'
 
+// Guarantees: M1.
+
 const NAMESPACE = 'steps'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 150)
 const STEPS = 20

@@ -18,6 +18,8 @@ import { FIELDS } from './fields.ts'
 import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledger.ts'
 import type { Field } from './processes.suite.ts'
 
+// Guarantees: E1, E2, E5.
+
 const LEASE_MS = 1_000
 const NAMESPACE = 'streams'
 const EVENTS = 2 * Math.ceil(Number(process.env.HOLDFAST_CHAOS_JOBS ?? 4_000) / 2)

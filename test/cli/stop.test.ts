@@ -14,6 +14,8 @@ import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
 
+// Guarantees: F10, W6.
+
 const folder = temporaryFolder()
 const INDEX = JSON.stringify(new URL('../../dist/src/index.js', import.meta.url).href)
 const DIST_INDEX =
@@ -249,6 +251,7 @@ it.each([
   await eventually(() => areGone([child, program]), 'both are gone')
 })
 
+// Guarantees: F11.
 it('a job that crashes the whole process is dead-lettered after three crashes, and the other jobs complete', async () => {
   const { hf, work, job } = await stage('poison')
   const poison = await job('thread', 'crash')

@@ -12,6 +12,8 @@ import {
 } from '#dist/src/lua/catalog.js'
 import { loadScript, parseScript, WRAPPERS } from '#dist/src/lua/loader.js'
 
+// Guarantees: D10.
+
 const folder = fileURLToPath(new URL('../../src/lua/', import.meta.url))
 /** Paths without the extension, such as `jobs/ack/finish`. */
 const all = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -6,6 +6,8 @@ import { ServerClock } from '../support/clock/server-clock.ts'
 import { fc } from '../support/fast-check.ts'
 import { callOf, Queue } from './queue.ts'
 
+// Guarantees: D6.
+
 let queue: Queue
 let clock: ServerClock
 let tokens: ReadonlyMap<string, string>

@@ -2,6 +2,8 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { Queue, type ScriptReply } from './queue.ts'
 
+// Guarantees: Q5.
+
 let queue: Queue
 beforeAll(async () => {
   queue = await Queue.open()

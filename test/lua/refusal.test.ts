@@ -5,6 +5,8 @@ import { ServerClock } from '../support/clock/server-clock.ts'
 import { rejection } from '../support/event.ts'
 import { type Argument, callOf, Queue } from './queue.ts'
 
+// Guarantees: D6.
+
 let queue: Queue
 let clock: ServerClock
 let tokens: ReadonlyMap<string, string>

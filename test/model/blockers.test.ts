@@ -9,6 +9,8 @@ import { formatDuration } from '#dist/src/explain/wording.js'
 import type { WorkerInfo } from '#dist/src/worker/worker-list.js'
 import { fc } from '../support/fast-check.ts'
 
+// Guarantees: R3.
+
 const NOW = 1_700_000_000_000
 
 const jobOf = (overrides: Partial<JobRecord> = {}): JobRecord => ({

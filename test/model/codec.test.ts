@@ -9,6 +9,8 @@ import { OBJECT_KEYS_MAX, VALUE_DEPTH_MAX } from '#dist/src/backends/value/inspe
 import { type HoldfastError, isHoldfastError } from '#dist/src/core/errors.js'
 import { fc } from '../support/fast-check.ts'
 
+// Guarantees: J3, J10.
+
 const LONE = fc.constantFrom('\ud800', 'a\udfff', '\udc00\ud800', 'x\ud83d')
 const text = fc.oneof(
   fc.string({ unit: 'binary' }),

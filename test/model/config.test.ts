@@ -17,6 +17,8 @@ import { parseDuration } from '#dist/src/core/time/duration.js'
 import { parseInstant } from '#dist/src/core/time/instant.js'
 import { fc } from '../support/fast-check.ts'
 
+// Guarantees: J9.
+
 const UNITS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const
 const anything = fc.anything({ withBigInt: true, withDate: true, withNullPrototype: true, withSparseArray: true })
 

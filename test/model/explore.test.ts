@@ -10,6 +10,8 @@ import type { Ack, BackendMessage, Reply } from '#dist/src/backends/protocol/ind
 import type { JobDefinition } from '#dist/src/core/job.js'
 import * as spec from './lease-spec.ts'
 
+// Guarantees: L2.
+
 interface Bounds {
   readonly jobs: number
   readonly claimResults: number

@@ -8,6 +8,8 @@ import { toFailure } from '#dist/src/core/failure.js'
 import { boundedBytes, toPlain } from '#dist/src/core/values/plain-data.js'
 import { fc } from '../support/fast-check.ts'
 
+// Guarantees: O8.
+
 const bytes = (text: string | undefined): number => Buffer.byteLength(text ?? '')
 
 /** An object whose getters and methods all throw and count their calls. */

@@ -7,6 +7,8 @@ import { jobMachine, nextState, TRANSITIONS } from '#dist/src/core/job-machine.j
 import type { JobEventType, MachineState } from '#dist/src/core/machine-shape.js'
 import { fc } from '../support/fast-check.ts'
 
+// Guarantees: J7.
+
 const EVENTS: readonly JobEventType[] = [
   'hold',
   'schedule',

@@ -9,6 +9,8 @@ import type { Ack, Reply } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition, JobId } from '#dist/src/core/job.js'
 import { fc } from '../support/fast-check.ts'
 
+// Guarantees: L6.
+
 interface Plain {
   readonly id: JobId
   readonly sequence: number

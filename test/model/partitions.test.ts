@@ -9,6 +9,7 @@ import { fc } from '../support/fast-check.ts'
 const workers = (count: number, concurrency = 6) =>
   Array.from({ length: count }, (_, index) => ({ id: `host-${index}-4711`, concurrency }))
 
+// Guarantees: K5.
 test('a key has the same partition in every release', () => {
   const golden = { 'c-17': 4_243_628_726, Zoë: 3_332_449_944, '🦊': 178_221_800, a: 3_398_926_610 }
   expect(Object.fromEntries(Object.keys(golden).map((key) => [key, hashOfKey(key)]))).toEqual(golden)
@@ -29,6 +30,7 @@ test('a new partition waits for exactly the old ones that can contain its keys',
   expect(partitionsBefore(1, { before: 3, count: 2 })).toEqual([0, 1, 2])
 })
 
+// Guarantees: K7.
 test('a worker that joins or leaves moves only the partitions that it owns', async () => {
   const choose = await loadRendezvous()
   for (const [members, partitions] of [

@@ -5,6 +5,8 @@ import { createUlidFactory, nonce, systemRandom } from '#dist/src/core/random.js
 import { SeededRandom } from '../simulation/random.ts'
 import { fc } from '../support/fast-check.ts'
 
+// Guarantees: J4.
+
 const ULID = /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/
 const clockOf = (at: { ms: number }) => ({ now: () => at.ms, monotonic: () => at.ms })
 

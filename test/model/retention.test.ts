@@ -5,6 +5,8 @@ import { deadRetentionOf, retentionCountsOf } from '#dist/src/actors/maintenance
 import { parseRetention, type RetentionSettings, retentionIn } from '#dist/src/definitions/retention.js'
 import { codeOf, rejection } from '../support/event.ts'
 
+// Guarantees: R5.
+
 const DAY = 86_400_000
 const usual = {
   completedMs: 7 * DAY,

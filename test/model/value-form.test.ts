@@ -7,6 +7,8 @@ import { isHoldfastError } from '#dist/src/core/errors.js'
 import { fc } from '../support/fast-check.ts'
 import { seed } from '../support/seeds.ts'
 
+// Guarantees: J3.
+
 const hex = (payload: string | Uint8Array): string =>
   typeof payload === 'string' ? payload : Buffer.from(payload).toString('hex')
 const bytes = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'))

@@ -52,6 +52,7 @@ export function backupSuite(storeOf: () => BusyStore): void {
     featureSuite(() => storeOf().url)
   })
 
+  // Guarantees: A1.
   test('every backup has the jobs that were unfinished at its snapshot, and they run', {
     timeout: SLOW_MS,
   }, async () => {

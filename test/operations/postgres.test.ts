@@ -135,6 +135,7 @@ test('a dump that locks the tables long after its snapshot still has all jobs', 
   await expectToRestore(await dumpFirstSnapshot())
 })
 
+// Guarantees: A2.
 test('the standby catches up with the same rows, and does not cancel a long report', SLOW, async () => {
   await catchUp(standby)
   await expectSameRows(standby)
@@ -142,6 +143,7 @@ test('the standby catches up with the same rows, and does not cancel a long repo
   await report.session.query('COMMIT')
 })
 
+// Guarantees: A2.
 test('the unfinished jobs run on the promoted standby', SLOW, async () => {
   const { expected } = await load.snapshot(() => catchUp(standby))
   await standby.query('SELECT pg_promote(wait => false)')
@@ -149,11 +151,13 @@ test('the unfinished jobs run on the promoted standby', SLOW, async () => {
   await expectJobsToRun(standby.url, expected)
 })
 
+// Guarantees: A3.
 test('the subscriber catches up with the same rows', SLOW, async () => {
   await catchUp(subscriber)
   await expectSameRows(subscriber)
 })
 
+// Guarantees: A3.
 test('the subscriber keeps up when maintenance creates and drops archive partitions', SLOW, async () => {
   const expiredDays = 'expiry_day BETWEEN 1 AND floor(extract(epoch FROM now()) / 86400) - 1'
   const hasExpiredJobs = async (server: PostgresServer): Promise<boolean> =>

@@ -3,6 +3,8 @@ import { expect, it } from 'vitest'
 import { fromCloneable } from '#dist/src/core/values/structured-clone.js'
 import { sendable } from '#dist/workers/clonable.js'
 
+// Guarantees: O3.
+
 /** Nests two references per level, which expands to 2^50 leaves. */
 function manyfold(leaf: unknown): unknown {
   let value: unknown = [leaf]

@@ -19,6 +19,8 @@ import { areGone } from '../support/process-tree.ts'
 import { killPid, writtenPid } from '../support/servers/pid-file.ts'
 import { failure, handlerUrl, output, recorder, TestPool, task } from '../support/thread-pool.ts'
 
+// Guarantees: F5, F6, F10, F17, W5.
+
 const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
 let folder: string
 const pools: TestPool[] = []

@@ -5,6 +5,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { failure, output, type Recorded, recorder, TestPool } from '../support/thread-pool.ts'
 
+// Guarantees: O10.
+
 /** The number of lines that a thread buffers and sends at the end of its attempt. */
 const NEWEST = 1_000
 const LINES = 400_000

@@ -3,6 +3,8 @@ import { beforeEach, expect, it } from 'vitest'
 import { type Line, LogWindow } from '#dist/workers/log-window.js'
 import { capMessages } from '#dist/workers/output-cap.js'
 
+// Guarantees: O10.
+
 const WINDOW = 500
 
 let taken: Int32Array

@@ -10,6 +10,8 @@ import { connect, defineJob, type Holdfast, handle, inThread } from 'holdfast'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { lookFor } from '../support/poll.ts'
 
+// Guarantees: F16.
+
 let folder: string
 let hf: Holdfast
 beforeEach(async () => {

@@ -3,6 +3,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { ThreadRun } from '#dist/src/actors/pool/thread-run.js'
 import { failure, output, recorder, TestPool, task } from '../support/thread-pool.ts'
 
+// Guarantees: F5, O3.
+
 describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
   let pool: TestPool
 

@@ -6,6 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { failure, output, recorder, TestPool, task } from '../support/thread-pool.ts'
 
+// Guarantees: O8.
+
 describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
   let pool: TestPool
 

@@ -60,6 +60,7 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
     expect(failure(await after.outcome)).toMatchObject({ kind: 'failed', code: 'CLOSED' })
   })
 
+  // Guarantees: F7.
   it('notices an abort before starting the handler, even if setup() blocked the event loop', async () => {
     const at = (name: string): string => join(folder, name)
     writeFileSync(

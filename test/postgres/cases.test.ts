@@ -35,6 +35,7 @@ const query = <Row>(text: string): Promise<Row[]> => server.query<Row>(text, [],
 const done = (hf: Holdfast, count: number): Promise<true> =>
   lookFor('all jobs are completed', async () => (await hf.stats()).counts.completed === count || undefined)
 
+// Guarantees: P7.
 describe('concurrent first starts', () => {
   it('twenty processes start on an empty database, migrate once, and run every job once', async () => {
     await firstStarts(stage, url, 20)
@@ -151,6 +152,7 @@ describe('the LISTEN connection', () => {
   })
 })
 
+// Guarantees: P13.
 describe('maintenance, operators and workers on the same rows', () => {
   it('no deadlock reaches a caller, and retries are counted', async () => {
     const hf = await stage.client(url, { keepCompleted: 1, keepCancelled: 1 })

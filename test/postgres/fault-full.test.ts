@@ -26,6 +26,7 @@ async function onFullDisk() {
   return { disk, server, hf }
 }
 
+// Guarantees: P11.
 it('when tables cannot grow, enqueues fail as notDone, acks are retried, and work resumes afterwards', async () => {
   const { disk, server, hf } = await onFullDisk()
   const release = gate()

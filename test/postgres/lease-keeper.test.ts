@@ -16,6 +16,8 @@ import { FullPooler } from '../support/servers/full-pooler.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { silent } from '../support/silent.ts'
 
+// Guarantees: L10.
+
 let server: PostgresServer
 beforeAll(async () => {
   server = await PostgresServer.start()

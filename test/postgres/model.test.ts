@@ -12,6 +12,8 @@ import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { batchSubject } from './batch-lease/model-adapter.ts'
 import { openBackend } from './support.ts'
 
+// Guarantees: O4, R7.
+
 const START_MS = 1_800_000_000_000
 
 /**

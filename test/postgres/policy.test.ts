@@ -14,6 +14,8 @@ import { claim, complete, definition, put, settle } from '../support/protocol.ts
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
+// Guarantees: Q6.
+
 const statements = new Statements('holdfast')
 const ASKED = { worker_id: 'other', nonce: 'n', lease_ms: 60_000, force: 0, ordinal: 0 }
 

@@ -10,6 +10,8 @@ import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { miscounts } from './dump.ts'
 import { openBackend } from './support.ts'
 
+// Guarantees: P10.
+
 const closers: (() => Promise<unknown>)[] = []
 afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close()

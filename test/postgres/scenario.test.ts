@@ -3,6 +3,8 @@ import { afterAll, beforeAll, test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { PostgresScenarioStore } from './scenario-store.ts'
 
+// Guarantees: P9.
+
 const SOMETIMES = {
   'rows locked by a rival': 20,
   'leased by a batch': 80,

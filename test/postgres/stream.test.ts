@@ -14,6 +14,8 @@ import { seed } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
+// Guarantees: E1.
+
 const STREAM = 'orders'
 const WRITERS = 6
 const STEPS = 400

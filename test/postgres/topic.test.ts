@@ -12,6 +12,8 @@ import { claim, complete, definition, put, settle } from '../support/protocol.ts
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
+// Guarantees: K1.
+
 const TOPIC = { queue: 'orders', keyHash: 0 }
 
 let server: PostgresServer

@@ -11,6 +11,8 @@ import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../supp
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { RedisStage } from './stage.ts'
 
+// Guarantees: D12, L10.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

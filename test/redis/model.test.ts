@@ -13,6 +13,8 @@ import { Dumper } from './dump.ts'
 import { openSubject } from './model-subject.ts'
 import { recount } from './recount/recount.ts'
 
+// Guarantees: D9, O4, R7.
+
 let clock: ServerClock
 let server: RedisServer
 let dumper: Dumper

@@ -11,6 +11,8 @@ import { freePort } from '../support/servers/free-port.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { QUICK, RedisStage } from './stage.ts'
 
+// Guarantees: D3.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

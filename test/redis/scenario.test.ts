@@ -3,6 +3,8 @@ import { afterAll, beforeAll, test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { RedisScenarioStore } from './scenario-store.ts'
 
+// Guarantees: D2, D9.
+
 let store: RedisScenarioStore
 
 beforeAll(async () => {

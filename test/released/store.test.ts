@@ -19,6 +19,8 @@ import { silent } from '../support/silent.ts'
 import { type ReleasedStore, STORES } from './store.ts'
 import { fromTagged } from './tagged.mjs'
 
+// Guarantees: R6.
+
 interface Saved {
   readonly job: JobDetail
   readonly attempts: readonly AttemptRecord[]

@@ -22,6 +22,8 @@ import { SeededRandom } from '../simulation/random.ts'
 import { over } from '../support/faulty-backend.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: B3.
+
 const item = defineJob<unknown>('item')
 const single = defineJob<unknown>('single')
 
@@ -174,6 +176,7 @@ describe('gathering', () => {
     expect(keys.sort()).toEqual(['', '', 'a', 'a', 'b', 'b'])
   })
 
+  // Guarantees: B9.
   it.each([300, 2_000])('gives each of %i interleaved keys one batch', async (keys) => {
     const { client, addKeyed, batches, pass, sizes, released } = stage()
     await addKeyed(keys, 4)
@@ -182,6 +185,7 @@ describe('gathering', () => {
     expect([sizes(), released]).toEqual([Array(keys).fill(4), []])
   })
 
+  // Guarantees: B9.
   it.each([
     ['with retries', {}, 11_000, 10_000 + 256],
     ['on their last attempt', { retry: retry.none() }, 2_000, 6 + 256],
@@ -287,6 +291,7 @@ describe('gathering', () => {
 describe('a pause from another process', () => {
   const PAUSE = { changes: [{ queue: 'default', paused: true }] }
 
+  // Guarantees: B7.
   it('releases a batch that waited for a slot', async () => {
     const { client, store, add, batches, pass, sleep, sizes, counts } = stage()
     await add(2, (index) => (index === 0 ? item : single))
@@ -350,6 +355,7 @@ describe('batches that wait for a slot', () => {
     return { ...scene, options, workerIds }
   }
 
+  // Guarantees: B8.
   it('are shared with a worker that has free slots', async () => {
     const { client, options, workerIds, pass, calls, sizes, counts, released } = await busyWorker(1_000)
     const second = await client.worker(options)
@@ -370,6 +376,7 @@ describe('batches that wait for a slot', () => {
     expect([(await counts()).completed, released]).toEqual([180, []])
   })
 
+  // Guarantees: B8.
   it.each(['rate', 'ratePerKey'])('keep the tokens that they took from %s', async (limit) => {
     const scene = stage()
     await scene.client.setPolicy('default', { [limit]: { limit: limit === 'rate' ? 180 : 3, per: '1h' } })
@@ -462,6 +469,7 @@ describe('aborts', () => {
     expect(sizes()).toEqual([2])
   })
 
+  // Guarantees: B6.
   it('keeps the batch running when one job is cancelled, loses its lease or passes its deadline', async () => {
     const { client, store, process, add, batches, pass, calls, sleep, states } = stage()
     const ids = [...(await add(3)), ...(await add(1, undefined, { deadline: new Date(process.now() + 1_000) }))]

@@ -7,6 +7,8 @@ import { fileURLToPath } from 'node:url'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterEach, expect, test, vi } from 'vitest'
 
+// Guarantees: W13.
+
 const DIST = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
 const remind = defineJob<{ readonly name: string }, string>('remind')
 const handlers = [handle(remind, ({ name }) => name)]

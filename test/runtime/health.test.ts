@@ -8,6 +8,8 @@ import { HoldfastError } from '#dist/src/core/errors.js'
 import { assessWorkerHealth, type WorkerFacts } from '#dist/src/worker/worker-health.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: W9.
+
 const task = defineJob<unknown>('task')
 
 const sound: WorkerFacts = {

@@ -8,6 +8,8 @@ import type { JobContext } from '#dist/src/definitions/job-context.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: O5, O6.
+
 const task = defineJob<string, unknown>('task')
 
 interface Written {

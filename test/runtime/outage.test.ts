@@ -11,6 +11,8 @@ import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { codeOf, gate } from '../support/event.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: D5, L3, S3.
+
 const task = defineJob<number>('task')
 
 const obedient = handle(task, async (_, { signal }) => {

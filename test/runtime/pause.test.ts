@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { gate } from '../support/event.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: Q9.
+
 const task = defineJob<number>('task')
 
 /** A worker with 2 slots that has prefetched jobs. `slowDown` changes how long the following jobs take. */

@@ -11,6 +11,8 @@ import type { World } from '../simulation/virtual-time.ts'
 import { type Gate, gate } from '../support/event.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: L16.
+
 const task = defineJob<string>('task')
 
 describe('the size of a claim', () => {

@@ -10,6 +10,8 @@ import { Child } from '../support/child.ts'
 import { within } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 
+// Guarantees: W7.
+
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-leave-'))
 const children: Child[] = []
 afterEach(() => Promise.all(children.splice(0).map((child) => child.kill())))

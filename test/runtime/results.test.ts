@@ -9,6 +9,8 @@ import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: O2.
+
 const task = defineJob<number>('task')
 
 /** Wraps a store to record result polls. The test can make the polls fail or hang, and can send hints. */

@@ -9,6 +9,8 @@ import { withoutHints } from '../support/faulty-backend.ts'
 import { announce, beatOf } from '../support/protocol.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
+// Guarantees: K8.
+
 const PARTITIONS = 16
 const task = defineJob<number>('task', { topic: 'orders', key: (n) => n })
 
@@ -43,6 +45,7 @@ describe('partitions', () => {
   beforeAll(() => loadRendezvous().then(() => undefined))
 
   // Vary the timing, so that in some cases no heartbeat is due that would refresh the assignment.
+  // Guarantees: K7.
   it.each([0, 700, 1_400, 2_100, 2_800, 3_500, 4_200])(
     'each have one live owner, and get a new owner at once when it stops: after %i ms',
     async (passedMs) => {

@@ -13,6 +13,8 @@ import { type Faults, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { World } from './virtual-time.ts'
 
+// Guarantees: U3.
+
 const FAULTY_MS = 120_000
 const KEYS = ['a', 'b', 'c']
 

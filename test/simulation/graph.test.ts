@@ -17,6 +17,8 @@ import { type Faults, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { World } from './virtual-time.ts'
 
+// Guarantees: G3.
+
 const FAULTY_MS = 60_000
 /** A child polls its parents with a backoff that at most doubles. */
 const CALM_MS = 150_000

@@ -17,6 +17,8 @@ import { type Faults, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { World } from './virtual-time.ts'
 
+// Guarantees: N1.
+
 const FAULTY_MS = 240_000
 const CALM_MS = 120_000
 const EVERY_MS = 7_000

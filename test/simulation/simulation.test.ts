@@ -6,6 +6,8 @@ import { reachedBy } from './reached.ts'
 import { planScenario } from './scenario.ts'
 import { type Outcome, System } from './system.ts'
 
+// Guarantees: L1, L10, L14.
+
 const SEEDS = 1_000
 const RUN_TWICE_EVERY = 100
 

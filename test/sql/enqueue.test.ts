@@ -4,6 +4,8 @@ import { enqueue } from '#dist/src/backends/sql/jobs/enqueue.js'
 import type { AtomicStep, Plan, Step, StepResult } from '#dist/src/backends/sql/plan.js'
 import { job } from '../sqlite/support.ts'
 
+// Guarantees: P13.
+
 /** Runs an enqueue plan on a fake store. The first `refusals` inserts conflict, and every read returns nothing. */
 function play(request: Parameters<typeof enqueue>[0], refusals: number) {
   const statements: string[] = []

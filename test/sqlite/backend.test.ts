@@ -8,6 +8,8 @@ import { SqliteBackend, type SqliteBackendOptions } from '#dist/src/backends/sql
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { claim, freshPath, job, ManualClock, openStore, quiet } from './support.ts'
 
+// Guarantees: S3.
+
 const opened: SqliteBackend[] = []
 afterEach(async () => {
   await Promise.all(opened.splice(0).map((backend) => backend.close()))

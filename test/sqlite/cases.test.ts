@@ -16,6 +16,7 @@ afterEach(() => stage.clear())
 
 const task = defineJob<unknown>('task')
 
+// Guarantees: S7.
 it('lets ten processes create the same file at once, and runs every job once', async () => {
   const path = freshPath()
   const children = await firstStarts(stage, `sqlite:${path}`, 10)

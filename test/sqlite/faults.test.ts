@@ -46,6 +46,7 @@ const allDone = (hf: Holdfast): Promise<true> =>
     return counts.completed === total && total > 0 ? true : undefined
   })
 
+// Guarantees: S3.
 describe('when another connection holds the lock', () => {
   it("times out calls without blocking the event loop, and stores the job's result afterwards", async () => {
     const path = freshPath()
@@ -98,6 +99,7 @@ describe('when another connection holds the lock', () => {
   })
 })
 
+// Guarantees: S4.
 describe('when the disk is full', () => {
   it('does not use up an offset for a rejected publish', async () => {
     const disk = await FullDisk.make()
@@ -157,6 +159,7 @@ describe('when the disk is full', () => {
   }, 60_000)
 })
 
+// Guarantees: S5.
 describe('when a reader never finishes', () => {
   it('warns once about the growing WAL, truncates it after the reader finishes, and empties it on close', async () => {
     const path = freshPath()
@@ -183,6 +186,7 @@ describe('when a reader never finishes', () => {
   })
 })
 
+// Guarantees: S6.
 it('wakes a worker for a job that another process enqueued, and reports sameHost notifications', async () => {
   const path = freshPath()
   const hf = await client(path)

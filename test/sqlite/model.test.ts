@@ -10,6 +10,8 @@ import { fc } from '../support/fast-check.ts'
 import { integrityOf } from './integrity.ts'
 import { ManualClock, openStore } from './support.ts'
 
+// Guarantees: O4, R7.
+
 /** Attempts whose job is gone or is not marked `recorded`. */
 const ORPHANS = `SELECT job_seq FROM holdfast_attempt WHERE job_seq NOT IN (
   SELECT seq FROM holdfast_job WHERE recorded = 1 UNION SELECT seq FROM holdfast_archive WHERE recorded = 1)`

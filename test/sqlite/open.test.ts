@@ -9,6 +9,8 @@ import { migrate, readMigrations } from '#dist/src/backends/sqlite/migrate.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { claim, freshPath, job, openStore, quiet } from './support.ts'
 
+// Guarantees: S7.
+
 const open = (path: string, more: { readonly?: boolean; create?: boolean } = {}): Promise<SqliteBackend> =>
   SqliteBackend.open({ ...quiet, path, ...more })
 

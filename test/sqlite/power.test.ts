@@ -10,6 +10,8 @@ import { type Disk, type Loss, PowerCut } from '../support/power/power-cut.ts'
 import { miscounts } from './dump.ts'
 import { freshPath } from './support.ts'
 
+// Guarantees: S2.
+
 const closers: (() => Promise<unknown>)[] = []
 afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close()

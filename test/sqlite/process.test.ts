@@ -7,6 +7,8 @@ import { expect, test } from 'vitest'
 import { integrityOf } from './integrity.ts'
 import { freshPath, job, openStore } from './support.ts'
 
+// Guarantees: S1.
+
 const script = fileURLToPath(new URL('./claimer.mjs', import.meta.url))
 const dist = process.env.HOLDFAST_DIST ?? dirname(fileURLToPath(new URL('../../dist/x', import.meta.url)))
 const run = promisify(execFile)

@@ -3,6 +3,8 @@ import { test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { SqliteScenarioStore } from './scenario-store.ts'
 
+// Guarantees: S1.
+
 const SOMETIMES = {
   'disk full': 40,
   locked: 40,

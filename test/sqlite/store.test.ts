@@ -8,6 +8,8 @@ import { HoldfastError } from '#dist/src/core/errors.js'
 import { integrityOf } from './integrity.ts'
 import { claim, freshPath, job, ManualClock, openStore } from './support.ts'
 
+// Guarantees: S4.
+
 const enqueueOf = (...ids: string[]) =>
   ({ type: 'job.enqueue', request: { jobs: ids.map((id) => job(id)) }, nowMs: null }) as const
 

@@ -91,6 +91,7 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
     return enqueued
   }
 
+  // Guarantees: T1.
   it('stores both the order and the job on commit, and runs the job', async () => {
     const job = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }))
     expect(await fixture.orders()).toEqual([1])
@@ -99,6 +100,7 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
     await worker.stop()
   })
 
+  // Guarantees: T1, T3.
   it('stores neither on rollback, and frees the idempotency key', async () => {
     const options = { idempotencyKey: 'order-1' }
     const lost = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }, options), { fails: true })
@@ -158,6 +160,7 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
     }
   })
 
+  // Guarantees: T4.
   it('counts a delay from the time of the call', async () => {
     const before = Date.now()
     const job = await transaction((tx) => hf.enqueueTx(tx, 'task', 1, { delay: '1h' }))
@@ -168,6 +171,7 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
   })
 
   if (library.isAsync) {
+    // Guarantees: T2.
     it('hides an uncommitted job, and wakes a worker on commit', async () => {
       const ran: unknown[] = []
       const worker = await hf.worker({ handlers: [handle(mail, ({ to }) => ({ sent: String(ran.push(to)) }))] })

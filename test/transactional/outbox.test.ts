@@ -13,6 +13,8 @@ import { eventually } from '../support/event.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openDatabase } from './postgres-fixture.ts'
 
+// Guarantees: T1.
+
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const project = temporaryFolder()
 const LINE = /open at (\S+)\n/

@@ -7,6 +7,8 @@ import { stepRemovalTests } from '../sql/step-removal.ts'
 import { eventually } from '../support/event.ts'
 import type { PostgresFixture } from './postgres-fixture.ts'
 
+// Guarantees: M8.
+
 type Shop = Kysely<{ orders: { id: number } }>
 const task = defineJob('task')
 const SIGNAL = `WITH counted AS (UPDATE holdfast.job SET signals = 1 WHERE id = $1 RETURNING seq)

@@ -7,6 +7,8 @@ import { TransactionPooler } from '../support/servers/pooler.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { connectPostgres, openDatabase, type PostgresFixture } from './postgres-fixture.ts'
 
+// Guarantees: T5.
+
 const task = defineJob<number>('task')
 
 describe('enqueueTx in a PostgreSQL transaction', () => {
@@ -47,6 +49,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
   const total = async (): Promise<number> => (await hf.stats()).total
   const order = (id = 1): Promise<unknown> => client.query('INSERT INTO orders (id) VALUES ($1)', [id])
 
+  // Guarantees: T1.
   it('stores no job when a deferred constraint fails at commit', async () => {
     await client.query(`CREATE TABLE IF NOT EXISTS item (
       order_id integer REFERENCES orders (id) DEFERRABLE INITIALLY DEFERRED)`)
@@ -92,6 +95,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     expect(await hf.get(job.id)).toMatchObject({ state: 'queued' })
   })
 
+  // Guarantees: P4, T4.
   it('counts a delay from the call, not from the start of the transaction', async () => {
     await client.query('BEGIN')
     const { rows } = await client.query<{ began: string }>(
@@ -105,6 +109,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     expect((found?.runAt ?? 0) - (found?.createdAt ?? 0)).toBe(60_000)
   })
 
+  // Guarantees: T2.
   it('a fast-polling worker runs each committed job once and no rolled-back job', async () => {
     const ran: number[] = []
     const worker = await hf.worker({ handlers: [handle(task, (n) => void ran.push(n))], poll: 20 })
@@ -168,6 +173,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     expect(await total()).toBe(0)
   })
 
+  // Guarantees: T3.
   it('does not block enqueues without a key while others wait for a locked key', async () => {
     await client.query('BEGIN')
     const first = await hf.enqueueTx(client, task, 1, { idempotencyKey: 'k' })
@@ -308,6 +314,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await other.close()
   })
 
+  // Guarantees: P6.
   it('works through a transaction-mode connection pooler', async () => {
     const pooler = await TransactionPooler.start({ upstream: server.port, connections: 2 })
     const url = fixture.location.replace(`:${server.port}/`, `:${pooler.port}/`)

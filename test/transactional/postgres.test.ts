@@ -7,6 +7,8 @@ import { POSTGRES_LIBRARIES } from './postgres-libraries.ts'
 import { describeOutsideWrites } from './postgres-outside-write.suite.ts'
 import { describeSteps } from './postgres-step.suite.ts'
 
+// Guarantees: T1.
+
 let server: PostgresServer
 let database: Awaited<ReturnType<typeof openDatabase>>
 

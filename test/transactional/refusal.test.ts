@@ -13,6 +13,8 @@ import { rejection } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { prismaOnPostgres, prismaOnSqlite } from './prisma-client.ts'
 
+// Guarantees: T5.
+
 const NOWHERE = 'postgres://nobody@127.0.0.1:1/none'
 const pool = new Pool({ connectionString: NOWHERE })
 const database = new Database(':memory:')
@@ -77,6 +79,7 @@ describe('enqueueTx with an invalid transaction', () => {
     expect(asked).toEqual([])
   })
 
+  // Guarantees: T7.
   it('reports the missing capability on the memory store and on in-memory SQLite', async () => {
     for (const url of ['memory:', 'sqlite::memory:']) {
       const without = await connect(url, { logger: silent })

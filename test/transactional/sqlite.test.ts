@@ -9,6 +9,8 @@ import { silent } from '../support/silent.ts'
 import { describeLibraries } from './library.suite.ts'
 import { SQLITE_LIBRARIES } from './sqlite-libraries.ts'
 
+// Guarantees: T1.
+
 const makeFolder = (): Promise<string> => mkdtemp(join(tmpdir(), 'holdfast-transactional-'))
 
 /** The folder of a template database, which is created once and copied for each test. */

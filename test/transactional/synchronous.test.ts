@@ -8,6 +8,8 @@ import { codeOf, rejection } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { recordWarnings } from '../support/warnings.ts'
 
+// Guarantees: T6.
+
 const mail = defineJob('mail', { input: z.object({ to: z.string() }) })
 const slow = defineJob('slow', { input: z.string().refine(async () => true) })
 

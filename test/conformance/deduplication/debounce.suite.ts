@@ -43,6 +43,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       expect(await claim(raw, { limit: 5 })).toMatchObject([{ id, payload: '3' }, { id: plain }])
     })
 
+    // Guarantees: U7.
     it.each([
       ['without a wait', { waitMs: 0 }, {}],
       ['whose wait has passed', { waitMs: MINUTE }, {}],
@@ -65,6 +66,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       expect(await claim(raw, { limit: 5 })).toMatchObject([{ id, payload: '3' }, { id: after }])
     })
 
+    // Guarantees: U7.
     it('keeps the run time of a job that was promoted, and of a follow-up that is due', async () => {
       const raw = await harness().raw()
       const later = { waitMs: HOUR }
@@ -106,6 +108,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       ])
     })
 
+    // Guarantees: U4.
     it('holds one follow-up until the started job has finished', async () => {
       const raw = await harness().raw()
       const owner = await create(raw, debounced(1))
@@ -132,6 +135,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       expect(await holders(raw)).toEqual([])
     })
 
+    // Guarantees: U3.
     it('releases the follow-up however the started job ends', async () => {
       const raw = await harness().raw()
       for (const [name, end] of Object.entries(ENDINGS)) {
@@ -213,6 +217,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
+    // Guarantees: U5.
     it('ignores a resend that was already applied or superseded', async () => {
       const raw = await harness().raw()
       const [first, lost, applied] = [debounced(1), debounced(2), debounced(3)]

@@ -152,6 +152,7 @@ export function deduplicationClientSuite({ harness, capabilities }: SuiteContext
       expect(seen).toEqual([1, 2, 3, 2, 1])
     })
 
+    // Guarantees: U4.
     it('never replays over the current job of a key', async () => {
       const hf = await harness().connect()
       for (const job of [sync, index]) {

@@ -6,6 +6,7 @@ import type { SuiteContext } from '../harness.ts'
 
 export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
   describe('unique keys', () => {
+    // Guarantees: U1.
     it('drops duplicates in every unfinished state', async () => {
       const raw = await harness().raw()
       const id = await create(raw, unique({ delayMs: MINUTE }))
@@ -41,6 +42,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       expect(await holders(raw)).toEqual([id])
     })
 
+    // Guarantees: U2.
     it('frees the key however the job ends', async () => {
       const raw = await harness().raw()
       for (const [name, end] of Object.entries(ENDINGS)) {
@@ -74,6 +76,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       expect(results.filter(({ outcome }) => outcome === 'deduplicated')).toHaveLength(2)
     })
 
+    // Guarantees: U1.
     it('creates one job when several connections send the same key at once', async () => {
       const raws = await Promise.all([harness().raw(), harness().raw(), harness().raw()])
       for (const make of [() => unique(), () => throttled(HOUR)]) {
@@ -96,6 +99,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       expect(await holders(raw)).toEqual([next])
     })
 
+    // Guarantees: U2.
     it('does not free the key of a newer job when an older job is acknowledged again, pruned or removed', async () => {
       const raw = await harness().raw()
       await create(raw, unique())
@@ -123,6 +127,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       expect([await holders(raw), await holders(raw, 'other')]).toEqual([[id], []])
     })
 
+    // Guarantees: U1.
     it('throttles for the period of the first job, even after it finished or was removed', async () => {
       const raw = await harness().raw()
       const id = await create(raw, throttled(HOUR))

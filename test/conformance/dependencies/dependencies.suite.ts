@@ -59,6 +59,7 @@ export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabiliti
 
 export function dependenciesSuite({ capabilities, harness }: SuiteContext): void {
   describe('dependency protocol', () => {
+    // Guarantees: G1.
     it('neither claims nor promotes a waiting job, and lists its open parents', async () => {
       const raw = await harness().raw()
       const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })]
@@ -155,6 +156,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       expect(await endedBy(({ id }) => raw.call('job.remove', { ids: [id] }))).toBe('cancelled')
     })
 
+    // Guarantees: G3.
     it('detects on the second check a parent that finished between registering and enqueueing the child', async () => {
       const raw = await harness().raw()
       const parent = await put(raw)
@@ -174,6 +176,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       { onFailure: 'run', outcome: 'released', state: 'queued' },
       { onFailure: 'wait', outcome: 'blocked', state: 'waiting' },
     ] as const) {
+      // Guarantees: G2.
       it(`leaves the child of a failed parent ${state} with the policy '${onFailure}'`, async () => {
         const raw = await harness().raw()
         const parent = await put(raw)
@@ -222,6 +225,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       expect(await stateOf(raw, child)).toBe('waiting')
     })
 
+    // Guarantees: G1.
     it('releases a child when its last parent finishes, and starts its delay then', async () => {
       const raw = await harness().raw()
       const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })] as const
@@ -323,6 +327,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       { why: 'its output retention has expired', changes: { outputRetentionMs: 1_000 } },
       { why: 'it exceeds the count limit', changes: {}, retentionCounts: { completed: 0, cancelled: 0, dlq: 0 } },
     ]) {
+      // Guarantees: G4.
       it(`retains a finished parent and its output while a child waits, although ${why}`, async () => {
         const raw = await harness().raw()
         const retention = retentionCounts === undefined ? {} : { retentionCounts: { all: retentionCounts, queues: {} } }

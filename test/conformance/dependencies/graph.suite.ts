@@ -80,6 +80,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await hf.get(page.id)).toMatchObject({ children })
     })
 
+    // Guarantees: G1.
     it('queues a child immediately if its parent has already completed', async () => {
       const hf = await harness().connect()
       const page = await hf.enqueue(fetchPage, 'a')
@@ -118,6 +119,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
     })
 
+    // Guarantees: G2.
     it('cancels all descendants of a failed parent and reports the reason', async () => {
       const hf = await harness().connect()
       const worker = await harness().worker(hf, { handlers: [handle(inspect, () => null)] })
@@ -185,6 +187,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect(await jobs[0]?.result()).toMatchObject([{ output: 100 }, { output: 900 }])
     })
 
+    // Guarantees: G5.
     it('rejects a graph with a cycle, an unknown name or a duplicate name before storing anything', async () => {
       const hf = await harness().connect()
       const entry = (as: string, after: string) => ({ job: fetchPage, input: as, as, options: { after } })

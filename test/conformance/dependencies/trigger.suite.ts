@@ -297,6 +297,7 @@ export function triggerSuite({ capabilities, harness }: SuiteContext): void {
       expect(await due(raw, { notified: finished })).toEqual(NOTHING_DUE)
     })
 
+    // Guarantees: H3.
     it('refuses to remove or purge a finished job until its hook and caller triggers are confirmed', async () => {
       const raw = await harness().raw()
       const purge = { queue: 'default', states: ['cancelled'], olderThanMs: 0, limit: 100, cursor: null } as const

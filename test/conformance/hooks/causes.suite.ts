@@ -7,6 +7,8 @@ import { charge, decline, NO_RETENTION, refund, restock, runHooks } from '../../
 import { claimOne } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: H1.
+
 const MINUTE = 60_000
 
 export function hookCausesSuite({ harness }: SuiteContext): void {
@@ -129,6 +131,7 @@ export function hookCausesSuite({ harness }: SuiteContext): void {
       expect((await hf.list()).jobs).toEqual([])
     })
 
+    // Guarantees: H3.
     it('enqueues the hook job before a failed job is removed or purged', async () => {
       const hf = await harness().connect()
       const [removed, purged] = [await hf.enqueue(charge, 1), await hf.enqueue(charge, 2)]

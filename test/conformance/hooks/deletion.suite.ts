@@ -6,6 +6,8 @@ import { charge, runHooks } from '../../support/hooks.ts'
 import { recordWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: H3.
+
 export function hookDeletionSuite({ harness }: SuiteContext): void {
   describe('failure hooks: deletion', () => {
     it('runs the hook of a job that another client cancels just before the store deletes it', async () => {

@@ -29,6 +29,7 @@ export function hookDeliverySuite(context: SuiteContext): void {
         expect(await runHooks(hf)).toEqual([])
       })
 
+    // Guarantees: H2.
     it('creates no second hook job if a slow resolver enqueues after the first was deleted', async () => {
       const [reached, released] = [gate(), gate()]
       const hf = await harness().connect(NO_RETENTION)
@@ -66,6 +67,7 @@ export function hookDeliverySuite(context: SuiteContext): void {
       expect(runs.flatMap((each) => each.map(({ id }) => id)).sort()).toEqual(ids)
     })
 
+    // Guarantees: H2.
     it('does not run the hook again when a job with children expires much later', async () => {
       const hf = await harness().connect({ keepCompleted: 0, keepCancelled: '3d' })
       const parent = await hf.enqueue(charge, 1)
@@ -78,6 +80,7 @@ export function hookDeliverySuite(context: SuiteContext): void {
       expect(await hf.get(parent.id)).toBeNull()
     })
 
+    // Guarantees: H3.
     it('keeps a hook pending while its queue is at its enqueue rate limit', async () => {
       const hf = await harness().connect(NO_RETENTION)
       await hf.setPolicy('hooks', { enqueueRate: { limit: 1, per: '1h' } })

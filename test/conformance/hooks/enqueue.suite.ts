@@ -6,6 +6,8 @@ import { VALUE_DEPTH_MAX } from '#dist/src/backends/value/inspection.js'
 import { charge, decline, NO_RETENTION, refund, runHooks } from '../../support/hooks.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: H1.
+
 const CHILDREN = new URL('../../support/handlers/hooked-children.mjs', import.meta.url)
 const declining = [handle(charge, decline)]
 const task = defineJob<unknown, string>('task')

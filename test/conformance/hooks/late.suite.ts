@@ -8,6 +8,8 @@ import { claimOne } from '../../support/protocol.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: H5.
+
 const MINUTE = 60_000
 const oldCharge = defineJob('charge')
 const declining = [handle(charge, decline)]

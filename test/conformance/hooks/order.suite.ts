@@ -6,6 +6,8 @@ import { over } from '../../support/faulty-backend.ts'
 import { charge, decline, NO_RETENTION, refund, restock } from '../../support/hooks.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: H4.
+
 const agency = defineJob<number>('agency', { queue: 'parts' })
 const hotel = defineJob<null>('hotel', { queue: 'parts' })
 

@@ -237,6 +237,7 @@ export function casesSuite(context: SuiteContext): void {
       expect(order.filter((input) => String(input).startsWith('low'))).toHaveLength(5)
     })
 
+    // Guarantees: L6.
     it('runs lower priorities only when no higher-priority job is left', async () => {
       const hf = await harness().connect()
       const lows = Array.from({ length: 10 }, (_, n) => `low ${n}`)
@@ -299,6 +300,7 @@ export function casesSuite(context: SuiteContext): void {
   })
 
   describe('counting', () => {
+    // Guarantees: W12.
     it('counts and lists each completed job once, even if the reading client is replaced halfway', async () => {
       const jobs = 20_000
       const hf = await harness().connect({ keepCompleted: '1h' })

@@ -9,6 +9,8 @@ import { codeOf, gate, within } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: W14.
+
 const tenant = new AsyncLocalStorage<string>()
 const LOGS_MODULE = new URL('../../support/handlers/logs.mjs', import.meta.url)
 

@@ -59,6 +59,7 @@ export function poisonSuite(context: SuiteContext): void {
   }
 
   describe('poison jobs', () => {
+    // Guarantees: F11.
     it(
       'dead-letters a job after it crashes its process three times, and completes 50 jobs with three attempts each',
       async () => {

@@ -6,6 +6,8 @@ import { codeOf, eventually, gate, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: W6.
+
 const task = defineJob<unknown>('task')
 const noop = inThread(task, new URL('../../support/handlers/noop.mjs', import.meta.url))
 

@@ -22,6 +22,8 @@ import { eventsOf, eventually, gate, nextEvent, within } from '../../support/eve
 import { killPid, killWritten, writtenPid } from '../../support/servers/pid-file.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: F9.
+
 const MODULE = new URL('../../support/handlers/conformance.mjs', import.meta.url)
 const isolated = defineJob<unknown>('isolated', { queue: 'mixed', retry: retry.none() })
 

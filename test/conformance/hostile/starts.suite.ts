@@ -13,6 +13,8 @@ import { block } from '../../support/block.mjs'
 import { eventually, gate, nextEvent, within } from '../../support/event.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: F7.
+
 /** The long grace period shows that these attempts end without waiting for it. */
 const OPTIONS = { killGrace: '1h', lease: '10m', concurrency: 1, prefetch: 0 } as const
 /**

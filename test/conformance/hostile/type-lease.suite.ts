@@ -41,6 +41,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
     eventually(async () => (await leftMs(hf, job)) <= leaseMs, `the lease is one of ${leaseMs} ms`)
 
   describe('per-type leases', () => {
+    // Guarantees: L14.
     it("recovers a job when its type's lease expires, while other types on the same worker keep running", async () => {
       const hf = await harness().connect()
       const [short, long] = [defineJob('short', { lease: SHORT_MS }), defineJob('long', { lease: 2 * LONG_MS })]

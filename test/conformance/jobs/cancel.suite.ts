@@ -23,6 +23,7 @@ const task = defineJob<unknown>('task')
 
 export function cancelSuite({ harness }: SuiteContext): void {
   describe('cancel', () => {
+    // Guarantees: C1.
     it('never runs a job that was cancelled while queued, scheduled or waiting to retry', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -46,6 +47,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).counts).toMatchObject({ cancelled: 3, queued: 0, scheduled: 0, retry_wait: 0 })
     })
 
+    // Guarantees: C1.
     it('lets exactly one side win a race between cancel and claim', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -128,6 +130,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect(await claim(raw, { limit: 10 })).toEqual([])
     })
 
+    // Guarantees: C2.
     it('delivers a cancel request to a worker on another client by its next lease renewal', async () => {
       const owner = await harness().connect()
       const other = await harness().connect()
@@ -153,6 +156,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       ['with notifications', 'told', true],
       ['by polling', 'looked', false],
     ] as const) {
+      // Guarantees: C2.
       it(`delivers a cancel request to a worker on another client long before its next renewal, ${how}`, async () => {
         const owner = await harness().connect({ hints })
         const other = await harness().connect()
@@ -199,6 +203,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       expect(attempts[0]?.finishedAt).toBe(record?.finishedAt)
     })
 
+    // Guarantees: C2.
     it('closes the attempt immediately on a forced cancel and fences off its worker', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()

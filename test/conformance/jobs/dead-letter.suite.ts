@@ -21,6 +21,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
   }
 
   describe('dead letter', () => {
+    // Guarantees: F8.
     it('retains the first and latest attempts of a long history, and counts the omitted attempts', async () => {
       const [raw, hf] = [await harness().raw(), await harness().connect()]
       const { id } = await put(raw, { maxAttempts: 1_000 })
@@ -81,6 +82,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(jobs).toMatchObject([{ id, dlqCode: 'MAX_ATTEMPTS_EXCEEDED', finishedAt: job?.finishedAt }])
     })
 
+    // Guarantees: F8.
     it('creates a new job on replay and leaves the source unchanged', async () => {
       const { hf, id } = await deadJob({
         idempotencyKey: 'once',
@@ -140,6 +142,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(5)
     })
 
+    // Guarantees: F8.
     it('overrides the queue, run time and input on replay', async () => {
       const { hf, id } = await deadJob()
       const runAt = Math.floor(harness().now()) + 3_600_000
@@ -165,6 +168,7 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       expect(await hf.get((await hf.replay(id)).id)).toMatchObject({ deadlineAt: null, state: 'queued' })
     })
 
+    // Guarantees: F8.
     it('creates a separate job for each replay of the same source', async () => {
       const { hf, id } = await deadJob({ idempotencyKey: 'once' })
       const replays = await Promise.all([hf.replay(id), hf.replay(id), hf.replay(id)])

@@ -7,6 +7,8 @@ import { claimOne } from '../../support/protocol.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: J11.
+
 export function definitionDefaultsSuite({ harness }: SuiteContext): void {
   /** Claims the next job and lets its lease expire, as if the worker had died. */
   async function crash(hf: Holdfast): Promise<void> {

@@ -46,6 +46,7 @@ async function explainChecked(hf: Holdfast, id: string): Promise<Explanation> {
 
 export function explainSuite({ harness }: SuiteContext): void {
   describe('explain', () => {
+    // Guarantees: R3.
     it('explains queued and scheduled jobs', async () => {
       const hf = await harness().connect()
       const queued = await hf.enqueue(task, null, { metadata: { traceId: 'trace-m' } })

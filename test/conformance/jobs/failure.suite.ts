@@ -24,6 +24,7 @@ export function failureSuite({ harness }: SuiteContext): void {
   }
 
   describe('failure', () => {
+    // Guarantees: F4.
     it('dead-letters a job with invalid input after one attempt, without calling the handler', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -52,6 +53,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect((await hf.get(right.id))?.state).toBe('completed')
     })
 
+    // Guarantees: F1.
     it('keeps a job readable when its texts contain NUL characters or lone surrogates', async () => {
       const hf = await harness().connect()
       const odd = ['a\u0000b', '\ud800', 'C:\\u0000', '\\\\\u0000\\', '"\\"\n\b\\b']
@@ -76,6 +78,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect(await hf.attempts(dead.id)).toHaveLength(2)
     })
 
+    // Guarantees: F4.
     it('dead-letters a job after one attempt for every form of permanent failure', async () => {
       const hf = await harness().connect()
       const permanents: readonly (readonly [unknown, string])[] = [
@@ -207,6 +210,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       }
     })
 
+    // Guarantees: F5.
     it('fails with PANIC when a handler exits its thread, dead-letters after three, and spares other jobs', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue('thread', { act: 'exit' }, { retry: retry.immediate(50) })
@@ -225,6 +229,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect(worker.activeJobs).toBe(0)
     })
 
+    // Guarantees: F5.
     it('fails with PANIC when a handler crashes its process, up to maxCrashes, and spares other jobs', async () => {
       const hf = await harness().connect()
       const contract = defineJob<unknown>('isolated', { maxCrashes: 2 })
@@ -249,6 +254,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       expect((await hf.attempts(job.id)).map(({ outcome }) => outcome)).toEqual(['crashed', 'crashed', 'succeeded'])
     })
 
+    // Guarantees: F1.
     it('records a code and a message for every failed attempt', async () => {
       const hf = await harness().connect()
       const cases = [
@@ -270,6 +276,7 @@ export function failureSuite({ harness }: SuiteContext): void {
       }
     })
 
+    // Guarantees: F1.
     it('decides the same next state for the same failure and attempt counts, regardless of jitter', () => {
       const code = fc.oneof(
         fc.constantFrom(...Object.keys(FAILURE_CLASSES)),

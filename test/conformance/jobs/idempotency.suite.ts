@@ -8,6 +8,7 @@ const task = defineJob<unknown>('task')
 
 export function idempotencySuite({ harness, capabilities }: SuiteContext): void {
   describe('idempotency', () => {
+    // Guarantees: J5.
     it('creates one job for 100 concurrent enqueues with the same key', async () => {
       const clients = await Promise.all(Array.from({ length: 5 }, () => harness().connect()))
       const [hf] = clients as [(typeof clients)[0]]
@@ -44,6 +45,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       expect((await raw.call('queue.stats', { queues: null })).queues[0]?.counts.queued).toBe(1)
     })
 
+    // Guarantees: J5.
     it('deduplicates against a completed job for as long as it is retained', async () => {
       const hf = await harness().connect({ keepCompleted: '1h' })
       let calls = 0
@@ -80,6 +82,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       }
     })
 
+    // Guarantees: J5.
     it('scopes a key to its queue and namespace, and ignores all other options', async () => {
       const hf = await harness().connect()
       const elsewhere = await harness().connect({ namespace: 'elsewhere' })
@@ -119,6 +122,7 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
     })
 
     if (!capabilities.durableJobs) {
+      // Guarantees: J6.
       it('forgets keys on restart if the store is not durable', async () => {
         const hf = await harness().connect()
         expect(hf.capabilities.durability).toBe('none')

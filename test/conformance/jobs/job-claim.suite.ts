@@ -66,6 +66,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
   describe('the concurrency key of a claimed job', () => concurrencyKeyTests(harness))
 
   describe('job claim', () => {
+    // Guarantees: L1.
     it('gives a job to exactly one of 50 concurrent claimers', async () => {
       const stores = await raws(5)
       for (let round = 0; round < 5; round += 1) {
@@ -79,6 +80,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
+    // Guarantees: L1.
     it('never gives the same job to two concurrent claimers', async () => {
       const stores = await raws(4)
       const hf = await harness().connect()
@@ -99,6 +101,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.stats()).counts).toMatchObject({ running: 300, queued: 0 })
     })
 
+    // Guarantees: L1.
     it('does not hand out a leased job until its lease has expired', async () => {
       const [a, b] = (await raws(2)) as [Awaited<ReturnType<Harness['raw']>>, Awaited<ReturnType<Harness['raw']>>]
       const hf = await harness().connect()
@@ -115,6 +118,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect(second.token).not.toBe(first.token)
     })
 
+    // Guarantees: L6.
     it('claims jobs by priority, then run time, then enqueue order', async () => {
       const raw = await harness().raw()
       const now = harness().now()
@@ -140,6 +144,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect([single, ...batch, ...rest].map((job) => job?.id)).toEqual(wanted)
     })
 
+    // Guarantees: L16.
     it('limits a claim by input bytes, but returns at least one job', async () => {
       const raw = await harness().raw()
       await raw.call('queue.policy', { changes: [{ queue: 'limited', maxInFlight: 50 }] })
@@ -240,6 +245,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
     })
 
+    // Guarantees: L7.
     it('returns the same jobs for a resent claim, and counts one attempt', async () => {
       const raw = await harness().raw()
       for (let n = 0; n < 5; n += 1) await put(raw)

@@ -9,6 +9,7 @@ const HOUR = 3_600_000
 
 export function jobEnqueueSuite({ harness }: SuiteContext): void {
   describe('job enqueue', () => {
+    // Guarantees: J9.
     it('applies the documented defaults to a job without options', async () => {
       const hf = await harness().connect()
       const before = harness().now()
@@ -145,6 +146,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect((await claim(raw, { limit: 10 })).map((job) => job.id)).toEqual([again.id])
     })
 
+    // Guarantees: J2.
     it('rejects invalid arguments with a specific error code and stores nothing', async () => {
       const hf = await harness().connect({ payloadBytesMax: 100 })
       const refused = [
@@ -190,6 +192,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(0)
     })
 
+    // Guarantees: J4.
     it('generates ids that sort in creation order, even if the clock goes back', async () => {
       const hf = await harness().connect()
       const ids: string[] = []

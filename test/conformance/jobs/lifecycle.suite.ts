@@ -131,6 +131,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
       })
     }
 
+    // Guarantees: J7.
     it('allows exactly the transitions of the documented table', () => {
       const events = new Set(Object.values(jobMachine.states).flatMap(({ transitions }) => [...transitions.keys()]))
       for (const from of ['new', ...JOB_STATES] as const) {
@@ -157,6 +158,7 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
       })
     }
 
+    // Guarantees: L2.
     it('rejects every write to a running job without its lease token', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()

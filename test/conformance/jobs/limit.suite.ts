@@ -11,6 +11,7 @@ const HOUR = 3_600_000
 
 export function limitSuite({ harness }: SuiteContext): void {
   describe('limit', () => {
+    // Guarantees: F6.
     it('aborts a handler with TIMEOUT when it exceeds its timeout, and retries the job', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, null, { timeout: 60, retry: retry.immediate(3) })
@@ -56,6 +57,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       for (const { outcome, failure } of stopped) expect([outcome, failure?.code]).toEqual(['failed', 'TIMEOUT'])
     })
 
+    // Guarantees: F6.
     it('treats a timeout of 0 as none, overriding the job definition, and rejects a negative timeout', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -72,6 +74,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).total).toBe(2)
     })
 
+    // Guarantees: F7.
     it('dead-letters a job whose deadline passes before it starts, without calling the handler', async () => {
       const hf = await harness().connect()
       const now = harness().now()
@@ -120,6 +123,7 @@ export function limitSuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED', attempts: 1 })
     })
 
+    // Guarantees: F7.
     it('dead-letters a job whose deadline passes while it waits to retry', async () => {
       const hf = await harness().connect()
       const deadline = harness().now() + HOUR

@@ -10,6 +10,7 @@ const HOUR = 3_600_000
 
 export function removeSuite({ harness }: SuiteContext): void {
   describe('remove and purge', () => {
+    // Guarantees: R7.
     it('deletes all data of a removed job and frees its idempotency key', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()

@@ -11,6 +11,7 @@ const failing = (options: { readonly retry?: RetryOption } = {}) =>
 
 export function retryPolicySuite({ harness, capabilities }: SuiteContext): void {
   describe('retry policy', () => {
+    // Guarantees: F3.
     it('resolves the policy in the order job, job definition, queue, worker', async () => {
       const hf = await harness().connect()
       const own = { retry: retry.fixed(11, '1s') }
@@ -34,6 +35,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       expect(await run(failing(contract), 'budget', { maxAttempts: 3 }, all)).toEqual([3, 2_000])
     })
 
+    // Guarantees: F3.
     it('keeps using the policy of the first failure for the remaining retries', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue('task', null)
@@ -92,6 +94,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       }
     })
 
+    // Guarantees: F3.
     it("falls back to the worker's policy and records the error when a policy function fails", async () => {
       const hf = await harness().connect()
       const broken: readonly RetryOption[] = [

@@ -15,6 +15,7 @@ const failing = handle(task, () => {
 
 export function retrySuite({ harness }: SuiteContext): void {
   describe('retry', () => {
+    // Guarantees: F2.
     it('backs off exponentially up to the cap: 1, 2, 4, 8, 16, 16 seconds', async () => {
       const policy = retry.exponential({ attempts: 8, base: '1s', cap: '16s', jitter: 0 })
       const wanted = [1, 2, 4, 8, 16, 16].map((seconds) => seconds * 1_000)
@@ -31,6 +32,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       }
     })
 
+    // Guarantees: F2.
     it('keeps jittered delays within the jitter range and under the cap', async () => {
       fc.assert(
         fc.property(
@@ -65,6 +67,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(new Set(delays.slice(0, 20)).size).toBeGreaterThan(5)
     })
 
+    // Guarantees: F2.
     it('dead-letters a job that fails maxAttempts times', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, null, { maxAttempts: 3, retry: retry.immediate(99) })
@@ -105,6 +108,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'dlq', attempts: 7, maxAttempts: 7 })
     })
 
+    // Guarantees: F2.
     it('ends the lease and waits at least the retry delay after a retryable failure', async () => {
       const raw = await harness().raw()
       const { id } = await put(raw)
@@ -137,6 +141,7 @@ export function retrySuite({ harness }: SuiteContext): void {
       expect(job?.retry).toMatchObject({ kind: 'fixed', baseMs: 1_000 })
     })
 
+    // Guarantees: F2.
     it('hands out a retry when it is due and not before', async () => {
       const raw = await harness().raw()
       const { id } = await put(raw)

@@ -83,6 +83,7 @@ function releaseTests({ harness }: SuiteContext): void {
 }
 
 function snoozeTests({ harness }: SuiteContext): void {
+  // Guarantees: Q14.
   it('runs a job with one attempt several times, and reports no failure', async () => {
     const hf = await harness().connect()
     const { id } = await hf.enqueue(call, { tenant: 'a' })
@@ -293,6 +294,7 @@ function pauseTests({ harness }: SuiteContext): void {
     expect({ started, pauses }).toEqual({ started: 5, pauses: 1 })
   })
 
+  // Guarantees: Q14.
   it('does not shorten a pause that an operator has set', async () => {
     const hf = await harness().connect()
     await hf.enqueue(call, { tenant: 'a' })

@@ -10,6 +10,7 @@ const task = defineJob<unknown>('task')
 
 export function updateSuite({ harness }: SuiteContext): void {
   describe('update', () => {
+    // Guarantees: U6.
     it('changes the given fields and no others', async () => {
       const hf = await harness().connect()
       const options = { delay: '1h', priority: 2, metadata: { a: 1 }, maxAttempts: 3, idempotencyKey: 'once' } as const
@@ -41,6 +42,7 @@ export function updateSuite({ harness }: SuiteContext): void {
       expect(await claim(raw, { limit: 9 })).toMatchObject([{ id: postponed }])
     })
 
+    // Guarantees: U6.
     it('rejects a job that has started, and changes nothing', async () => {
       const [hf, raw] = [await harness().connect(), await harness().raw()]
       const expectRejected = async (id: string, state: string): Promise<void> => {

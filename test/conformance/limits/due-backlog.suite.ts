@@ -5,6 +5,8 @@ import { claimUpTo, countByKey, fill, HOUR, idsOf, keyOf, perHour, QUEUE, setPol
 import { grantOf, put } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: L6.
+
 /** More than any store indexes by key in one batch. */
 const INDEX_BACKLOG = 2_100
 

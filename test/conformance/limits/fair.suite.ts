@@ -55,6 +55,7 @@ export function fairSuite({ harness }: SuiteContext): void {
       expectShares(await claimExactly(raw, 80, limit), { big: 4, medium: 2, small: 1, [KEYLESS]: 1 })
     })
 
+    // Guarantees: Q10.
     it('shares the starts across workers that claim one job at a time', async () => {
       const raw = await fairQueue()
       const workers = [raw, await harness().raw(), await harness().raw()]
@@ -100,6 +101,7 @@ export function fairSuite({ harness }: SuiteContext): void {
       expect(idsOf(jobs.filter((job) => keyOf(job) === 'a'))).toEqual([...high, ...normal, ...low])
     })
 
+    // Guarantees: Q10.
     it('serves a new key within one round, and gives it no extra turns', async () => {
       const raw = await fairQueue()
       await fill(raw, { a: 200, b: 200, c: 200 })
@@ -132,6 +134,7 @@ export function fairSuite({ harness }: SuiteContext): void {
       expectShares((await claimExactly(raw, 35, 5)).slice(5), { a: 1, b: 1 })
     })
 
+    // Guarantees: Q11.
     it('turns on with a backlog, and restores the original order when turned off', async () => {
       const raw = await harness().raw()
       const ids = await fill(raw, { a: 2_500, b: 20, [KEYLESS]: 20 })
@@ -149,6 +152,7 @@ export function fairSuite({ harness }: SuiteContext): void {
       expect((await raw.call('queue.stats', { queues: [QUEUE] })).queues[0]?.counts.queued).toBe(2_541 - 145)
     })
 
+    // Guarantees: Q11.
     it('loses no job when it is turned off', async () => {
       const raw = await fairQueue()
       const ids = await fill(raw, { a: 20, b: 20, [KEYLESS]: 20 })

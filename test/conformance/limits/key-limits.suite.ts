@@ -47,6 +47,7 @@ export function keyLimitsSuite(context: SuiteContext): void {
       listTests(context, open)
     })
   }
+  // Guarantees: Q5.
   it.each([
     ['more keys are blocked than one claim checks', 270, 2, 1],
     ['a key has more free slots than one claim reads', 90, 60, 100],
@@ -117,6 +118,7 @@ function limitTests({ harness }: SuiteContext, open: () => Promise<Backend>): vo
     expect(await startAll(raw)).toEqual({ b: 2 })
   })
 
+  // Guarantees: Q12.
   it('never exceeds the limits of a key under concurrent claims', async () => {
     const raw = await open()
     const workers = [raw, await harness().raw(), await harness().raw(), await harness().raw()]
@@ -239,6 +241,7 @@ function keyPauseTests({ harness }: SuiteContext, open: () => Promise<Backend>):
     expect(new Set(jobs.map(({ attempt }) => attempt))).toEqual(new Set([1]))
   })
 
+  // Guarantees: Q13.
   it('ends a timed pause by itself, and reports the earliest end to the worker', async () => {
     const raw = await open()
     await fill(raw, { a: 2, b: 2 })
@@ -382,6 +385,7 @@ const PAUSE_TARGETS: Readonly<Record<string, PauseTarget>> = {
 }
 
 function pauseTests({ harness }: SuiteContext): void {
+  // Guarantees: Q13.
   it('ends a timed queue pause by itself, in every reply', async () => {
     const raw = await harness().raw()
     const isPaused = async () => (await raw.call('queue.stats', { queues: [QUEUE] })).queues[0]?.paused

@@ -15,6 +15,7 @@ export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabiliti
 export function policyWorkerSuite(context: SuiteContext): void {
   const { harness } = context
   describe('queue limits with workers', () => {
+    // Guarantees: Q1.
     it('enforces maxInFlight and maxPerKey across workers and completes all jobs', async () => {
       const clients = await Promise.all([harness().connect(), harness().connect(), harness().connect()])
       const [hf] = clients
@@ -151,6 +152,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       open.open()
     })
 
+    // Guarantees: Q3.
     it('frees the capacity of a killed worker when its lease is reaped', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()

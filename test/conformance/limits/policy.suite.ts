@@ -64,6 +64,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
     return
   }
   describe('queue limits', () => {
+    // Guarantees: Q1.
     it('never exceeds maxInFlight under concurrent claims', async () => {
       const stores = await raws(6)
       const [raw] = stores as [Backend]
@@ -86,6 +87,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
+    // Guarantees: Q2.
     it('records a throttled claim without using an attempt', async () => {
       const raw = await harness().raw()
       const ids = await fill(raw, 3)
@@ -109,6 +111,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       cancelled,
       release,
     }
+    // Guarantees: Q3.
     it('frees capacity for every way an attempt can end', async () => {
       const raw = await harness().raw()
       await limit(raw, { maxInFlight: 1, maxPerKey: 1 })
@@ -164,6 +167,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect((await raw.call('queue.policy', { changes: [] })).policies).toEqual([])
     })
 
+    // Guarantees: Q6.
     it('applies a pause or a limit to every claim made after the change returns', async () => {
       const stores = await raws(5)
       const [raw] = stores as [Backend]
@@ -184,6 +188,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       }
     })
 
+    // Guarantees: Q4.
     it('allows the burst of a rate limit immediately, then starts jobs as tokens refill', async () => {
       const stores = await raws(4)
       const [raw] = stores as [Backend]
@@ -209,6 +214,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect((await claim(raw, { limit: 20 })).length).toBe(20 - granted)
     })
 
+    // Guarantees: Q5.
     it('keeps a flood of one key in order without blocking other keys', async () => {
       const raw = await harness().raw()
       await limit(raw, { maxPerKey: 2 })
@@ -318,6 +324,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(await usageOf(raw)).toMatchObject({ inFlight: 2 })
     })
 
+    // Guarantees: Q7.
     it('rejects an enqueue over the rate limit with a retry delay, and records the throttle', async () => {
       const raw = await harness().raw()
       const hf = await harness().connect()

@@ -23,6 +23,7 @@ export function outputProtocolSuite({ harness }: SuiteContext): void {
       return { raw, job: await claimOne(raw) }
     }
 
+    // Guarantees: O14.
     it('returns the chunks after a position, and ignores chunks that are sent again', async () => {
       const { raw, job } = await claimed()
       expect(await read(raw, job.id)).toEqual({ state: 'running', last: 0, chunks: [] })
@@ -78,6 +79,7 @@ export function outputProtocolSuite({ harness }: SuiteContext): void {
       expect((await read(raw, job.id, OUTPUT_PAGE_CHUNKS))?.chunks).toEqual(chunks.slice(-2))
     })
 
+    // Guarantees: O15.
     it('deletes the output with the job', async () => {
       const { raw, job } = await claimed()
       await write(raw, job, [chunk(1)])

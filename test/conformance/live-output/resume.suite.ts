@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { deploy } from '../../support/deployments.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: O14, O16.
+
 export function resumeSuite({ harness }: SuiteContext): void {
   const run = (...versions: string[]) => deploy((options) => harness().connect(options), versions)
 
@@ -23,6 +25,7 @@ export function resumeSuite({ harness }: SuiteContext): void {
       })
     })
 
+    // Guarantees: O17.
     it('does not report earlier progress again when a suspended job resumes', async () => {
       const script = '%1 a %2 b(%3) ~w c'
       expect(await run(script, script)).toMatchObject({ progress: [1, 2, 3], stored: 3 })

@@ -18,6 +18,8 @@ import {
 import { seed } from '../../support/seeds.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
+// Guarantees: O12, O13.
+
 export function watchSuite(context: SuiteContext): void {
   describe('live output: viewers', () => viewerTests(context))
   describe('live output: many values and viewers', () => scaleTests(context))
@@ -162,6 +164,7 @@ function scaleTests(context: SuiteContext): void {
 }
 
 function laterRunTests({ harness, capabilities }: SuiteContext): void {
+  // Guarantees: O14.
   it('continues the output with a new attempt after a failure and after a snooze', async () => {
     const hf = await harness().connect()
     const errors = [new Error('failed'), new Snooze(1)]
@@ -177,6 +180,7 @@ function laterRunTests({ harness, capabilities }: SuiteContext): void {
   })
 
   if (capabilities.steps)
+    // Guarantees: O14.
     it('does not repeat values when a suspended job resumes', async () => {
       const hf = await harness().connect()
       const id = await runWorkflow(hf)
@@ -186,6 +190,7 @@ function laterRunTests({ harness, capabilities }: SuiteContext): void {
 }
 
 function retentionTests({ harness }: SuiteContext): void {
+  // Guarantees: O15.
   it('retains the output for a grace period if the job is not retained, and then deletes the job', async () => {
     const hf = await harness().connect({ keepCompleted: 0 })
     const job = await hf.enqueue(emits, { scene: 'burst', count: 3 })

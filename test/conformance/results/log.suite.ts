@@ -19,6 +19,8 @@ import { over } from '../../support/faulty-backend.ts'
 import { hostileLogs } from '../../support/hostile-logs.mjs'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: O4, O5, O6, O7.
+
 const task = defineJob<string, unknown>('task')
 const THREADS = new URL('../../support/handlers/conformance.mjs', import.meta.url)
 
@@ -141,6 +143,7 @@ export function logSuite({ harness }: SuiteContext): void {
       ['in a thread', inThread(task, THREADS)],
       ['in a process', inThread(task, THREADS, { isolation: 'process' })],
     ] as const) {
+      // Guarantees: O8.
       it(`never fail an attempt ${where} or run code of a logged value, even with a logger`, async () => {
         const written: string[] = []
         const logger = pino({ level: 'error' }, { write: (line: string) => written.push(line) })

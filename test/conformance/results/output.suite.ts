@@ -7,6 +7,8 @@ import oddOutput from '../../support/handlers/odd-output.mjs'
 import { silent } from '../../support/silent.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: O3.
+
 const ODD_MODULE = new URL('../../support/handlers/odd-output.mjs', import.meta.url)
 
 /** The stored output of each case, and the expected warning about dropped parts. */

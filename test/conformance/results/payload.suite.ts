@@ -6,6 +6,8 @@ import instances, { invite, tenant } from '../../support/handlers/instances.mjs'
 import kindsHandler from '../../support/handlers/kinds.mjs'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: O8.
+
 const task = defineJob<unknown, unknown>('task', { retry: retry.none() })
 const KINDS_MODULE = new URL('../../support/handlers/kinds.mjs', import.meta.url)
 const INSTANCES_MODULE = new URL('../../support/handlers/instances.mjs', import.meta.url)
@@ -133,6 +135,7 @@ export function payloadSuite({ harness }: SuiteContext): void {
       },
     )
 
+    // Guarantees: J3.
     it.each(['inline', 'thread', 'process'] as const)('stores the data of class instances: %s', async (where) => {
       const hf = await harness().connect()
       const handler =

@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { codeOf, eventsOf, gate, within } from '../../support/event.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: O11.
+
 const task = defineJob<unknown>('task')
 
 async function all(feed: AsyncIterable<unknown>, seen: (value: unknown) => void = () => {}): Promise<unknown[]> {

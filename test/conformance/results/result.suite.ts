@@ -6,6 +6,8 @@ import { codeOf, eventually, gate, nextEvent, rejection, within } from '../../su
 import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: O1, O2, O3.
+
 const task = defineJob<unknown, unknown>('task', { retry: retry.none() })
 const UNKNOWN = 'default/01JDY5ABCDEFGHJKMNPQRSTVWX'
 

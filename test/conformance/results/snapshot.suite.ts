@@ -9,6 +9,8 @@ import { codeOf, within } from '../../support/event.ts'
 import sameObject from '../../support/handlers/same-object.mjs'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: J8.
+
 const SAME_OBJECT_MODULE = new URL('../../support/handlers/same-object.mjs', import.meta.url)
 
 const numbered = z.object({ n: z.number() })

@@ -125,6 +125,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(await runs(hf)).toEqual([])
     })
 
+    // Guarantees: N4.
     it('ignores an identical registration, applies a new input from the next tick and a new rule from now', async () => {
       const start = await begin(await harness().connect())
       if (capabilities.durableJobs) await harness().restart()
@@ -175,6 +176,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(ticksOf(await runs(hf), startAt)).toEqual([0])
     })
 
+    // Guarantees: N1.
     it('creates one job per tick and schedule when many clients fire concurrently', async () => {
       const clients = await Promise.all([1, 2, 3, 4].map(() => harness().connect()))
       const [hf] = clients as [Holdfast]
@@ -201,6 +203,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(JSON.parse(String(await hf.result(jobId)))).toEqual({ id: jobId, schedule: 'a', at: nextAt })
     })
 
+    // Guarantees: N2.
     it('runs the last, none or all of the missed ticks according to catchUp', async () => {
       const hf = await harness().connect()
       const ways = { last: [5], none: [], all: [1, 2, 3, 4, 5] }
@@ -219,6 +222,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect((await runs(hf)).map(({ schedule }) => schedule).sort()).toEqual(['all', 'last'])
     })
 
+    // Guarantees: N3.
     it('allows, skips or queues a tick that overlaps an unfinished job according to overlap', async () => {
       const hf = await harness().connect()
       for (const overlap of ['allow', 'skip', 'queue'] as const) {
@@ -334,6 +338,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
     })
 
     if (capabilities.continuations) {
+      // Guarantees: N3.
       it('runs the jobs chained to a scheduled job before the next tick', async () => {
         const hf = await harness().connect()
         const start = await begin(hf, { ...hourly, overlap: 'queue', catchUp: 'all' })

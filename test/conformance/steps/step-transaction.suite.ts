@@ -90,6 +90,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       ((await books.bookings(harness().store.url)) as string[]).filter((each) => each === id).length
 
     for (const where of ['inline', 'thread', 'process'] as const) {
+      // Guarantees: M8.
       it(`${where}: writes the row exactly once despite failures`, async () => {
         const hf = await harness().connect()
         await rowsOf('')

@@ -17,6 +17,7 @@ export function stepWaitSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty({ handlers: [handle(task, (_, context) => run(context))] })
     }
 
+    // Guarantees: M5.
     it('suspends a sleeping job without a slot, and resumes after the sleep', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
@@ -146,6 +147,7 @@ export function stepWaitSuite({ harness }: SuiteContext): void {
       expect(await job.result()).toBe(20)
     })
 
+    // Guarantees: M6.
     it('receives signals sent before the first run, during a run, and while suspended', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
@@ -186,6 +188,7 @@ export function stepWaitSuite({ harness }: SuiteContext): void {
       expect(await job.result()).toBe('just in time')
     })
 
+    // Guarantees: M6.
     it('delivers signals with the same name to their waits in order', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)

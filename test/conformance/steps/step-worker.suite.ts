@@ -51,6 +51,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       return
     }
 
+    // Guarantees: M1.
     it('does not rerun a checkpointed step on any retry', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
@@ -98,6 +99,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(events).toEqual(['called', 'stored', 'resolved'])
     })
 
+    // Guarantees: M1, M2.
     it('reruns a failed step on the next attempt with the same key', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)
@@ -247,6 +249,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'completed' })
     })
 
+    // Guarantees: M3.
     it('returns equal values on the first run and on later runs', async () => {
       const hf = await connect()
       await hf.enqueue(task, 1)
@@ -261,6 +264,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(Object.is((seen[2] as typeof value).zero, -0)).toBe(true)
     })
 
+    // Guarantees: M3.
     it('resolves a race between steps the same way in every run', async () => {
       const hf = await connect()
       const winners: string[][] = []
@@ -311,6 +315,7 @@ export function stepWorkerSuite(context: SuiteContext): void {
       expect(calls.names).toEqual(['slow'])
     })
 
+    // Guarantees: M3.
     it('matches checkpoints by name when the code changes between runs', async () => {
       const hf = await connect()
       const job = await hf.enqueue(task, 1)

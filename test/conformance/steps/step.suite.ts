@@ -106,6 +106,7 @@ export function stepSuite({ harness }: SuiteContext): void {
       ])
     })
 
+    // Guarantees: M4.
     it('stores no checkpoint from an update or ack under a lost lease', async () => {
       const { raw, job } = await claimed()
       await write(raw, job, entry(1))
@@ -155,6 +156,7 @@ export function stepSuite({ harness }: SuiteContext): void {
       expect(numbers).toEqual(Array.from({ length: count }, (_, index) => index + 1))
     })
 
+    // Guarantees: M5.
     it('stores a suspended job as scheduled without a lease, and makes it claimable when due', async () => {
       const { raw, job } = await claimed()
       expect(await settle(raw, { ...wait(job), update: { ...NOTE, steps: [entry(1)] } })).toBe('applied')
@@ -190,6 +192,7 @@ export function stepSuite({ harness }: SuiteContext): void {
       expect((await history(raw, job.id)).map(({ outcome }) => outcome)).toEqual(['failed', 'running'])
     })
 
+    // Guarantees: M6.
     it('retains a signal until it is consumed, and wakes a job that waits for it', async () => {
       const raw = await harness().raw()
       const { id } = await put(raw)
@@ -228,6 +231,7 @@ export function stepSuite({ harness }: SuiteContext): void {
       }
     })
 
+    // Guarantees: M6.
     it('keeps signals in order and deduplicates them by key', async () => {
       const { raw, job } = await claimed()
       for (const value of ['1', '2', '3']) await signalTo(raw, job.id, { value, key: `order ${value}` })

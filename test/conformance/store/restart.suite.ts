@@ -12,6 +12,7 @@ export function restartSuite(context: SuiteContext): void {
   const { harness } = context
 
   describe('restart', () => {
+    // Guarantees: J6.
     it('deduplicates by idempotency key after a restart', async () => {
       const hf = await harness().connect()
       const waiting = await hf.enqueue(task, 1, { idempotencyKey: 'waiting' })
@@ -39,6 +40,7 @@ export function restartSuite(context: SuiteContext): void {
       })
     }
 
+    // Guarantees: J1.
     it('preserves every accepted job unchanged across a restart', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()

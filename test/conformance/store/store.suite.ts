@@ -35,6 +35,7 @@ const print = (value: unknown): string => {
 
 export function storeSuite({ column, harness, capabilities }: SuiteContext): void {
   describe('store', () => {
+    // Guarantees: R4, T7.
     it('declares the capabilities that docs/reference/backends.md lists', async () => {
       const hf = await harness().connect()
       const declared = Object.fromEntries(Object.entries(hf.capabilities).map(([key, value]) => [key, print(value)]))
@@ -44,6 +45,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect(Object.isFrozen(hf.capabilities.ordering)).toBe(true)
     })
 
+    // Guarantees: R4.
     it('names each missing capability in the error from require()', async () => {
       const hf = await harness().connect()
       const flags = Object.entries(capabilities).filter(([, value]) => typeof value === 'boolean')
@@ -62,6 +64,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       }
     })
 
+    // Guarantees: R2.
     it('isolates two namespaces in one store', async () => {
       const [a, b] = [await harness().connect({ namespace: 'a' }), await harness().connect({ namespace: 'b' })]
       const [rawA, rawB] = [await harness().raw('a'), await harness().raw('b')]
@@ -93,6 +96,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await b.get(inB.id))?.state).toBe('queued')
     })
 
+    // Guarantees: R1.
     it('removes only finished jobs whose retention has expired', async () => {
       const hf = await harness().connect({ keepCompleted: '1h', keepCancelled: '2h' })
       const raw = await harness().raw()
@@ -128,6 +132,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await hf.get(failed.id))?.state).toBe('dlq')
     })
 
+    // Guarantees: R1.
     it('applies retention in bounded batches', async () => {
       const hf = await harness().connect({ keepCompleted: '1h', keepDead: '1h' })
       const raw = await harness().raw()
@@ -167,6 +172,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect((await none.enqueue(task, 'x', { idempotencyKey: 'brief' })).deduplicated).toBe(false)
     })
 
+    // Guarantees: R5.
     it('applies per-queue retention, also to jobs that missed their deadline', async () => {
       const retention = {
         completed: '2h',
@@ -212,6 +218,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect(await here()).toEqual(['dead', 'idle late', 'late'])
     })
 
+    // Guarantees: R5.
     it('keeps only the latest finished jobs of a queue up to the retention count', async () => {
       const retention = {
         completed: { count: 2 },

@@ -28,6 +28,7 @@ export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabiliti
 export function consumeSuite(context: SuiteContext): void {
   const { harness } = context
 
+  // Guarantees: E2.
   it("delivers existing and new events in order, and resumes from the group's offset", async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 5)
@@ -225,6 +226,7 @@ export function consumeSuite(context: SuiteContext): void {
     expect([seen, await orders.groups()]).toEqual([[1, 2], []])
   })
 
+  // Guarantees: E4.
   it('reports to a consumer how many events were pruned before it read them', async () => {
     const orders = ordersOf(await harness().connect())
     await orders.readNext('billing')
@@ -244,6 +246,7 @@ export function consumeSuite(context: SuiteContext): void {
     await consumer.stop()
   })
 
+  // Guarantees: E5.
   it('aborts the signal of a consumer that loses its partition, and does not acknowledge its event', async () => {
     const [one, two] = [ordersOf(await harness().connect()), ordersOf(await harness().connect())]
     await publish(one, 3)
@@ -274,6 +277,7 @@ export function consumeSuite(context: SuiteContext): void {
     expect(await two.lag('billing')).toBe(0)
   })
 
+  // Guarantees: E5.
   it('shares partitions within a group, keeps keys in order, and rebalances when a consumer stops', async () => {
     const hf = await harness().connect()
     const orders = ordersOf(hf, 8)

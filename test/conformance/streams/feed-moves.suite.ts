@@ -36,6 +36,7 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
     ['a queue with limits', task],
     ['a topic', ordered],
   ] as const)
+    // Guarantees: E7.
     it(`writes every state change to the feed for jobs of ${where}`, async () => {
       const hf = await harness().connect({ ...ALL, topics: { orders: { partitions: 1 } } })
       if (where === 'a queue with limits')

@@ -29,6 +29,7 @@ export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabiliti
 
 export function feedSuite({ harness }: SuiteContext): void {
   for (const keep of ['forever', 0] as const)
+    // Guarantees: E7.
     it(`writes each way of finishing a job to the feed once, with ${keep === 0 ? 'zero' : 'unlimited'} retention`, async () => {
       const kept = { keepCompleted: keep, keepCancelled: keep, keepDead: keep }
       const hf = await harness().connect({ feed: true, topics: { orders: { partitions: 1 } }, ...kept })
@@ -153,6 +154,7 @@ export function feedSuite({ harness }: SuiteContext): void {
     expect(batch.missed).toBe(92)
   })
 
+  // Guarantees: E7.
   it('delivers outcomes to a feed consumer without polling, including those from before it started', async () => {
     const hf = await harness().connect({ feed: true })
     const seen: StreamEvent[] = []

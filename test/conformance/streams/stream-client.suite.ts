@@ -41,6 +41,7 @@ export function streamClientSuite(context: SuiteContext): void {
     return
   }
 
+  // Guarantees: E1.
   it("assigns gapless offsets to the events of several producers, in each producer's order", async () => {
     const clients = [await harness().connect(), await harness().connect()] as const
     const [one, two] = clients.map((hf) => ordersOf(hf)) as [EventStream<Orders>, EventStream<Orders>]
@@ -131,6 +132,7 @@ export function streamClientSuite(context: SuiteContext): void {
     ])
   })
 
+  // Guarantees: E2.
   it('returns the same events from readNext until they are acknowledged', async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 5)
@@ -143,6 +145,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await orders.lag('billing')).toBe(2)
   })
 
+  // Guarantees: E3.
   it("moves a group's offset back only by seek and never past the end, also under concurrent acks", async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 20)
@@ -168,6 +171,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(await codeOf(orders.seek('billing', { partition: 0, offset: 21 }))).toBe('INVALID_ARGUMENT')
   })
 
+  // Guarantees: E2.
   it('keeps groups independent and redelivers exactly the unacknowledged events', async () => {
     const before = ordersOf(await harness().connect())
     await publish(before, 12)
@@ -199,6 +203,7 @@ export function streamClientSuite(context: SuiteContext): void {
     })
   }
 
+  // Guarantees: E4.
   it('prunes only up to the slowest group unless forced, and then reports the missed events', async () => {
     const { logger, warnings } = recordWarnings()
     const orders = ordersOf(await harness().connect({ logger }))
@@ -243,6 +248,7 @@ export function streamClientSuite(context: SuiteContext): void {
     expect(idsOf(await orders.read())).toEqual([10])
   })
 
+  // Guarantees: E1.
   it('shows a reader every event once and in order while others publish', async () => {
     const clients = await Promise.all(upTo(4).map(() => harness().connect()))
     const [reader, ...writers] = clients.map((hf) => ordersOf(hf)) as [EventStream<Orders>, ...EventStream<Orders>[]]

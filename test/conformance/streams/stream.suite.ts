@@ -60,6 +60,7 @@ const offsetsOf = (events: readonly StoredEvent[]): readonly number[] => events.
 export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
 
 export function streamSuite({ capabilities, harness }: SuiteContext): void {
+  // Guarantees: E1.
   it('numbers the events of each partition consecutively, and never reuses pruned offsets', async () => {
     const raws = [await harness().raw(), await harness().raw()] as const
     const [raw] = raws
@@ -220,6 +221,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     stop()
   })
 
+  // Guarantees: E5.
   it("leases a group's partition to one consumer, and rejects acks of an earlier holder", async () => {
     const raw = await harness().raw()
     await make(raw)

@@ -10,6 +10,7 @@ const FAN_OUT = process.env.HOLDFAST_SUBJOBS_FULL === undefined ? 120 : 10_000
 
 export function invokeSuite({ harness }: SuiteContext): void {
   describe('sub-jobs', () => {
+    // Guarantees: V1.
     it('returns the outputs in input order, and resumes the caller once per call', async () => {
       const hf = await harness().connect()
       const inputs = range(FAN_OUT).map((index) => index + 100)
@@ -36,6 +37,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       })
     })
 
+    // Guarantees: V3.
     it('does not deadlock with six callers on six slots', async () => {
       const hf = await harness().connect()
       const jobs = await hf.enqueueMany(range(6).map((input) => ({ job: caller, input })))
@@ -45,6 +47,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(range(6).map((input) => [2 * input, [2, 4]]))
     })
 
+    // Guarantees: V4.
     it('starts at most `concurrency` sub-jobs, in order, when two clients run them', async () => {
       const [hf, other] = [await harness().connect(), await harness().connect()]
       const job = await hf.enqueue(caller, null)
@@ -63,6 +66,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       expect(startedEarly).toEqual([])
     })
 
+    // Guarantees: V5.
     it('throws the same INVOKE_FAILED in every run, and dead-letters the caller without retries', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(caller, null)
@@ -81,6 +85,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'INVOKE_FAILED', step: 'all' } })
     })
 
+    // Guarantees: V5.
     it('reports failed, cancelled and removed sub-jobs with `settle`, and ignores their replays', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(caller, null)

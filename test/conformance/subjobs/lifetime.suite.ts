@@ -12,6 +12,7 @@ const BOTH_QUEUES = ['default', UNSERVED.queue]
 
 export function subJobLifetimeSuite({ harness }: SuiteContext): void {
   describe('the lifetime of sub-jobs', () => {
+    // Guarantees: V6.
     it('cancels a tree of three levels with its root, and creates each hook job once', async () => {
       const hf = await harness().connect()
       const cleanUp = defineJob<unknown>('clean-up', { queue: 'hooks' })
@@ -64,6 +65,7 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
         ])
       })
 
+    // Guarantees: V6.
     it('cancels sub-jobs that reach the store after their caller was cancelled', async () => {
       const other = await harness().connect()
       const { id } = await other.enqueue(caller, null)
@@ -90,6 +92,7 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
       await untilAll(other, ids, 'cancelled')
     })
 
+    // Guarantees: V1.
     it('needs no retention, and leaves no job behind with keepCompleted: 0', async () => {
       const hf = await harness().connect({ keepCompleted: 0 })
       await hf.enqueue(caller, null)
@@ -157,6 +160,7 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
       return { job, inputs, started, options }
     }
 
+    // Guarantees: V2.
     it('suspends the caller at an enqueue rate limit, and later enqueues only the missing sub-jobs', async () => {
       const hf = await harness().connect({ retention: { queues: { [UNSERVED.queue]: { completed: 0 } } } })
       const { job, started, options } = await interruptEnqueue(hf)
@@ -173,6 +177,7 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
       expect(await hf.get(job.id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'BAD_STEP' } })
     })
 
+    // Guarantees: V2.
     it('ignores the inputs of later runs once all sub-jobs are enqueued', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(caller, null)

@@ -8,6 +8,8 @@ import { keyed } from '../codec/workload.ts'
 import type { SuiteContext } from '../harness.ts'
 import { caller, calling, double, subJobIds } from './jobs.ts'
 
+// Guarantees: V7.
+
 const order = defineJob<number>('order')
 
 /** Each level charges once and then calls the next. The level `failsAt` fails after its charge. */

@@ -15,6 +15,7 @@ const workerOptions = (run: (ctx: JobContext, input: unknown) => unknown) => ({
 
 export function topicCycleSuite({ harness }: SuiteContext): void {
   describe('sub-jobs and topics', () => {
+    // Guarantees: V8.
     it.each([0, 1, 3])('rejects a call that leads back to the topic through %i other jobs', async (depth) => {
       const hf = await harness().connect({ topics })
       const { id } = await hf.enqueue(caller, depth, ORDERS)

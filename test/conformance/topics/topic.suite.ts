@@ -105,6 +105,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         expect(await codeOf(hf.list({ queue: 'orders', partition }))).toBe('INVALID_ARGUMENT')
     })
 
+    // Guarantees: K1.
     it('starts the jobs of a key in enqueue order and without overlap, across workers', async () => {
       const clients = [await harness().connect({ topics }), await harness().connect({ topics })]
       const [hf] = clients as [Holdfast]
@@ -128,6 +129,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       for (const customer of customers) expect(seen.get(customer)).toEqual(inOrder)
     })
 
+    // Guarantees: K2.
     it('keeps a failing head in place, and explains that it blocks the next job', async () => {
       const hf = await harness().connect({ topics })
       const first = await hf.enqueue(order, { customer: a, n: 1 }, { retry: retry.fixed(3, '1h') })
@@ -148,6 +150,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([`${a} 1`, `${a} 1`])
     })
 
+    // Guarantees: K2.
     it("blocks a partition behind a delayed head, and keeps a follower's position on retryNow", async () => {
       const hf = await harness().connect({ topics })
       const head = await hf.enqueue(order, { customer: a, n: 1 }, { delay: '2h' })
@@ -164,6 +167,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([1, 2, 3, 4].map((n) => `${a} ${n}`))
     })
 
+    // Guarantees: K3.
     it('starts the next job only after the head has finished, with any outcome', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
@@ -203,6 +207,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await starts(hf)).toEqual([1, 2, 3, 4].map((n) => `${a} ${n}`))
     })
 
+    // Guarantees: K4.
     it('runs partitions and topics independently, and starts nothing in a paused topic', async () => {
       const hf = await harness().connect({ topics: { ...topics, bills: { partitions: PARTITIONS } } })
       const raw = await harness().raw()
@@ -281,6 +286,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(await codeOf(() => defineJob('x', { topic: 'orders', queue: 'q', key: () => 1 }))).toBe('INVALID_ARGUMENT')
     })
 
+    // Guarantees: K1, K5.
     it('runs jobs from concurrent clients in the order in which they were stored', async () => {
       const clients = await Promise.all([1, 2, 3].map(() => harness().connect({ topics })))
       await Promise.all(
@@ -318,6 +324,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await hf.repartition('orders', 2)
     })
 
+    // Guarantees: K6.
     it('reruns the job of a dead worker before the jobs behind it', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
@@ -390,6 +397,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         expect(started.filter(({ customer }) => customer === key).map(({ n }) => n)).toEqual([1, 2, 3, 4, 5])
     })
 
+    // Guarantees: K6.
     it('rejects writes from a worker that lost the head, and keeps the head in place', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
@@ -417,6 +425,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       expect(Number((await claimOne(raw, everywhere)).token.split(':')[0])).toBeGreaterThan(epochs[0])
     })
 
+    // Guarantees: K3.
     it('dead-letters a running head with failHead, fences off its worker, and starts the next job', async () => {
       const hf = await harness().connect({ topics })
       const [poison = '', next = '', last = ''] = await put(hf, a, 3)

@@ -50,6 +50,7 @@ function afterFirstClaim(backend: Backend, work: () => Promise<unknown>): Backen
 
 export function batchSuite({ harness }: SuiteContext): void {
   describe('batch handlers', () => {
+    // Guarantees: B2.
     it('starts a full batch without waiting for maxWait', async () => {
       const hf = await harness().connect()
       await enqueue(hf, 250)
@@ -59,6 +60,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       expect(sizes()).toEqual([250])
     })
 
+    // Guarantees: B2.
     it("starts a partial batch when its oldest job has waited for maxWait on the store's clock", async () => {
       const hf = await harness().connect()
       await enqueue(hf, 2)
@@ -85,6 +87,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       expect(sizes()).toEqual([3])
     })
 
+    // Guarantees: B1.
     it('stores a result or a failure for each job, and retries only the job that failed', async () => {
       const hf = await harness().connect()
       const ids = await enqueue(hf, 4)
@@ -105,6 +108,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       expect(sizes()).toEqual([4, 1])
     })
 
+    // Guarantees: B3.
     it.each([Error, PermanentError])('dead-letters only the poison job when a batch throws %o', async (Thrown) => {
       const hf = await harness().connect()
       const ids = await enqueue(hf, 16)
@@ -116,6 +120,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       expect(await hf.get(ids[5] as string)).toMatchObject({ state: 'dlq' })
     })
 
+    // Guarantees: B4.
     it.each([false, true])('gives each batch one key with byKey (fair: %s)', async (fair) => {
       const hf = await harness().connect()
       await hf.setPolicy('default', { fair })
@@ -127,6 +132,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       expect(keys.sort()).toEqual(['-----', 'aaaaa', 'bbbbb'])
     })
 
+    // Guarantees: B7.
     it.each([
       ['queue', []],
       ['key', ['b']],
@@ -148,6 +154,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       expect(batches.flat().map(({ attempt }) => attempt)).toEqual([1, 1])
     })
 
+    // Guarantees: B5.
     it("counts each job of a batch against the queue's maxInFlight", async () => {
       const hf = await harness().connect()
       await hf.setPolicy('default', { maxInFlight: 5 })

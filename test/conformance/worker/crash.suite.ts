@@ -41,6 +41,7 @@ export function crashSuite(context: SuiteContext): void {
   const { harness } = context
 
   describe('crash', () => {
+    // Guarantees: L3.
     it('hands a job to another worker after the lease if its process is killed before the handler runs', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, 'x')
@@ -58,6 +59,7 @@ export function crashSuite(context: SuiteContext): void {
       expect((second?.startedAt ?? 0) - (first?.startedAt ?? 0)).toBeGreaterThanOrEqual(LEASE_MS)
     })
 
+    // Guarantees: L3.
     it('reruns a job whose process is killed between the side effect and the ack', async () => {
       const hf = await harness().connect()
       const effects = effectFile()
@@ -100,6 +102,7 @@ export function crashSuite(context: SuiteContext): void {
       expect((await hf.stats()).counts.completed).toBe(COUNT)
     })
 
+    // Guarantees: L5.
     it('rejects all writes of a process that resumes after its lease expired', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, 'x')
@@ -151,6 +154,7 @@ export function crashSuite(context: SuiteContext): void {
       expect((await hf.stats()).counts).toMatchObject({ completed: 200 })
     })
 
+    // Guarantees: J1.
     it('leaves no idempotency key without its job when a producer is killed at a random point', async () => {
       const hf = await harness().connect()
       for (const [round, moment] of moments(2, 40).entries()) {

@@ -61,6 +61,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
     (await hf.attempts(id)).map(({ outcome, failure }) => failure?.code ?? outcome ?? 'runs')
 
   describe('lease keeper', () => {
+    // Guarantees: L10.
     it('keeps a job while the event loop is blocked for three lease periods, and reports the duration', async () => {
       const { hf, job, child, ownRuns } = await scene({ how: 'spin', spinMs: 3 * LEASE_MS })
       expect(await job.result()).toBe('of the child')
@@ -72,6 +73,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       expect(await child.line('threads')).toBe('threads 0')
     })
 
+    // Guarantees: L11.
     it('gives up a job after maxBlocked, runs it elsewhere, and discards the first result', async () => {
       const maxBlocked = 1.5 * LEASE_MS
       const { hf, job, child, free } = await scene({ how: 'spinUntil', worker: { maxBlocked } })
@@ -84,6 +86,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
     })
 
+    // Guarantees: L11.
     it('gives up a job that blocks past its timeout, regardless of maxBlocked', async () => {
       const { hf, job, child, free } = await scene({
         how: 'spinUntil',
@@ -103,6 +106,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
     })
 
+    // Guarantees: L12, L13.
     it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', async () => {
       const { hf, job, child } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })
       child.tell('freeze')

@@ -10,6 +10,7 @@ const task = defineJob<string, string>('task')
 
 export function leaseLossSuite({ harness }: SuiteContext): void {
   describe('lease loss', () => {
+    // Guarantees: L5, L13.
     it('aborts the signal and discards the result when a renewal finds the lease lost', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
@@ -105,6 +106,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       expect(await hf.get(deaf.id)).toEqual(before)
     })
 
+    // Guarantees: L5, L13.
     it("discards only that job's result when the ack finds the lease lost, and keeps working", async () => {
       const hf = await harness().connect()
       const other = await harness().connect()
@@ -148,6 +150,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       expect(await job.result()).toBe('done')
     })
 
+    // Guarantees: W4.
     it('keeps the leases of slow handlers that run next to fast handlers', async () => {
       const leaseMs = 1_000
       const hf = await harness().connect()

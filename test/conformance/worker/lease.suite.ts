@@ -47,6 +47,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await history(raw, lease.id)).toHaveLength(1)
     })
 
+    // Guarantees: L2.
     it('rejects renewal of a reaped lease by its old owner', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -62,6 +63,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await renew(raw, lease)).toBe('leaseLost')
     })
 
+    // Guarantees: L3.
     it('requeues a reaped job and records the crashed attempt under its old owner', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -87,6 +89,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(closed[0]?.finishedAt).toBeGreaterThan((open?.startedAt ?? 0) + LEASE_MS)
     })
 
+    // Guarantees: L4.
     it('does not reap an unexpired lease, even when asked to', async () => {
       const raw = await harness().raw()
       const hf = await harness().connect()
@@ -113,6 +116,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await settle(raw, complete(lease))).toBe('applied')
     })
 
+    // Guarantees: L2.
     it('rejects all acks of the first worker once another worker has claimed the job', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -132,6 +136,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       ])
     })
 
+    // Guarantees: L2.
     it('issues distinct leases for two claims by the same worker id', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -185,6 +190,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await settle(raw, complete(second))).toBe('applied')
     })
 
+    // Guarantees: L3.
     it('dead-letters a job whose lease expires on every one of its attempts', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -239,6 +245,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await stored(raw, id)).toMatchObject({ state: 'queued', attempts: 1, crashes: 1 })
     })
 
+    // Guarantees: F15.
     it('emits one dead event from a live worker for a job that crashed or missed its deadline', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -263,6 +270,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(told.slice(1)).toEqual([[late.id, 'task', 'dlq', 'DEADLINE_EXCEEDED', 'DEADLINE_EXCEEDED']])
     })
 
+    // Guarantees: F15.
     it("emits dead events on the client's worker for jobs that maintain() dead-letters", async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
@@ -277,6 +285,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(told.map(({ jobId }) => jobId).sort()).toEqual([id, late.id].sort())
     })
 
+    // Guarantees: L4.
     it('recovers each expired job once with several concurrent reapers', async () => {
       const raw = await harness().raw()
       const clients = await Promise.all(Array.from({ length: 4 }, () => harness().connect()))

@@ -12,6 +12,7 @@ const LEASE = '10m'
 
 export function stopSuite({ harness }: SuiteContext): void {
   describe('stop', () => {
+    // Guarantees: W5.
     it('uses an added slot immediately, drains a removed slot, and keeps at least one', async () => {
       const hf = await harness().connect()
       const ends = new Map(['a', 'b', 'c'].map((name) => [name, gate()]))
@@ -61,6 +62,7 @@ export function stopSuite({ harness }: SuiteContext): void {
       await hf.cancel(third.id)
     })
 
+    // Guarantees: F9, W6.
     it('claims nothing after stop() and stores the results of running jobs', async () => {
       let claims = 0
       const hf = await harness().connect({

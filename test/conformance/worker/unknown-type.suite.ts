@@ -22,6 +22,7 @@ import type { SuiteContext } from '../harness.ts'
 const task = defineJob<unknown>('task')
 
 export function unknownTypeSuite({ harness }: SuiteContext): void {
+  // Guarantees: L15.
   it('leaves a job without a handler for another worker, and runs the remaining jobs', async () => {
     const hf = await harness().connect()
     const types = ['nobody', '__proto__', 'constructor', 'toString', 'Task']
@@ -114,6 +115,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await stored(raw, second.id)).toMatchObject({ state: 'queued', concurrencyKey: 'k' })
   })
 
+  // Guarantees: F14.
   it("dead-letters a type that no live worker handles after unknownTypeAfter, unless that is 'never'", async () => {
     const hf = await harness().connect({ unknownTypeAfter: '1h' })
     const patient = await harness().connect({ unknownTypeAfter: 'never' })

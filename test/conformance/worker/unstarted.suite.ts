@@ -8,6 +8,8 @@ import { over } from '../../support/faulty-backend.ts'
 import { claim, claimOf, history, put, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
+// Guarantees: F3, L17.
+
 const LEASE_MS = 60_000
 
 export function unstartedSuite({ harness }: SuiteContext): void {

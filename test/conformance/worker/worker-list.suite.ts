@@ -32,6 +32,7 @@ const deaf = (backend: Backend): Backend =>
 
 export function workerListSuite({ harness }: SuiteContext): void {
   describe('worker list', () => {
+    // Guarantees: W8.
     it('lists a worker with its queues and job types until it stops', async () => {
       const hf = await harness().connect()
       const other = await harness().connect()

@@ -10,6 +10,7 @@ const module = (name: string) => new URL(`../../support/handlers/${name}`, impor
 
 export function workerSuite({ harness }: SuiteContext): void {
   describe('worker', () => {
+    // Guarantees: W3.
     it('finishes every job within the poll interval and its run time without notifications', async () => {
       const pollMs = 200
       const hf = await harness().connect({ hints: false })
@@ -36,6 +37,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect(harness().now() - before).toBeGreaterThanOrEqual(100)
     })
 
+    // Guarantees: W1.
     it('uses all slots and never runs more handlers than it has slots', async () => {
       const hf = await harness().connect()
       let running = 0
@@ -73,6 +75,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       expect(await slow.result()).toBe('slow')
     })
 
+    // Guarantees: W2.
     it('picks up a job that is enqueued right after the worker starts', async () => {
       const hf = await harness().connect()
       const producer = await harness().connect()

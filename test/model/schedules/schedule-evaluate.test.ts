@@ -8,6 +8,8 @@ import { countTicks, tickAfter } from '#dist/src/schedules/tick.js'
 import { fc } from '../../support/fast-check.ts'
 import { definition } from '../../support/protocol.ts'
 
+// Guarantees: N2.
+
 const START = Date.parse('2025-03-29T23:30:00Z')
 const SECOND = 1_000
 const HOUR = 3_600_000

@@ -8,6 +8,8 @@ import { ServerClock } from '../../support/clock/server-clock.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { makeTables } from '../support.ts'
 
+// Guarantees: P4.
+
 const START_MS = 1_800_000_000_000
 const LATER_MS = START_MS + 60_000
 

@@ -14,6 +14,8 @@ import { silent } from '../../support/silent.ts'
 import { open, statement, type Warning } from '../opening.ts'
 import { openBackend } from '../support.ts'
 
+// Guarantees: D12, P1, P5.
+
 const servers: PostgresServer[] = []
 async function start(options?: PostgresServerOptions): Promise<PostgresServer> {
   const server = await PostgresServer.start(options)

@@ -11,6 +11,8 @@ import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { open, statement } from '../opening.ts'
 
+// Guarantees: P2, P5.
+
 let server: PostgresServer
 let proxy: FaultProxy
 beforeAll(async () => {

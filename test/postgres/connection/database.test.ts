@@ -8,6 +8,8 @@ import { failureOf } from '../../support/failure-of.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { open, statement, type Warning } from '../opening.ts'
 
+// Guarantees: P6.
+
 let server: PostgresServer
 beforeAll(async () => {
   server = await PostgresServer.start()

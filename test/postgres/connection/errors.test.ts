@@ -10,6 +10,8 @@ import {
   timedOut,
 } from '#dist/src/backends/postgres/connection/errors.js'
 
+// Guarantees: P2.
+
 const SERVER = 'h:5432'
 
 function serverError(code: string, more: Readonly<Record<string, unknown>> = {}): Error {

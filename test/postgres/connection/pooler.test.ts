@@ -14,6 +14,8 @@ import { silent } from '../../support/silent.ts'
 import { miscountsAfterBatches } from '../dump.ts'
 import { open, statement, type Warning } from '../opening.ts'
 
+// Guarantees: P6.
+
 let server: PostgresServer
 beforeAll(async () => {
   server = await PostgresServer.start()

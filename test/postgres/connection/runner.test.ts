@@ -9,6 +9,8 @@ import { type Plan, read, write } from '#dist/src/backends/sql/plan.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { failureOf } from '../../support/failure-of.ts'
 
+// Guarantees: P2.
+
 /** Builds a runner on a fake database, where the statement named `failing` fails with notDone. */
 function runnerOn(failing: string): Runner {
   const query: Database['query'] = async ({ name }) => {

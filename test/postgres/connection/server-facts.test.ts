@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { checkServer, durabilityOf, readReport } from '#dist/src/backends/postgres/connection/server-facts.js'
 import { SettingsCheck } from '#dist/src/backends/postgres/connection/settings-check.js'
 
+// Guarantees: P1.
+
 const ROW = {
   version: '15.18 (Debian 15.18-1)',
   version_number: '150018',

@@ -36,6 +36,7 @@ async function churn(): Promise<void> {
   await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
 }
 
+// Guarantees: P12.
 it('a snapshot sees all its jobs after slow claims and maintenance on a bloated table', async () => {
   const jobs = Array.from({ length: 50 }, () => definition({ delayMs: 3_600_000 }))
   await store.call('job.enqueue', { jobs })
@@ -75,6 +76,7 @@ it.each([
   expect(await partitions()).not.toContain('archive_d100')
 })
 
+// Guarantees: P12.
 it('keeps an expired partition if a dump starts while its records are counted', async () => {
   await server.query(ADD_EXPIRED)
   const real = await open(server.url)

@@ -13,6 +13,8 @@ import { miscounts } from '../dump.ts'
 import { open, type Warning } from '../opening.ts'
 import { openBackend } from '../support.ts'
 
+// Guarantees: P8.
+
 const DAY = 100
 const TABLE = `holdfast.archive_d${DAY}`
 const KEYED = 30_000

@@ -7,6 +7,8 @@ import { claimOne, put, settle } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { openBackend } from '../support.ts'
 
+// Guarantees: P8.
+
 const DAY_MS = 86_400_000
 const START_MS = 20_000 * DAY_MS + DAY_MS / 2
 

@@ -17,6 +17,8 @@ import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { open, optionsOf, statement } from '../opening.ts'
 
+// Guarantees: P7.
+
 let server: PostgresServer
 let database: string
 beforeAll(async () => {

@@ -7,6 +7,8 @@ import { definition } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { openBackend } from '../support.ts'
 
+// Guarantees: P3.
+
 const JOBS = 2_000
 const LIMIT = 3
 /** Planner methods to disable, one at a time and then together. */

@@ -8,6 +8,8 @@ import { inSchema, Statements, valuesFor } from '#dist/src/backends/postgres/sta
 import type { StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 
+// Guarantees: P3.
+
 const BATCH = 50
 const RUNNING = 2_000
 const JOBS = 30_000

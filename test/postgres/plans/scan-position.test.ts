@@ -9,6 +9,8 @@ import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { idsOf } from '../batch-lease/support.ts'
 import { openBackend } from '../support.ts'
 
+// Guarantees: P14.
+
 const DEAD_ROWS = 11_000
 const POSITION_LIFETIME_MS = 1_000
 

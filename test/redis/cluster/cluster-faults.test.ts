@@ -12,6 +12,8 @@ import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { INCREMENT, open } from '../opening.ts'
 import { startThreeNodes, type ThreeNodes } from './three-nodes.ts'
 
+// Guarantees: D2.
+
 const CALL_MS = 400
 const KEY = '{a}n'
 const OTHERS = ['{b}n', '{c}n']

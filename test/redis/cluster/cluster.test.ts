@@ -10,6 +10,8 @@ import { RedisServer } from '../../support/servers/redis-server.ts'
 import { ECHO, INCREMENT, open, scriptOf } from '../opening.ts'
 import { startThreeNodes, type ThreeNodes } from './three-nodes.ts'
 
+// Guarantees: D10.
+
 let cluster: ThreeNodes
 
 beforeAll(async () => {

@@ -10,6 +10,8 @@ import { eventually } from '../../support/event.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { RedisStage } from '../stage.ts'
 
+// Guarantees: D13.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

@@ -10,6 +10,8 @@ import {
 import { checkSettings, SettingsCheck } from '#dist/src/backends/redis/connection/settings-check.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 
+// Guarantees: D1.
+
 const INFO = {
   redis_version: '7.2.4',
   run_id: 'r1',

@@ -15,6 +15,8 @@ import { RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { INCREMENT, open, type Warning } from '../opening.ts'
 
+// Guarantees: D1.
+
 const started: { stop(): Promise<void> }[] = []
 afterEach(async () => {
   await Promise.all(started.splice(0).map((each) => each.stop()))

@@ -17,6 +17,8 @@ import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { ECHO, INCREMENT, open } from '../opening.ts'
 import { RedisStage } from '../stage.ts'
 
+// Guarantees: D1.
+
 const task = defineJob('task')
 const stage = new RedisStage()
 let primary: RedisServer

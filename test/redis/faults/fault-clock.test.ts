@@ -6,6 +6,8 @@ import { gate } from '../../support/event.ts'
 import { lookFor } from '../../support/poll.ts'
 import { QUICK, RedisStage, unexplained } from '../stage.ts'
 
+// Guarantees: D7.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

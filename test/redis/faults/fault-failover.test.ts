@@ -12,6 +12,8 @@ import type { FaultProxy } from '../../support/servers/proxy.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, RedisStage } from '../stage.ts'
 
+// Guarantees: D4.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

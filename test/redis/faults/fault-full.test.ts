@@ -10,6 +10,8 @@ import { lookFor } from '../../support/poll.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, QUICK, RedisStage } from '../stage.ts'
 
+// Guarantees: D5.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

@@ -9,6 +9,8 @@ import { lookFor } from '../../support/poll.ts'
 import type { FaultProxy } from '../../support/servers/proxy.ts'
 import { miscounts, QUICK, RedisStage } from '../stage.ts'
 
+// Guarantees: D7.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

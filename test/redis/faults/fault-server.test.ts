@@ -10,6 +10,8 @@ import { lookFor } from '../../support/poll.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, QUICK, RedisStage, unexplained } from '../stage.ts'
 
+// Guarantees: D3, D8.
+
 const stage = new RedisStage()
 afterEach(() => stage.clear())
 

@@ -9,6 +9,8 @@ import { FaultProxy } from '../../support/servers/proxy.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { ECHO, INCREMENT, open } from '../opening.ts'
 
+// Guarantees: D2.
+
 const CALL_MS = 300
 
 let server: RedisServer

@@ -11,6 +11,8 @@ import { claimOne, complete, put, settle } from '../../support/protocol.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { openBackend } from '../support.ts'
 
+// Guarantees: O2.
+
 let server: RedisServer
 const opened: RedisBackend[] = []
 

@@ -12,6 +12,8 @@ import { systemRandom } from '#dist/src/core/random.js'
 import { eventually } from '../../support/event.ts'
 import { ScriptedServers } from '../connection/scripted-servers.ts'
 
+// Guarantees: D8.
+
 const opened: Wake[] = []
 afterEach(() => {
   for (const wake of opened.splice(0)) wake.close()

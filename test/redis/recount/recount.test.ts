@@ -3,6 +3,8 @@ import { expect, test } from 'vitest'
 import type { Column, Dump } from '../dump.ts'
 import { recount } from './recount.ts'
 
+// Guarantees: D9.
+
 const NOW = 1_800_000_000_000
 const TOKEN = `${NOW}000:w1:n1.0`
 

@@ -16,6 +16,8 @@ import { gate } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import { type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: L11, L12, W11.
+
 const task = defineJob<number>('task')
 const LEASE_MS = 3_000
 

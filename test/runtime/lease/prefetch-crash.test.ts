@@ -19,6 +19,8 @@ import { over } from '../../support/faulty-backend.ts'
 import { silent } from '../../support/silent.ts'
 import { virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: F12, L17.
+
 interface Input {
   readonly n: number
   readonly isPoison: boolean

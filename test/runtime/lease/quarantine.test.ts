@@ -8,6 +8,8 @@ import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { type Gate, gate } from '../../support/event.ts'
 import { virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: F11, F12.
+
 const task = defineJob<string>('task', { maxCrashes: 3 })
 const OPTIONS = { maxAttempts: 5 }
 

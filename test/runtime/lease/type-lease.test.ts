@@ -16,6 +16,8 @@ import { codeOf } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import { type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: L14.
+
 const plain = defineJob<unknown>('plain')
 const fast = defineJob<unknown>('fast', { lease: '2s' })
 const quick = defineJob<unknown>('quick', { lease: 2_000 })

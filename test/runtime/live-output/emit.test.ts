@@ -19,6 +19,8 @@ import {
 import { silent } from '../../support/silent.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: O12.
+
 const HALF_MEBIBYTE = 'x'.repeat(512 * 1024 - 3)
 
 async function open(): Promise<Holdfast> {

@@ -7,6 +7,8 @@ import { gate } from '../../support/event.ts'
 import { attemptsAndValues, beforeCalls, emits, range } from '../../support/live-output.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: O16.
+
 async function open(options: ConnectOptions) {
   const hf = await connect('memory:', options)
   onTestFinished(() => hf.close({ deadline: 0 }))

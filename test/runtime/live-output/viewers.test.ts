@@ -8,6 +8,8 @@ import { codeOf, rejection } from '../../support/event.ts'
 import { beforeCalls, collectValues, emits, range } from '../../support/live-output.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: O13.
+
 /** Enqueues a job that emits one value every 50 ms once `startWorker` is called. */
 async function setUp(values: readonly unknown[] = []) {
   const store = { isDown: false, listeners: 0, reads: [] as Request<'job.liveOutput'>[] }

@@ -14,6 +14,8 @@ import { codeOf } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
+// Guarantees: M3.
+
 const task = defineJob<unknown>('task', { retry: retry.immediate(10) })
 const MODULE = new URL('../../support/handlers/steps/parallel-steps.mjs', import.meta.url)
 const DAY = 86_400_000
