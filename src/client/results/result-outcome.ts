@@ -39,7 +39,8 @@ function outputMissing({ id: jobId, keepResultMs }: StoredJob): HoldfastError {
   const dropped =
     'is larger than payloadBytesMax or cannot be serialized. The job log has the reason. Raise payloadBytesMax in connect(), or store the output elsewhere and return its location'
   let cause = `Its output has expired (keepResult is ${keepResultMs} ms), or it ${dropped}`
-  if (keepResultMs === null) cause = `The worker's definition sets keepResult, or its output ${dropped}`
+  if (keepResultMs === null)
+    cause = `Its output ${dropped}. If the log has no reason, check keepResult in the worker's definition`
   if (keepResultMs === 0) cause = 'The job has keepResult: 0'
   return new HoldfastError('RESULT_NOT_KEPT', `the job completed, but its result was not kept. ${cause}.`, {
     details: { jobId },

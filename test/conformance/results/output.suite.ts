@@ -55,7 +55,7 @@ export function outputSuite({ harness }: SuiteContext): void {
           const job = await hf.enqueue(odd, name)
           const error = await within(rejection(job.result()), 'the job ends')
           expect(error).toMatchObject({ code: 'RESULT_NOT_KEPT', message: expect.stringContaining('payloadBytesMax') })
-          expect(String(error)).not.toContain('keepResult')
+          expect(String(error)).toMatch(/not kept\. Its output is larger .* If the log has no reason, check keepResult/)
           expect(await hf.get(job.id)).toMatchObject({ state: 'completed', attempts: 1, hasOutput: false })
           expect(await hf.logs(job.id)).toMatchObject([
             { level: 'warn', fields: { why: expect.stringContaining(why) } },
