@@ -31,12 +31,12 @@ async function ways(hf: Holdfast): Promise<Record<string, string>> {
 export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
 
 export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
+  // Guarantees: E7.
   for (const [where, job] of [
     ['a queue', task],
     ['a queue with limits', task],
     ['a topic', ordered],
   ] as const)
-    // Guarantees: E7.
     it(`writes every state change to the feed for jobs of ${where}`, async () => {
       const hf = await harness().connect({ ...ALL, topics: { orders: { partitions: 1 } } })
       if (where === 'a queue with limits')

@@ -28,8 +28,8 @@ async function news(hf: Holdfast, group = 'audit') {
 export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
 
 export function feedSuite({ harness }: SuiteContext): void {
+  // Guarantees: E7.
   for (const keep of ['forever', 0] as const)
-    // Guarantees: E7.
     it(`writes each way of finishing a job to the feed once, with ${keep === 0 ? 'zero' : 'unlimited'} retention`, async () => {
       const kept = { keepCompleted: keep, keepCancelled: keep, keepDead: keep }
       const hf = await harness().connect({ feed: true, topics: { orders: { partitions: 1 } }, ...kept })
