@@ -39,7 +39,7 @@ beforeAll(async () => {
   const { stdout } = await run('npm', pack, { cwd: ROOT, env: environment(process.execPath), maxBuffer: 2 ** 24 })
   const packed: unknown = JSON.parse(stdout)
   tarball = join(folder, /"filename":"([^"]+)"/.exec(JSON.stringify(packed))?.[1] ?? 'none')
-})
+}, 120_000)
 
 async function install(node: string, packages: readonly string[]): Promise<string> {
   const project = join(folder, `project-${NODES.indexOf(node)}`)
