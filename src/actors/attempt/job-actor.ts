@@ -136,7 +136,10 @@ export class JobActor implements CallOwner, Member {
   }
 
   get mayHaveSignals(): boolean {
-    return this.job.resumed === true || this.updateBuffer?.steps?.usesSignals === true
+    const steps = this.updateBuffer?.steps ?? null
+    // Some stores mark every retry as resumed, and the retry of a job without steps must not cost a read.
+    const isPlainRetry = steps === null && this.job.attempt > 1
+    return steps?.usesSignals === true || (this.job.resumed === true && !isPlainRetry)
   }
 
   /** How long the attempt has been running, or its final duration once it is over. */

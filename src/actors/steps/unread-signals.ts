@@ -1,6 +1,7 @@
 /**
  * Reports the signals that a completed job has not consumed. The check costs a read, so it covers only the jobs that
- * waited for a signal, or that had signals or checkpoints when they were claimed.
+ * waited for a signal, or that had signals or checkpoints when they were claimed. It skips the retries of jobs that
+ * use no steps.
  */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
