@@ -2,9 +2,12 @@
 import { defineJob, handle } from 'holdfast'
 import { expect, test } from 'vitest'
 import { delay } from '#dist/src/core/clock.js'
+import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
 test('serves a queue that became a topic after the worker started', async () => {
+  // Virtual time does not wait for the worker's own import of this library.
+  await loadRendezvous()
   const { client, store, world, process } = virtualClient(() => ({}))
   const task = defineJob<null, string>('task', { queue: 'orders' })
   const scene = async () => {
