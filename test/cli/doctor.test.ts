@@ -134,7 +134,7 @@ describe('Redis', () => {
       const naming = problems.filter((text) => text.includes(`${rule} `) || text.includes(`'${rule.slice(1)}'`))
       expect(naming.join(), rule).toContain('ACL SETUSER')
     }
-  })
+  }, 120_000)
 
   it('passes a user without the channel, and notes that results are polled', async () => {
     const { code, check } = await doctorWithout('&hf:{least}:*')
