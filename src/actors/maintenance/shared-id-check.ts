@@ -19,7 +19,7 @@ export class SharedIdCheck {
   async run({ id, host, pid, upMs }: Heartbeat): Promise<void> {
     if (this.hasWarned || upMs > CHECK_FOR_MS) return
     const { backend, warn } = this.services
-    // The heartbeat reports an unavailable store by itself.
+    // The heartbeat already reports an unavailable store.
     const { workers } = await listWorkers(backend, DEFAULTS.workerForgetMs).catch(() => ({ workers: [] }))
     const other = workers.find((worker) => worker.id === id && (worker.host !== host || worker.pid !== pid))
     if (other === undefined) return
