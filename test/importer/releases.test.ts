@@ -134,8 +134,10 @@ describe.each(['5.7', '5.34', 5, 6] as const)('importing from BullMQ %s', (versi
       const { skipped, warnings, queues } = await runImport('--move')
       expect([skipped, summarize(warnings), queues[0]?.imported]).toEqual([[], ['runLimit every 1'], 0])
       const schedules = Object.fromEntries((await hf.schedules()).map((schedule) => [schedule.type, schedule]))
+      // BullMQ 5.7 stores its own key instead of the `key` option.
+      const key = version === '5.7' ? `key:::${NEW_YEAR.tz}:${NEW_YEAR.pattern}` : 'a'
       expect(schedules).toMatchObject({
-        key: { input: { name: 'key' }, cron: NEW_YEAR.pattern, timeZone: NEW_YEAR.tz },
+        key: { id: `work:${key}`, input: { name: 'key' }, cron: NEW_YEAR.pattern, timeZone: NEW_YEAR.tz },
         id: { input: { name: 'id' } },
         every: { endAt: (schedules.every?.nextAt ?? 0) + 1_000 * HOUR },
         old: { input: { name: 'old' }, nextAt: old.opts.prevMillis },
