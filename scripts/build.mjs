@@ -9,6 +9,7 @@ import { writeCommonJs } from './common-js.mjs'
 import { writeCommonJsTypes } from './common-js-types.mjs'
 import { link } from './link.mjs'
 import { writePage } from './page.mjs'
+import { writeStatementNames } from './statement-names.mjs'
 import { writeTexts } from './texts.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -21,6 +22,7 @@ if (process.env.npm_lifecycle_event === 'prepare' && !existsSync(compiler)) {
   process.exit(0)
 }
 for (const folder of [dist, compiled]) rmSync(folder, { recursive: true, force: true })
+writeStatementNames(root)
 execFileSync(process.execPath, [compiler, '-p', `${root}tsconfig.json`], { stdio: 'inherit' })
 writeTexts(root, compiled)
 const { version, exports } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))

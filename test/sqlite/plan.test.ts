@@ -1,4 +1,4 @@
-/** Tests that every statement has a file, can be prepared and uses a suitable index, before and after ANALYZE. */
+/** Tests that every statement is loaded, can be prepared and uses a suitable index, before and after ANALYZE. */
 import { expect, test } from 'vitest'
 import { statementsIn } from '#dist/src/backends/sql/sql-texts.js'
 import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
@@ -103,7 +103,7 @@ function expectGoodPlans(store: SqliteStore): void {
   }
 }
 
-test('has exactly one file per listed statement', () => {
+test('loads exactly the listed statements', () => {
   expect(Object.keys(statementsIn(TEXTS)).sort()).toEqual(STATEMENTS.toSorted())
 })
 

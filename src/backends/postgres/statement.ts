@@ -1,12 +1,12 @@
 /**
- * Loads the `.sql` files in the feature folders. They are parsed once, includes are expanded, and the `holdfast` schema
- * is replaced with the store's schema.
+ * Loads the statements of the `.sql` files (see `sql-texts.ts`). They are parsed once, and the `holdfast` schema is
+ * replaced with the store's schema.
  *
  * - `--! args: name type, …` declares the scalar parameters.
  * - `--! rows: name type, …` declares the columns of a batch. Each is sent as an array and unnested.
  * - `--! arrays` returns rows as arrays instead of objects.
- * - `--@include name` inserts `name.sql` from one of the `include` folders. Many of those are conditions that start
- *   with AND, so a statement that has no other condition writes `WHERE true` or `ON true` before them.
+ * - Many fragments are conditions that start with AND, so a statement that has no other condition writes `WHERE true`
+ *   or `ON true` before them.
  * - `:name` is a declared parameter, cast to its type. `:rows` is the list of all batch columns, and `:ns` is the
  *   namespace. They are sent by position: the namespace is `$1`, followed by the scalars and then the batch columns.
  * - `:mark` is the namespace's UUID. A statement for the application's transaction can use it in place of `:ns`.

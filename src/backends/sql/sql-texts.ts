@@ -1,14 +1,23 @@
-/** Access to the contents of a backend's `.sql` files, which the build compiles into a module. */
-import { basename } from 'node:path'
+/**
+ * Reads a backend's `.sql` files, which the build compiles into a module. A file holds the statements of one feature:
+ *
+ * - `-- name: job_get` starts a statement. Both dialects must have it, unless `(SQLite only)` or `(PostgreSQL only)`
+ *   follows the name. The build checks that, and generates the type `StatementName`.
+ * - `-- fragment: by_id` starts a piece of SQL that any file of the dialect can include.
+ * - `--@include by_id` inserts a fragment. A trailing comma is kept.
+ * - `--! reversible` also defines `NAME_ascending`, which sorts by ascending `seq`.
+ *
+ * Each backend's `statement.ts` describes its other `--!` headers.
+ */
 import { HoldfastError } from '../../core/errors.ts'
 
-/** File contents by path, such as `jobs/enqueue/job_add.sql`. */
+/** File contents by path, such as `jobs/finish.sql`. */
 export type Texts = Readonly<Record<string, string>>
 
-/** Throws INTERNAL if the file does not exist. */
+/** Throws INTERNAL if the file or section does not exist. */
 export function textAt(texts: Texts, path: string): string {
   const text = texts[path]
-  if (text === undefined) throw new HoldfastError('INTERNAL', `${path}: there is no such file in this build`)
+  if (text === undefined) throw new HoldfastError('INTERNAL', `${path}: there is no such SQL text in this build`)
   return text
 }
 
@@ -16,30 +25,34 @@ export function textAt(texts: Texts, path: string): string {
 export const headerValues = (statement: string, name: string): readonly string[] =>
   [...statement.matchAll(new RegExp(`^--! ${name}: (.*)$`, 'gm'))].flatMap(([, list = '']) => list.split(/,\s*/))
 
-const fileName = (path: string): string => basename(path, '.sql')
-
+const SECTION_START = /^-- (name|fragment): (\w+).*\n/m
 const INCLUDE = /^ *--@include (\w+)(,?)$/gm
-const FRAGMENT_PATH = /(?:^|\/)include\//
 
-/** Replaces each `--@include name` line with the fragment of that name. A trailing comma is kept. */
+/** Returns the text of every section of one kind, by name. */
+function sectionsIn(texts: Texts, kind: 'name' | 'fragment'): Texts {
+  const sections: Record<string, string> = {}
+  for (const file of Object.values(texts)) {
+    // The file's own comment comes first, and then the kind, name and text of each section.
+    const parts = file.split(SECTION_START)
+    for (let index = 1; index < parts.length; index += 3) {
+      const [sectionKind, name = '', text = ''] = parts.slice(index, index + 3)
+      if (sectionKind === kind) sections[name] = text.trim()
+    }
+  }
+  return sections
+}
+
 const withIncludes = (fragments: Texts, text: string): string =>
-  text.replace(INCLUDE, (_line, name, comma) => withIncludes(fragments, textAt(fragments, name).trim()) + comma)
+  text.replace(INCLUDE, (_line, name, comma) => withIncludes(fragments, textAt(fragments, name)) + comma)
 
-/**
- * Returns all statements by file name without the extension, with their includes expanded. Each file is in the folder
- * of the feature that runs it. A file in any folder named `include` is a fragment, which every statement can include.
- * A file with the header `--! reversible` also defines `NAME_ascending`, which sorts by ascending `seq`.
- */
+/** Returns all statements by name, with their includes expanded. */
 export function statementsIn(texts: Texts): Texts {
-  const files = Object.entries(texts).filter(([path]) => !path.startsWith('migration/'))
-  const fragmentFiles = files.filter(([path]) => FRAGMENT_PATH.test(path))
-  const statementFiles = files.filter(([path]) => !FRAGMENT_PATH.test(path))
-  const fragments = Object.fromEntries(fragmentFiles.map(([path, text]) => [fileName(path), text]))
+  const fragments = sectionsIn(texts, 'fragment')
   const statements: Record<string, string> = {}
-  for (const [path, file] of statementFiles) {
-    const text = withIncludes(fragments, file)
-    statements[fileName(path)] = text
-    if (/^--! reversible$/m.test(file)) statements[`${fileName(path)}_ascending`] = text.replaceAll('seq DESC', 'seq')
+  for (const [name, section] of Object.entries(sectionsIn(texts, 'name'))) {
+    const text = withIncludes(fragments, section)
+    statements[name] = text
+    if (/^--! reversible$/m.test(section)) statements[`${name}_ascending`] = text.replaceAll('seq DESC', 'seq')
   }
   return statements
 }

@@ -1,9 +1,8 @@
 /**
- * Runs plans against SQLite. The `.sql` files in the feature folders are parsed when this module loads, and prepared
- * per connection on first use. A file may contain several statements, which run in order for each row. The last one
+ * Runs plans against SQLite. The `.sql` files (see `sql-texts.ts`) are parsed when this module loads, and prepared
+ * per connection on first use. A section may contain several statements, which run in order for each row. The last one
  * determines the result. Every statement can use `:ns` and `:now`, and may have these headers:
  *
- * - `--@include name` inserts `include/name.sql`.
  * - `--! bind: a, b` binds parameters by position, which costs half as much as binding by name.
  * - `--! when: a, b` runs the statement only for rows in which these parameters are neither null nor 0.
  * - `--! arrays` returns rows as arrays, which costs less than half as much as objects.
@@ -18,7 +17,7 @@ import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '../sql
 import { feedTriggers } from './streams/feed-triggers.ts'
 import { TEXTS } from './texts.js'
 
-/** One statement of a file. */
+/** One statement of a section. */
 export interface ParsedStatement {
   readonly text: string
   readonly bind: readonly string[] | null

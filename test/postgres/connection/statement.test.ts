@@ -1,9 +1,8 @@
 /**
- * Tests that every statement has a file, declares its parameters, runs on the server, and selects the same columns as
+ * Tests that every statement is loaded, declares its parameters, runs on the server, and selects the same columns as
  * on SQLite.
  */
 import { randomBytes } from 'node:crypto'
-import { basename } from 'node:path'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -62,11 +61,6 @@ function columnsIn(name: StatementName): Promise<readonly string[]> {
 describe('PostgreSQL statements', () => {
   it('the .sql files match the list of statement names', () => {
     expect(Object.keys(statementsIn(TEXTS)).sort()).toEqual(NAMES.toSorted())
-  })
-
-  it('no two .sql files have the same name, because statements and fragments are found by name', () => {
-    const names = Object.keys(TEXTS).map((path) => basename(path))
-    expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([])
   })
 
   it.each(NAMES)('%s does not depend on standard_conforming_strings', (name) => {

@@ -1,4 +1,4 @@
-/** Decides how long a claim waits for the claim lock, which `batch_claim_lock.sql` takes. */
+/** Decides how long a claim waits for the claim lock, which `batch_claim_lock` takes. */
 import type { Claim } from '../../../protocol/index.ts'
 import { change, type Plan } from '../../../sql/plan.ts'
 

@@ -49,7 +49,7 @@ function parseOptions(text: string): Options {
 
 /**
  * Returns each member as the row that a row lease would have returned, at the index of its ordinal. `list` is made of
- * the texts of `batch_member_text.sql`. The `seq` and the epoch are 0, because a claimed job does not have them.
+ * the texts of `batch_member_text`. The `seq` and the epoch are 0, because a claimed job does not have them.
  */
 export function readMembers(list: string, batch: string, now: number): (TimedRow | null)[] {
   const fields = list.split(FIELD_SEPARATOR)

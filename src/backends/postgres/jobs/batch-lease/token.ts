@@ -9,7 +9,7 @@
  * - A read shows the batch's lease in place of the row's columns.
  * - Every other write first spills the lease: it copies the lease into the job's row.
  *   `spill.ts` does this for statements that have the job's token, and a trigger does it for all others.
- * - The lock order is the fence (`fence.sql`), batches, jobs.
+ * - The lock order is the fence (the fragment `fence`), batches, jobs.
  *
  * This file parses the tokens of members.
  */

@@ -1,7 +1,7 @@
 /**
  * Lets claims skip dead rows. A snapshot in another session keeps the rows of finished jobs at the front of their
  * queue's index, and every claim would read them all. While a queue has many such rows, a claim starts after the last
- * job that this process claimed from it (see `batch_scan_ranges.sql`).
+ * job that this process claimed from it (see `batch_scan_ranges`).
  *
  * A job can become ready before that position, for example through a late commit or a release. The position therefore
  * only changes the order of the scan: a claim that is not yet full also reads the earlier jobs. The position also

@@ -1,0 +1,365 @@
+-- The archive of finished jobs, and its retention.
+
+-- name: archive_find
+-- Returns the states of archived jobs. The lateral subquery with LIMIT forces one index lookup per id.
+--! rows: id text
+SELECT archived.*
+FROM unnest(:id) AS input (id)
+CROSS JOIN LATERAL (
+  SELECT archive.id, archive.state
+  FROM holdfast.archive AS archive
+  WHERE archive.ns + 0 = :ns AND archive.id = input.id
+  LIMIT 1
+) AS archived
+
+-- name: archive_list
+-- Lists one page of archived jobs from all queues, newest first, without payloads or outputs. Skips from queue to queue
+-- in the index and merges the newest records of each, which avoids sorting the whole archive.
+--! reversible
+--! args: before bigint, type text, limit bigint, state text, floor bigint
+--@include archived_queues
+SELECT page.*
+FROM queues
+CROSS JOIN LATERAL (
+  --@include select_archived,
+    E'\\x' AS payload, NULL::text AS output
+  FROM holdfast.archive AS archive
+  WHERE archive.ns = :ns
+    AND archive.lane = queues.lane
+    AND archive.seq < :before
+    AND archive.seq >= :floor
+    AND (:type IS NULL OR archive.type = :type)
+    AND (:state IS NULL OR archive.state = :state)
+  ORDER BY archive.seq DESC
+  LIMIT :limit
+) AS page
+WHERE queues.lane IS NOT NULL
+ORDER BY page.seq DESC
+LIMIT :limit
+
+-- name: archive_list_queue
+-- Lists a queue's archived jobs. For a state other than `completed`, it scans the queue index or the state index,
+-- whichever has fewer records according to the counters. `|| ''` rules out the other index.
+--! reversible
+--! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint
+WITH totals AS MATERIALIZED (
+  SELECT lane, state, sum(jobs) AS jobs
+  FROM holdfast.counter
+  WHERE ns = :ns
+  GROUP BY lane, state
+)
+SELECT page.*
+FROM unnest(:rows) AS input (before, type, "limit", lane, state, floor)
+CROSS JOIN LATERAL (
+  SELECT input.state <> 'completed' AND (
+    SELECT coalesce(sum(jobs), 0)
+    FROM totals
+    WHERE totals.state = input.state
+  ) < (
+    SELECT coalesce(sum(jobs), 0)
+    FROM totals
+    WHERE totals.lane = input.lane
+  ) AS is_by_state
+  OFFSET 0
+) AS strategy
+CROSS JOIN LATERAL (
+  --@include select_archived,
+    E'\\x' AS payload, NULL::text AS output
+  FROM (
+    (
+      SELECT *
+      FROM holdfast.archive AS archive
+      WHERE NOT strategy.is_by_state
+        AND archive.ns = :ns
+        AND archive.lane = input.lane
+        AND archive.state = input.state
+        AND archive.seq < input.before
+        AND archive.seq >= input.floor
+        AND (input.type IS NULL OR archive.type = input.type)
+      ORDER BY archive.seq DESC
+      LIMIT input."limit"
+    )
+    UNION ALL
+    (
+      SELECT *
+      FROM holdfast.archive AS archive
+      WHERE strategy.is_by_state
+        AND archive.ns = :ns
+        AND archive.lane || '' = input.lane
+        AND archive.state = input.state
+        AND archive.state <> 'completed'
+        AND archive.seq < input.before
+        AND archive.seq >= input.floor
+        AND (input.type IS NULL OR archive.type = input.type)
+      ORDER BY archive.seq DESC
+      LIMIT input."limit"
+    )
+  ) AS archive
+) AS page
+
+-- name: archive_list_state
+-- Lists one page of cancelled or dead-lettered jobs from all queues, newest first. The redundant test against
+-- `completed` lets the planner use the partial index of unsuccessful jobs.
+--! reversible
+--! rows: before bigint, type text, limit bigint, state text, floor bigint
+SELECT page.*
+FROM unnest(:rows) AS input (before, type, "limit", state, floor)
+CROSS JOIN LATERAL (
+  --@include select_archived,
+    E'\\x' AS payload, NULL::text AS output
+  FROM holdfast.archive AS archive
+  WHERE archive.ns = :ns
+    AND archive.state = input.state
+    AND archive.state <> 'completed'
+    AND archive.seq < input.before
+    AND archive.seq >= input.floor
+    AND (input.type IS NULL OR archive.type = input.type)
+  ORDER BY archive.seq DESC
+  LIMIT input."limit"
+) AS page
+
+-- name: archive_scan
+-- Reads one page in index order, which bounds the work even if few records match the caller's filter. For `completed`,
+-- it reads all states of the queue, since most records are completed. For any other state, it reads all queues.
+--! args: queue text, state text, after bigint, limit bigint
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+scanned AS (
+  (
+    SELECT seq, id, lane, state, token, finished_at, created_at
+    FROM holdfast.archive
+    WHERE :state = 'completed' AND ns = :ns AND lane = :queue AND seq > :after
+    ORDER BY seq
+    LIMIT :limit
+  )
+  UNION ALL
+  (
+    SELECT seq, id, lane, state, token, finished_at, created_at
+    FROM holdfast.archive
+    WHERE :state <> 'completed'
+      AND ns = :ns
+      AND state = :state
+      AND state <> 'completed'
+      AND seq > :after
+    ORDER BY seq
+    LIMIT :limit
+  )
+)
+SELECT seq, id, lane, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueued_ms
+FROM scanned, clock
+ORDER BY seq
+
+-- name: archive_queues
+-- Lists the queues that have archived jobs, using the small counter table.
+SELECT lane
+FROM holdfast.counter
+WHERE ns = :ns
+GROUP BY lane
+HAVING sum(jobs) > 0
+ORDER BY lane
+
+-- name: archive_clear_token
+-- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.
+--! rows: id text, token text
+UPDATE holdfast.archive AS archive
+SET token = NULL
+FROM unnest(:rows) AS input (id, token)
+WHERE archive.token = input.token
+  --@include record_by_id
+
+-- name: archive_remove
+-- Deletes archived jobs, decrements the counters and frees the jobs' idempotency keys.
+--! rows: id text
+WITH deleted AS (
+  DELETE FROM holdfast.archive AS archive
+  USING unnest(:id) WITH ORDINALITY AS input (id, i)
+  WHERE archive.state <> ''
+    --@include record_by_id
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key, input.i
+),
+--@include orphan_chunks,
+--@include delete_chunks,
+--@include uncount_archived
+SELECT i, 0 AS now
+FROM deleted
+
+-- name: archive_prune
+-- Deletes expired records from `archive_undated` and `archive_rest`. Daily partitions are dropped whole instead. The
+-- `to_regclass` check avoids a scan of `archive_rest` when `archive_undated` does not exist.
+--! args: limit bigint
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+deleted_undated AS (
+  DELETE FROM holdfast.archive AS archive
+  WHERE to_regclass('holdfast.archive_undated') IS NOT NULL
+    AND archive.expiry_day = -1
+    AND archive.ctid = ANY (ARRAY(
+      SELECT expired.ctid
+      FROM holdfast.archive AS expired
+      WHERE to_regclass('holdfast.archive_undated') IS NOT NULL
+        AND expired.expiry_day = -1
+        AND expired.ns = :ns
+        AND expired.keep_until <= (SELECT now FROM clock)
+      ORDER BY expired.keep_until
+      LIMIT :limit
+      FOR UPDATE SKIP LOCKED
+    ))
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+),
+deleted_rest AS (
+  DELETE FROM holdfast.archive_rest AS archive
+  WHERE archive.ctid = ANY (ARRAY(
+    SELECT expired.ctid
+    FROM holdfast.archive_rest AS expired
+    WHERE expired.ns = :ns
+      AND expired.keep_until <= (SELECT now FROM clock)
+    ORDER BY expired.keep_until
+    LIMIT :limit - (SELECT count(*) FROM deleted_undated)
+    FOR UPDATE SKIP LOCKED
+  ))
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+),
+deleted AS (
+  SELECT *
+  FROM deleted_undated
+  UNION ALL
+  SELECT *
+  FROM deleted_rest
+),
+--@include orphan_chunks,
+--@include delete_chunks,
+--@include uncount_archived
+SELECT 1
+FROM deleted
+
+-- name: archive_surplus
+-- Returns the sequence number of the newest archived job that is over the retention count of its queue and state. The
+-- counters avoid the scan if the count is not exceeded.
+--! args: queue text, state text, count bigint
+SELECT archived.seq
+FROM holdfast.archive AS archived
+WHERE archived.ns = :ns
+  AND archived.lane = :queue
+  AND archived.state = :state
+  AND (
+    SELECT sum(jobs)
+    FROM holdfast.counter
+    WHERE ns = :ns AND lane = :queue AND state = :state
+  ) > :count
+ORDER BY archived.seq DESC
+LIMIT 1 OFFSET :count
+
+-- name: archive_trim
+-- Deletes the archived jobs that are over the retention count, up to sequence number `last`. Concurrent runs are safe,
+-- because each deletes only jobs older than all retained ones.
+--! args: queue text, state text, last bigint, limit bigint, after bigint
+-- A pinned parent is a job that is retained for its children. It is not deleted here, but its next retention check
+-- (`look_at`) is made due.
+WITH expired_parents AS (
+  UPDATE holdfast.parent AS parent
+  SET keep_until = clock.now, look_at = clock.now
+  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS clock
+  CROSS JOIN LATERAL (
+    SELECT pinned.id
+    FROM holdfast.parent AS pinned
+    WHERE pinned.ns = :ns
+      AND pinned.lane = :queue
+      AND pinned.state = :state
+      AND pinned.seq <= :last
+      AND (pinned.keep_until IS NULL OR pinned.keep_until > clock.now)
+    ORDER BY pinned.seq
+    LIMIT :limit
+  ) AS input
+  WHERE true
+    --@include parent_by_id
+),
+picked AS MATERIALIZED (
+  SELECT surplus.ns, surplus.lane, surplus.seq
+  FROM holdfast.archive AS surplus
+  WHERE surplus.ns = :ns
+    AND surplus.lane = :queue
+    AND surplus.state = :state
+    AND surplus.seq > :after
+    AND surplus.seq <= :last
+    AND (
+      SELECT parent.seq
+      FROM holdfast.parent AS parent
+      WHERE parent.ns = :ns
+        AND parent.lane = :queue
+        AND parent.state = :state
+        AND parent.seq = surplus.seq
+      LIMIT 1
+    ) IS NULL
+  ORDER BY surplus.seq
+  LIMIT :limit
+  FOR UPDATE SKIP LOCKED
+),
+deleted AS (
+  DELETE FROM holdfast.archive AS archive
+  USING picked
+  WHERE archive.ns = ANY (ARRAY[picked.ns]) AND archive.lane = picked.lane AND archive.seq = picked.seq
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+),
+--@include orphan_chunks,
+--@include delete_chunks,
+--@include uncount_archived
+SELECT seq
+FROM deleted
+
+-- name: output_drop
+-- Clears the outputs whose retention (`output_until`) has expired. The archived jobs remain.
+--! args: limit bigint
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+UPDATE holdfast.archive AS archive
+SET
+  output = NULL,
+  output_bytes = NULL,
+  output_until = NULL
+FROM (
+  SELECT expired.id
+  FROM holdfast.archive AS expired
+  WHERE expired.ns = :ns
+    AND expired.output_until <= (SELECT now FROM clock)
+  ORDER BY expired.output_until
+  LIMIT :limit
+) AS input
+WHERE archive.output_until + 0 IS NOT NULL
+  --@include record_by_id
+RETURNING 1
+
+-- fragment: archived_queues
+-- The queues that have archived jobs, followed by a NULL row. It skips from queue to queue, with one index lookup each.
+WITH RECURSIVE queues AS (
+  (
+    SELECT lane
+    FROM holdfast.archive
+    WHERE ns = :ns
+    ORDER BY lane
+    LIMIT 1
+  )
+  UNION ALL
+  SELECT (
+    SELECT archive.lane
+    FROM holdfast.archive AS archive
+    WHERE archive.ns = :ns AND archive.lane > queues.lane
+    ORDER BY archive.lane
+    LIMIT 1
+  )
+  FROM queues
+  WHERE queues.lane IS NOT NULL
+)
+
+-- fragment: uncount_archived
+-- Decrements the counters and frees the idempotency keys of the archive records in `deleted`.
+counter_changes AS (
+  INSERT INTO holdfast.counter (ns, lane, state, jobs)
+  SELECT ns, lane, state, -count(*)
+  FROM deleted
+  GROUP BY 1, 2, 3
+),
+freed_keys AS (
+  DELETE FROM holdfast.key AS key
+  USING deleted
+  WHERE key.ns = ANY (ARRAY[deleted.ns])
+    AND key.lane = deleted.lane
+    AND key.key = deleted.idempotency_key
+    AND key.id = deleted.id
+)

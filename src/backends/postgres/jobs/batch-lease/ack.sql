@@ -1,0 +1,175 @@
+-- Completing the members of a batch lease.
+
+-- name: batch_ack (PostgreSQL only)
+-- Like `batch_ack_and_claim`, without the claim.
+--! arrays
+--@include batch_complete_and_archive
+SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/')
+FROM finished
+
+-- name: batch_delete (PostgreSQL only)
+-- Like `batch_delete_and_claim`, without the claim.
+--! arrays
+--@include batch_complete_and_delete
+SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/')
+FROM finished
+
+-- name: batch_ack_and_claim (PostgreSQL only)
+-- Like `job_ack_and_claim`, but also finishes members of batches, and can lease the claimed jobs as a batch.
+--! arrays
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
+--! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint, positions text[]
+--@include batch_complete_and_archive,
+--@include batch_claim_jobs
+--@include ack_and_claim_result
+
+-- name: batch_delete_and_claim (PostgreSQL only)
+-- Like `batch_ack_and_claim`, for completed jobs of which none is retained.
+--! arrays
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
+--! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint, positions text[]
+--@include batch_complete_and_delete,
+--@include batch_claim_jobs
+--@include ack_and_claim_result
+
+-- fragment: batch_complete_and_archive
+-- Finishes completed jobs. It starts a statement, and declares its own parameters.
+--! args: batches text[]
+--! rows: id text, row_token text, batch integer, member integer, keep_ms bigint, duration_ms float, output value
+--! rows: keep_output_ms bigint
+--@include precise_clock,
+--@include fence,
+--@include feed,
+--@include batch_checked,
+--@include batch_acked,
+completion AS (
+  SELECT *
+  FROM unnest(:rows) WITH ORDINALITY AS input (
+    id, row_token, batch, member, keep_ms, duration_ms, output, keep_output_ms, i
+  )
+),
+finished AS (
+  --@include batch_delete_completed
+  -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
+  RETURNING
+    input.keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.ns, job.lane, job.id, job.type,
+    job.created_at, job.run_at, job.deadline_at, job.timeout_ms, job.keep_result_ms, job.priority, job.max_attempts,
+    job.max_attempts_fixed, job.crashes, job.max_crashes, job.cancel_requested, job.recorded, job.trace_id,
+    job.replay_of, job.retry, job.metadata, job.last_failure, job.payload, job.payload_bytes, job.progress,
+    job.progress_bytes, job.left_out, job.line, job.place, job.key_hash, job.concurrency_key, job.own_key,
+    job.deduplication,
+    job.attempts + (input.member IS NOT NULL)::integer AS attempts,
+    coalesce(input.epoch, job.lease_epoch) AS lease_epoch,
+    coalesce(input.started_at, job.started_at) AS started_at,
+    coalesce(input.worker_id, job.worker_id) AS worker_id,
+    coalesce(input.row_token, input.batch_token || input.member::text) AS token,
+    (SELECT now FROM clock), 'completed'::text AS "to", NULL::text AS outcome, NULL::text AS attempt_failure,
+    input.duration_ms, NULL::text AS failure, NULL::text AS failure_if_none, NULL::integer AS new_crashes,
+    NULL::text AS dlq_code, input.output, input.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
+),
+--@include batch_remove_finished,
+--@include archive_finished
+
+-- fragment: batch_complete_and_delete
+-- Finishes completed jobs of which none is retained. It starts a statement, and declares its own parameters.
+--! args: batches text[]
+--! rows: id text, row_token text, batch integer, member integer
+--@include precise_clock,
+--@include fence,
+--@include feed,
+--@include batch_checked,
+--@include batch_acked,
+completion AS (
+  SELECT *
+  FROM unnest(:rows) WITH ORDINALITY AS input (id, row_token, batch, member, i)
+),
+finished AS (
+  --@include batch_delete_completed
+  RETURNING 0 AS keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.ns, job.lane, job.id
+),
+--@include batch_remove_finished,
+--@include free_keys
+
+-- fragment: batch_delete_completed
+-- Deletes the completed jobs in `completion` whose leases are valid. `batch` is a position in `acked_batch`. A member
+-- of a batch is given by its ordinal (`member`), and any other job by `row_token`.
+-- Some jobs are left to job_finish, because handling them here would slow every call: jobs with stored attempts or
+-- logs, jobs with dependencies, replays, all jobs if the feed is enabled, and jobs whose row has just moved.
+DELETE FROM holdfast.job AS job
+USING (
+  SELECT
+    input.*, acked_batch.epoch, acked_batch.started_at, acked_batch.worker_id, acked_batch.token AS batch_token,
+    acked_batch.seqs[input.member + 1] AS seq,
+    coalesce(acked_batch.tids[input.member + 1], (
+      SELECT job.ctid
+      FROM holdfast.job AS job
+      WHERE true
+        --@include by_id
+    )) AS tid
+  FROM acked_batch
+  CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
+  -- All batches are locked before the first job.
+  WHERE (SELECT count(*) FROM acked_batch, batch_checked) > 0 AND NOT EXISTS (SELECT FROM feed)
+  OFFSET 0
+) AS input
+WHERE job.ctid = input.tid
+  AND CASE
+    WHEN input.member IS NULL THEN job.state = 'running'
+      -- @guard postgres-batch-ack-checks-row-token
+      AND job.token = input.row_token
+    ELSE job.id = input.id
+      -- @guard postgres-ack-checks-batch-member
+      AND job.seq = input.seq AND job.lease_epoch < input.epoch
+  END
+  AND NOT job.recorded
+  AND job.linked IS NULL
+  AND job.replay_of IS NULL
+
+-- fragment: batch_remove_finished
+-- Removes the jobs in `finished` from the batches in `acked_batch`, and deletes the batches that are then empty.
+remaining_batch AS MATERIALIZED (
+  SELECT
+    token,
+    CASE
+      WHEN cardinality(array_remove(seqs, 0::bigint)) > (SELECT count(*) FROM finished WHERE batch = number)
+      THEN ARRAY(
+        SELECT CASE WHEN member.seq IN (SELECT seq FROM finished) THEN 0 ELSE member.seq END
+        FROM unnest(seqs) AS member (seq)
+      )
+    END AS seqs
+  FROM acked_batch
+  WHERE epoch IS NOT NULL
+),
+emptied_batch AS (
+  DELETE FROM holdfast.batch_lease AS lease
+  USING remaining_batch
+  WHERE remaining_batch.seqs IS NULL
+    --@include batch_by_token
+),
+reduced_batch AS (
+  UPDATE holdfast.batch_lease AS lease
+  SET seqs = remaining_batch.seqs
+  FROM remaining_batch
+  WHERE remaining_batch.seqs IS NOT NULL
+    --@include batch_by_token
+)
+
+-- fragment: batch_acked
+-- Locks the batches whose members are being acknowledged. The entry '' of `batches` stands for the jobs that are leased
+-- in their own rows. `|| '{}'` decodes an array once instead of once per member.
+acked_batch AS MATERIALIZED (
+  SELECT
+    input.number, input.token, lease.epoch, lease.started_at, lease.worker_id, lease.seqs || '{}' AS seqs,
+    lease.tids || '{}' AS tids
+  FROM unnest(:batches) WITH ORDINALITY AS input (token, number)
+  LEFT JOIN LATERAL (
+    SELECT *
+    FROM holdfast.batch_lease AS lease
+    WHERE lease.ns = :ns AND lease.token = input.token
+    FOR UPDATE
+  ) AS lease ON true
+)
+
+-- fragment: batch_by_token
+-- Forces one primary key lookup per batch (see by_id).
+AND lease.ns = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token

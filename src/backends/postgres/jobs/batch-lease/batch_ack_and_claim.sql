@@ -1,7 +1,0 @@
--- Like `job_ack_and_claim`, but also finishes members of batches, and can lease the claimed jobs as a batch.
---! arrays
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint, positions text[]
---@include batch_complete_and_archive,
---@include batch_claim_jobs
---@include ack_and_claim_result

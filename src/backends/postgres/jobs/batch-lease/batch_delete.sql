@@ -1,5 +1,0 @@
--- Like `batch_delete_and_claim`, without the claim.
---! arrays
---@include batch_complete_and_delete
-SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/')
-FROM finished

@@ -1,7 +1,0 @@
--- Like `batch_ack_and_claim`, for completed jobs of which none is retained.
---! arrays
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint, positions text[]
---@include batch_complete_and_delete,
---@include batch_claim_jobs
---@include ack_and_claim_result

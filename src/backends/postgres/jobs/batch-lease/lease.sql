@@ -1,0 +1,73 @@
+-- Reading batch leases, and spilling them: turning a batch lease into one lease per job.
+
+-- name: batch_spill (PostgreSQL only)
+-- Spills members of batches. The batches are locked in the order of the input.
+-- The fence comes first. A transaction that finishes the job needs it later, and a new limit takes it before it spills.
+--! rows: batch text, ordinal integer
+WITH
+--@include fence
+SELECT holdfast.batch_lease_spill(:ns, batch, ordinals)
+FROM (
+  SELECT batch, array_agg(ordinal) AS ordinals
+  FROM unnest(:rows) WITH ORDINALITY AS input (batch, ordinal, i)
+  WHERE NOT EXISTS (SELECT FROM fence)
+  GROUP BY batch
+  ORDER BY min(i)
+) AS wanted
+
+-- name: batch_spill_expired (PostgreSQL only)
+-- Spills the batches whose leases have expired, so that the reaper finds their jobs.
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+SELECT holdfast.batch_lease_spill(:ns, token, NULL)
+FROM (
+  SELECT token
+  FROM clock, holdfast.batch_leases(:ns)
+  WHERE expires_at <= clock.now
+  ORDER BY epoch, token
+) AS expired
+
+-- name: batch_spill_worker (PostgreSQL only)
+-- Spills the batches of a worker, so that a resent claim finds the jobs that it has already leased.
+--! args: worker_id text
+SELECT holdfast.batch_lease_spill(:ns, token, NULL)
+FROM (
+  SELECT token
+  FROM holdfast.batch_leases(:ns)
+  WHERE worker_id = :worker_id
+  ORDER BY epoch, token
+) AS held
+
+-- name: batch_touch (PostgreSQL only)
+-- Makes the guard trigger write a member's lease into its row. It runs in the application's transaction, which must not
+-- lock the batch: that would block the acks of the other members.
+--! args: id text
+WITH touched AS (
+  UPDATE holdfast.job AS job
+  SET state = job.state
+  WHERE job.ns = :ns AND job.id = :id AND job.state || '' = 'queued'
+)
+SELECT 1 AS written
+
+-- fragment: batch_lease_of_job
+-- Joins the batch lease of `job`, if it has one. Its columns replace those of the job's row.
+LEFT JOIN LATERAL (
+  SELECT
+    'running'::text COLLATE "C" AS batch_state, job.attempts + 1 AS batch_attempts, lease.epoch AS batch_epoch,
+    lease.worker_id AS batch_worker_id, lease.started_at AS batch_started_at, lease.expires_at AS batch_expires_at,
+    lease.token || (array_position(lease.seqs, job.seq) - 1) AS batch_token
+  FROM holdfast.batch_leases(:ns) AS lease
+  WHERE (job.state = 'queued' AND job.seq IN (SELECT unnest(seqs) FROM holdfast.batch_leases(:ns))) IS TRUE
+    AND lease.epoch > job.lease_epoch
+    AND job.seq = ANY (lease.seqs)
+  LIMIT 1
+) AS batch_lease ON true
+
+-- fragment: batch_leased_jobs
+-- The jobs that are running under a batch lease.
+batch_leased AS MATERIALIZED (
+  SELECT job.seq, job.lane
+  FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS input
+  JOIN holdfast.job AS job ON input.seq <> 0
+    AND job.lease_epoch < input.epoch
+    --@include by_seq
+)

@@ -1,0 +1,379 @@
+-- Claiming ready jobs for a worker.
+
+-- name: job_claim (PostgreSQL only)
+-- Claims ready jobs. If a job is due or past its deadline, it claims nothing and reports that, unless `force` is set.
+-- `claim-result.ts` reads the result by position.
+--! arrays
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
+--! args: types text[], bytes bigint
+--@include precise_clock,
+--@include fence,
+--@include batch_checked,
+--@include claim
+--@include claim_result
+
+-- name: job_ack_and_claim (PostgreSQL only)
+-- Finishes completed jobs and claims ready ones in a single statement and commit. `claim-result.ts` reads the result by
+-- position. Some jobs are left to job_finish, because handling them here would slow every call: jobs with stored
+-- attempts or logs, jobs with dependencies, replays, and all jobs if the feed is enabled.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
+--! arrays
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
+--! args: types text[], bytes bigint
+--! rows: id text, token text, keep_ms bigint, duration_ms float, output value, keep_output_ms bigint
+--@include precise_clock,
+--@include fence,
+--@include feed,
+--@include batch_checked,
+finished AS (
+  DELETE FROM holdfast.job AS job
+  USING clock, unnest(:rows) WITH ORDINALITY AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
+  WHERE job.state || '' = 'running'
+    -- @guard postgres-ack-checks-token
+    AND job.token = input.token
+    AND NOT job.recorded
+    AND job.linked IS NULL
+    AND job.replay_of IS NULL
+    AND NOT EXISTS (SELECT FROM feed)
+    --@include by_id
+  -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
+  RETURNING
+    input.keep_ms, input.i, job.*, clock.now, 'completed'::text AS "to", NULL::text AS outcome,
+    NULL::text AS attempt_failure, input.duration_ms, NULL::text AS failure, NULL::text AS failure_if_none,
+    NULL::integer AS new_crashes, NULL::text AS dlq_code, input.output, input.keep_output_ms, 1 AS keeps_token,
+    NULL::json AS steps
+),
+--@include archive_finished,
+--@include claim
+--@include ack_and_claim_result
+
+-- name: job_claim_shared (PostgreSQL only)
+-- Claims from a queue that workers with different handlers share. The result has the same columns as `job_claim`. In
+-- its summary row, `mixed` means that jobs were parked for other workers, and `isBlocked` that nothing was claimed
+-- because the queue needs the general claim.
+--
+-- The function sees jobs that became ready while it waited for its lock, but this statement does not. Those jobs are
+-- left for the next claim.
+--! arrays
+--! args: queue text, limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[]
+--! args: bytes bigint
+--@include precise_clock,
+--@include batch_checked,
+selected AS MATERIALIZED (
+  SELECT *
+  FROM holdfast.shared_queue_pick(:ns, :queue, :types, (SELECT :limit FROM batch_checked), :bytes)
+),
+--@include lease_selected
+--@include claimed_jobs
+UNION ALL
+SELECT
+  2 AS kind, NULL, NULL, NULL, NULL, CASE WHEN has_parked THEN :queue END, NULL, is_refused::integer,
+  (has_more OR (SELECT count(*) FROM claimed) < cardinality(seqs))::integer,
+  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, clock.now
+FROM clock, selected
+
+-- name: job_claim_selected (PostgreSQL only)
+-- Leases the jobs that a claim has already selected under their queue's limits. The result has the same columns as
+-- `job_claim`, and is read by position.
+--! arrays
+--! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
+--@include precise_clock,
+--@include batch_checked,
+selected AS (SELECT :seqs AS seqs),
+--@include lease_selected
+--@include claimed_jobs
+
+-- fragment: precise_clock
+-- Reads the store's time once, in milliseconds (`now`) and in microseconds (`now_us`).
+WITH clock AS MATERIALIZED (
+  SELECT us / 1000 AS now, us AS now_us
+  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
+)
+
+-- fragment: fence
+-- Takes a table lock that conflicts with `queue_fence`, so that neither overlaps the other. No queue has an empty name,
+-- so no row is locked.
+fence AS MATERIALIZED (
+  SELECT 1
+  FROM holdfast.lane AS policy
+  WHERE policy.ns = :ns AND policy.lane = ''
+  FOR KEY SHARE
+)
+
+-- fragment: claim
+-- The body of a claim. It selects and locks ready jobs, and leases them in their own rows. `picked` is materialized so
+-- that the limit holds under any plan. `bytes_before` is the payload size of the preceding jobs, which is compared with
+-- the byte limit.
+--@include claimable_queues,
+-- This claim takes no claim lock, adds no batch and reports no position. The shared includes need these placeholders.
+claim_lock AS NOT MATERIALIZED (SELECT 'free' AS result, 0 AS waited_ms),
+new_batch AS (SELECT NULL::text AS token, NULL::text AS member_list),
+last_taken AS NOT MATERIALIZED (SELECT NULL::text AS scan_position),
+--@include batch_open,
+picked AS MATERIALIZED (
+  SELECT
+    ready.seq, ready.type, claimable_queue.lane,
+    sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before
+  FROM claimable_queue
+  CROSS JOIN LATERAL (
+    SELECT job.seq, job.type, coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
+    FROM holdfast.job AS job
+    WHERE job.ns = :ns
+      AND job.lane = claimable_queue.lane
+      AND job.state = 'queued'
+      AND NOT job.parked
+      --@include batch_skip_members
+    ORDER BY job.priority DESC, job.run_at, job.seq
+    LIMIT :limit
+    FOR UPDATE SKIP LOCKED
+  ) AS ready
+  WHERE NOT (SELECT is_blocked FROM status)
+  LIMIT :limit
+),
+--@include take_picked,
+selected AS (SELECT ARRAY(SELECT seq FROM taken) AS seqs),
+--@include lease_selected
+
+-- fragment: claimable_queues
+-- The start of a claim, included after `clock` and `fence`. It finds the queues to claim from, and checks whether due
+-- or expired jobs must be handled first.
+-- The requested queues that are paused or limited. A parked job is ready, but waits outside the main index until its
+-- concurrency key is below its limit. `is_separate` marks a queue that this statement cannot claim from.
+policy AS MATERIALIZED (
+  SELECT
+    policy.lane, policy.paused, policy.pause_until, policy.by_key, limits.are_set AS has_limits,
+    NOT policy.paused
+      AND (
+        NOT limits.are_set
+        OR (
+          SELECT job.seq
+          FROM holdfast.job AS job
+          WHERE job.ns = :ns
+            AND job.lane = policy.lane
+            AND job.state = 'queued'
+            AND NOT job.parked
+          ORDER BY job.priority DESC, job.run_at, job.seq
+          LIMIT 1
+        ) IS NOT NULL
+        OR (
+          SELECT job.concurrency_key
+          FROM holdfast.job AS job
+          WHERE job.ns = :ns
+            AND job.lane = policy.lane
+            AND job.state = 'queued'
+            AND job.parked
+          ORDER BY job.concurrency_key
+          LIMIT 1
+        ) IS NOT NULL
+      ) AS is_separate
+  FROM holdfast.lane AS policy, LATERAL (
+    SELECT num_nonnulls(policy.max_in_flight, policy.rate_limit, policy.max_per_key) > 0 AS are_set
+  ) AS limits
+  WHERE policy.ns = :ns
+    AND policy.lane = ANY (:queues)
+    AND (policy.paused OR policy.limited)
+    AND NOT EXISTS (SELECT FROM fence)
+),
+unpaused AS MATERIALIZED (
+  SELECT input.lane, input.i
+  FROM unnest(:queues) WITH ORDINALITY AS input (lane, i)
+  WHERE input.lane NOT IN (SELECT policy.lane FROM policy WHERE policy.paused)
+),
+-- A queue with parked jobs, or with ready jobs under a limit, needs a separate claim (`claimLimited`). To preserve the
+-- queue order, this statement skips the first such queue and all queues after it.
+claimable_queue AS MATERIALIZED (
+  SELECT unpaused.lane
+  FROM unpaused
+  WHERE unpaused.lane NOT IN (SELECT policy.lane FROM policy)
+    AND (
+      unpaused.i > (
+        SELECT unpaused.i
+        FROM unpaused
+        WHERE unpaused.lane IN (SELECT policy.lane FROM policy WHERE policy.is_separate) IS TRUE
+        LIMIT 1
+      )
+    ) IS NOT TRUE
+),
+-- The end of a timed pause counts as a due time. The caller then resumes the queue and claims again.
+next_times AS MATERIALIZED (
+  SELECT
+    least(
+      (
+        SELECT min(policy.pause_until)
+        FROM policy
+        WHERE policy.paused
+      ),
+      (
+        SELECT min(earliest.run_at)
+        FROM unpaused
+        CROSS JOIN LATERAL (
+          SELECT job.run_at
+          FROM holdfast.job AS job
+          WHERE job.ns = :ns AND job.lane = unpaused.lane AND job.state IN ('scheduled', 'retry_wait')
+          ORDER BY job.run_at
+          LIMIT 1
+        ) AS earliest
+      )
+    ) AS due_at,
+    (
+      SELECT min(earliest.deadline_at)
+      FROM unpaused
+      CROSS JOIN LATERAL (
+        SELECT job.deadline_at
+        FROM holdfast.job AS job
+        WHERE job.ns = :ns
+          AND job.lane = unpaused.lane
+          AND job.deadline_at IS NOT NULL
+          AND job.state <> 'running'
+        ORDER BY job.deadline_at
+        LIMIT 1
+      ) AS earliest
+    ) AS next_deadline_at
+),
+status AS MATERIALIZED (
+  SELECT
+    clock.now, next_times.due_at,
+    :force = 0 AND (least(next_times.due_at, next_times.next_deadline_at) <= clock.now) IS TRUE AS is_blocked,
+    --@include dead_rows_read
+    AS dead_rows_before
+  FROM clock, next_times
+)
+
+-- fragment: take_picked
+-- Selects the jobs in `picked` that the claim may lease.
+-- `other_types_queue` is the first queue with job types that this worker cannot handle.
+-- An element of `types` is a type, or a queue and a type with a newline between them.
+picked_total AS MATERIALIZED (
+  SELECT
+    count(*) AS jobs, max(bytes_before) AS bytes_before_last,
+    (array_agg(lane) FILTER (WHERE type <> ALL (:types) AND lane || chr(10) || type <> ALL (:types)))[1]
+    AS other_types_queue,
+    --@include dead_rows_read
+    AS dead_rows_after
+  FROM picked
+),
+--@include batch_late_members,
+taken AS NOT MATERIALIZED (
+  SELECT *
+  FROM picked
+  WHERE (:types IS NULL OR type = ANY (:types) OR lane || chr(10) || type = ANY (:types))
+    AND (:bytes IS NULL OR bytes_before < :bytes)
+    -- @guard postgres-claim-rechecks-batches
+    AND seq NOT IN (SELECT seq FROM late_member)
+)
+
+-- fragment: lease_selected
+-- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic (`line`).
+-- The lease token is `epoch:worker:nonce.ordinal`. `|| ''` stops the planner from scanning the index of all ready jobs.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+claimed AS (
+  UPDATE holdfast.job AS job
+  SET
+    state = 'running',
+    parked = job.line IS NOT NULL,
+    own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
+    concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END,
+    attempts = job.attempts + 1,
+    worker_id = :worker_id,
+    started_at = clock.now,
+    updated_at = clock.now,
+    lease_expires_at = clock.now + :lease_ms,
+    lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
+    token = greatest(job.lease_epoch + 1, clock.now_us)
+      || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
+  FROM clock, unnest((SELECT seqs FROM selected)) WITH ORDINALITY AS input (seq, i)
+  WHERE EXISTS (SELECT FROM batch_checked)
+    AND job.state || '' = 'queued'
+    --@include by_seq
+  RETURNING
+    job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes,
+    retry, timeout_ms, deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded,
+    concurrency_key, own_key, input.i - 1 + :ordinal AS ordinal
+)
+
+-- fragment: claimed_jobs
+-- The claimed jobs, as rows of kind 1. `claim-result.ts` reads the columns by position. A binary payload is returned as
+-- hex.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+SELECT
+  1 AS kind, claimed.ordinal AS i, seq, id, type, lane,
+  CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
+  attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
+  metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded::integer,
+  CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key,
+  clock.now
+FROM clock, claimed
+
+-- fragment: claim_result
+-- Returns the claimed jobs, followed by one summary row that reuses their columns for:
+-- - the queues that have limits, and the queues that need a separate claim
+-- - the first queue with job types that this worker cannot handle
+-- - the queues that need a separate claim only because workers with different handlers share them
+-- - the members and the token of the new batch
+-- - what blocked the claim: due or expired jobs (1), or the claim lock (2)
+-- - the number of dead rows that the claim read, and the position of its last job
+-- - whether more jobs are ready, and when the next job is due
+-- `SUMMARY_COLUMN` in claim-result.ts gives the position of each.
+--@include claimed_jobs
+UNION ALL
+SELECT
+  2 AS kind, NULL, NULL,
+  array_to_string(
+    ARRAY(
+      SELECT policy.lane
+      FROM policy
+      WHERE policy.has_limits AND NOT policy.paused
+    ),
+    '/'
+  ),
+  array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.is_separate), '/'),
+  picked_total.other_types_queue,
+  array_to_string(ARRAY(SELECT lane FROM policy WHERE is_separate AND NOT (has_limits OR by_key)), '/'),
+  CASE WHEN claim_lock.result = 'timeout' THEN 2 ELSE status.is_blocked::integer END,
+  (
+    (picked_total.bytes_before_last >= :bytes) IS TRUE
+    OR claim_lock.result = 'timeout'
+    OR EXISTS (SELECT FROM late_member) AND (SELECT bool_or(seq IN (SELECT seq FROM late_member)) FROM picked) IS TRUE
+    OR picked_total.jobs >= :limit
+      AND EXISTS (
+        SELECT 1
+        FROM claimable_queue
+        CROSS JOIN LATERAL (
+          SELECT job.seq
+          FROM holdfast.job AS job
+          WHERE job.ns = :ns
+            AND job.lane = claimable_queue.lane
+            AND job.state = 'queued'
+            AND NOT job.parked
+            AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))
+            --@include batch_skip_members
+          -- Scan from the end of the queue, where the first row is likely to be unclaimed.
+          ORDER BY job.priority, job.run_at DESC, job.seq DESC
+          LIMIT 1
+        ) AS ready
+      )
+  )::integer,
+  NULL, NULL, NULL, (SELECT member_list FROM new_batch), picked_total.dead_rows_after - status.dead_rows_before, NULL,
+  NULL, last_taken.scan_position, NULL,
+  status.due_at - claim_lock.waited_ms, (SELECT token FROM new_batch), NULL, NULL, NULL, status.now
+FROM status, picked_total, claim_lock, last_taken
+
+-- fragment: ack_and_claim_result
+-- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
+-- claim: the delete may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
+SELECT
+  0 AS kind, NULL, NULL, string_agg(finished.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
+  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
+FROM finished
+UNION ALL
+--@include claim_result
+
+-- fragment: dead_rows_read
+-- The number of entries of the ready index that this session has read without finding a visible row. The server resets
+-- this counter between transactions, so only the difference within one statement is meaningful.
+(
+  pg_stat_get_xact_tuples_returned('holdfast.job_ready'::regclass)
+  - pg_stat_get_xact_tuples_fetched('holdfast.job_ready'::regclass)
+)

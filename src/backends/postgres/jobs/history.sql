@@ -1,0 +1,199 @@
+-- The progress, logs and attempts of jobs.
+
+-- name: job_update
+-- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.
+-- `room` is the number of old lines to keep, and `first_number` is the number of the first new line.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
+--! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
+WITH updated AS (
+  UPDATE holdfast.job AS job
+  SET
+    progress = CASE
+      WHEN input.progress IS NULL THEN job.progress
+      WHEN left(input.progress, 2) <> E'\\x' THEN input.progress::json
+    END,
+    progress_bytes = CASE
+      WHEN input.progress IS NULL THEN job.progress_bytes
+      WHEN left(input.progress, 2) = E'\\x' THEN decode(substr(input.progress, 3), 'hex')
+    END,
+    recorded = job.recorded OR input.has_lines <> 0
+  FROM unnest(:rows) WITH ORDINALITY AS input (id, token, progress, has_lines, first_number, room, i)
+  WHERE job.state || '' = 'running'
+    -- @guard postgres-job-update-checks-token
+    AND job.token = input.token
+    --@include by_id
+  RETURNING job.seq, job.lease_epoch, input.has_lines, input.first_number, input.room, input.i
+),
+trimmed AS (
+  DELETE FROM holdfast.job_log AS log
+  USING updated
+  CROSS JOIN LATERAL (
+    SELECT stored.lease_epoch, stored.number
+    FROM holdfast.job_log AS stored
+    WHERE stored.job_seq = updated.seq
+      AND NOT (stored.lease_epoch = updated.lease_epoch AND stored.number >= updated.first_number)
+    ORDER BY stored.lease_epoch DESC, stored.number DESC
+    LIMIT 1 OFFSET updated.room
+  ) AS cutoff
+  WHERE updated.has_lines <> 0
+    AND log.job_seq = ANY (ARRAY[updated.seq])
+    AND (log.lease_epoch, log.number) <= (cutoff.lease_epoch, cutoff.number)
+)
+SELECT i, 0 AS now
+FROM updated
+
+-- name: job_progress
+-- Returns the progress of a live or archived job, or no row if it has reported none.
+--! rows: id text
+SELECT
+  job.id,
+  CASE
+    WHEN job.progress_bytes IS NULL THEN job.progress::text
+    ELSE E'\\x' || encode(job.progress_bytes, 'hex')
+  END AS progress
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)
+  --@include by_id
+UNION ALL
+SELECT
+  archived.id,
+  CASE
+    WHEN archived.progress_bytes IS NULL THEN archived.progress::text
+    ELSE E'\\x' || encode(archived.progress_bytes, 'hex')
+  END
+FROM unnest(:id) AS input (id)
+CROSS JOIN LATERAL (
+  SELECT archive.id, archive.progress, archive.progress_bytes
+  FROM holdfast.archive AS archive
+  WHERE archive.ns + 0 = :ns AND archive.id = input.id
+  LIMIT 1
+) AS archived
+WHERE archived.progress IS NOT NULL OR archived.progress_bytes IS NOT NULL
+
+-- name: log_add
+-- Appends log lines. It locks the job's row so that a concurrent finish cannot miss them. A line whose number is not
+-- above the lease's last line is skipped, because it is already stored or was trimmed.
+--! rows: id text, token text, number integer, line text
+INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line)
+SELECT job.seq, job.lease_epoch, input.number, input.line
+FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, line, i)
+JOIN holdfast.job AS job ON job.state || '' = 'running'
+  AND job.token = input.token
+  --@include by_id
+WHERE NOT EXISTS (
+  SELECT 1
+  FROM holdfast.job_log AS log
+  WHERE log.job_seq = ANY (ARRAY[job.seq])
+    AND log.lease_epoch = job.lease_epoch
+    AND log.number > input.number
+)
+FOR KEY SHARE OF job
+ON CONFLICT DO NOTHING
+
+-- name: log_list
+-- Lists one page of a job's log lines, starting after the given lease epoch and line number.
+--! args: id text, lease_epoch bigint, number integer, limit bigint
+SELECT :id AS id, lease_epoch, number, line
+FROM (
+  SELECT log.lease_epoch, log.number, log.line
+  FROM holdfast.job AS job
+  JOIN holdfast.job_log AS log ON log.job_seq = ANY (ARRAY[job.seq])
+  WHERE job.ns = :ns AND job.id = :id
+  UNION ALL
+  SELECT log.lease_epoch, log.number, log.line
+  FROM holdfast.archive AS archive
+  CROSS JOIN LATERAL json_to_recordset(archive.log) AS log (lease_epoch bigint, number integer, line text)
+  WHERE archive.ns + 0 = :ns AND archive.id = :id AND archive.log IS NOT NULL
+) AS log
+WHERE (lease_epoch + 0, number) > (:lease_epoch, :number)
+ORDER BY lease_epoch, number
+LIMIT :limit
+
+-- name: attempt_list
+-- Lists the attempts of jobs. An archived history is escaped again before it is parsed, because the server decodes
+-- every string and rejects NUL characters and lone surrogates. `\\b` represents a backslash, and `\\u` the start of a
+-- Unicode escape.
+--! rows: id text
+SELECT
+  job.id, attempt.attempt, attempt.outcome, attempt.worker_id, attempt.lease_epoch, attempt.started_at,
+  attempt.finished_at, attempt.duration_ms, attempt.failure::text
+FROM
+  --@include jobs_by_id
+JOIN holdfast.attempt AS attempt ON attempt.job_seq = ANY (ARRAY[job.seq])
+UNION ALL
+SELECT
+  archive.id, attempt.attempt, attempt.outcome, attempt.worker_id, attempt.lease_epoch, attempt.started_at,
+  attempt.finished_at, attempt.duration_ms,
+  replace(replace(attempt.failure::text, E'\\\\u', E'\\u'), E'\\\\b', E'\\\\')
+FROM holdfast.archive AS archive
+CROSS JOIN LATERAL json_to_recordset(
+  replace(replace(archive.history::text, E'\\\\', E'\\\\b'), E'\\u', E'\\\\u')::json
+) AS attempt (
+  attempt integer, outcome text, worker_id text, lease_epoch bigint, started_at bigint, finished_at bigint,
+  duration_ms float8, failure json
+)
+WHERE archive.ns + 0 = :ns AND archive.id = ANY (:id)
+ORDER BY 1, 5
+
+-- name: attempt_last
+-- Reads the running or completing attempt, which is stored in the job's own row. `left_out` counts the attempts that
+-- `attempt_trim` deleted.
+--! rows: id text
+SELECT
+  id, coalesce(batch_state, state) AS state, coalesce(batch_attempts, attempts) AS attempt,
+  coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
+  coalesce(batch_started_at, started_at) AS started_at, coalesce(batch_started_at, updated_at) AS updated_at,
+  NULL::bigint AS finished_at, NULL::float8 AS duration_ms, left_out
+FROM
+  --@include jobs_by_id
+--@include batch_lease_of_job
+UNION ALL
+SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, left_out
+FROM holdfast.archive
+WHERE ns + 0 = :ns AND id = ANY (:id)
+
+-- name: attempt_trim
+-- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
+-- `left_out`. That is usually one row, but an earlier release may have stored more. A locked job is skipped until its
+-- next attempt.
+--! args: first bigint, newest bigint
+--! rows: id text
+WITH locked AS MATERIALIZED (
+  SELECT
+    job.seq,
+    (
+      SELECT attempt.lease_epoch
+      FROM holdfast.attempt AS attempt
+      WHERE attempt.job_seq = ANY (ARRAY[job.seq])
+      ORDER BY attempt.lease_epoch
+      LIMIT 1 OFFSET :first - 1
+    ) AS first_epoch,
+    (
+      SELECT attempt.lease_epoch
+      FROM holdfast.attempt AS attempt
+      WHERE attempt.job_seq = ANY (ARRAY[job.seq])
+      ORDER BY attempt.lease_epoch DESC
+      LIMIT 1 OFFSET :newest - 1
+    ) AS newest_epoch
+  FROM holdfast.job AS job, unnest(:id) WITH ORDINALITY AS input (id, i)
+  WHERE job.recorded
+    --@include by_id
+  FOR UPDATE OF job SKIP LOCKED
+),
+deleted AS (
+  DELETE FROM holdfast.attempt AS attempt
+  USING locked
+  WHERE attempt.job_seq = ANY (ARRAY[locked.seq])
+    AND attempt.lease_epoch > locked.first_epoch
+    AND attempt.lease_epoch < locked.newest_epoch
+  RETURNING attempt.job_seq
+)
+UPDATE holdfast.job AS job
+SET left_out = coalesce(job.left_out, 0) + input.count
+FROM (
+  SELECT job_seq AS seq, count(*)::integer AS count
+  FROM deleted
+  GROUP BY job_seq
+) AS input
+WHERE job.recorded
+  --@include by_seq

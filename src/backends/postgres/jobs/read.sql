@@ -1,0 +1,270 @@
+-- Reading and listing jobs.
+
+-- name: job_get
+-- Reads a live or archived job in full. `waits` lists the parents that the job is waiting for.
+--! rows: id text
+--@include select_unfinished,
+  CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
+  NULL::text AS output,
+  (
+    SELECT child.waits::text
+    FROM holdfast.child AS child
+    WHERE child.ns + 0 = :ns AND child.id = ANY (ARRAY[job.id])
+  ) AS waits,
+  EXISTS (
+    SELECT FROM holdfast.parent AS parent
+    WHERE parent.ns + 0 = :ns AND parent.id = ANY (ARRAY[job.id])
+  )::integer AS is_parent
+FROM
+  --@include jobs_by_id
+--@include batch_lease_of_job
+UNION ALL
+--@include select_archived,
+  CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
+  CASE WHEN output_bytes IS NULL THEN output::text ELSE E'\\x' || encode(output_bytes, 'hex') END AS output,
+  NULL::text AS waits,
+  EXISTS (
+    SELECT FROM holdfast.parent AS parent
+    WHERE parent.ns + 0 = :ns AND parent.id = ANY (ARRAY[archive.id])
+  )::integer AS is_parent
+FROM holdfast.archive AS archive
+WHERE ns + 0 = :ns AND id = ANY (:id)
+
+-- name: job_find
+-- Returns the state, lease token and cancellation flag of a live or archived job.
+--! rows: id text
+SELECT
+  job.id, coalesce(batch_state, job.state) AS state, coalesce(batch_token, job.token) AS token,
+  job.cancel_requested::integer
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+JOIN holdfast.job AS job ON true
+  --@include by_id
+--@include batch_lease_of_job
+UNION ALL
+SELECT archived.*
+FROM unnest(:id) AS input (id)
+CROSS JOIN LATERAL (
+  SELECT archive.id, archive.state, archive.token, archive.cancel_requested::integer
+  FROM holdfast.archive AS archive
+  WHERE archive.ns + 0 = :ns AND archive.id = input.id
+  LIMIT 1
+) AS archived
+
+-- name: job_list
+-- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
+--! reversible
+--! args: before bigint, type text, queue text, states text, limit bigint, floor bigint
+--@include select_unfinished,
+  E'\\x' AS payload, NULL::text AS output
+FROM holdfast.job AS job
+--@include batch_lease_of_job
+WHERE seq < :before
+  AND seq >= :floor
+  AND ns = :ns
+  AND (:type IS NULL OR type = :type)
+  AND (:queue IS NULL OR lane = :queue)
+  AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: job_list_seqs
+-- Returns a JSON array with the `seq` of each unfinished job in `states` and in the queues from `first` to `last`.
+-- Returns NULL if the limit is reached. Running jobs are always few, so they are not limited. Each branch has an ORDER
+-- BY so that the planner picks that state's index.
+--! args: states text, first text, last text, limit bigint
+WITH
+--@include batch_leased_jobs,
+candidates AS MATERIALIZED (
+  (
+    SELECT seq
+    FROM holdfast.job
+    WHERE :states::jsonb @> '"queued"'
+      AND ns = :ns
+      AND lane BETWEEN :first AND :last
+      AND state = 'queued'
+      AND NOT parked
+    ORDER BY lane, priority DESC
+    LIMIT :limit
+  )
+  UNION ALL
+  (
+    SELECT seq
+    FROM holdfast.job
+    WHERE :states::jsonb @> '"queued"'
+      AND ns = :ns
+      AND lane BETWEEN :first AND :last
+      AND state = 'queued'
+      AND parked
+    ORDER BY lane, concurrency_key
+    LIMIT :limit
+  )
+  UNION ALL
+  SELECT delayed.seq
+  FROM json_array_elements_text(:states::json) AS listed (state)
+  CROSS JOIN LATERAL (
+    SELECT job.seq
+    FROM holdfast.job AS job
+    WHERE job.ns = :ns
+      AND job.state = listed.state
+      AND job.lane BETWEEN :first AND :last
+      AND job.state IN ('scheduled', 'retry_wait')
+    ORDER BY job.lane
+    LIMIT :limit
+  ) AS delayed
+  WHERE listed.state IN ('scheduled', 'retry_wait')
+  UNION ALL
+  (
+    SELECT (
+      SELECT job.seq
+      FROM holdfast.job AS job
+      WHERE job.ns = :ns AND job.id = child.id
+    )
+    FROM holdfast.child AS child
+    WHERE :states::jsonb @> '"waiting"' AND child.ns = :ns AND child.lane BETWEEN :first AND :last
+    ORDER BY child.lane
+    LIMIT :limit
+  )
+  LIMIT :limit
+)
+SELECT CASE
+  WHEN (SELECT count(*) FROM candidates) < :limit THEN array_to_json(ARRAY(
+    SELECT seq
+    FROM candidates
+    WHERE seq IS NOT NULL
+    UNION ALL
+    SELECT seq
+    FROM holdfast.job
+    WHERE :states::jsonb @> '"running"' AND ns = :ns AND state = 'running'
+    UNION ALL
+    SELECT seq
+    FROM batch_leased
+    WHERE :states::jsonb @> '"running"'
+  ))::text
+END AS seqs
+
+-- name: job_list_by_seq
+-- Like `job_list`, but restricted to the JSON array `seqs`.
+--! reversible
+--! args: seqs text, type text, queue text, states text, limit bigint
+--@include select_unfinished,
+  E'\\x' AS payload, NULL::text AS output
+FROM holdfast.job AS job
+--@include batch_lease_of_job
+WHERE seq = ANY (ARRAY(SELECT json_array_elements_text(:seqs::json)::bigint))
+  AND ns + 0 = :ns
+  AND (:type IS NULL OR type = :type)
+  AND (:queue IS NULL OR lane = :queue)
+  AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: job_list_scan_count
+-- Counts the rows that a listing would scan between two `seq` values. Each part uses the same index as the listing.
+-- The three parts are unfinished jobs (if `live` is 1), archived jobs by queue (all queues if `every` is 1), and
+-- archived jobs in `states`.
+--! args: live integer, every integer, states text, queue text, before bigint, floor bigint
+--@include archived_queues
+SELECT
+  (
+    SELECT count(*)
+    FROM holdfast.job
+    WHERE :live = 1 AND seq < :before AND seq >= :floor AND ns + 0 = :ns
+  ) + (
+    SELECT coalesce(sum(totals.jobs), 0)::bigint
+    FROM queues
+    CROSS JOIN LATERAL (
+      SELECT count(*) AS jobs
+      FROM holdfast.archive AS archive
+      WHERE archive.ns = :ns
+        AND archive.lane = queues.lane
+        AND archive.seq < :before
+        AND archive.seq >= :floor
+    ) AS totals
+    WHERE :every = 1 OR queues.lane = :queue
+  ) + (
+    SELECT coalesce(sum(totals.jobs), 0)::bigint
+    FROM json_array_elements_text(:states::json) AS listed (state)
+    CROSS JOIN LATERAL (
+      SELECT count(*) AS jobs
+      FROM holdfast.archive AS archive
+      WHERE archive.ns = :ns
+        AND archive.state = listed.state
+        AND archive.state <> 'completed'
+        AND archive.seq < :before
+        AND archive.seq >= :floor
+    ) AS totals
+    WHERE :queue IS NULL
+  ) AS jobs
+
+-- name: job_scan
+-- Reads one page of unfinished jobs from all queues, oldest first, with their ages.
+--! args: after bigint, limit bigint
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+scanned AS (
+  SELECT seq, id, lane, state, token, created_at
+  FROM holdfast.job
+  WHERE seq > :after AND ns = :ns
+  ORDER BY seq
+  LIMIT :limit
+)
+SELECT seq, id, lane, state, token, clock.now - created_at AS age_ms, clock.now - created_at AS enqueued_ms
+FROM scanned, clock
+ORDER BY seq
+
+-- name: job_position
+-- Counts the jobs ahead of each given job in its queue, up to the limit. A job with a concurrency key or in a topic
+-- (`line`) has no fixed position, and gets no row.
+-- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
+--! rows: id text, limit bigint
+WITH
+--@include batch_leased_jobs
+SELECT
+  job.id,
+  (
+    SELECT count(*)
+    FROM (
+      SELECT other.priority, other.run_at, other.seq
+      FROM holdfast.job AS other
+      WHERE other.ns = :ns
+        AND other.lane = job.lane
+        AND other.state = 'queued'
+        AND NOT other.parked
+        AND other.seq NOT IN (SELECT seq FROM batch_leased)
+      ORDER BY other.priority DESC, other.run_at, other.seq
+      LIMIT input."limit"
+    ) AS front
+    WHERE front.priority > job.priority
+      OR (front.priority = job.priority AND (front.run_at, front.seq) < (job.run_at, job.seq))
+  ) AS ahead
+FROM unnest(:rows) WITH ORDINALITY AS input (id, "limit", i)
+JOIN holdfast.job AS job ON job.state || '' = 'queued'
+  AND job.concurrency_key IS NULL
+  AND job.line IS NULL
+  AND job.seq NOT IN (SELECT seq FROM batch_leased)
+  --@include by_id
+
+-- fragment: select_unfinished
+-- Selects the columns of an unfinished job, without its payload. The statement must include batch_lease_of_job.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+SELECT
+  seq, id, lane, coalesce(batch_state, state) AS state, type, priority, created_at,
+  coalesce(batch_started_at, updated_at) AS updated_at, run_at, deadline_at, timeout_ms,
+  coalesce(batch_attempts, attempts) AS attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes,
+  retry::text, idempotency_key,
+  CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
+  metadata::text, trace_id, replay_of, keep_result_ms, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
+  coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_started_at, started_at) AS started_at,
+  cancel_requested::integer, last_failure::text, line, place, key_hash, deduplication,
+  CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
+  coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
+
+-- fragment: select_archived
+-- Selects the columns of an archived job, without its payload and output.
+SELECT
+  seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
+  max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, concurrency_key, metadata::text,
+  trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer,
+  last_failure::text, line, place, key_hash, deduplication,
+  CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
+  NULL::bigint AS lease_expires_at, finished_at, dlq_code

@@ -1,0 +1,305 @@
+-- The state of each concurrency key, for fair queues and per-key limits.
+
+-- name: key_find
+-- Reads the state of the given concurrency keys.
+--! args: queue text
+--! rows: key text
+SELECT stored.*
+FROM unnest(:rows) AS input (key_name)
+CROSS JOIN LATERAL (
+  SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
+  FROM holdfast.key_state
+  WHERE ns = :ns AND lane = :queue AND key = input.key_name
+  LIMIT 1
+) AS stored
+
+-- name: key_next
+-- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
+-- serve them.
+-- `type` is empty, or selects the jobs that were deferred for workers with that handler.
+--! args: queue text, limit bigint
+--! rows: type text
+SELECT next.*
+FROM unnest(:rows) AS input (job_type)
+CROSS JOIN LATERAL (
+  SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
+  FROM holdfast.key_state
+  WHERE ns = :ns
+    AND lane = :queue
+    AND type = input.job_type
+    AND rank_seq IS NOT NULL
+    AND wake_at IS NULL
+  ORDER BY rank_priority, rank_at, rank_seq
+  LIMIT :limit
+) AS next
+
+-- name: key_save
+-- Stores the state of concurrency keys. The caller holds the lock on the queue's policy.
+--! args: queue text
+--! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint
+--! rows: limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text, type text
+INSERT INTO holdfast.key_state (
+  ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of,
+  settings, type
+)
+SELECT :ns, :queue, input.*
+FROM unnest(:rows) AS input
+ON CONFLICT (ns, lane, key) DO UPDATE SET
+  rank_priority = excluded.rank_priority,
+  rank_at = excluded.rank_at,
+  rank_seq = excluded.rank_seq,
+  served = excluded.served,
+  wake_at = excluded.wake_at,
+  limited_until = excluded.limited_until,
+  rate_debt = excluded.rate_debt,
+  rate_at = excluded.rate_at,
+  rate_of = excluded.rate_of,
+  settings = excluded.settings
+
+-- name: key_rotate
+-- Moves keys to the end of a fair queue's rotation, by adding `shift` to each turn from `first_turn` to `last_turn`.
+-- One index scan per range is much cheaper than `key_save`, which looks up each key. The ranges must be in ascending
+-- order, because `width_bucket` finds the range of a row by binary search. A join could be planned as a table scan.
+--! args: queue text, rank_priority bigint
+--! rows: first_turn bigint, last_turn bigint, shift bigint
+UPDATE holdfast.key_state
+SET rank_seq = rank_seq + (:shift)[width_bucket(rank_seq, :first_turn)]
+WHERE ctid = ANY (ARRAY(
+  SELECT served_key.ctid
+  FROM unnest(:first_turn, :last_turn) AS input (first_turn, last_turn)
+  CROSS JOIN LATERAL (
+    SELECT ctid
+    FROM holdfast.key_state
+    WHERE ns = :ns
+      AND lane = :queue
+      -- An empty type selects the main rotation, as opposed to the rotations of deferred job types.
+      AND type = ''
+      AND rank_priority = :rank_priority
+      AND rank_at = 0
+      AND rank_seq BETWEEN input.first_turn AND input.last_turn
+      AND wake_at IS NULL
+    ORDER BY rank_seq
+  ) AS served_key
+))
+
+-- name: key_drop
+-- Deletes the state of idle concurrency keys. The lateral subquery forces one lookup per key, whatever the table
+-- statistics say.
+--! args: queue text
+--! rows: key text
+DELETE FROM holdfast.key_state
+WHERE ctid = ANY (ARRAY(
+  SELECT stored.ctid
+  FROM unnest(:rows) AS input (key_name)
+  CROSS JOIN LATERAL (
+    SELECT ctid
+    FROM holdfast.key_state
+    WHERE ns = :ns AND lane = :queue AND key = input.key_name
+    LIMIT 1
+  ) AS stored
+))
+
+-- name: key_count
+-- Counts the jobs parked under each concurrency key, up to the limit.
+--! args: queue text, limit bigint
+--! rows: key text
+SELECT
+  input.key,
+  (
+    SELECT count(*)
+    FROM (
+      SELECT FROM holdfast.job AS job
+      WHERE job.ns = :ns
+        AND job.lane = :queue
+        AND job.concurrency_key = input.key
+        AND job.state = 'queued'
+        AND job.parked
+      ORDER BY job.priority DESC, job.run_at, job.seq
+      LIMIT :limit
+    ) AS capped
+  ) AS jobs
+FROM unnest(:rows) AS input (key)
+
+-- name: key_due
+-- Lists the concurrency keys with parked jobs whose pause or rate limit has ended.
+--! args: queue text, until bigint, limit bigint
+SELECT key
+FROM holdfast.key_state
+WHERE ns = :ns AND lane = :queue AND wake_at <= :until
+ORDER BY wake_at
+LIMIT :limit
+
+-- name: key_expired
+-- Lists the concurrency keys whose pause has ended and whose token bucket is full again.
+--! args: queue text, until bigint, limit bigint
+SELECT key
+FROM holdfast.key_state
+WHERE ns = :ns AND lane = :queue AND limited_until <= :until
+ORDER BY limited_until
+LIMIT :limit
+
+-- name: key_page
+-- Lists the concurrency keys that have state, in order. `with_settings` keeps only those with an override or a pause.
+--! args: queue text, after text, with_settings integer, limit bigint
+SELECT key
+FROM holdfast.key_state
+WHERE ns = :ns
+  AND lane = :queue
+  AND key > :after
+  AND (:with_settings = 0 OR settings IS NOT NULL)
+ORDER BY key
+LIMIT :limit
+
+-- name: key_status
+-- Returns what a claim needs to know before it picks jobs: whether there are unparked ready jobs, hints or deferred
+-- jobs, when the next blocked key may be served, and until when any key has a limit of its own.
+--! args: queue text
+SELECT
+  (
+    (
+      SELECT seq
+      FROM holdfast.job
+      WHERE ns = :ns AND lane = :queue AND state = 'queued' AND NOT parked
+      ORDER BY priority DESC, run_at, seq
+      LIMIT 1
+    ) IS NOT NULL
+  )::integer AS has_ready,
+  (
+    (
+      SELECT key
+      FROM holdfast.key_hint
+      WHERE ns = :ns AND lane = :queue
+      ORDER BY key
+      LIMIT 1
+    ) IS NOT NULL
+  )::integer AS has_hints,
+  (
+    (
+      SELECT key
+      FROM holdfast.key_state
+      -- This range holds the labels of deferred jobs, which start with character 1 (see `deferred-types.ts`).
+      WHERE ns = :ns AND lane = :queue AND key > E'\x01' AND key < E'\x02'
+      ORDER BY key
+      LIMIT 1
+    ) IS NOT NULL
+  )::integer AS has_deferred,
+  (
+    SELECT wake_at
+    FROM holdfast.key_state
+    WHERE ns = :ns AND lane = :queue AND wake_at IS NOT NULL
+    ORDER BY wake_at
+    LIMIT 1
+  ) AS wake_at,
+  (
+    SELECT limited_until
+    FROM holdfast.key_state
+    WHERE ns = :ns AND lane = :queue AND limited_until IS NOT NULL
+    ORDER BY limited_until DESC
+    LIMIT 1
+  ) AS limited_until,
+  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+
+-- name: hint_queues
+-- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue
+-- has parked jobs under a concurrency key.
+WITH RECURSIVE queues AS (
+  (
+    SELECT lane
+    FROM holdfast.key_hint
+    WHERE ns = :ns
+    ORDER BY lane
+    LIMIT 1
+  )
+  UNION ALL
+  SELECT (
+    SELECT hint.lane
+    FROM holdfast.key_hint AS hint
+    WHERE hint.ns = :ns AND hint.lane > queues.lane
+    ORDER BY hint.lane
+    LIMIT 1
+  )
+  FROM queues
+  WHERE queues.lane IS NOT NULL
+)
+SELECT lane
+FROM queues
+WHERE lane IS NOT NULL
+
+-- name: hint_take
+-- Deletes the hints of the first `limit` keys after `after`, and returns each key with the `seq` of its oldest hint.
+-- A hint says that an enqueue parked jobs under a key. The scan skips from key to key, so the many hints of one key
+-- cannot hide another key. Finding a key costs more than deleting a hint, so the keys share about 5,000 deletions.
+--! args: queue text, after text, limit bigint
+WITH RECURSIVE keys AS (
+  (
+    SELECT key, 1 AS key_count
+    FROM holdfast.key_hint
+    WHERE ns = :ns AND lane = :queue AND key > :after
+    ORDER BY key
+    LIMIT 1
+  )
+  UNION ALL
+  SELECT
+    (
+      SELECT hint.key
+      FROM holdfast.key_hint AS hint
+      WHERE hint.ns = :ns AND hint.lane = :queue AND hint.key > keys.key
+      ORDER BY hint.key
+      LIMIT 1
+    ),
+    key_count + 1
+  FROM keys
+  WHERE keys.key IS NOT NULL AND key_count < :limit
+),
+taken AS MATERIALIZED (
+  SELECT oldest.*
+  FROM keys
+  CROSS JOIN LATERAL (
+    SELECT hint.ctid AS address, hint.key, hint.seq
+    FROM holdfast.key_hint AS hint
+    WHERE hint.ns = :ns AND hint.lane = :queue AND hint.key = keys.key
+    ORDER BY hint.seq
+    LIMIT (SELECT 1 + 5000 / greatest(1, count(key)) FROM keys)
+  ) AS oldest
+),
+deleted AS (
+  DELETE FROM holdfast.key_hint
+  WHERE ctid = ANY (ARRAY(SELECT address FROM taken))
+)
+SELECT key, min(seq) AS seq
+FROM taken
+GROUP BY key
+
+-- name: queue_advance
+-- Saves the token bucket, the turn counter and the cursors of a queue that is served by key.
+--! args: queue text, rate_debt bigint, rate_at bigint, last_turn bigint, parked_after text, scan_after text
+--! args: is_rescanning integer, by_key integer
+UPDATE holdfast.lane
+SET
+  rate_debt = :rate_debt,
+  rate_at = :rate_at,
+  last_turn = :last_turn,
+  parked_after = :parked_after,
+  scan_after = :scan_after,
+  is_rescanning = :is_rescanning <> 0,
+  by_key = :by_key <> 0
+WHERE ns = :ns AND lane = :queue
+
+-- name: queue_rescan
+-- Makes claims serve a queue by key, and restarts the scan that brings the state of every key up to date.
+--! rows: queue text
+INSERT INTO holdfast.lane (ns, lane, paused, limited, by_key, is_rescanning)
+SELECT :ns, lane, false, true, true, true
+FROM unnest(:rows) AS input (lane)
+ON CONFLICT (ns, lane) DO UPDATE SET
+  limited = true,
+  by_key = true,
+  is_rescanning = true,
+  scan_after = ''
+
+-- name: gate_fair
+-- Sets whether enqueues park the jobs of a queue by key.
+--! args: queue text, fair integer
+UPDATE holdfast.gate
+SET fair = :fair <> 0
+WHERE ns = :ns AND lane = :queue

@@ -1,0 +1,163 @@
+-- Claiming from a queue that has limits. A job whose key is at its limit is parked, so that claims skip it.
+
+-- name: limit_lock
+-- Locks the queues' policies, which serializes their claims until commit. The time is read after the lock is acquired.
+--! rows: queue text
+SELECT
+  --@include policy_columns
+FROM (
+  SELECT *, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  FROM (
+    SELECT *
+    FROM holdfast.lane
+    WHERE ns = :ns AND lane = ANY (:queue)
+    ORDER BY lane
+    -- @guard postgres-limited-claim-locks-queue
+    FOR NO KEY UPDATE
+  ) AS locked
+) AS policy
+
+-- name: limit_use
+-- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
+-- the next claim continues through the parked jobs (`parked_after`).
+--! rows: queue text, rate_debt bigint, rate_at bigint, parked_after text
+UPDATE holdfast.lane AS lane
+SET
+  rate_debt = input.rate_debt,
+  rate_at = input.rate_at,
+  parked_after = input.parked_after
+FROM unnest(:rows) AS input (lane, rate_debt, rate_at, parked_after)
+WHERE lane.ns = :ns AND lane.lane = input.lane
+
+-- name: ready_keys
+-- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. It leaves out parked jobs,
+-- which wait for a limit, a handler or their topic partition.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+--! args: queue text, limit bigint, offset bigint
+SELECT
+  seq, type,
+  CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END AS key,
+  priority, run_at,
+  coalesce(pg_column_size(payload), pg_column_size(payload_bytes)) AS bytes
+FROM holdfast.job AS job
+WHERE ns = :ns
+  AND lane = :queue
+  AND state = 'queued'
+  AND NOT parked
+  --@include skip_replaced
+ORDER BY priority DESC, run_at, seq
+LIMIT :limit OFFSET :offset
+
+-- name: job_park
+-- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
+-- A label stands for a job type and replaces `concurrency_key`, so the job's real key moves to `own_key`. Labels start
+-- with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+--! rows: seq bigint, label text
+WITH
+--@include batch_checked
+UPDATE holdfast.job AS job
+SET
+  parked = true,
+  concurrency_key = coalesce(
+    input.label,
+    CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
+  ),
+  own_key = CASE
+    WHEN input.label IS NOT NULL
+      THEN CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
+  END
+FROM unnest(:rows) AS input (seq, label)
+WHERE EXISTS (SELECT FROM batch_checked)
+  AND job.state || '' = 'queued'
+  --@include by_seq
+
+-- name: parked_count
+-- Counts a queue's jobs that are parked under a concurrency key or type label. Topic jobs are parked without a key, so
+-- they are not counted.
+--! args: queue text
+SELECT count(*) AS jobs
+FROM holdfast.job
+WHERE ns = :ns
+  AND lane = :queue
+  AND state = 'queued'
+  AND parked
+  AND concurrency_key IS NOT NULL
+
+-- name: parked_first
+-- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
+-- label, and `key` is the job's real concurrency key.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+--! args: queue text
+--! rows: key text, limit bigint
+SELECT first.*
+FROM unnest(:rows) AS input (key, "limit")
+CROSS JOIN LATERAL (
+  SELECT
+    job.seq, job.type,
+    CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END AS key,
+    job.concurrency_key AS parked_under, job.priority, job.run_at,
+    coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
+  FROM holdfast.job AS job
+  WHERE job.ns = :ns
+    AND job.lane = :queue
+    AND job.concurrency_key = input.key
+    AND job.state = 'queued'
+    AND job.parked
+    --@include skip_replaced
+  ORDER BY job.priority DESC, job.run_at, job.seq
+  LIMIT input."limit"
+) AS first
+
+-- name: parked_keys
+-- Lists the keys of parked jobs, with one index lookup per key.
+--! args: queue text, after text, limit bigint
+WITH RECURSIVE keys AS (
+  (
+    SELECT concurrency_key AS key, 1 AS key_count
+    FROM holdfast.job
+    WHERE ns = :ns
+      AND lane = :queue
+      AND state = 'queued'
+      AND parked
+      AND concurrency_key > :after
+    ORDER BY concurrency_key
+    LIMIT 1
+  )
+  UNION ALL
+  SELECT
+    (
+      SELECT job.concurrency_key
+      FROM holdfast.job AS job
+      WHERE job.ns = :ns
+        AND job.lane = :queue
+        AND job.state = 'queued'
+        AND job.parked
+        AND job.concurrency_key > keys.key
+      ORDER BY job.concurrency_key
+      LIMIT 1
+    ),
+    key_count + 1
+  FROM keys
+  WHERE keys.key IS NOT NULL AND key_count < :limit
+)
+SELECT key
+FROM keys
+WHERE key IS NOT NULL
+
+-- name: parked_old
+-- Locks the jobs parked under the labels of a type that became ready at or before `before`. Skips locked jobs.
+--! args: queue text, key text, before bigint, limit bigint
+SELECT id, token
+FROM holdfast.job
+WHERE ns = :ns
+  AND lane = :queue
+  -- The range covers the type's own label, and its labels that also name a key (see `deferred-types.ts`).
+  AND concurrency_key >= :key
+  AND concurrency_key < :key || E'\x02'
+  AND state = 'queued'
+  AND parked
+  AND updated_at <= :before
+LIMIT :limit
+FOR UPDATE SKIP LOCKED

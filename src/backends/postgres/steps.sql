@@ -1,0 +1,226 @@
+-- The step checkpoints and signals of workflows.
+
+-- name: step_add
+-- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.
+-- `head` identifies the step, and `value` is its result. `takes` is the number of the signal that the step consumes, if
+-- any.
+--! rows: id text, token text, number integer, head text, value value, takes integer
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+leased AS MATERIALIZED (
+  SELECT job.seq, input.number, input.head, input.value, input.takes
+  FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, head, value, takes, i)
+  JOIN holdfast.job AS job ON job.state || '' = 'running'
+    AND job.token = input.token
+    --@include by_id
+),
+consumed_signals AS (
+  UPDATE holdfast.job_signal AS signal
+  SET name = NULL, value = NULL
+  FROM leased
+  WHERE leased.takes IS NOT NULL AND signal.job_seq = leased.seq AND signal.number = leased.takes
+)
+INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
+SELECT leased.seq, leased.number, clock.now, leased.head, leased.value
+FROM clock, leased
+ON CONFLICT DO NOTHING
+
+-- name: step_add_in_transaction
+-- Writes a checkpoint as the last statement of the application's transaction. A session that takes over the job waits
+-- for this lock and then sees the checkpoint. FOR KEY SHARE would not block it. The job's row is updated only once, so
+-- that the job's transactions do not conflict under REPEATABLE READ.
+--! args: id text, token text, number integer, head text, value value
+WITH leased AS MATERIALIZED (
+  SELECT job.seq, job.recorded
+  FROM holdfast.job AS job
+  WHERE job.ns = :ns
+    AND job.id = :id
+    AND job.state || '' = 'running'
+    AND job.token = :token
+  FOR NO KEY UPDATE
+),
+marked AS (
+  UPDATE holdfast.job AS job
+  SET recorded = true
+  WHERE job.ns = :ns
+    AND job.id = :id
+    AND EXISTS (SELECT 1 FROM leased WHERE NOT leased.recorded)
+)
+INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
+SELECT leased.seq, :number, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, :head, :value
+FROM leased
+RETURNING 1 AS written
+
+-- name: step_copy
+-- Copies checkpoints to a new job, in the transaction that inserts it.
+--! rows: id text, number integer, head text, value value
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+marked AS (
+  UPDATE holdfast.job AS job
+  SET recorded = true
+  FROM (
+    SELECT id, min(i) AS i
+    FROM unnest(:id) WITH ORDINALITY AS step (id, i)
+    GROUP BY id
+  ) AS input
+  WHERE true
+    --@include by_id
+  RETURNING job.seq, job.id
+)
+INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
+SELECT marked.seq, input.number, clock.now, input.head, input.value
+FROM clock, marked
+JOIN unnest(:rows) AS input (id, number, head, value) ON input.id = marked.id
+ON CONFLICT DO NOTHING
+
+-- name: step_find_job
+-- Returns the sequence number and signal count of a live or archived job, before its checkpoints are read.
+--! rows: id text
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+SELECT input.id, target_job.seq, target_job.signals, clock.now
+FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i)
+CROSS JOIN LATERAL (
+  SELECT job.seq, coalesce(job.signals, 0) AS signals
+  FROM holdfast.job AS job
+  WHERE true
+    --@include by_id
+  UNION ALL
+  SELECT
+    archive.seq,
+    (
+      SELECT coalesce(max(archived.signal), 0)
+      FROM json_to_recordset(archive.steps) AS archived (signal integer)
+    )
+  FROM holdfast.archive AS archive
+  WHERE true
+    --@include record_by_id
+  LIMIT 1
+) AS target_job
+
+-- name: step_list
+-- Lists one page of a job's checkpoints, limited by count and size, with the number of its `last` one. A finished job's
+-- checkpoints are in the `steps` column of the archive.
+--! rows: query integer, seq bigint, id text, after integer, bytes bigint, limit bigint
+SELECT input.query, page.number, page.at, page.head, page.value, page.last
+FROM unnest(:rows) AS input (query, seq, id, after, bytes, "limit")
+CROSS JOIN LATERAL (
+  SELECT *
+  FROM (
+    SELECT
+      step.number, step.at, step.head, step.value, max(step.number) OVER () AS last,
+      sum(length(step.value)) OVER (ORDER BY step.number) - length(step.value) AS bytes_before
+    FROM (
+      SELECT live.number, live.at, live.head, live.value
+      FROM holdfast.job_step AS live
+      WHERE live.job_seq = input.seq
+      UNION ALL
+      SELECT archived.number, archived.at, archived.head, archived.value
+      FROM holdfast.archive AS archive
+      CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (
+        number integer, at bigint, head text, value text
+      )
+      WHERE archive.steps IS NOT NULL
+        --@include record_by_id
+    ) AS step
+    WHERE step.number > input.after
+  ) AS remaining
+  WHERE bytes_before < input.bytes
+  ORDER BY number
+  LIMIT input."limit"
+) AS page
+
+-- name: signal_add
+-- Stores a signal for a job. If `wakes` is set, the suspended job is also queued. `recorded` marks a job that has rows
+-- in other tables.
+--! rows: seq bigint, number integer, key text, name text, value value, wakes integer
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+new_signals AS MATERIALIZED (
+  SELECT *
+  FROM unnest(:rows) WITH ORDINALITY AS input (seq, number, key, name, value, wakes, i)
+),
+stored AS (
+  INSERT INTO holdfast.job_signal (job_seq, number, at, key, name, value)
+  SELECT new_signals.seq, new_signals.number, clock.now, new_signals.key, new_signals.name, new_signals.value
+  FROM clock, new_signals
+)
+UPDATE holdfast.job AS job
+SET
+  signals = input.number,
+  recorded = true,
+  state = CASE WHEN input.wakes = 1 THEN 'queued' ELSE job.state END,
+  run_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.run_at END,
+  updated_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.updated_at END
+FROM clock, new_signals AS input
+WHERE true
+  --@include by_seq
+RETURNING input.i, clock.now
+
+-- name: signal_find
+-- Returns whether a job has already received a signal with this key, and the number and total size of its unconsumed
+-- signals. A consumed signal keeps its row, with a NULL name.
+--! args: seq bigint, key text
+SELECT
+  EXISTS (
+    SELECT FROM holdfast.job_signal
+    -- Every statement is sent the namespace, and the server needs one use of that parameter to know its type.
+    WHERE job_seq = :seq AND key = :key AND :ns::integer IS NOT NULL
+  )::integer AS is_known,
+  count(*) AS waiting,
+  coalesce(sum(octet_length(value)), 0) AS bytes
+FROM holdfast.job_signal
+WHERE job_seq = :seq AND name IS NOT NULL
+
+-- name: signal_finished
+-- Lists the replays that continue a finished job, oldest first. It also returns the given signal key if the job has
+-- already received it. Replays are stored in `steps` under keys that start with `>`.
+--! rows: id text, key text
+SELECT entry.key
+FROM unnest(:rows) AS input (id, key)
+CROSS JOIN LATERAL (
+  SELECT archived.key
+  FROM holdfast.archive AS archive
+  CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (key text)
+  WHERE (left(archived.key, 1) = '>' OR archived.key = input.key)
+    --@include record_by_id
+) AS entry
+
+-- name: signal_forward
+-- Records a replay under the finished job that it continues, so that a signal for that job can be forwarded to the
+-- replay. The entry is appended to the archived `steps`, and `key` is `>` followed by the replay's id.
+--! rows: id text, key text
+UPDATE holdfast.archive AS archive
+SET steps = (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
+FROM unnest(:rows) AS input (id, key)
+WHERE true
+  --@include record_by_id
+RETURNING 1
+
+-- name: signal_list
+-- Lists a job's unconsumed signals in arrival order. A finished job's signals are in the `steps` column of the archive.
+--! rows: query integer, seq bigint, id text
+SELECT input.query, unconsumed.*
+FROM unnest(:rows) AS input (query, seq, id)
+CROSS JOIN LATERAL (
+  SELECT number, at, name, value
+  FROM holdfast.job_signal
+  WHERE job_seq = input.seq AND name IS NOT NULL
+  UNION ALL
+  SELECT archived.signal, archived.at, archived.name, archived.value
+  FROM holdfast.archive AS archive
+  CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (signal integer, at bigint, name text, value text)
+  WHERE archived.name IS NOT NULL
+    --@include record_by_id
+  ORDER BY number
+) AS unconsumed
+
+-- name: signal_lock
+-- Locks the job while a signal is added, so that a concurrent suspend waits and then sees the signal.
+-- After waiting for the lock, the statement sees a newer row but the same batch, so it compares their epochs again.
+--! rows: id text
+SELECT
+  job.seq, job.id, CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state, job.awaits,
+  coalesce(job.signals, 0) AS signals
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+JOIN holdfast.job AS job ON true
+  --@include by_id
+--@include batch_lease_of_job
+FOR NO KEY UPDATE OF job

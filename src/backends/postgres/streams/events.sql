@@ -1,0 +1,250 @@
+-- The events of streams, and the receipts that make publishing idempotent.
+
+-- name: event_publish (PostgreSQL only)
+-- Publishes events and returns each partition's previous last offset. It writes nothing if a partition does not exist.
+-- Unless forced, it also writes nothing if earlier committed events still need offsets. Counters are locked in a fixed
+-- order, and the time is read afterwards. `part` is a partition's id, and `nth` numbers the events of each partition
+-- from 1. The row in `sent` is the receipt that makes a resend idempotent.
+--! args: stream text, nonce text, force integer
+--! rows: partition integer, nth integer, type text, key text, payload value, trace text
+WITH input AS MATERIALIZED (
+  SELECT *
+  FROM unnest(:rows) AS input (partition, nth, type, key, payload, trace)
+),
+target AS MATERIALIZED (
+  SELECT
+    part.part, part.partition, part.stream_id, batch.events,
+    :force = 0
+      AND EXISTS (
+        SELECT FROM holdfast.event_waiting AS waiting
+        WHERE waiting.part = part.part
+      ) AS is_waiting
+  FROM holdfast.stream AS stream
+  CROSS JOIN (
+    SELECT partition, max(nth) AS events
+    FROM input
+    GROUP BY partition
+    ORDER BY partition
+  ) AS batch
+  CROSS JOIN LATERAL (
+    SELECT stored.*
+    FROM holdfast.part AS stored
+    WHERE stored.stream_id = stream.stream_id AND stored.partition = batch.partition
+    LIMIT 1
+  ) AS part
+  WHERE stream.ns = :ns
+    AND stream.stream = :stream
+    AND stream.partitions > (SELECT max(partition) FROM input)
+),
+locked AS MATERIALIZED (
+  SELECT part.part, target.events
+  FROM (SELECT * FROM target ORDER BY part) AS target
+  CROSS JOIN LATERAL (
+    SELECT stored.part
+    FROM holdfast.part AS stored
+    WHERE stored.part = target.part
+    FOR NO KEY UPDATE
+  ) AS part
+  WHERE NOT EXISTS (SELECT FROM target WHERE is_waiting)
+),
+reserved AS (
+  UPDATE holdfast.part AS part
+  SET last = part.last + locked.events
+  FROM locked
+  WHERE part.part = ANY (ARRAY[locked.part])
+  RETURNING
+    part.part, part.partition, part.stream_id, part.last - locked.events AS before,
+    floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS at
+),
+inserted_events AS (
+  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes, trace)
+  SELECT
+    reserved.before + input.nth, reserved.at, reserved.part, input.type, input.key,
+    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
+    CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload END,
+    CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END,
+    input.trace
+  FROM input
+  JOIN reserved ON reserved.partition = input.partition
+),
+inserted_receipt AS (
+  INSERT INTO holdfast.sent (at, ns, stream_id, nonce, firsts)
+  SELECT max(at), :ns, stream_id, :nonce, json_agg(json_build_array(partition, before + 1))::text
+  FROM reserved
+  GROUP BY stream_id
+)
+SELECT target.part, target.partition, target.is_waiting, reserved.before
+FROM target
+LEFT JOIN reserved ON reserved.part = target.part
+
+-- name: event_place (PostgreSQL only)
+-- Assigns offsets to events published in application transactions, and returns the partitions that may have more.
+-- Such events wait in `event_waiting`. Each call moves up to 5,000 per partition to `event`, with their offset
+-- (`place`).
+-- Concurrent calls wait for the partition lock, and then see only the remaining events and the updated counter.
+--! rows: part integer
+WITH locked AS MATERIALIZED (
+  SELECT part.part, part.last
+  FROM (SELECT * FROM unnest(:part) AS input (part) ORDER BY part) AS input
+  CROSS JOIN LATERAL (
+    SELECT stored.part, stored.last
+    FROM holdfast.part AS stored
+    WHERE stored.part = input.part AND stored.ns = :ns
+    FOR NO KEY UPDATE
+  ) AS part
+),
+waiting AS MATERIALIZED (
+  SELECT locked.last, pending.*
+  FROM locked
+  CROSS JOIN LATERAL (
+    SELECT waiting.*
+    FROM holdfast.event_waiting AS waiting
+    WHERE waiting.part = locked.part
+    ORDER BY waiting.seq
+    LIMIT 5000
+    FOR UPDATE
+  ) AS pending
+),
+numbered AS MATERIALIZED (
+  SELECT waiting.*, row_number() OVER (PARTITION BY part ORDER BY seq) AS nth
+  FROM waiting
+),
+counts AS MATERIALIZED (SELECT part, max(nth) AS events FROM numbered GROUP BY part),
+deleted AS (
+  DELETE FROM holdfast.event_waiting AS waiting
+  USING numbered
+  WHERE waiting.part = ANY (ARRAY[numbered.part]) AND waiting.seq = numbered.seq
+),
+added AS (
+  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes, trace)
+  SELECT last + nth, at, part, type, key, payload, payload_bytes, trace
+  FROM numbered
+),
+advanced_counters AS (
+  UPDATE holdfast.part AS part
+  SET last = part.last + counts.events
+  FROM counts
+  WHERE part.part = ANY (ARRAY[counts.part])
+)
+SELECT part
+FROM counts
+WHERE events = 5000
+
+-- name: event_write
+-- Publishes inside the application's transaction without locking the stream. event_place assigns the offsets later.
+--! args: stream text
+--! rows: hash bigint, type text, key text, payload value, trace text
+SELECT holdfast.event_write(:ns, :stream, :hash, :type, :key, :payload, :trace) AS placed
+
+-- name: event_list
+-- Reads events. Each read starts with a header row that has the partition's first and last offsets, and its id if any
+-- events still need offsets. With a byte limit, the event that reaches the limit is the last one returned.
+--! arrays
+--! rows: i integer, stream text, partition integer, after bigint, limit bigint, bytes bigint
+WITH part AS MATERIALIZED (
+  SELECT
+    input.i, input.max_events, input.bytes, part.part, part.first, part.last,
+    greatest(input.after, part.first - 1) AS after,
+    CASE
+      WHEN EXISTS (
+        SELECT FROM holdfast.event_waiting AS waiting
+        WHERE waiting.part = part.part
+      )
+        THEN part.part
+      ELSE 0
+    END AS waiting
+  FROM unnest(:rows) AS input (i, stream, partition, after, max_events, bytes)
+  --@include stream_by_name
+  --@include part_of_stream
+)
+SELECT
+  i, NULL::bigint AS place, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload, first,
+  last, waiting, NULL::text AS trace
+FROM part
+UNION ALL
+SELECT
+  part.i, event.place, event.at, event.type, event.key,
+  CASE WHEN event.payload_bytes IS NULL THEN event.payload ELSE E'\\x' || encode(event.payload_bytes, 'hex') END,
+  NULL::bigint, NULL::bigint, NULL::integer, event.trace
+FROM part
+CROSS JOIN LATERAL (
+  SELECT page.*, sum(page.size) OVER (ORDER BY page.place ROWS UNBOUNDED PRECEDING) AS bytes_so_far
+  FROM (
+    SELECT event.*, coalesce(octet_length(event.payload), octet_length(event.payload_bytes)) AS size
+    FROM holdfast.event AS event
+    WHERE event.part = part.part AND event.place > part.after
+    ORDER BY event.place
+    LIMIT part.max_events
+  ) AS page
+) AS event
+WHERE part.bytes IS NULL OR event.bytes_so_far - event.size < part.bytes
+
+-- name: event_first_unexpired
+-- For each partition (`part`), returns the offset (`place`) of the oldest event that is newer than `older_ms`. The scan
+-- starts at the offset `first` and reads at most `limit` events. A partition has no row if all of them have expired.
+--! rows: part integer, first bigint, limit bigint, older_ms bigint
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+SELECT part.part, first_recent.place
+FROM clock
+CROSS JOIN unnest(:rows) AS input (part, first, max_events, older_ms)
+--@include part_by_id
+CROSS JOIN LATERAL (
+  SELECT scanned.place
+  FROM (
+    SELECT event.place, event.at
+    FROM holdfast.event AS event
+    WHERE event.part = input.part AND event.place >= input.first
+    ORDER BY event.place
+    LIMIT input.max_events
+  ) AS scanned
+  WHERE scanned.at > clock.now - input.older_ms
+  ORDER BY scanned.place
+  LIMIT 1
+) AS first_recent
+
+-- name: event_drop
+-- Deletes a partition's events from offset `first` up to, but not including, `until`. `place` is an event's offset.
+--! rows: part integer, first bigint, until bigint
+DELETE FROM holdfast.event AS event
+USING unnest(:rows) AS input (part, first, until)
+--@include part_by_id
+WHERE event.part = ANY (ARRAY[input.part]) AND event.place >= input.first AND event.place < input.until
+
+-- name: publish_receipt_drop
+-- Deletes up to `limit` deduplication records of a stream.
+--! args: stream_id integer, limit bigint
+DELETE FROM holdfast.sent AS sent
+WHERE sent.ctid = ANY (ARRAY(
+  SELECT stored.ctid
+  FROM holdfast.sent AS stored
+  WHERE stored.ns = :ns AND stored.stream_id = :stream_id
+  LIMIT :limit
+))
+
+-- name: publish_receipt_find
+-- Finds the deduplication record (`sent`) of an earlier publish with the same nonce. `firsts` holds the first offset
+-- that the publish used in each partition.
+--! rows: stream_id integer, nonce text
+SELECT sent.firsts
+FROM unnest(:rows) AS input (stream_id, nonce)
+CROSS JOIN LATERAL (
+  SELECT stored.firsts
+  FROM holdfast.sent AS stored
+  WHERE stored.ns = :ns AND stored.stream_id = input.stream_id AND stored.nonce = input.nonce
+  LIMIT 1
+) AS sent
+
+-- name: publish_receipt_trim (PostgreSQL only)
+-- Deletes expired deduplication records, skipping those that another session has locked.
+--! args: keep_ms bigint, limit bigint
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+DELETE FROM holdfast.sent AS sent
+WHERE sent.ctid = ANY (ARRAY(
+  SELECT expired.ctid
+  FROM holdfast.sent AS expired
+  WHERE expired.ns = :ns
+    AND expired.at < (SELECT now FROM clock) - :keep_ms
+  ORDER BY expired.at
+  LIMIT :limit
+  FOR UPDATE SKIP LOCKED
+))

@@ -1,0 +1,224 @@
+-- Streams, their partitions, and the job event feed.
+
+-- name: stream_add
+-- Creates streams. It checks for an existing stream first, because a conflicting insert would use up a sequence value.
+--! rows: stream text, partitions integer, keep_ms bigint, keep_events bigint
+WITH added AS (
+  INSERT INTO holdfast.stream (ns, stream, partitions, keep_ms, keep_events)
+  SELECT :ns, input.stream, input.partitions, input.keep_ms, input.keep_events
+  FROM unnest(:rows) AS input (stream, partitions, keep_ms, keep_events)
+  WHERE NOT EXISTS (
+    SELECT FROM holdfast.stream AS existing
+    WHERE existing.ns = :ns AND existing.stream = input.stream
+  )
+  ON CONFLICT DO NOTHING
+  RETURNING stream_id, partitions
+)
+INSERT INTO holdfast.part (ns, stream_id, partition)
+SELECT :ns, added.stream_id, number
+FROM added
+CROSS JOIN LATERAL generate_series(0, added.partitions - 1) AS number
+
+-- name: stream_find
+-- Reads a stream's id, partition count and retention limits (`keep_ms`, `keep_events`).
+--! rows: stream text
+SELECT
+  stream.stream_id, stream.stream, stream.partitions, stream.keep_ms, stream.keep_events,
+  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+FROM unnest(:stream) AS input (stream)
+JOIN holdfast.stream AS stream ON stream.ns = :ns AND stream.stream = input.stream
+
+-- name: stream_list
+-- Lists the streams by name, with their partition counts and retention limits (`keep_ms`, `keep_events`).
+SELECT
+  stream_id, stream, partitions, keep_ms, keep_events,
+  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+FROM holdfast.stream
+WHERE ns = :ns
+ORDER BY stream
+
+-- name: stream_lock
+-- Locks streams, which serializes group changes and pruning until commit. The time is read after the lock is acquired.
+--! rows: stream text
+SELECT
+  stream_id, stream, partitions, keep_ms, keep_events,
+  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+FROM (
+  SELECT *
+  FROM holdfast.stream
+  WHERE ns = :ns AND stream = ANY (:stream)
+  ORDER BY stream
+  FOR NO KEY UPDATE
+) AS locked
+
+-- name: stream_set_retention
+-- Sets a stream's retention limits: the maximum age (`keep_ms`) and number (`keep_events`) of events.
+--! rows: stream text, keep_ms bigint, keep_events bigint
+UPDATE holdfast.stream AS stream
+SET keep_ms = input.keep_ms, keep_events = input.keep_events
+FROM unnest(:rows) AS input (stream, keep_ms, keep_events)
+WHERE stream.ns = :ns AND stream.stream = input.stream
+
+-- name: stream_drop
+-- Deletes streams with their partitions, groups and remaining events. The caller must have locked the partitions, so
+-- that this statement sees the events of every publish that came before it.
+--! rows: stream_id integer
+WITH dropped_parts AS (
+  DELETE FROM holdfast.part
+  WHERE stream_id = ANY (:stream_id) AND ns = :ns
+  RETURNING part
+),
+dropped_events AS (
+  DELETE FROM holdfast.event
+  WHERE part = ANY (ARRAY(SELECT part FROM dropped_parts))
+),
+dropped_waiting_events AS (
+  DELETE FROM holdfast.event_waiting
+  WHERE part = ANY (ARRAY(SELECT part FROM dropped_parts))
+),
+dropped_groups AS (
+  DELETE FROM holdfast.stream_group
+  WHERE stream_id = ANY (:stream_id) AND ns = :ns
+)
+DELETE FROM holdfast.stream
+WHERE ns = :ns AND stream_id = ANY (:stream_id)
+
+-- name: partition_list
+-- Lists a stream's partitions with their first and last offsets. `waiting` is 1 if events still need offsets.
+--! rows: stream_id integer
+SELECT
+  part.stream_id, part.part, part.partition, part.first, part.last,
+  EXISTS (
+    SELECT FROM holdfast.event_waiting AS waiting
+    WHERE waiting.part = part.part
+  )::integer AS waiting
+FROM unnest(:stream_id) AS input (stream_id)
+CROSS JOIN LATERAL (
+  SELECT stored.*
+  FROM holdfast.part AS stored
+  WHERE stored.stream_id = input.stream_id AND stored.ns = :ns
+  ORDER BY stored.partition
+) AS part
+
+-- name: partition_lock (PostgreSQL only)
+-- Locks partitions, which blocks publishing to them until the transaction ends.
+--! args: stream text
+--! rows: partition integer
+SELECT part.stream_id, part.partition
+FROM holdfast.stream AS stream
+CROSS JOIN (
+  SELECT *
+  FROM unnest(:partition) AS input (partition)
+  ORDER BY partition
+) AS input
+CROSS JOIN LATERAL (
+  SELECT part.*
+  FROM holdfast.part AS part
+  WHERE part.stream_id = stream.stream_id AND part.partition = input.partition
+  -- @guard postgres-publish-locks-partition
+  FOR NO KEY UPDATE
+) AS part
+WHERE stream.ns = :ns AND stream.stream = :stream
+
+-- name: partition_set_first_offset
+-- Sets the offset of each partition's oldest retained event.
+--! rows: part integer, first bigint
+UPDATE holdfast.part AS part
+SET first = input.first
+FROM unnest(:rows) AS input (part, first)
+WHERE part.part = ANY (ARRAY[input.part]) AND part.ns + 0 = :ns
+
+-- name: feed_find
+-- Returns a row if the job event feed is enabled (`is_fed`). `has_moves` is 1 if the feed reports every state change,
+-- and not only finished jobs.
+SELECT (has_moves IS TRUE)::integer AS has_moves
+FROM holdfast.stream
+WHERE ns = :ns AND stream = '$jobs' AND is_fed
+
+-- name: feed_set_all_changes
+-- Sets whether the feed reports every state change. `feed_watch` creates or drops the triggers accordingly.
+--! args: stream text, has_moves integer
+UPDATE holdfast.stream
+SET has_moves = :has_moves <> 0
+WHERE ns = :ns AND stream = :stream
+
+-- name: feed_set_enabled
+-- Enables or disables the job event feed (`is_fed`).
+--! rows: stream text, is_fed integer
+UPDATE holdfast.stream AS stream
+SET is_fed = input.is_fed <> 0
+FROM unnest(:rows) AS input (stream, is_fed)
+WHERE stream.ns = :ns AND stream.stream = input.stream
+
+-- name: feed_withdraw (PostgreSQL only)
+-- Deletes the feed events that this transaction wrote for jobs that will never become visible.
+--! rows: id text
+DELETE FROM holdfast.event_waiting AS waiting
+WHERE waiting.key = ANY (:id)
+  AND waiting.xmin = pg_current_xact_id()::xid
+  AND waiting.part = ANY (ARRAY(
+    SELECT part.part
+    FROM holdfast.stream AS stream
+    JOIN holdfast.part AS part ON part.stream_id = stream.stream_id
+    WHERE stream.ns = :ns AND stream.stream = '$jobs'
+  ))
+
+-- fragment: feed_events
+-- Writes a feed event for each finished job. No partition counter is locked: the next reader assigns the offsets.
+feed_events AS (
+  INSERT INTO holdfast.event_waiting (at, part, type, key, payload)
+  SELECT
+    finished.now, part.part, finished."to", finished.id,
+    json_strip_nulls(
+      json_build_object(
+        'id', finished.id, 'lane', finished.lane, 'type', finished.type, 'state', finished."to", 'attempt',
+        finished.attempts, 'code', finished.dlq_code, 'at', finished.now
+      )
+    )::text
+  FROM feed
+  CROSS JOIN finished
+  CROSS JOIN LATERAL (
+    SELECT stored.part
+    FROM holdfast.part AS stored
+    WHERE stored.stream_id = feed.stream_id AND stored.partition = finished.seq % feed.partitions
+    LIMIT 1
+  ) AS part
+)
+
+-- fragment: feed
+-- The stream of the job event feed. It has no row if the feed is disabled.
+feed AS MATERIALIZED (
+  SELECT stream.stream_id, stream.partitions
+  FROM holdfast.stream AS stream
+  WHERE stream.ns = :ns
+    AND stream.stream = '$jobs'
+    AND stream.is_fed
+    AND NOT EXISTS (SELECT FROM fence)
+)
+
+-- fragment: stream_by_name
+-- Forces one index lookup per stream name (see part_by_id).
+CROSS JOIN LATERAL (
+  SELECT stored.*
+  FROM holdfast.stream AS stored
+  WHERE stored.ns = :ns AND stored.stream = input.stream
+  LIMIT 1
+) AS stream
+
+-- fragment: part_by_id
+-- Forces one index lookup per partition. The planner can join a lateral subquery with LIMIT only by nested loop.
+CROSS JOIN LATERAL (
+  SELECT part.*
+  FROM holdfast.part AS part
+  WHERE part.part = input.part AND part.ns = :ns
+  LIMIT 1
+) AS part
+
+-- fragment: part_of_stream
+-- Forces one index lookup per partition of a stream (see part_by_id).
+CROSS JOIN LATERAL (
+  SELECT part.*
+  FROM holdfast.part AS part
+  WHERE part.stream_id = stream.stream_id AND part.partition = input.partition
+  LIMIT 1
+) AS part

@@ -1,0 +1,284 @@
+-- Topics, which are queues with ordered partitions.
+
+-- name: topic_add
+-- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter
+-- (`gate`). A `rate_limit` of 0 means no limit.
+--! rows: queue text, partitions integer
+INSERT INTO holdfast.topic (ns, lane, partitions, first_line, rate_limit, rate_per_ms, rate_debt, rate_at)
+SELECT
+  :ns, input.lane, input.partitions, 0, coalesce(gate.rate_limit, 0), coalesce(gate.rate_per_ms, 1),
+  coalesce(gate.rate_debt, 0), coalesce(gate.rate_at, 0)
+FROM unnest(:rows) AS input (lane, partitions)
+LEFT JOIN holdfast.gate AS gate ON gate.ns = :ns AND gate.lane = input.lane
+ON CONFLICT DO NOTHING
+
+-- name: topic_close
+-- Closes a topic to ordinary enqueues with a rate limiter that never refills. 0.1.0 may have overwritten the row, so an
+-- existing one is reset. `gate` holds the enqueue rate limiters. This one allows one job per hour, has used that job,
+-- and starts refilling at the largest possible date (8640000000000000).
+--! rows: queue text
+INSERT INTO holdfast.gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
+SELECT :ns, input.lane, 1, 3600000, 3600000, 8640000000000000, true
+FROM unnest(:queue) AS input (lane)
+WHERE NOT EXISTS (
+  SELECT FROM holdfast.gate AS gate
+  WHERE gate.ns = :ns
+    AND gate.lane = input.lane
+    AND gate.topic
+    AND gate.rate_at = 8640000000000000
+)
+ORDER BY input.lane
+ON CONFLICT (ns, lane) DO UPDATE SET
+  rate_limit = excluded.rate_limit,
+  rate_per_ms = excluded.rate_per_ms,
+  rate_debt = excluded.rate_debt,
+  rate_at = excluded.rate_at,
+  topic = excluded.topic
+
+-- name: topic_enqueue
+-- Inserts topic jobs (see job_enqueue). `line` is the job's partition queue, and `place` is its position there.
+-- A replay passes the position of its source. After a repartition, a current partition waits for the old partitions
+-- with the same number modulo the greatest common divisor of the two counts. If one of those has a job with a greater
+-- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
+-- range of 256 lines.
+--! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
+--! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
+--! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
+--! rows: admitted integer, key_hash bigint, place bigint, deduplication json, is_parent integer
+WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+input AS MATERIALIZED (
+  SELECT
+    input.*,
+    coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
+    clock.now, topic.first_line, topic.partitions, topic.partitions_before
+  FROM clock, unnest(:rows) WITH ORDINALITY AS input (
+    id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
+    max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash,
+    place, deduplication, is_parent, i
+  )
+  JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
+  -- A topic with an enqueue rate limit accepts only admitted jobs.
+  WHERE input.admitted <> 0 OR topic.rate_limit = 0
+),
+inserted_keys AS (
+  INSERT INTO holdfast.key (ns, lane, key, id)
+  SELECT :ns, lane, key, id
+  FROM input
+  WHERE key IS NOT NULL
+    AND NOT EXISTS (
+      SELECT 1
+      FROM holdfast.job AS job
+      WHERE job.state <> ''
+        --@include by_id
+    )
+  ORDER BY lane, key, i
+  ON CONFLICT DO NOTHING
+  RETURNING id
+),
+inserted_jobs AS (
+  INSERT INTO holdfast.job (
+    ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
+    max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload,
+    payload_bytes, deduplication, linked, own_key, parked, key_hash, place, line
+  )
+  SELECT
+    :ns, input.id, input.lane, key,
+    CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
+    type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
+    retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
+    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
+    CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
+    CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
+    deduplication,
+    CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
+    concurrency_key, true, key_hash, input.place,
+    CASE
+      WHEN input.place IS NOT NULL
+        AND EXISTS (
+          SELECT
+          FROM holdfast.job AS other
+          WHERE other.ns = :ns AND other.lane = input.lane
+            AND other.line >= first_line - 256 AND other.line < first_line
+            AND (other.line % 256 - input.key_hash) % gcd(partitions, partitions_before) = 0
+            AND coalesce(other.place, other.seq) > input.place
+        )
+        THEN first_line - 256 + (key_hash % partitions_before)::integer
+      ELSE first_line + (key_hash % partitions)::integer
+    END
+  FROM input
+  WHERE key IS NULL
+    OR input.id IN (SELECT id FROM inserted_keys)
+  ORDER BY i
+  ON CONFLICT (ns, id) DO NOTHING
+  RETURNING id
+)
+SELECT input.i, input.now
+FROM input
+JOIN inserted_jobs ON inserted_jobs.id = input.id
+
+-- name: topic_set
+-- Stores a topic's partition count, its previous count during a repartition, and the number of its first current
+-- partition queue (`first_line`).
+--! args: queue text, partitions integer, partitions_before integer, first_line integer
+UPDATE holdfast.topic
+SET
+  partitions = :partitions,
+  partitions_before = :partitions_before,
+  first_line = :first_line
+WHERE ns = :ns AND lane = :queue
+
+-- name: topic_set_enqueue_rate
+-- Stores a topic's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
+--! rows: queue text, rate_limit bigint, rate_per_ms bigint, rate_debt bigint, rate_at bigint
+UPDATE holdfast.topic AS topic
+SET
+  rate_limit = input.rate_limit,
+  rate_per_ms = input.rate_per_ms,
+  rate_debt = input.rate_debt,
+  rate_at = input.rate_at
+FROM unnest(:rows) AS input (lane, rate_limit, rate_per_ms, rate_debt, rate_at)
+WHERE topic.ns = :ns AND topic.lane = input.lane
+
+-- name: partition_head_claim (PostgreSQL only)
+-- Claims the head (the first job) of each of a topic's partitions. If the topic has limits or is being repartitioned,
+-- it claims nothing and reports that, and `heads.ts` claims under a lock instead. `line` is a job's partition queue,
+-- and `place` is its position there. The columns match `job_claim` and are read by position.
+--! arrays
+--! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint
+--! args: types text[], bytes bigint
+--@include precise_clock,
+--@include fence,
+policy AS MATERIALIZED (
+  SELECT policy.paused
+  FROM holdfast.lane AS policy
+  WHERE policy.ns = :ns
+    AND policy.lane = :queue
+    AND (policy.paused OR policy.limited)
+    AND NOT EXISTS (SELECT FROM fence)
+),
+topic AS MATERIALIZED (
+  SELECT
+    topic.partitions, topic.first_line,
+    topic.partitions_before IS NOT NULL OR EXISTS (SELECT FROM policy) AS needs_lock
+  FROM holdfast.topic AS topic
+  WHERE topic.ns = :ns AND topic.lane = :queue
+),
+ready AS MATERIALIZED (
+  SELECT head.seq, row_number() OVER claim_order AS rank, sum(head.bytes) OVER claim_order - head.bytes AS bytes_before
+  FROM topic
+  CROSS JOIN unnest(:partitions) AS requested (partition)
+  CROSS JOIN LATERAL (
+    SELECT
+      job.seq, job.type, job.state, job.run_at,
+      coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
+    FROM holdfast.job AS job
+    WHERE job.ns = :ns AND job.lane = :queue AND job.line = topic.first_line + requested.partition
+    -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
+    ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq
+    LIMIT 1
+  ) AS head
+  WHERE NOT topic.needs_lock
+    AND requested.partition < topic.partitions
+    AND head.state || '' = 'queued'
+    AND (:types IS NULL OR head.type = ANY (:types))
+  WINDOW claim_order AS (ORDER BY head.run_at, head.seq)
+),
+claimed AS (
+  UPDATE holdfast.job AS job
+  SET
+    state = 'running',
+    attempts = job.attempts + 1,
+    worker_id = :worker_id,
+    started_at = clock.now,
+    updated_at = clock.now,
+    lease_expires_at = clock.now + :lease_ms,
+    lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
+    token = greatest(job.lease_epoch + 1, clock.now_us)
+      || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
+  FROM clock, unnest(ARRAY(
+    SELECT seq
+    FROM ready
+    WHERE rank <= :limit
+      AND (:bytes IS NULL OR bytes_before < :bytes)
+    ORDER BY rank
+  )) WITH ORDINALITY AS input (seq, i)
+  WHERE job.state || '' = 'queued'
+    --@include by_seq
+  RETURNING job.*, input.i - 1 + :ordinal AS ordinal
+)
+--@include claimed_jobs
+UNION ALL
+-- The summary row (`SUMMARY_COLUMN` in claim-result.ts): whether the claim needs a lock, and whether more heads are
+-- ready.
+SELECT
+  2 AS kind, NULL, NULL, NULL, NULL, NULL, NULL,
+  (EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused))::integer,
+  ((SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed))::integer,
+  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, clock.now
+FROM clock
+
+-- name: partition_head_list
+-- Returns the head of each partition queue (`line`): the job that has already started, or else the first by position
+-- (`place`).
+--! rows: queue text, line integer
+SELECT head.*, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+FROM unnest(:rows) AS input (lane, line)
+CROSS JOIN LATERAL (
+  SELECT
+    job.line, job.seq, job.id, job.type, job.own_key AS key, job.priority, job.run_at,
+    coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes,
+    job.state, job.token, job.created_at, job.updated_at, job.worker_id, job.lease_epoch
+  FROM holdfast.job AS job
+  WHERE job.ns = :ns AND job.lane = input.lane AND job.line = input.line
+  -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
+  ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq
+  LIMIT 1
+) AS head
+
+-- name: partition_queue_count
+-- Counts a topic's unfinished jobs in each partition queue (`line`).
+--! args: queue text
+SELECT line, count(*) AS depth
+FROM holdfast.job
+WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
+GROUP BY line
+ORDER BY line
+
+-- name: partition_queue_list
+-- Lists a topic's non-empty partition queues (`line`) with one index lookup each, however many jobs they have.
+--! args: queue text
+WITH RECURSIVE lines (line) AS (
+  (
+    SELECT line
+    FROM holdfast.job
+    WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
+    ORDER BY line
+    LIMIT 1
+  )
+  UNION ALL
+  SELECT (
+    SELECT job.line
+    FROM holdfast.job AS job
+    WHERE job.ns = :ns AND job.lane = :queue AND job.line > lines.line
+    ORDER BY job.line
+    LIMIT 1
+  )
+  FROM lines
+  WHERE lines.line IS NOT NULL
+)
+SELECT line
+FROM lines
+WHERE line IS NOT NULL
+
+-- name: partition_queue_move (PostgreSQL only)
+-- Moves the jobs of a partition queue (`line`) to the one that their key hash selects under the current partition
+-- count. Jobs that have already started stay where they are.
+--! rows: queue text, line integer
+UPDATE holdfast.job AS job
+SET line = topic.first_line + (job.key_hash % topic.partitions)::integer
+FROM unnest(:rows) AS input (lane, line)
+JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
+WHERE job.ns = :ns
+  AND job.lane = input.lane
+  AND job.line = input.line
+  AND job.lease_epoch = 0

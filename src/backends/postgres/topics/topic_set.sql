@@ -1,9 +1,0 @@
--- Stores a topic's partition count, its previous count during a repartition, and the number of its first current
--- partition queue (`first_line`).
---! args: queue text, partitions integer, partitions_before integer, first_line integer
-UPDATE holdfast.topic
-SET
-  partitions = :partitions,
-  partitions_before = :partitions_before,
-  first_line = :first_line
-WHERE ns = :ns AND lane = :queue

@@ -1,2 +1,0 @@
--- Sets the point to which savepoint_undo rolls the transaction back.
-SAVEPOINT holdfast_savepoint

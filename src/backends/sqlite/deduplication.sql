@@ -1,0 +1,131 @@
+-- Deduplication keys, and changes to jobs that have not started.
+
+-- name: deduplication_lock
+-- Returns the key if another transaction has locked it. That never happens, because SQLite has a single writer.
+SELECT :name AS name
+WHERE 0
+
+-- name: deduplication_try_lock
+-- Returns the key if another transaction has locked it. That never happens, because SQLite has a single writer.
+SELECT :name AS name
+WHERE 0
+
+-- name: deduplication_find
+-- Returns one row for the key, whether or not it is stored. A state is NULL if that job is finished or deleted.
+-- `unclaimed_since` is the creation time of the job in `debounced_id`, if that job was never claimed.
+SELECT
+  :name AS name, key.owner_id, key.follow_up_id, key.debounced_id, key.expires_at, key.senders, :now AS now,
+  (
+    SELECT state
+    FROM holdfast_job
+    WHERE ns = :ns AND id = key.owner_id
+  ) AS owner_state,
+  (
+    SELECT state
+    FROM holdfast_job
+    WHERE ns = :ns AND id = key.follow_up_id
+  ) AS follow_up_state,
+  (
+    SELECT created_at
+    FROM holdfast_job
+    WHERE ns = :ns AND id = key.debounced_id AND lease_epoch = 0
+  ) AS unclaimed_since,
+  (
+    SELECT run_at
+    FROM holdfast_job
+    WHERE ns = :ns AND id = key.debounced_id
+  ) AS debounced_run_at,
+  EXISTS (
+    SELECT 1
+    FROM holdfast_gate
+    WHERE ns = :ns AND lane = :queue AND topic = 1
+  ) AS is_topic
+FROM (SELECT 1)
+LEFT JOIN holdfast_deduplication AS key ON key.ns = :ns AND key.name = :name
+
+-- name: deduplication_set
+-- Stores the key of a unique or debounced job. `owner_id` is the job that holds the key, and `follow_up_id` is a
+-- debounced job that waits for it. `expires_at` ends a throttle period, and `senders` is used to recognize a resend.
+INSERT INTO holdfast_deduplication (ns, name, owner_id, follow_up_id, debounced_id, expires_at, senders)
+VALUES (:ns, :name, :owner_id, :follow_up_id, :debounced_id, :expires_at, :senders)
+ON CONFLICT (ns, name) DO UPDATE SET
+  owner_id = excluded.owner_id,
+  follow_up_id = excluded.follow_up_id,
+  debounced_id = excluded.debounced_id,
+  expires_at = excluded.expires_at,
+  senders = excluded.senders
+
+-- name: deduplication_drop
+-- Deletes the key of a unique or debounced job. `name` identifies the key within the namespace.
+DELETE FROM holdfast_deduplication
+WHERE ns = :ns AND name = :name
+
+-- name: deduplication_prune
+-- Deletes throttle keys whose period has ended.
+DELETE FROM holdfast_deduplication
+WHERE ns = :ns
+  AND name IN (
+    SELECT name
+    FROM holdfast_deduplication INDEXED BY holdfast_deduplication_expiry
+    WHERE ns = :ns AND expires_at <= :now
+    ORDER BY expires_at
+    LIMIT :limit
+  )
+
+-- name: job_replace
+-- Debounces a job: overwrites its payload and options with those of a later enqueue that has the same deduplication
+-- key.
+-- Only a job that was never claimed (`lease_epoch = 0`) is changed.
+-- The state is set separately, and only if it changes. Setting `waiting` again would fire the trigger of the job feed.
+UPDATE holdfast_job
+SET state = :state, updated_at = :updated_at
+WHERE ns = :ns AND id = :id AND lease_epoch = 0 AND state <> :state;
+
+UPDATE holdfast_job
+SET
+  updated_at = :updated_at,
+  priority = :priority,
+  run_at = :run_at,
+  deadline_at = :deadline_at,
+  timeout_ms = :timeout_ms,
+  max_attempts = :max_attempts,
+  max_attempts_fixed = :max_attempts_fixed,
+  max_crashes = :max_crashes,
+  retry = :retry,
+  metadata = :metadata,
+  trace_id = :trace_id,
+  replay_of = :replay_of,
+  keep_result_ms = :keep_result_ms,
+  payload = :payload,
+  concurrency_key = :concurrency_key,
+  deduplication = :deduplication,
+  -- The concurrency key may have changed, so a job that was parked under the old key returns to the ready index.
+  parked = 0,
+  own_key = NULL
+WHERE ns = :ns AND id = :id AND lease_epoch = 0
+
+-- name: job_edit
+-- Changes a job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and so does
+-- `sets_metadata` = 0. A job that a claim had set aside (`parked`) returns to the ready index with its real concurrency
+-- key (`own_key`), unless it belongs to a topic (`line`). The state has its own statement, because setting it to
+-- `waiting` again would fire a feed trigger.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+UPDATE holdfast_job
+SET
+  state = iif(coalesce(:run_at, :now + :delay_ms) > :now, 'scheduled', 'queued'),
+  updated_at = :now
+WHERE seq = :seq AND state <> 'waiting' AND coalesce(:run_at, :delay_ms) IS NOT NULL;
+
+UPDATE holdfast_job
+SET
+  payload = coalesce(:payload, payload),
+  priority = coalesce(:priority, priority),
+  metadata = iif(:sets_metadata, :metadata, metadata),
+  run_at = coalesce(:run_at, :now + :delay_ms, run_at),
+  updated_at = :now,
+  parked = line IS NOT NULL,
+  own_key = iif(line IS NOT NULL, own_key, NULL),
+  concurrency_key = iif(concurrency_key < char(2), own_key, concurrency_key)
+WHERE seq = :seq
+RETURNING state

@@ -1,0 +1,292 @@
+-- The archive of finished jobs, and its retention.
+
+-- name: archive_find
+-- Returns the state of an archived job.
+SELECT id, state
+FROM holdfast_archive
+WHERE ns = :ns AND id = :id
+
+-- name: archive_list
+-- Lists one page of archived jobs from all queues, newest first, without payloads or outputs.
+-- NOT INDEXED makes SQLite scan by descending `seq` and stop at the limit, instead of sorting the whole namespace.
+--! reversible
+--@include select_archived,
+  NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
+FROM holdfast_archive NOT INDEXED
+WHERE seq < :before
+  AND seq >= :floor
+  AND ns = :ns
+  AND (:type IS NULL OR type = :type)
+  AND (:state IS NULL OR state = :state)
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: archive_list_queue
+-- Lists one page of a queue's archived jobs in one state, newest first, without payloads or outputs.
+--! reversible
+--@include select_archived,
+  NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
+FROM holdfast_archive INDEXED BY holdfast_archive_lane
+WHERE ns = :ns
+  AND lane = :queue
+  AND state = :state
+  AND seq < :before
+  AND seq >= :floor
+  AND (:type IS NULL OR type = :type)
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: archive_list_state
+-- Lists one page of cancelled or dead-lettered jobs from all queues, newest first. The redundant test against
+-- `completed` lets the planner use the partial index of unsuccessful jobs.
+--! reversible
+--@include select_archived,
+  NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
+FROM holdfast_archive INDEXED BY holdfast_archive_unsuccessful
+WHERE ns = :ns
+  AND state = :state
+  AND state <> 'completed'
+  AND seq < :before
+  AND seq >= :floor
+  AND (:type IS NULL OR type = :type)
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: archive_scan
+-- Reads one page of a queue's archived jobs in one state, oldest first, with the time since each job finished and since
+-- it was enqueued.
+SELECT seq, id, lane, state, token, :now - finished_at AS age_ms, :now - created_at AS enqueued_ms
+FROM holdfast_archive INDEXED BY holdfast_archive_lane
+WHERE ns = :ns AND lane = :queue AND state = :state AND seq > :after
+ORDER BY seq
+LIMIT :limit
+
+-- name: archive_queues
+-- Lists the queues in the archive with one index lookup per queue, however many jobs it has.
+WITH RECURSIVE queues (lane) AS (
+  SELECT *
+  FROM (
+    SELECT lane
+    FROM holdfast_archive INDEXED BY holdfast_archive_lane
+    WHERE ns = :ns
+    ORDER BY lane
+    LIMIT 1
+  )
+  UNION ALL
+  SELECT (
+    SELECT lane
+    FROM holdfast_archive INDEXED BY holdfast_archive_lane
+    WHERE ns = :ns AND lane > queues.lane
+    ORDER BY lane
+    LIMIT 1
+  )
+  FROM queues
+  WHERE queues.lane IS NOT NULL
+)
+SELECT lane
+FROM queues
+WHERE lane IS NOT NULL
+
+-- name: archive_clear_token
+-- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.
+UPDATE holdfast_archive
+SET token = NULL
+WHERE ns = :ns AND id = :id AND token = :token
+
+-- name: archive_remove
+-- Deletes an archived job with its attempts, logs, checkpoints and signals. Only jobs marked `recorded` have such rows.
+-- A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
+DELETE FROM holdfast_attempt
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_archive
+  WHERE ns = :ns AND id = :id AND recorded = 1
+);
+
+DELETE FROM holdfast_job_log
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_archive
+  WHERE ns = :ns AND id = :id AND recorded = 1
+);
+
+DELETE FROM holdfast_job_step
+WHERE seq IN (
+  SELECT step.seq
+  FROM holdfast_archive AS archived
+  CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
+  WHERE archived.ns = :ns AND archived.id = :id AND archived.recorded = 1
+);
+
+DELETE FROM holdfast_job_signal
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_archive
+  WHERE ns = :ns AND id = :id AND recorded = 1
+);
+
+DELETE FROM holdfast_archive
+WHERE ns = :ns AND id = :id
+
+-- name: archive_prune
+-- Deletes the archived jobs whose retention has expired, with their attempts, logs, checkpoints and signals. Only jobs
+-- marked `recorded` have such rows. A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
+DELETE FROM holdfast_attempt
+WHERE job_seq IN (
+  SELECT seq
+  FROM (
+    SELECT seq, recorded
+    FROM holdfast_archive INDEXED BY holdfast_archive_keep
+    WHERE ns = :ns AND keep_until <= :now
+    ORDER BY keep_until
+    LIMIT :limit
+  )
+  WHERE recorded = 1
+);
+
+DELETE FROM holdfast_job_log
+WHERE job_seq IN (
+  SELECT seq
+  FROM (
+    SELECT seq, recorded
+    FROM holdfast_archive INDEXED BY holdfast_archive_keep
+    WHERE ns = :ns AND keep_until <= :now
+    ORDER BY keep_until
+    LIMIT :limit
+  )
+  WHERE recorded = 1
+);
+
+-- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
+DELETE FROM holdfast_job_step
+WHERE seq IN (
+  SELECT step.seq
+  FROM (
+    SELECT seq, recorded
+    FROM holdfast_archive INDEXED BY holdfast_archive_keep
+    WHERE ns = :ns AND keep_until <= :now
+    ORDER BY keep_until
+    LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
+  ) AS archived
+  CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
+  WHERE archived.recorded = 1
+);
+
+DELETE FROM holdfast_job_signal
+WHERE job_seq IN (
+  SELECT seq
+  FROM (
+    SELECT seq, recorded
+    FROM holdfast_archive INDEXED BY holdfast_archive_keep
+    WHERE ns = :ns AND keep_until <= :now
+    ORDER BY keep_until
+    LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
+  )
+  WHERE recorded = 1
+);
+
+DELETE FROM holdfast_archive
+WHERE seq IN (
+  SELECT seq
+  FROM holdfast_archive INDEXED BY holdfast_archive_keep
+  WHERE ns = :ns AND keep_until <= :now
+  ORDER BY keep_until
+  LIMIT :limit
+)
+
+-- name: archive_surplus
+-- Returns the sequence number of the newest archived job that is over the retention count of its queue and state.
+SELECT seq
+FROM holdfast_archive INDEXED BY holdfast_archive_lane
+WHERE ns = :ns AND lane = :queue AND state = :state
+ORDER BY seq DESC
+LIMIT 1 OFFSET :count
+
+-- name: archive_trim
+-- Deletes the archived jobs that are over the retention count, up to sequence number `last`, with their attempts, logs,
+-- checkpoints and signals. A checkpoint's key is the job's `seq << 14` plus the checkpoint number. Pinned parents are
+-- not deleted. They are marked as expired and become due for a retention check (`look_at`).
+UPDATE holdfast_parent
+SET keep_until = :now, look_at = :now
+WHERE ns = :ns
+  AND id IN (
+    SELECT id
+    FROM holdfast_parent INDEXED BY holdfast_parent_record
+    WHERE ns = :ns
+      AND lane = :queue
+      AND state = :state
+      AND (keep_until IS NULL OR keep_until > :now)
+      AND seq <= :last
+    ORDER BY seq
+    LIMIT :limit
+  );
+
+DELETE FROM holdfast_attempt
+WHERE job_seq IN (
+  --@include surplus_jobs
+  ORDER BY seq
+  LIMIT :limit
+);
+
+DELETE FROM holdfast_job_log
+WHERE job_seq IN (
+  --@include surplus_jobs
+  ORDER BY seq
+  LIMIT :limit
+);
+
+-- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
+DELETE FROM holdfast_job_step
+WHERE seq IN (
+  SELECT step.seq
+  FROM (
+    --@include surplus_jobs
+    ORDER BY seq
+    LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
+  ) AS archived
+  CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
+);
+
+DELETE FROM holdfast_job_signal
+WHERE job_seq IN (
+  --@include surplus_jobs
+  ORDER BY seq
+  LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
+);
+
+DELETE FROM holdfast_archive
+WHERE seq IN (
+  --@include surplus_jobs
+  ORDER BY seq
+  LIMIT :limit
+)
+RETURNING seq
+
+-- name: output_drop
+-- Clears the outputs whose retention (`output_until`) has expired. The archived jobs remain.
+UPDATE holdfast_archive
+SET output = NULL, output_until = NULL
+WHERE seq IN (
+  SELECT seq
+  FROM holdfast_archive INDEXED BY holdfast_archive_output
+  WHERE ns = :ns AND output_until <= :now
+  ORDER BY output_until
+  LIMIT :limit
+)
+
+-- fragment: surplus_jobs
+-- Selects the archived jobs of a queue and state up to sequence number `last`, except pinned parents.
+SELECT seq
+FROM holdfast_archive INDEXED BY holdfast_archive_lane
+WHERE ns = :ns
+  AND lane = :queue
+  AND state = :state
+  AND NOT EXISTS (
+    SELECT 1
+    FROM holdfast_parent AS parent
+    WHERE parent.ns = :ns
+      AND parent.lane = :queue
+      AND parent.state = :state
+      AND parent.seq = holdfast_archive.seq
+  )
+  AND seq <= :last

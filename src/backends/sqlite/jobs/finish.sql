@@ -1,0 +1,229 @@
+-- Ending an attempt: the job finishes, or returns to its queue.
+
+-- name: job_finish
+-- Finishes a job. A retained job (`kept`) moves to the archive. Any other job (`dropped`) is deleted with its attempts,
+-- logs, live output, checkpoints and signals. Only jobs marked `recorded` have such rows, and a checkpoint's key is the
+-- job's `seq << 14` plus the checkpoint number.
+-- The `linked` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise jobs with
+-- dependencies and completed replays are skipped.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+--! when: outcome, kept
+--@include insert_attempt
+SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :attempt_failure
+FROM holdfast_job
+--@include where_job_may_finish
+;
+
+--! when: kept
+INSERT INTO holdfast_archive (
+  seq, ns, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
+  max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, metadata, trace_id, replay_of,
+  keep_result_ms, token, lease_epoch, worker_id, started_at, finished_at, duration_ms, cancel_requested, last_failure,
+  dlq_code, recorded, keep_until, output_until, payload, progress, output, left_out, line, place, key_hash,
+  deduplication, concurrency_key
+)
+SELECT
+  seq, ns, id, lane, :to, type, priority, created_at, :now, run_at, deadline_at, timeout_ms, attempts, max_attempts,
+  max_attempts_fixed, coalesce(:crashes, crashes), max_crashes, retry, idempotency_key, metadata, trace_id, replay_of,
+  keep_result_ms,
+  CASE WHEN :keeps_token THEN token END,
+  lease_epoch, worker_id, started_at, :now,
+  CASE WHEN :outcome IS NULL THEN :duration_ms END,
+  cancel_requested,
+  coalesce(:failure, last_failure, :failure_if_none),
+  :dlq_code,
+  CASE WHEN :outcome IS NULL THEN recorded ELSE 1 END,
+  :now + :keep_ms,
+  CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END,
+  payload, progress, :output, left_out, line, place, key_hash, deduplication,
+  CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END
+FROM holdfast_job
+WHERE ns = :ns
+  AND id = :id
+  AND state = :from
+  -- @guard sqlite-finish-checks-token
+  AND token IS :token
+  AND (:if_expired = 0 OR lease_expires_at <= :now)
+  AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')));
+
+--! when: dropped
+DELETE FROM holdfast_attempt
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_job
+  --@include where_job_may_finish
+    AND recorded = 1
+);
+
+--! when: dropped
+DELETE FROM holdfast_job_log
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_job
+  --@include where_job_may_finish
+    AND recorded = 1
+);
+
+--! when: dropped
+DELETE FROM holdfast_job_chunk
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_job
+  --@include where_job_may_finish
+    AND recorded = 1
+);
+
+--! when: dropped
+DELETE FROM holdfast_job_step
+WHERE seq IN (
+  SELECT step.seq
+  FROM holdfast_job AS job
+  CROSS JOIN holdfast_job_step AS step ON step.seq > job.seq << 14 AND step.seq < (job.seq + 1) << 14
+  --@include where_job_may_finish
+    AND job.recorded = 1
+);
+
+--! when: dropped
+DELETE FROM holdfast_job_signal
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_job
+  --@include where_job_may_finish
+    AND signals IS NOT NULL
+);
+
+DELETE FROM holdfast_job
+--@include where_job_may_finish
+
+-- name: job_delete
+-- Hot path. Deletes a job that is not retained, unless it has rows in other tables, has dependencies or is a replay.
+-- RETURNING would double the cost.
+--! bind: ns, id, from, token
+DELETE FROM holdfast_job
+WHERE ns = ?
+  AND id = ?
+  AND state = ?
+  AND token IS ?
+  AND recorded = 0
+  AND linked IS NULL
+  AND replay_of IS NULL
+
+-- name: job_retry
+-- Schedules a retry and stores the failed attempt. `recorded` marks a job that has rows in other tables.
+--@include insert_attempt
+SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :failure
+FROM holdfast_job
+--@include where_lease_held
+;
+
+UPDATE holdfast_job
+SET
+  state = 'retry_wait',
+  run_at = :now + :delay_ms,
+  updated_at = :now,
+  last_failure = :failure,
+  crashes = :crashes,
+  retry = :retry,
+  max_attempts = :max_attempts,
+  lease_expires_at = NULL,
+  recorded = 1
+--@include where_lease_held
+
+-- name: job_requeue
+-- Returns a crashed job to the queue and stores the attempt. `recorded` marks a job that has rows in other tables.
+--@include insert_attempt
+SELECT seq, lease_epoch, attempts, 'crashed', worker_id, started_at, :now, NULL, :failure
+FROM holdfast_job
+--@include where_lease_held
+;
+
+UPDATE holdfast_job
+SET
+  state = 'queued',
+  updated_at = :now,
+  last_failure = :failure,
+  crashes = :crashes,
+  lease_expires_at = NULL,
+  recorded = 1
+--@include where_lease_held
+
+-- name: job_release
+-- Returns a running job to the queue without using an attempt. If the handler had started, the release is added to the
+-- attempt history. `recorded` is then set, so that finishing the job also deals with its history rows. The reaper sets
+-- `if_expired`, which releases the job only if its lease has expired.
+-- A job with a delay is scheduled instead, and stops awaiting the signals of an earlier suspension.
+--! when: started
+--@include insert_attempt
+SELECT seq, lease_epoch, attempts, 'released', worker_id, started_at, :now, :duration_ms, NULL
+FROM holdfast_job
+--@include where_lease_held
+;
+
+UPDATE holdfast_job
+SET
+  state = iif(:delay_ms IS NULL, 'queued', 'scheduled'),
+  run_at = coalesce(:now + :delay_ms, run_at),
+  crashes = iif(:delay_ms IS NULL, crashes, 0),
+  awaits = iif(:delay_ms IS NULL, awaits, NULL),
+  attempts = attempts - 1,
+  updated_at = :now,
+  lease_expires_at = NULL,
+  recorded = max(recorded, :started)
+WHERE ns = :ns
+  AND id = :id
+  AND state = 'running'
+  -- @guard sqlite-release-checks-token
+  AND token = :token
+  AND cancel_requested = 0
+  AND (:if_expired = 0 OR lease_expires_at <= :now)
+
+-- name: job_suspend
+-- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. If the job has received more signals than
+-- the attempt has read (`seen`), nothing would wake it later, so it is queued immediately.
+UPDATE holdfast_job
+SET
+  state = iif(:is_awaiting AND coalesce(signals, 0) > :seen, 'queued', 'scheduled'),
+  run_at = :now + iif(:is_awaiting AND coalesce(signals, 0) > :seen, 0, :delay_ms),
+  awaits = :awaits,
+  attempts = 0,
+  crashes = 0,
+  updated_at = :now,
+  lease_expires_at = NULL,
+  recorded = 1
+WHERE ns = :ns
+  AND id = :id
+  AND state = 'running'
+  AND token = :token
+  AND cancel_requested = 0
+
+-- name: job_promote
+-- Makes a delayed job or a pending retry ready to run now.
+UPDATE holdfast_job
+SET
+  state = 'queued',
+  run_at = :now,
+  updated_at = :now
+WHERE ns = :ns AND id = :id AND state IN ('scheduled', 'retry_wait')
+
+-- name: cancel_request
+-- Requests the cancellation of a running job. Its worker sees the request when it next renews the lease.
+UPDATE holdfast_job
+SET cancel_requested = 1
+WHERE ns = :ns AND id = :id AND state = 'running'
+
+-- fragment: where_job_may_finish
+-- Matches the job if it still has the expected state (`from`) and token. The reaper sets `if_expired`, so that a
+-- renewed lease does not match. A job with dependencies, or a replay that completes, matches only if `linked` is 1.
+WHERE ns = :ns
+  AND id = :id
+  AND state = :from
+  AND token IS :token
+  AND (:if_expired = 0 OR lease_expires_at <= :now)
+  AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
+
+-- fragment: insert_attempt
+-- Starts the statement that adds an attempt to the history. The query that supplies the values follows.
+INSERT INTO holdfast_attempt (
+  job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
+)

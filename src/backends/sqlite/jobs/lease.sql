@@ -1,0 +1,67 @@
+-- The leases of running jobs.
+
+-- name: lease_grant (SQLite only)
+-- Leases a queued job to a worker. Hot path, so parameters are bound by position.
+--! bind: attempts, lease_epoch, token, worker_id, now, now, now, lease_ms, seq
+UPDATE holdfast_job
+SET
+  state = 'running',
+  attempts = ?,
+  lease_epoch = ?,
+  token = ?,
+  worker_id = ?,
+  started_at = ?,
+  updated_at = ?,
+  lease_expires_at = ? + ?
+WHERE seq = ? AND state = 'queued'
+
+-- name: lease_renew
+-- Extends a job's lease if the token still matches, and returns whether cancellation was requested.
+UPDATE holdfast_job
+SET lease_expires_at = :now + :lease_ms
+WHERE ns = :ns
+  AND id = :id
+  AND state = 'running'
+  -- @guard sqlite-renew-checks-token
+  AND token = :token
+RETURNING id, token, cancel_requested
+
+-- name: lease_held
+-- Lists the jobs that are leased to a worker. Starts with the columns of `ready_list`, which `row.ts` reads by
+-- position. `run_at` is shifted so that the job reports the same wait time as when it was first claimed.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+--! arrays
+SELECT
+  seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
+  deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at + :now - started_at AS run_at, recorded,
+  CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS key,
+  :now AS now
+FROM holdfast_job INDEXED BY holdfast_job_lease
+WHERE ns = :ns AND state = 'running' AND worker_id = :worker_id
+
+-- name: lease_expired
+-- Lists the running jobs whose leases have expired, for the reaper.
+SELECT
+  id, token, worker_id, attempts, max_attempts, crashes, max_crashes, cancel_requested, started_at, lease_expires_at,
+  :now AS now
+FROM holdfast_job INDEXED BY holdfast_job_lease
+WHERE ns = :ns AND state = 'running' AND lease_expires_at <= :now
+ORDER BY lease_expires_at
+LIMIT :limit
+
+-- name: lease_clear_token
+-- Clears the token of a reaped lease, so that a late ack is not mistaken for a resend.
+UPDATE holdfast_job
+SET token = NULL
+WHERE ns = :ns AND id = :id AND token = :token AND state <> 'running'
+
+-- fragment: where_lease_held
+-- Matches the job if it is running under this token and no cancellation was requested. The reaper sets `if_expired`, so
+-- that a renewed lease does not match.
+WHERE ns = :ns
+  AND id = :id
+  AND state = 'running'
+  AND token = :token
+  AND cancel_requested = 0
+  AND (:if_expired = 0 OR lease_expires_at <= :now)

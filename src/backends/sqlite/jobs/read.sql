@@ -1,0 +1,215 @@
+-- Reading and listing jobs.
+
+-- name: job_get
+-- Reads a live or archived job in full. `waits` lists the parents that the job is waiting for.
+--@include select_unfinished,
+  lease_expires_at, NULL AS finished_at, NULL AS dlq_code, payload, NULL AS output,
+  (
+    SELECT waits
+    FROM holdfast_child AS child
+    WHERE child.ns = :ns AND child.id = :id
+  ) AS waits,
+  EXISTS (
+    SELECT 1
+    FROM holdfast_parent AS parent
+    WHERE parent.ns = :ns AND parent.id = :id
+  ) AS is_parent
+FROM holdfast_job
+WHERE ns = :ns AND id = :id
+UNION ALL
+--@include select_archived,
+  NULL, finished_at, dlq_code, payload, output, NULL,
+  EXISTS (
+    SELECT 1
+    FROM holdfast_parent AS parent
+    WHERE parent.ns = :ns AND parent.id = :id
+  )
+FROM holdfast_archive
+WHERE ns = :ns AND id = :id
+LIMIT 1
+
+-- name: job_find
+-- Returns the state, lease token and cancellation flag of a live or archived job.
+SELECT id, state, token, cancel_requested
+FROM holdfast_job
+WHERE ns = :ns AND id = :id
+UNION ALL
+SELECT id, state, token, cancel_requested
+FROM holdfast_archive
+WHERE ns = :ns AND id = :id
+LIMIT 1
+
+-- name: job_list
+-- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
+-- NOT INDEXED makes SQLite scan by descending `seq` and stop at the limit, instead of sorting the whole namespace.
+--! reversible
+--@include select_unfinished,
+  lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
+FROM holdfast_job NOT INDEXED
+WHERE seq < :before
+  AND seq >= :floor
+  AND ns = :ns
+  AND (:queue IS NULL OR lane = :queue)
+  AND (:type IS NULL OR type = :type)
+  AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: job_list_seqs
+-- Uses the state indexes to find the live jobs in `states` and in the queues from `first` to `last`. Returns their
+-- sequence numbers as a JSON array, or null if `limit` or more jobs are waiting. Running jobs are always few, so they
+-- do not count towards the limit.
+WITH requested (state) AS (SELECT value FROM json_each(:states)),
+matching (seq) AS MATERIALIZED (
+  SELECT seq
+  FROM requested
+  CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_ready
+  WHERE requested.state = 'queued'
+    AND ns = :ns
+    AND lane BETWEEN :first AND :last
+    AND job.state = 'queued'
+    AND parked = 0
+  UNION ALL
+  SELECT seq
+  FROM requested
+  CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_parked
+  WHERE requested.state = 'queued'
+    AND ns = :ns
+    AND lane BETWEEN :first AND :last
+    AND job.state = 'queued'
+    AND parked = 1
+  UNION ALL
+  SELECT seq
+  FROM requested
+  CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_timed
+  WHERE ns = :ns
+    AND lane BETWEEN :first AND :last
+    AND job.state = requested.state
+    AND job.state IN ('scheduled', 'retry_wait')
+  UNION ALL
+  SELECT seq
+  FROM requested
+  CROSS JOIN holdfast_child AS child INDEXED BY holdfast_child_lane
+  CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_id
+  WHERE requested.state = 'waiting'
+    AND child.ns = :ns
+    AND child.lane BETWEEN :first AND :last
+    AND job.ns = :ns
+    AND job.id = child.id
+  LIMIT :limit
+)
+SELECT CASE
+  WHEN (SELECT count(*) FROM matching) < :limit THEN (
+    SELECT json_group_array(seq)
+    FROM (
+      SELECT seq
+      FROM matching
+      UNION ALL
+      SELECT seq
+      FROM requested
+      CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_lease
+      WHERE requested.state = 'running' AND ns = :ns AND job.state = 'running'
+    )
+  )
+END AS seqs
+
+-- name: job_list_by_seq
+-- Like `job_list`, but restricted to the sequence numbers in the JSON array `seqs`.
+--! reversible
+--@include select_unfinished,
+  lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
+FROM holdfast_job NOT INDEXED
+WHERE seq IN (SELECT value FROM json_each(:seqs))
+  AND ns = :ns
+  AND (:queue IS NULL OR lane = :queue)
+  AND (:type IS NULL OR type = :type)
+  AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: job_list_scan_count
+-- Counts the jobs that a list query scans between the sequence numbers `floor` and `before`. Each subquery uses the
+-- same access path as one list statement: `job_list` if `live` is 1, `archive_list` if `every` is 1, and otherwise
+-- `archive_list_queue` or `archive_list_state` for each of the `states`.
+SELECT
+  (
+    SELECT count(*)
+    FROM holdfast_job NOT INDEXED
+    WHERE :live = 1 AND seq < :before AND seq >= :floor AND ns = :ns
+  ) + (
+    SELECT count(*)
+    FROM holdfast_archive NOT INDEXED
+    WHERE :every = 1 AND seq < :before AND seq >= :floor AND ns = :ns
+  ) + (
+    SELECT count(*)
+    FROM json_each(:states) AS each_state
+    CROSS JOIN holdfast_archive AS archive INDEXED BY holdfast_archive_lane
+    WHERE :queue IS NOT NULL
+      AND archive.ns = :ns
+      AND archive.lane = :queue
+      AND archive.state = each_state.value
+      AND archive.seq < :before
+      AND archive.seq >= :floor
+  ) + (
+    SELECT count(*)
+    FROM json_each(:states) AS each_state
+    CROSS JOIN holdfast_archive AS archive INDEXED BY holdfast_archive_unsuccessful
+    WHERE :queue IS NULL
+      AND archive.ns = :ns
+      AND archive.state = each_state.value
+      AND archive.state <> 'completed'
+      AND archive.seq < :before
+      AND archive.seq >= :floor
+  ) AS jobs
+
+-- name: job_scan
+-- Reads one page of unfinished jobs, oldest first, with their ages.
+-- NOT INDEXED makes SQLite scan by `seq` across all queues, so that the limit bounds the work of each call.
+SELECT seq, id, lane, state, token, :now - created_at AS age_ms, :now - created_at AS enqueued_ms
+FROM holdfast_job NOT INDEXED
+WHERE seq > :after AND ns = :ns
+ORDER BY seq
+LIMIT :limit
+
+-- name: job_position
+-- Counts the ready jobs that would be claimed before a job, up to `limit`. Returns no row for a job that is not queued,
+-- has a concurrency key or belongs to a topic (`line` is its partition queue).
+SELECT
+  job.id,
+  (
+    SELECT count(*)
+    FROM (
+      SELECT priority, run_at, seq
+      FROM holdfast_job INDEXED BY holdfast_job_ready
+      WHERE ns = :ns AND lane = job.lane AND state = 'queued' AND parked = 0
+      ORDER BY priority DESC, run_at
+      LIMIT :limit
+    ) AS other
+    WHERE other.priority > job.priority
+      OR (other.priority = job.priority AND (other.run_at, other.seq) < (job.run_at, job.seq))
+  ) AS ahead
+FROM holdfast_job AS job
+WHERE job.ns = :ns
+  AND job.id = :id
+  AND job.state = 'queued'
+  AND job.concurrency_key IS NULL
+  AND job.line IS NULL
+
+-- fragment: select_unfinished
+-- Selects the columns that an unfinished job shares with an archived job.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+SELECT
+  seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
+  max_attempts_fixed, crashes, max_crashes, retry, idempotency_key,
+  CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS concurrency_key,
+  metadata, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure,
+  progress, line, place, key_hash, deduplication
+
+-- fragment: select_archived
+-- Selects the columns that an archived job shares with an unfinished job.
+SELECT
+  seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
+  max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, concurrency_key, metadata, trace_id, replay_of,
+  keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress, line, place,
+  key_hash, deduplication

@@ -1,9 +1,0 @@
--- Lists the concurrency keys that have state, in order. `with_settings` keeps only those with an override or a pause.
-SELECT key
-FROM holdfast_key_state
-WHERE ns = :ns
-  AND lane = :queue
-  AND key > :after
-  AND (:with_settings = 0 OR settings IS NOT NULL)
-ORDER BY key
-LIMIT :limit

@@ -1,0 +1,136 @@
+-- Claiming from a queue that has limits. A job whose key is at its limit is parked, so that claims skip it.
+
+-- name: limit_lock
+-- Reads a queue's policy (the `lane` table) and the state of its limits. SQLite needs no row lock, because it allows
+-- only one write transaction at a time.
+SELECT
+  --@include policy_columns
+FROM holdfast_lane
+WHERE ns = :ns AND lane = :queue
+
+-- name: limit_use
+-- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
+-- the next claim continues through the parked jobs (`parked_after`).
+UPDATE holdfast_lane
+SET
+  rate_debt = :rate_debt,
+  rate_at = :rate_at,
+  parked_after = :parked_after
+WHERE ns = :ns AND lane = :queue
+
+-- name: ready_keys
+-- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+SELECT
+  seq, type,
+  CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
+  priority, run_at, octet_length(payload) AS bytes
+-- This partial index is already in claim order. Naming it rules out a plan that sorts the queue.
+FROM holdfast_job INDEXED BY holdfast_job_ready
+WHERE ns = :ns AND lane = :queue AND state = 'queued' AND parked = 0
+ORDER BY priority DESC, run_at, seq
+LIMIT :limit OFFSET :offset
+
+-- name: job_park
+-- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
+-- A label stands for a job type and replaces `concurrency_key`, so the job's real key moves to `own_key`. Labels start
+-- with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+UPDATE holdfast_job
+SET
+  parked = 1,
+  concurrency_key = coalesce(:label, CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END),
+  own_key = CASE
+    WHEN :label IS NOT NULL THEN CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END
+  END
+WHERE seq = :seq AND state = 'queued'
+
+-- name: job_unpark (SQLite only)
+-- Unparks a job. If it was parked under a type label, its concurrency key is restored from `own_key`.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+UPDATE holdfast_job
+SET
+  parked = 0,
+  concurrency_key = CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END,
+  own_key = NULL
+WHERE seq = :seq
+
+-- name: parked_count
+-- Counts a queue's jobs that are parked under a concurrency key or type label. Topic jobs are parked without a key, so
+-- they are not counted.
+SELECT count(*) AS jobs
+FROM holdfast_job INDEXED BY holdfast_job_parked
+WHERE ns = :ns
+  AND lane = :queue
+  AND state = 'queued'
+  AND parked = 1
+  AND concurrency_key IS NOT NULL
+
+-- name: parked_first
+-- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
+-- label, and `key` is the job's real concurrency key.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
+SELECT
+  seq, type,
+  CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
+  concurrency_key AS parked_under, priority, run_at, octet_length(payload) AS bytes
+FROM holdfast_job INDEXED BY holdfast_job_parked
+WHERE ns = :ns
+  AND lane = :queue
+  AND concurrency_key = :key
+  AND state = 'queued'
+  AND parked = 1
+ORDER BY priority DESC, run_at, seq
+LIMIT :limit
+
+-- name: parked_keys
+-- Lists the keys that have parked jobs with one index lookup per key, however many jobs it has.
+WITH RECURSIVE keys (key, key_count) AS (
+  SELECT *
+  FROM (
+    SELECT concurrency_key, 1
+    FROM holdfast_job INDEXED BY holdfast_job_parked
+    WHERE ns = :ns
+      AND lane = :queue
+      AND state = 'queued'
+      AND parked = 1
+      AND concurrency_key > :after
+    ORDER BY concurrency_key
+    LIMIT 1
+  )
+  UNION ALL
+  SELECT
+    (
+      SELECT concurrency_key
+      FROM holdfast_job INDEXED BY holdfast_job_parked
+      WHERE ns = :ns
+        AND lane = :queue
+        AND state = 'queued'
+        AND parked = 1
+        AND concurrency_key > keys.key
+      ORDER BY concurrency_key
+      LIMIT 1
+    ),
+    key_count + 1
+  FROM keys
+  WHERE keys.key IS NOT NULL AND key_count < :limit
+)
+SELECT key
+FROM keys
+WHERE key IS NOT NULL
+
+-- name: parked_old
+-- Lists the jobs parked under the labels of a type that have been ready since `before` or earlier.
+SELECT id, token
+FROM holdfast_job INDEXED BY holdfast_job_parked
+WHERE ns = :ns
+  AND lane = :queue
+  -- The range covers the type's own label, and its labels that also name a key (see `deferred-types.ts`).
+  AND concurrency_key >= :key
+  AND concurrency_key < :key || char(2)
+  AND state = 'queued'
+  AND parked = 1
+  AND updated_at <= :before
+LIMIT :limit

@@ -1,0 +1,93 @@
+-- Live output: the chunks that running jobs emit.
+
+-- name: chunk_add
+-- Appends a chunk of live output to a running job, unless the chunk is not after the job's last one.
+INSERT OR IGNORE INTO holdfast_job_emitter (ns, job_seq, job_created_at)
+SELECT ns, seq, created_at
+FROM holdfast_job
+WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token;
+
+INSERT INTO holdfast_job_chunk (job_seq, job_created_at, last_number, is_text, data)
+SELECT job.seq, job.created_at, :last_number, :is_text, :data
+FROM holdfast_job AS job
+WHERE job.ns = :ns
+  AND job.id = :id
+  AND job.state = 'running'
+  AND job.token = :token
+  AND NOT EXISTS (
+    SELECT 1
+    FROM holdfast_job_chunk AS chunk
+    WHERE chunk.job_seq = job.seq AND chunk.job_created_at = job.created_at AND chunk.last_number >= :last_number
+  )
+
+-- name: chunk_list
+-- Lists one page of a live or archived job's chunks, limited by count and size, with the job's state and the number of
+-- its `last` value. `length` does not read a blob, so only the chunks of the page are fetched.
+WITH target_job AS MATERIALIZED (
+  SELECT seq, created_at, state
+  FROM holdfast_job
+  WHERE ns = :ns AND id = :id
+  UNION ALL
+  SELECT seq, created_at, state
+  FROM holdfast_archive
+  WHERE ns = :ns AND id = :id
+),
+candidates AS (
+  SELECT rowid AS chunk_id, last_number, length(data) AS bytes
+  FROM holdfast_job_chunk INDEXED BY holdfast_job_chunk_number
+  WHERE job_seq = (SELECT seq FROM target_job)
+    AND job_created_at = (SELECT created_at FROM target_job)
+    AND last_number > :after
+  ORDER BY last_number
+  LIMIT :limit
+),
+page AS (
+  SELECT chunk_id, sum(bytes) OVER (ORDER BY last_number) - bytes AS bytes_before
+  FROM candidates
+)
+SELECT
+  :query AS query, target_job.state,
+  (
+    SELECT coalesce(max(last_number), 0)
+    FROM holdfast_job_chunk
+    WHERE job_seq = target_job.seq AND job_created_at = target_job.created_at
+  ) AS last,
+  chunk.last_number, chunk.is_text, chunk.data
+FROM target_job
+LEFT JOIN page ON page.bytes_before < :bytes
+LEFT JOIN holdfast_job_chunk AS chunk ON chunk.rowid = page.chunk_id
+
+-- name: chunk_prune
+-- Deletes the chunks of jobs that an earlier release deleted without archiving them. Archived jobs need no further
+-- checks, because a trigger deletes their chunks.
+DELETE FROM holdfast_job_chunk
+WHERE (job_seq, job_created_at) IN (
+  SELECT finished.job_seq, finished.job_created_at
+  FROM (
+    --@include finished_emitters
+  ) AS finished
+  WHERE NOT EXISTS (
+    SELECT 1
+    FROM holdfast_archive AS archived
+    WHERE archived.seq = finished.job_seq AND archived.created_at = finished.job_created_at
+  )
+);
+
+DELETE FROM holdfast_job_emitter
+WHERE ns = :ns
+  AND (job_seq, job_created_at) IN (
+    --@include finished_emitters
+  )
+
+-- fragment: finished_emitters
+-- Selects the first rows of `holdfast_job_emitter` whose job has finished or was deleted.
+SELECT emitter.job_seq, emitter.job_created_at
+FROM holdfast_job_emitter AS emitter
+WHERE emitter.ns = :ns
+  AND NOT EXISTS (
+    SELECT 1
+    FROM holdfast_job AS job
+    WHERE job.seq = emitter.job_seq AND job.created_at = emitter.job_created_at
+  )
+ORDER BY emitter.job_seq, emitter.job_created_at
+LIMIT :limit

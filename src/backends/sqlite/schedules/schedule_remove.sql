@@ -1,3 +1,0 @@
--- Deletes a schedule.
-DELETE FROM holdfast_schedule
-WHERE ns = :ns AND id = :id

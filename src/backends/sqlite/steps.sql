@@ -1,0 +1,155 @@
+-- The step checkpoints and signals of workflows.
+
+-- name: step_add
+-- Stores a step checkpoint, and consumes the signal numbered `takes` if there is one. A checkpoint's key is the job's
+-- `seq << 14` plus the checkpoint number. `job_update` has already verified the lease in the same transaction.
+--! when: takes
+UPDATE holdfast_job_signal
+SET name = NULL, value = NULL
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_job
+  WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token
+)
+  AND number = :takes;
+
+INSERT OR IGNORE INTO holdfast_job_step (seq, at, head, value)
+SELECT seq << 14 | :number, :now, :head, :value
+FROM holdfast_job
+WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token
+
+-- name: step_add_in_transaction
+-- Writes a checkpoint at the end of the application's transaction, which holds the write lock from here on. A
+-- checkpoint's key is the job's `seq << 14` plus the checkpoint number. `recorded` marks a job that has rows in other
+-- tables.
+UPDATE holdfast_job
+SET recorded = 1
+WHERE ns = (SELECT ns FROM holdfast_namespace WHERE name = :namespace)
+  AND id = :id
+  AND state = 'running'
+  AND token = :token
+RETURNING 1 AS written;
+
+INSERT INTO holdfast_job_step (seq, at, head, value)
+SELECT seq << 14 | :number, :now + :duration_ms, :head, :value
+FROM holdfast_job
+WHERE ns = (SELECT ns FROM holdfast_namespace WHERE name = :namespace)
+  AND id = :id
+  AND token = :token
+RETURNING 1 AS written
+
+-- name: step_copy
+-- Copies a checkpoint to a new job, and marks the job as having rows in other tables (`recorded`). A checkpoint's key
+-- is the job's `seq << 14` plus the checkpoint number.
+UPDATE holdfast_job
+SET recorded = 1
+WHERE ns = :ns AND id = :id AND recorded = 0;
+
+INSERT OR IGNORE INTO holdfast_job_step (seq, at, head, value)
+SELECT seq << 14 | :number, :now, :head, :value
+FROM holdfast_job
+WHERE ns = :ns AND id = :id
+
+-- name: step_find_job
+-- Returns the sequence number and signal count of a live or archived job, before its checkpoints are read.
+SELECT id, seq, coalesce(signals, 0) AS signals, :now AS now
+FROM holdfast_job
+WHERE ns = :ns AND id = :id
+UNION ALL
+SELECT
+  id, seq,
+  (
+    SELECT coalesce(max(number), 0)
+    FROM holdfast_job_signal
+    WHERE job_seq = seq AND number > 0
+  ),
+  :now
+FROM holdfast_archive
+WHERE ns = :ns AND id = :id
+LIMIT 1
+
+-- name: step_list
+-- Lists one page of a job's checkpoints, with the number of its `last` one. A checkpoint's key is the job's `seq << 14`
+-- plus the checkpoint number, which `& 16383` extracts. Pages are not limited by size here, because the rows do not
+-- cross a network.
+SELECT
+  :query AS query, seq & 16383 AS number, at, head, value,
+  (
+    SELECT max(seq) & 16383
+    FROM holdfast_job_step
+    WHERE seq > :seq << 14 AND seq < (:seq + 1) << 14
+  ) AS last
+FROM holdfast_job_step
+WHERE seq > (:seq << 14 | :after) AND seq < (:seq + 1) << 14
+ORDER BY seq
+LIMIT :limit
+
+-- name: signal_add
+-- Stores a signal for a job. If `wakes` is set, the suspended job is also queued. `recorded` marks a job that has rows
+-- in other tables.
+INSERT INTO holdfast_job_signal (job_seq, number, at, key, name, value)
+VALUES (:seq, :number, :now, :key, :name, :value);
+
+UPDATE holdfast_job
+SET
+  signals = :number,
+  recorded = 1,
+  state = iif(:wakes, 'queued', state),
+  run_at = iif(:wakes, :now, run_at),
+  updated_at = iif(:wakes, :now, updated_at)
+WHERE seq = :seq
+
+-- name: signal_find
+-- Returns whether a job has already received a signal with this key, and the number and total size of its unconsumed
+-- signals. A consumed signal keeps its row, with a NULL name.
+SELECT
+  EXISTS (
+    SELECT 1
+    FROM holdfast_job_signal
+    WHERE job_seq = :seq AND key = :key
+  ) AS is_known,
+  count(*) AS waiting,
+  coalesce(sum(octet_length(value)), 0) AS bytes
+FROM holdfast_job_signal
+WHERE job_seq = :seq AND name IS NOT NULL
+
+-- name: signal_finished
+-- Lists the replays that continue a finished job, oldest first. It also returns the given signal key if the job has
+-- already received it. Replays are stored as signal rows with negative numbers.
+SELECT key
+FROM holdfast_job_signal
+WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE ns = :ns AND id = :id)
+  AND (number < 0 OR key = :key)
+ORDER BY number DESC
+
+-- name: signal_forward
+-- Records a replay under the finished job that it continues. Negative numbers keep these rows apart from real signals.
+UPDATE holdfast_archive
+SET recorded = 1
+WHERE ns = :ns AND id = :id AND recorded = 0;
+
+INSERT OR IGNORE INTO holdfast_job_signal (job_seq, number, at, key)
+SELECT
+  seq,
+  (
+    SELECT min(0, coalesce(min(number), 0)) - 1
+    FROM holdfast_job_signal
+    WHERE job_seq = seq
+  ),
+  :now, :key
+FROM holdfast_archive
+WHERE ns = :ns AND id = :id
+
+-- name: signal_list
+-- Lists a job's unconsumed signals in arrival order. A consumed signal keeps its row, with a NULL name.
+SELECT :query AS query, number, at, name, value
+FROM holdfast_job_signal
+WHERE job_seq = :seq AND name IS NOT NULL
+ORDER BY number
+
+-- name: signal_lock
+-- Reads a job's state, the signal names that it awaits and its signal count, before a signal is added. SQLite needs no
+-- row lock, because it allows only one write transaction at a time.
+SELECT seq, id, state, awaits, coalesce(signals, 0) AS signals
+FROM holdfast_job
+WHERE ns = :ns AND id = :id

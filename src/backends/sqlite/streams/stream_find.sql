@@ -1,4 +1,0 @@
--- Reads a stream's id, partition count and retention limits (`keep_ms`, `keep_events`).
-SELECT stream_id, stream, partitions, keep_ms, keep_events, :now AS now
-FROM holdfast_stream
-WHERE ns = :ns AND stream = :stream
