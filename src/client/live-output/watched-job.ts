@@ -7,6 +7,7 @@ import { type ParsedChunk, parseChunk } from '../../actors/live-output/chunk.ts'
 import type { OutputPage } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type TerminalState } from '../../core/job.ts'
+import type { Subscriber } from '../results/job-poller.ts'
 import { invalidCursor } from './cursor.ts'
 
 /** The cache is reduced to this size before a page is added. */
@@ -28,8 +29,12 @@ export interface Waiter {
   reject(error: unknown): void
 }
 
-export class WatchedJob {
+export class WatchedJob implements Subscriber {
   readonly id: JobId
+  dueAt: number
+  backoffMs: number
+  /** A hint of new output takes effect no earlier than this monotonic time. */
+  hintsFrom = Number.NEGATIVE_INFINITY
   viewerCount = 0
   /** True once the job is known to have existed. */
   wasSeen = false
@@ -44,8 +49,14 @@ export class WatchedJob {
   #last: number | null = null
   #state: TerminalState | null = null
 
-  constructor(id: JobId) {
+  constructor(id: JobId, dueAt: number, backoffMs: number) {
     this.id = id
+    this.dueAt = dueAt
+    this.backoffMs = backoffMs
+  }
+
+  get isWaiting(): boolean {
+    return this.waiters.size > 0
   }
 
   /** Returns what follows `position`, or null if that needs a read. */

@@ -1,26 +1,25 @@
 /**
  * Delivers job progress to all iterators of a client through shared polls. Progress is stored about every 250 ms, so
- * the store is polled at a similar rate while values change, and with backoff while they do not. Store notifications
- * signal that a job has finished, as they do for results. There is no cost while no iterator is waiting.
+ * the store is polled at a similar rate while values change, and with backoff while they do not.
  */
 
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
-import { closedError } from '../../actors/kernel/store-call.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
-import type { TimerHandle } from '../../core/clock.ts'
-import type { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState, type Payload } from '../../core/job.ts'
 import { isJobId } from '../jobs/job-id.ts'
-import { ResultHints } from './result-hints.ts'
+import { type DueJobs, JobPoller, type PollContext, type PollLimits, type Subscriber } from './job-poller.ts'
 import { notFound } from './result-outcome.ts'
-import type { ResultWaitersOptions, Wait } from './result-waiters.ts'
+import type { Wait } from './result-waiters.ts'
 
 const BACKOFF_FIRST_MS = 100
-const BACKOFF_MAX_MS = 1_000
-const BACKOFF_FACTOR = 1.5
-const POLL_GAP_MS = 20
-const POLL_BATCH_MAX = 100
+const POLL_LIMITS: PollLimits = {
+  callGapMs: 20,
+  retryDelayMs: 20,
+  backoffFactor: 1.5,
+  earlyFraction: 0.2,
+  queriesMax: 100,
+}
 /** How long a job that was enqueued in a transaction may take to become visible. */
 export const COMMIT_WAIT_MS = 60_000
 
@@ -40,28 +39,33 @@ type Next = IteratorResult<unknown, void>
 
 const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
 
-class Feed implements ProgressFeed {
+class Feed implements ProgressFeed, Subscriber {
   readonly id: JobId
   /** Until this monotonic time, a missing job is not an error. */
-  readonly appearsBy: number
-  wasSeen: boolean
+  private readonly appearsBy: number
+  private wasSeen: boolean
   backoffMs = BACKOFF_FIRST_MS
-  pollAt: number
+  dueAt: number
   /** The pending call of `next()`. */
-  private pendingNext: { resolve(next: Next): void; reject(error: HoldfastError): void } | null = null
+  private pendingNext: { resolve(next: Next): void; reject(error: unknown): void } | null = null
   private lastNextCall: Promise<unknown> = Promise.resolve()
   private lastProgress: Payload | null = null
   private hasEnded = false
 
   constructor(
-    private readonly owner: ProgressFeeds,
+    private readonly context: PollContext,
+    private readonly poller: JobPoller<Feed>,
     { id, mayAppear, wasSeen }: Followed,
-    now: number,
   ) {
+    const now = context.clock.monotonic()
     this.id = id
     this.wasSeen = wasSeen
-    this.pollAt = now
+    this.dueAt = now
     this.appearsBy = mayAppear ? now + COMMIT_WAIT_MS : now
+  }
+
+  get isWaiting(): boolean {
+    return this.pendingNext !== null
   }
 
   /** Concurrent calls are answered in order. */
@@ -71,11 +75,15 @@ class Feed implements ProgressFeed {
         ? Promise.resolve(DONE)
         : new Promise((resolve, reject) => {
             this.pendingNext = { resolve, reject }
-            this.owner.startPolling(this)
+            try {
+              this.poller.add(this)
+            } catch (error) {
+              this.fail(error)
+            }
           })
     const reply = this.lastNextCall.then(next, next)
     this.lastNextCall = reply
-    return this.owner.trackWait(this.id, reply)
+    return resultWaits(this.context.timers).track(this.id, reply)
   }
 
   return(): Promise<IteratorReturnResult<void>> {
@@ -87,8 +95,15 @@ class Feed implements ProgressFeed {
     return this
   }
 
-  /** Applies the state and progress that a poll returned. */
-  update(state: JobState, progress: Payload | null): void {
+  /** Applies the state and progress that a poll returned. `state` is null if the job is missing. */
+  onPolled(state: JobState | null, progress: Payload | null, sentAt: number): void {
+    if (!this.isWaiting) return
+    if (state !== null) this.update(state, progress)
+    else if (this.wasSeen) this.end()
+    else if (sentAt >= this.appearsBy) this.fail(notFound(this.id, this.context.namespace))
+  }
+
+  private update(state: JobState, progress: Payload | null): void {
     this.wasSeen = true
     if (progress !== null && isWrapped(progress)) {
       this.fail(unreadableError(progress))
@@ -103,12 +118,12 @@ class Feed implements ProgressFeed {
     if (isTerminal(state)) this.end()
   }
 
-  end(): void {
+  private end(): void {
     this.hasEnded = true
     this.resolvePending(DONE)
   }
 
-  fail(error: HoldfastError): void {
+  fail(error: unknown): void {
     const { pendingNext } = this
     this.pendingNext = null
     this.end()
@@ -118,7 +133,7 @@ class Feed implements ProgressFeed {
   private resolvePending(next: Next): void {
     const { pendingNext } = this
     this.pendingNext = null
-    this.owner.stopPolling(this)
+    this.poller.remove(this)
     pendingNext?.resolve(next)
   }
 }
@@ -129,112 +144,36 @@ function isSamePayload(a: Payload, b: Payload | null): boolean {
 }
 
 export class ProgressFeeds {
-  /** The feeds with a pending `next()`. */
-  private readonly waitingFeeds = new Set<Feed>()
-  private readonly hints: ResultHints
-  private timer: TimerHandle = null
-  private polledAt = Number.NEGATIVE_INFINITY
-  private isPolling = false
-  private isClosed = false
+  /** Holds the feeds with a pending `next()`. */
+  private readonly poller: JobPoller<Feed>
 
-  constructor(private readonly options: ResultWaitersOptions) {
-    const { backend, clock } = options
-    this.hints = new ResultHints({
-      backend: backend.backend,
-      clock,
-      onHint: (queue, earlyAt) => this.pollEarly((id) => id.startsWith(`${queue}/`), earlyAt),
-    })
+  constructor(private readonly context: PollContext) {
+    this.poller = new JobPoller(context, { ...POLL_LIMITS, read: (due, sentAt) => this.poll(due, sentAt) })
   }
 
   open(followed: Followed): ProgressFeed {
-    return new Feed(this, followed, this.options.clock.monotonic())
-  }
-
-  trackWait(id: JobId, reply: Promise<Next>): Promise<Next> {
-    return resultWaits(this.options.timers).track(id, reply)
+    return new Feed(this.context, this.poller, followed)
   }
 
   /** Throws JOB_NOT_FOUND for a malformed id. */
   find(id: JobId): ProgressFeed {
-    if (!isJobId(id)) throw notFound(id, this.options.namespace)
+    if (!isJobId(id)) throw notFound(id, this.context.namespace)
     return this.open({ id, mayAppear: false, wasSeen: false })
   }
 
-  /** Called when a job has finished, to poll it immediately. */
-  notify(finishedId: JobId): void {
-    if (this.waitingFeeds.size > 0) this.pollEarly((id) => id === finishedId, this.options.clock.monotonic())
+  /** Called when a job has finished in this process. */
+  notify(id: JobId): void {
+    this.poller.pollNow(id)
   }
 
   close(): void {
-    this.isClosed = true
-    this.options.timers.clear(this.timer)
-    for (const feed of [...this.waitingFeeds]) feed.fail(closedError())
-    this.hints.close()
+    this.poller.close()
   }
 
-  startPolling(feed: Feed): void {
-    if (this.isClosed) {
-      feed.fail(closedError())
-      return
-    }
-    this.waitingFeeds.add(feed)
-    this.hints.add(feed.id)
-    this.resetTimer()
-  }
-
-  stopPolling(feed: Feed): void {
-    if (this.waitingFeeds.delete(feed)) this.hints.remove(feed.id)
-  }
-
-  private pollEarly(matches: (id: JobId) => boolean, earlyAt: number): void {
-    for (const feed of this.waitingFeeds) if (matches(feed.id)) feed.pollAt = Math.min(feed.pollAt, earlyAt)
-    this.resetTimer()
-  }
-
-  private resetTimer(): void {
-    const { clock, timers } = this.options
-    timers.clear(this.timer)
-    if (this.isPolling || this.isClosed || this.waitingFeeds.size === 0) return
-    const earliestPollAt = Math.min(...Array.from(this.waitingFeeds, ({ pollAt }) => pollAt))
-    const waitMs = Math.max(earliestPollAt, this.polledAt + POLL_GAP_MS) - clock.monotonic()
-    this.timer = timers.set(() => this.poll(), Math.max(0, waitMs))
-  }
-
-  private poll(): void {
-    const now = this.options.clock.monotonic()
-    const dueFeeds = [...this.waitingFeeds].filter(({ pollAt }) => pollAt <= now + POLL_GAP_MS)
-    const ids = [...new Set(dueFeeds.map(({ id }) => id))].slice(0, POLL_BATCH_MAX)
-    const feeds = dueFeeds.filter(({ id }) => ids.includes(id))
-    this.isPolling = true
-    this.polledAt = now
-    for (const feed of feeds) {
-      feed.pollAt = now + feed.backoffMs
-      feed.backoffMs = Math.min(BACKOFF_MAX_MS, feed.backoffMs * BACKOFF_FACTOR)
-    }
-    const onDone = (): void => {
-      this.isPolling = false
-      this.resetTimer()
-    }
-    this.options.backend.ask('job.states', { ids, withProgress: true }).then(
-      ({ states, progress }) => {
-        for (const feed of feeds) {
-          const index = ids.indexOf(feed.id)
-          this.onPolled(feed, states[index] ?? null, progress?.[index] ?? null)
-        }
-        onDone()
-      },
-      (error: HoldfastError) => {
-        // After a retryable error, such as an outage, polling continues.
-        if (!error.retryable) for (const feed of feeds) feed.fail(error)
-        onDone()
-      },
-    )
-  }
-
-  private onPolled(feed: Feed, state: JobState | null, progress: Payload | null): void {
-    if (!this.waitingFeeds.has(feed)) return
-    if (state !== null) feed.update(state, progress)
-    else if (feed.wasSeen) feed.end()
-    else if (this.polledAt >= feed.appearsBy) feed.fail(notFound(feed.id, this.options.namespace))
+  private async poll(due: DueJobs<Feed>, sentAt: number): Promise<void> {
+    const request = { ids: [...due.keys()], withProgress: true }
+    const { states, progress } = await this.context.backend.ask('job.states', request)
+    for (const [index, feeds] of [...due.values()].entries())
+      for (const feed of feeds) feed.onPolled(states[index] ?? null, progress?.[index] ?? null, sentAt)
   }
 }

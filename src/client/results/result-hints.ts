@@ -58,11 +58,6 @@ export class ResultHints {
     if (hints !== undefined) hints.gapMs = GAP_MIN_MS
   }
 
-  close(): void {
-    for (const { unsubscribe } of this.queues.values()) unsubscribe()
-    this.queues.clear()
-  }
-
   private onNotification(queue: string): void {
     const hints = this.queues.get(queue)
     const now = this.options.clock.monotonic()
