@@ -6,7 +6,6 @@ import { fileURLToPath } from 'node:url'
 import { ERROR_CODES } from '../dist/src/core/errors.js'
 import { FAILURE_CLASSES, JOB_STATES } from '../dist/src/core/job.js'
 import { TRANSITIONS } from '../dist/src/core/job-machine.js'
-import { loadCatalog } from '../dist/src/lua/catalog.js'
 import { BUCKETS_S, JOB_DURATION_BUCKETS_S, JOB_DURATION_QUEUES_MAX, METRICS } from '../dist/src/observe/metric-list.js'
 import { apiPages } from './api-reference/pages.mjs'
 import { clockChangesTable } from './clock-changes.mjs'
@@ -145,26 +144,6 @@ for several jobs, because the error does not say which job caused it. The origin
 `
 }
 
-/** Lists the scripts that receive each key of a queue. */
-function keysOfScripts() {
-  const scripts = Object.values(loadCatalog()).filter(
-    ({ name }) =>
-      !/^(?:queue_register|queue_probe|queue_newest|queue_stats|wake_push|keyspace_step|rights_check|topic_register|schedule_\w+|series_\w+|stream_create|stream_forget|stream_join|worker_\w+)$/.test(
-        name,
-      ),
-  )
-  const roles = [...new Set(scripts.flatMap(({ keys }) => keys))].filter((role) => !role.startsWith('...'))
-  const given = (role, isWriting) =>
-    scripts
-      .filter((script) => script.keys.includes(role) && script.isWriting === isWriting)
-      .map(({ name }) => `\`${name}\``)
-      .join(' ')
-  return `| Role | Passed to scripts that write | Passed to read-only scripts |
-|---|---|---|
-${roles.map((role) => `| \`${role}\` | ${given(role, true)} | ${given(role, false)} |`).join('\n')}
-`
-}
-
 function permissions() {
   const always = redisCommands().filter((name) => !Object.hasOwn(CONDITIONAL, name))
   const others = redisCommands().filter((name) => Object.hasOwn(CONDITIONAL, name))
@@ -213,11 +192,7 @@ function withSection(text, name, section) {
   return `${text.slice(0, from)}${begin}\n${section}\n${text.slice(to)}`
 }
 
-const keyspace = withSection(
-  withSection(readFileSync(`${docs}reference/redis-keys.md`, 'utf8'), 'keys', keysOfScripts()),
-  'acl',
-  permissions(),
-)
+const keyspace = withSection(readFileSync(`${docs}reference/redis-keys.md`, 'utf8'), 'acl', permissions())
 
 export const PAGES = {
   'reference/lifecycle.md': lifecycle(),

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { loadCatalog } from '#dist/src/lua/catalog.js'
+import { Key } from '#dist/src/lua/key-map/keys.js'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -112,18 +112,9 @@ test('docs/README.md links to every page, directly or through the index of the d
   expect(DOCS.filter((page) => !linked.has(page)).map((page) => relative(root, page))).toEqual([])
 })
 
-test('docs/reference/redis-keys.md describes every key that the scripts are given, and no other', () => {
+test('docs/reference/redis-keys.md lists every key of the key map, and no other', () => {
   const text = readFileSync(join(root, 'docs/reference/redis-keys.md'), 'utf8')
-  const table = text.slice(text.indexOf('## Keys of a queue'), text.indexOf('<!-- keys'))
-  const described = [...table.matchAll(/^\| `(\w+)` \| (hash|list|sorted set|stream) \|/gm)].map(([, role]) => role)
-  const ofSchedules = ['schedules', 'schedule_ids', 'schedule_looks', 'schedule_jobs']
-  const ofSeries = ['series', 'series_names']
-  const ofNamespace = ['lanes', 'wake', 'keyspace', 'lock', 'workers', 'beats', 'streams', ...ofSchedules, ...ofSeries]
-  const used = Object.values(loadCatalog())
-    .flatMap(({ keys }) => keys)
-    .map((role) => role.replace(/^topic_/, ''))
-    .filter((role) => !role.startsWith('...') && !ofNamespace.includes(role))
-  expect(described).toEqual([...new Set(described)])
-  expect([...described].sort()).toEqual([...new Set(used)].sort())
-  for (const role of ofNamespace) expect(text).toMatch(new RegExp(`\`hf:\\{NS\\}:(keyspace:)?${role}\\b`))
+  const firstColumn = text.slice(text.indexOf('## Keys'), text.indexOf('## Memory')).match(/^\|[^|]+/gm) ?? []
+  const listed = [...firstColumn.join('').matchAll(/`([a-z_:]+)(?::[A-Z]+)*`/g)].map(([, role]) => role)
+  expect(new Set(listed)).toEqual(new Set(Object.values(Key)))
 })

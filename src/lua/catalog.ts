@@ -132,15 +132,20 @@ let loadedForTopics: VariantCatalog | null = null
 const loadedForDependencies = new Map<boolean, DependencyCatalog>()
 const loadedForDeduplication = new Map<string, LuaScript>()
 
-/** Returns the scripts for ordinary queues. They are built once per process. */
+function lazyScript(name: ScriptName): PropertyDescriptor {
+  let script: LuaScript | null = null
+  const get = (): LuaScript => {
+    script ??= loadScript(name, name === 'dependency_notify' ? { dependencies: 'finish' } : {})
+    return script
+  }
+  return { enumerable: true, get }
+}
+
+/** Returns the scripts for ordinary queues. Each is built on first use, because most processes need only a few. */
 export function loadCatalog(): LuaCatalog {
-  loaded ??= Object.freeze(
-    Object.fromEntries(
-      SCRIPT_NAMES.map((name) => [
-        name,
-        loadScript(name, name === 'dependency_notify' ? { dependencies: 'finish' } : {}),
-      ]),
-    ),
+  loaded ??= Object.defineProperties(
+    {},
+    Object.fromEntries(SCRIPT_NAMES.map((name) => [name, lazyScript(name)])),
   ) as LuaCatalog
   return loaded
 }

@@ -1,12 +1,15 @@
 /**
  * Builds runnable Lua programs from the `.lua` files. `node scripts/print-lua.mjs NAME` prints the result.
  *
- * A script is a file that starts with `--!` header lines. Every other file is an include.
- * - `--! keys: meta defs` and `--! args: id` become locals with those names, so the header cannot drift from the code.
- *   A call with the wrong number of keys or arguments is rejected before anything runs. A final `...3` accepts any
- *   number of groups of three, and a final `wake?` is an optional key that is nil when it is omitted.
- * - A long header value continues on lines that start with `--!` and three spaces.
- * - `--@include jobs/ack/finish` inserts that file where it is first named.
+ * A script is a file with `--!` header lines. Every other file is an include. The header generates code, so it cannot
+ * drift: a call with the wrong number of keys or arguments is rejected before anything runs.
+ * - `--! keys: meta runs` declares `Key.meta` and `Key.runs`. A final `wake?` is optional, and nil when it is omitted.
+ * - `--! args:` has a line per argument, with its name and meaning. Each becomes a local, and `args_read` counts them.
+ * - `--! args per job:` and `--! keys per queue:` name a group that follows any number of times. `--! more args:`
+ *   describes a tail of any other shape.
+ * - A header value continues on lines that start with `--!` and three spaces.
+ * - Names such as `RunState.RUNNING` and `Entry.id(entry)` come from `key-map/`. See `substitute.ts`.
+ * - `--@include lib/now jobs/ack/finish` inserts each file where it is first named.
  * - `--@if topic`, `--@if dependencies`, `--@if deduplication` (or `--@if not …`), `--@else` and `--@end` select the
  *   lines of a variant. The loader resolves them, so a queue pays nothing for features that it does not use. They do
  *   not nest.
@@ -15,12 +18,14 @@
  * - `--! topic_fast_path: FILE` names code that the topic variant tries first, and that may return the reply.
  */
 import { createHash } from 'node:crypto'
-import { HoldfastError } from '../core/errors.ts'
+import { JOB_KEYS } from './key-map/keys.ts'
 import type { LuaScript } from './script.ts'
+import { keyLocal, loaderError, lookUp, substitute } from './substitute.ts'
 import { TEXTS } from './texts.js'
 
-const HEADER = /^--! (keys|deduplication_keys|args|flags|returns|topic_fast_path): *(.*(?:\r?\n--! {3}.*)*)$/gm
-const INCLUDE = /^--@include (\S+)$/gm
+const HEADER =
+  /^--! (keys|keys per|deduplication_keys|args|args per|more args|flags|returns|topic_fast_path)(?:(?<=per) [\w ]+)?: *(.*(?:\r?\n--! {3}.*)*)$/gm
+const INCLUDE = /^--@include (.+)$/gm
 const CONDITIONAL =
   /^--@if (not )?(topic|dependencies|deduplication)\r?\n([\s\S]*?)(?:^--@else\r?\n([\s\S]*?))?^--@end\r?\n/gm
 
@@ -31,8 +36,9 @@ export const WRAPPERS = {
 } as const
 
 /** The keys that each variant takes after the script's own keys. */
-const TOPIC_KEYS = ['line', 'heads', 'places']
-const GRAPH_KEYS = ['parents', 'children', 'untold', 'leaving', 'waits', 'open_parents', 'questions', 'released']
+const TOPIC_KEYS = ['partition_queues', 'heads', 'placements']
+const PARENT_KEYS = ['parents', 'children', 'pending_notifications', 'pinned_parents']
+const GRAPH_KEYS = [...PARENT_KEYS, 'blocked_children', 'pending_parents', 'parent_polls', 'released_children']
 const DEPENDENCY_KEYS = { enqueue: GRAPH_KEYS, finish: [...GRAPH_KEYS, 'feed'] }
 
 /** The kind of queue that a program is built for. */
@@ -44,13 +50,14 @@ export interface Variant {
   readonly deduplication?: boolean
 }
 
-function loaderError(name: string, problem: string): HoldfastError {
-  return new HoldfastError('INTERNAL', `${name}.lua: ${problem}`)
-}
+/** Most includes are part of many programs, so their names are substituted only once. */
+const substitutedIncludes = new Map<string, string>()
 
 function includeText(path: string): string {
-  const text = TEXTS[`${path}.lua`]
-  if (text === undefined) throw loaderError(path, 'there is no such include')
+  const source = TEXTS[`${path}.lua`]
+  if (source === undefined) throw loaderError(path, 'there is no such include')
+  const text = substitutedIncludes.get(path) ?? substitute(path, source)
+  substitutedIncludes.set(path, text)
   return text
 }
 
@@ -58,17 +65,25 @@ function includeText(path: string): string {
 const words = (text: string | undefined): readonly string[] =>
   (text ?? '').split(/\s+/).filter((word) => word !== '' && word !== '--!')
 
+/** Returns the first word of each line. A line that is indented further continues a description. */
+const argumentNamesIn = (text = ''): readonly string[] => text.match(/(?<=^--! {3})\w+/gm) ?? []
+
+/** Returns `...3` for a repeated group of three, `...` for a group of one, and nothing for an empty group. */
+const repetition = ({ length }: readonly string[]): readonly string[] =>
+  length === 0 ? [] : [`...${length === 1 ? '' : length}`]
+
 /** Resolves conditionals, then inserts each include that is not yet in `included`. Includes may name other includes. */
 function expand(text: string, variant: Variant, included: Set<string>): string {
+  const include = (path: string): string => {
+    if (included.has(path)) return ''
+    included.add(path)
+    return expand(includeText(path), variant, included)
+  }
   return text
     .replace(CONDITIONAL, (_block, not: string | undefined, feature: keyof Variant, then: string, otherwise = '') =>
       Boolean(variant[feature]) === (not === undefined) ? then : otherwise,
     )
-    .replace(INCLUDE, (_line, path: string) => {
-      if (included.has(path)) return ''
-      included.add(path)
-      return expand(includeText(path), variant, included)
-    })
+    .replace(INCLUDE, (_line, paths: string) => words(paths).map(include).join('\n'))
 }
 
 /** Returns the names in a header line, and a Lua condition that is true when `count` does not match them. */
@@ -93,7 +108,7 @@ function locals(keys: readonly string[], args: readonly string[]): string {
   const [argumentNames] = parseNames(args, '')
   const [keyNames] = parseNames(keys, '')
   return [
-    ...keyNames.map((key, index) => `local ${key} = KEYS[${index + 1}]`),
+    ...keyNames.map((key, index) => `local ${keyLocal(key)} = KEYS[${index + 1}]`),
     ...argumentNames.map((arg, index) => `local ${arg} = ARGV[${index + 1}]`),
     `local args_read = ${argumentNames.length}`,
   ].join('\n')
@@ -122,28 +137,33 @@ export function loadScript(name: string, variant: Variant = {}): LuaScript {
   return parseScript(name, text, variant)
 }
 
-/** Throws INTERNAL if the header is incomplete or an include does not exist. */
+/** Throws INTERNAL if the header is incomplete, or if an include or a name of the key map does not exist. */
 export function parseScript(name: string, text: string, variant: Variant = {}): LuaScript {
   const { topic = false, dependencies } = variant
   const header = new Map([...text.matchAll(HEADER)].map(([, field = '', value = '']) => [field, value]))
-  for (const field of ['keys', 'args', 'returns'])
-    if (!header.has(field)) throw loaderError(name, `no '${field}' in the header`)
+  if (!header.has('keys') && !header.has('keys per')) throw loaderError(name, "no 'keys' in the header")
+  if (!header.has('returns')) throw loaderError(name, "no 'returns' in the header")
+  const storedName = (key: string): string => (key.startsWith('...') ? key : String(lookUp(name, `Key.${key}`)))
   const declared = [
     ...words(variant.deduplication ? header.get('deduplication_keys') : ''),
-    ...words(header.get('keys')),
+    ...words(header.get('keys')?.replace('JOB_KEYS', JOB_KEYS)),
+    ...repetition(words(header.get('keys per'))),
   ]
-  const args = words(header.get('args'))
+  const args = [
+    ...argumentNamesIn(header.get('args')),
+    ...(header.has('more args') ? ['...'] : repetition(argumentNamesIn(header.get('args per')))),
+  ]
   const flags = words(header.get('flags'))
   const required = declared.filter((role) => !role.endsWith('?'))
   const optionalKey = declared.find((role) => role.endsWith('?'))?.slice(0, -1) ?? null
 
   let keys = [...(dependencies === undefined ? declared : required), ...(topic ? TOPIC_KEYS : [])]
-  let body = text.replace(HEADER, '')
+  let body = substitute(name, text.replace(HEADER, ''))
   if (dependencies !== undefined) {
     keys = [...keys, ...DEPENDENCY_KEYS[dependencies]]
     // A Lua function has at most 60 upvalues, so keys and arguments are declared again inside the wrapper.
     // The wrapper's keys take the position of an optional key, which is therefore always nil.
-    const omitted = optionalKey === null ? '' : `local ${optionalKey} = nil\n`
+    const omitted = optionalKey === null ? '' : `local ${keyLocal(optionalKey)} = nil\n`
     body = `${rejectIf(name, parseNames(args, '#ARGV')[1])}\n${locals(required, args)}\n${omitted}${body}`
   }
   if (topic) body = wrap('topic', body)
@@ -160,8 +180,8 @@ export function parseScript(name: string, text: string, variant: Variant = {}): 
     name,
     source,
     sha1: createHash('sha1').update(source).digest('hex'),
-    keys: keys.filter((role) => !role.endsWith('?')),
-    optionalKey: dependencies === undefined ? optionalKey : null,
+    keys: keys.filter((role) => !role.endsWith('?')).map(storedName),
+    optionalKey: dependencies === undefined && optionalKey !== null ? storedName(optionalKey) : null,
     args,
     isWriting: !flags.includes('no-writes'),
   }

@@ -5,7 +5,7 @@ export interface LuaScript {
   readonly source: string
   /** The digest that EVALSHA takes. */
   readonly sha1: string
-  /** The roles of the keys, in order, such as `meta` and `defs`. */
+  /** The roles of the keys in order, as values of `Key`. A final `...8` stands for any number of groups of eight. */
   readonly keys: readonly string[]
   /** The role of an optional key that may follow the others. */
   readonly optionalKey: string | null

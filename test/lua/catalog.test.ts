@@ -10,6 +10,7 @@ import {
   loadTopicCatalog,
   SCRIPT_NAMES,
 } from '#dist/src/lua/catalog.js'
+import { Key } from '#dist/src/lua/key-map/keys.js'
 import { loadScript, parseScript, WRAPPERS } from '#dist/src/lua/loader.js'
 
 // Guarantees: D10.
@@ -21,7 +22,7 @@ const all = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/').slice(0, -'.lua'.length))
   .sort()
 const read = (path: string): string => readFileSync(`${folder}${path}.lua`, 'utf8')
-const scripts = all.filter((path) => read(path).startsWith('--!'))
+const scripts = all.filter((path) => /^--!/m.test(read(path)))
 const includes = all.filter((path) => !scripts.includes(path))
 
 /** Strips comments and header lines. */
@@ -37,8 +38,8 @@ const deduplicating = [false, true].flatMap((isTopic) =>
   [false, true].map((hasDependencies) => loadDeduplicatingEnqueue(isTopic, hasDependencies)),
 )
 
-/** Every key role that any script declares. */
-const ROLES = new Set(catalog.flatMap(({ keys }) => keys).filter((key) => !key.startsWith('...')))
+/** The local that the loader declares for each key, by its stored name. */
+const KEY_LOCALS = new Map<string, string>(Object.entries(Key).map(([name, role]) => [role, `KEY_${name}`]))
 
 /** The scripts that run when Redis is at maxmemory, and why: they free more than they write, or must not wait. */
 const DRAINING: Readonly<Record<string, string>> = {
@@ -92,7 +93,9 @@ describe('the catalog', () => {
 
   test('uses every include', () => {
     const named = all.flatMap((path) =>
-      [...read(path).matchAll(/^--(?:@include|! topic_fast_path:) (\S+)$/gm)].map(([, include]) => include),
+      [...read(path).matchAll(/^--(?:@include|! topic_fast_path:) (.+)$/gm)].flatMap(([, paths = '']) =>
+        paths.split(' '),
+      ),
     )
     expect([...new Set([...named, ...Object.values(WRAPPERS)])].sort()).toEqual(includes)
   })
@@ -103,17 +106,29 @@ describe('the catalog', () => {
 })
 
 describe('headers', () => {
-  test.each(scripts)('%s declares keys, args and returns, and has a description', (path) => {
-    const text = read(path)
-    for (const field of ['keys', 'args', 'returns'])
-      expect(text).toMatch(new RegExp(`^--! ${field}:${field === 'returns' ? ' \\S' : ''}`, 'm'))
-    expect(text).toMatch(/^--! returns: .*\n(?:--! {3}.*\n)*-- [A-Z](?:.*\n-- )*.*\.$/m)
+  test.each(scripts)('%s opens with a description, its keys and its return values', (path) => {
+    expect(read(path)).toMatch(/^-- [A-Z](?:.*\n-- )*.*\.\n--\n--! keys.*\n(?:--!.*\n)*--! returns:(?: |\n--! {3})\S/)
+  })
+
+  test('counts named and repeated arguments, but not their descriptions', () => {
+    const lines = [
+      'keys: runs',
+      'args:',
+      '  limit  the most',
+      '         jobs',
+      'args per job:',
+      '  id',
+      '  token',
+      'returns: 1',
+    ]
+    const script = parseScript('mine', lines.map((line) => `--! ${line}\n`).join(''))
+    expect(script).toMatchObject({ keys: ['run'], args: ['limit', '...2'] })
   })
 
   test('rejects a missing script, header or include', () => {
     expect(() => loadScript('no_such')).toThrow(/no_such.lua: there is no such script/)
     expect(() => parseScript('mine', 'return 1')).toThrow(/mine.lua: no 'keys' in the header/)
-    const header = '--! keys: meta\n--! args: queue\n--! returns: OK\n'
+    const header = '--! keys: meta\n--! returns: OK\n'
     expect(() => parseScript('mine', `${header}--@include no_such\n`)).toThrow(/no_such.lua: there is no such include/)
     expect(parseScript('mine', `${header}return {'OK'}`).keys).toEqual(['meta'])
   })
@@ -149,12 +164,11 @@ describe('names', () => {
   ]
   test.each(each)('%s uses every name that it declares, and no undeclared key', (_name, script) => {
     const code = withoutTexts(codeOf(bodyOf(script.source)))
-    const declared = [...script.keys, script.optionalKey ?? '...', ...script.args].filter(
-      (name) => !name.startsWith('...'),
+    const keys = [...script.keys, script.optionalKey ?? '...'].filter((role) => !role.startsWith('...'))
+    expect(new Set(code.match(/\bKEY_[a-z_]+\b(?! = (?:KEYS|nil))/g))).toEqual(
+      new Set([...keys.map((role) => KEY_LOCALS.get(role)), ...(code.match(/(?<=local )KEY_\w+(?= = nil)/g) ?? [])]),
     )
-    expect(declared.filter((name) => !isNamed(code, name))).toEqual([])
-    const undeclared = [...ROLES].filter((role) => !declared.includes(role) && isKey(code, role))
-    expect(undeclared).toEqual([])
+    expect(script.args.filter((name) => !name.startsWith('...') && !isNamed(code, name))).toEqual([])
   })
 
   test.each(forDependencies)('%s defines no function twice', (_name, script) => {
@@ -162,9 +176,7 @@ describe('names', () => {
     expect(defined.filter((name, index) => defined.indexOf(name) !== index)).toEqual([])
   })
 
-  test('the name check detects a role that is used but not declared', () => {
-    expect(isKey("redis.call('', leases, id)", 'leases')).toBe(true)
-    expect(isKey('local leases = {}', 'leases')).toBe(false)
+  test('the name check tells a use from an assignment', () => {
     expect(isNamed('local x = queues', 'queues')).toBe(true)
     expect(isNamed('queues = 1', 'queues')).toBe(false)
   })
@@ -183,35 +195,25 @@ describe('names', () => {
   )
 })
 
-/** Returns whether the code reads `role` without declaring a local of that name. */
-function isKey(code: string, role: string): boolean {
-  const written = new RegExp(`local (?:[\\w, ]*\\b)?${role}\\b`).test(code)
-  return !written && new RegExp(`(?<![\\w.])${role}\\b(?! =)`).test(code)
-}
-
 describe('commands', () => {
   const KEYLESS = ['TIME']
   /** Variable names that hold a key which was passed to a function or taken from a list. */
-  const HANDED_ON = new Set(['key', 'set', 'hash', 'column', 'ending.set'])
+  const HANDED_ON = new Set(['key', 'set', 'hash', 'final.set', ...Object.keys(Key)])
 
   test.each(all)('%s uses literal commands, and never builds a key from data', (path) => {
     const name = basename(path)
     const code = codeOf(read(path))
-    const calls = [...code.matchAll(/redis\.(p?call)\(([^,()]+)(?:, *([^,()]+(?:\([^)]*\))?))?/g)]
+    const calls = [...code.matchAll(/redis\.(p?call)\(\s*([^,()]+)(?:,\s*([^,()]+(?:\([^)]*\))?))?/g)]
     for (const [whole, kind, command = '', key = ''] of calls) {
       expect(kind, whole).toBe(name === 'job_add' && command === "'RPUSH'" ? 'pcall' : 'call')
       const isBatch = ['batch', 'permissions', 'check_keys'].includes(name) && command === 'command'
       if (!isBatch) expect(command, whole).toMatch(/^'[A-Z]+'$/)
       if (KEYLESS.includes(command.slice(1, -1))) continue
-      const isProbe =
-        ['queue_newest', 'queue_probe', 'queue_stats', 'dependency_probe', 'series_read', 'topic_register'].includes(
-          name,
-        ) && /^KEYS\[at( \+ (?:\d+|place))?\]$/.test(key)
       const isList =
         (name === 'check_keys' && key === 'unpack(keys)') ||
         (name === 'check_claim_keys' && key === 'unpack(SECONDARY_SETS)') ||
-        key === 'SETS[letter]'
-      if (!isProbe && !isList && !HANDED_ON.has(key)) expect([...ROLES], whole).toContain(key)
+        key === 'SETS[source]'
+      if (!isList && !HANDED_ON.has(key)) expect(key, whole).toMatch(/^Key\.\w+$/)
     }
     expect(code).not.toContain('hf:')
   })
@@ -222,7 +224,7 @@ describe('commands', () => {
       /cjson|cmsgpack|struct\.|bit\.|math\.random|loadstring|'(?:KEYS|SCAN|HGETALL|HVALS|HKEYS|SMEMBERS|SORT|EVAL|FLUSHALL|FLUSHDB|SELECT|CONFIG)'/,
     )
     // A range must have a computed end or a LIMIT, so that it never reads a whole set or list.
-    expect(code).not.toMatch(/'(?:ZRANGE|LRANGE)', *\w+, *0, *-1/)
+    expect(code).not.toMatch(/'(?:ZRANGE|LRANGE)',\s*[\w.]+,\s*0,\s*-1/)
     for (const [whole] of code.matchAll(/'Z(?:REV)?RANGEBYSCORE'[^)]*\)/g)) expect(whole).toContain("'LIMIT'")
   })
 })

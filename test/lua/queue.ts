@@ -160,7 +160,7 @@ export class Queue {
       ['s1', `0 ${now + 60_000}   `],
       ['dl', `0   ${now - 1000} `],
     )
-    await this.redis.mset(this.key('keyspace'), '1', this.key('lock'), 'token')
+    await this.redis.mset(this.key('keyspace'), '1', this.key('keyspace:lock'), 'token')
     await this.redis.hset(this.key('workers'), 'gone', '{}')
     await this.redis.zadd(this.key('beats'), now, 'gone')
     await this.redis.hset(this.key('schedules'), 'known', 'r1 1 u', 'late', 'r1 2 u')

@@ -367,7 +367,7 @@ describe('operator scripts', () => {
   })
 
   test('keyspace_step advances the version only for the lock owner, and only from the expected version', async () => {
-    const [version, lock] = [queue.key('keyspace'), queue.key('lock')]
+    const [version, lock] = [queue.key('keyspace'), queue.key('keyspace:lock')]
     expect(await queue.run('keyspace_step', ['another', '1', '2'])).toBe(0)
     expect(await queue.redis.mget(version, lock)).toEqual(['1', 'token'])
     expect(await queue.run('keyspace_step', ['token', '1', ''])).toBe(0)

@@ -1,35 +1,37 @@
 /**
- * Builds the names of all Redis keys, which `docs/reference/redis-keys.md` describes. The keys of a queue share the hash tag
+ * Builds the names of all Redis keys, which `lua/key-map/keys.ts` describes. The keys of a queue share the hash tag
  * `{namespace:queue}`, so Redis Cluster stores them in one slot. Queue and namespace names cannot contain braces or
  * colons, so keys cannot collide.
  */
+import { Key } from '../../lua/key-map/keys.ts'
 import type { LuaScript } from '../../lua/script.ts'
 
 const PREFIX = 'hf:'
 
 /** The queues of the namespace. */
-export const registryKey = (namespace: string): string => `${PREFIX}{${namespace}}:lanes`
+export const registryKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.queues}`
 /** The topics of the namespace. */
-export const topicsKey = (namespace: string): string => `${PREFIX}{${namespace}}:topics`
+export const topicsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.topics}`
 /** The queues that contain a parent or child job. */
-export const dependencyQueuesKey = (namespace: string): string => `${PREFIX}{${namespace}}:linked`
+export const dependencyQueuesKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.dependency_queues}`
 /** The partition count, retention and consumer groups of each stream. */
-export const streamsKey = (namespace: string): string => `${PREFIX}{${namespace}}:streams`
-/** Contains the member `on` while the job event feed is enabled. */
-export const feedKey = (namespace: string): string => `${PREFIX}{${namespace}}:feed`
+export const streamsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.streams}`
+/** Contains a `FeedSetting` while the job event feed is enabled. */
+export const feedKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.feed}`
 /** The queues and job types that have time series data. */
-export const seriesNamesKey = (namespace: string): string => `${PREFIX}{${namespace}}:series_names`
+export const seriesNamesKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.series_names}`
 /** The time series bucket of length `everyMs` that starts at `startsAt`. */
 export const seriesKey = (namespace: string, everyMs: number, startsAt: number): string =>
-  `${PREFIX}{${namespace}}:series:${everyMs}:${startsAt}`
-export const keyspaceKey = (namespace: string): string => `${PREFIX}{${namespace}}:keyspace`
+  `${PREFIX}{${namespace}}:${Key.series}:${everyMs}:${startsAt}`
+export const keyspaceKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.keyspace}`
 /** The namespace-level keys that a script declares. Each key is named after its role. */
 export const namespaceKeys = (namespace: string, { keys }: LuaScript): readonly string[] =>
   keys.map((role) => `${PREFIX}{${namespace}}:${role}`)
-export const wakeKey = (namespace: string, queue: string): string => `${PREFIX}{${namespace}}:wake:${queue}`
+export const wakeKey = (namespace: string, queue: string): string => `${PREFIX}{${namespace}}:${Key.wake}:${queue}`
 
 /** A list that a process pushes to in order to interrupt its own blocking pop and add more queues to it. */
-export const wakeSignalKey = (namespace: string, name: string): string => `${PREFIX}{${namespace}}:nudge:${name}`
+export const wakeSignalKey = (namespace: string, name: string): string =>
+  `${PREFIX}{${namespace}}:${Key.wake_interrupt}:${name}`
 
 /** The pub/sub channel that announces the queues in which jobs have finished. */
 export const finishChannel = (namespace: string): string => `${PREFIX}{${namespace}}:ends`
@@ -62,6 +64,7 @@ export class QueueKeys {
     this.prefix = `${PREFIX}{${namespace}:${queue}}:${isTopic ? 'topic:' : ''}`
   }
 
+  /** `role` is a value of `Key`. */
   key(role: string): string {
     return this.prefix + role
   }

@@ -5,7 +5,10 @@
  * The registry is in the namespace's slot, so it cannot be written atomically with a job. Registering first means that
  * a crash can leave an empty queue, but never a job in an unknown queue.
  */
+
 import type { Clock } from '../../core/clock.ts'
+import { FeedMode, Flag } from '../../lua/key-map/codes.ts'
+import { FeedSetting, Key, Meta } from '../../lua/key-map/keys.ts'
 import type { RedisReply } from './connection/servers.ts'
 import { dependencyQueuesKey, feedKey, registryKey, topicsKey } from './key.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
@@ -15,9 +18,6 @@ const REGISTER_INTERVAL_MS = 3_600_000
 /** A queue that was registered this recently cannot have been dropped. */
 const FRESH_MS = 60_000
 const DROP_AFTER_MS = 48 * 3_600_000
-
-const FEED_ON = 'on'
-const FEED_MOVES = 'moves'
 
 /** Selects the names from a list of alternating names and timestamps. */
 const isName = (_: string, index: number): boolean => index % 2 === 0
@@ -56,8 +56,8 @@ export class QueueRegistry {
     // Enabling the feed sets the flag first and lists the queues afterwards. So either that process sees this queue, or
     // this call sees the flag.
     const feedMode = numberOf(await this.addMember(this.key, queue))
-    // The mode is 0 (disabled), 1 (finished jobs) or 2 (all state changes). `-` leaves the queue's setting unchanged.
-    if (feedMode > 0) await this.session.run('queue_feed', queue, [1, feedMode === 2 ? 1 : '-'])
+    const recordMoves = feedMode === FeedMode.ALL_CHANGES ? Flag.ON : Flag.UNCHANGED
+    if (feedMode !== FeedMode.OFF) await this.session.run('queue_feed', queue, [Flag.ON, recordMoves])
     this.registeredAt.set(queue, startedAt)
   }
 
@@ -97,8 +97,8 @@ export class QueueRegistry {
    * unchanged.
    */
   async setFeed(isOn: boolean, reportsAllChanges: boolean | undefined): Promise<void> {
-    if (reportsAllChanges !== undefined) await this.setFeedFlag(FEED_MOVES, reportsAllChanges)
-    await this.setFeedFlag(FEED_ON, isOn)
+    if (reportsAllChanges !== undefined) await this.setFeedFlag(FeedSetting.ALL_CHANGES, reportsAllChanges)
+    await this.setFeedFlag(FeedSetting.ENABLED, isOn)
   }
 
   private async setFeedFlag(flag: string, isOn: boolean): Promise<void> {
@@ -165,8 +165,8 @@ export class QueueRegistry {
       if (isDropped) await servers.run(scripts.queue_forget, [this.key], [queue, cutoff])
     }
     for (const queue of this.withDependencies) {
-      const meta = this.session.keys(queue).key('meta')
-      const hasDependencies = numberOf(await servers.command('HEXISTS', meta, [meta, 'linked'])) === 1
+      const meta = this.session.keys(queue).key(Key.meta)
+      const hasDependencies = numberOf(await servers.command('HEXISTS', meta, [meta, Meta.HAS_DEPENDENCIES])) === 1
       if (!hasDependencies) await servers.run(scripts.queue_forget, [dependencyQueuesKey(namespace)], [queue, cutoff])
     }
   }

@@ -1,8 +1,11 @@
 /**
  * Narrows script replies to typed values. An unexpected shape throws INTERNAL here instead of causing a crash later.
  */
+
 import { HoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
+import { AckCode, ReplySuffix, StateCode } from '../../lua/key-map/codes.ts'
+import { Encoding } from '../../lua/key-map/records.ts'
 import type { RedisReply } from './connection/servers.ts'
 
 function unexpected(subject: string, reply: RedisReply | undefined): HoldfastError {
@@ -43,8 +46,8 @@ export function numberOf(reply: RedisReply | undefined): number {
 export function storedValue(reply: RedisReply | undefined): Payload | null {
   if (reply === null || reply === undefined) return null
   const bytes = bufferOf(reply)
-  if (bytes.length === 0 || bytes[0] === 'u'.charCodeAt(0)) return ''
-  return bytes[0] === 'b'.charCodeAt(0) ? Uint8Array.from(bytes.subarray(1)) : bytes.toString('utf8', 1)
+  if (bytes.length === 0 || bytes[0] === Encoding.UNDEFINED.charCodeAt(0)) return ''
+  return bytes[0] === Encoding.BYTES.charCodeAt(0) ? Uint8Array.from(bytes.subarray(1)) : bytes.toString('utf8', 1)
 }
 
 /** Returns a number, or null for nil and the empty string. */
@@ -62,10 +65,10 @@ export function meaningOf<T>(meanings: Readonly<Record<string, T>>, letter: stri
   return meaning
 }
 
-/** For scripts that return one letter per job: `n` means that a job was not found, and `g` that it is gone. */
-export const hasMissing = (reply: RedisReply): boolean => textOf(reply).includes('n')
-export const hasGoneFlag = (reply: RedisReply): boolean => textOf(reply).includes('g')
-/** For scripts that finish jobs: a final `!` means that a job which waited for a deduplication key can now run. */
-export const hasReleased = (letters: string): boolean => letters.endsWith('!')
+/** For scripts that return one code per job. All of them use the same codes for a missing job. */
+export const hasMissing = (reply: RedisReply): boolean => textOf(reply).includes(StateCode.NOT_FOUND)
+export const hasGoneFlag = (reply: RedisReply): boolean => textOf(reply).includes(AckCode.GONE)
+/** For scripts that finish jobs: whether a job which waited for a deduplication key can now run. */
+export const hasReleased = (letters: string): boolean => letters.endsWith(ReplySuffix.FOLLOW_UP_RELEASED)
 /** For scripts that return a list: a nil entry means that a job was not found. */
 export const hasNone = (reply: RedisReply): boolean => listOf(reply).includes(null)

@@ -2,6 +2,7 @@
  * The state that all Redis message handlers share (connections, scripts and queue keys), and helpers that group job ids
  * by queue.
  */
+
 import { chunksOf as inChunks } from '../../core/values/chunks.ts'
 import {
   type LuaCatalog,
@@ -11,6 +12,8 @@ import {
   loadTopicCatalog,
   type ScriptName,
 } from '../../lua/catalog.ts'
+import { ScriptError } from '../../lua/key-map/codes.ts'
+import { Key, Meta } from '../../lua/key-map/keys.ts'
 import type { LuaScript } from '../../lua/script.ts'
 import { replyWordOf } from './connection/errors.ts'
 import type { RedisArgument, RedisReply, RedisServers } from './connection/servers.ts'
@@ -73,8 +76,8 @@ export class RedisSession {
   /** Returns whether the queue is a topic, querying Redis unless that is already known. */
   async detectTopic(queue: string): Promise<boolean> {
     if (this.isTopic(queue)) return true
-    const meta = new QueueKeys(this.namespace, queue, true).key('meta')
-    if (numberOf(await this.servers.command('HEXISTS', meta, [meta, 'partitions'])) === 1) this.markTopic(queue)
+    const meta = new QueueKeys(this.namespace, queue, true).key(Key.meta)
+    if (numberOf(await this.servers.command('HEXISTS', meta, [meta, Meta.GENERATION])) === 1) this.markTopic(queue)
     return this.isTopic(queue)
   }
 
@@ -95,7 +98,7 @@ export class RedisSession {
   }
 
   /**
-   * Runs a script that may finish jobs. In a queue with dependencies, the plain variant fails with HOLDFAST_LINKED and
+   * Runs a script that may finish jobs. In a queue with dependencies, the plain variant rejects the call and
    * changes nothing. So does an ack that was encoded for a queue with only the feed. This process then remembers the
    * queue and runs the dependency-aware variant.
    */
@@ -104,7 +107,7 @@ export class RedisSession {
     try {
       return await this.run(name, queue, argsOf())
     } catch (error) {
-      if (replyWordOf(error) !== 'HOLDFAST_LINKED') throw error
+      if (replyWordOf(error) !== ScriptError.HAS_DEPENDENCIES) throw error
       this.dependencyQueues.add(queue)
       return this.run(name, queue, argsOf())
     }

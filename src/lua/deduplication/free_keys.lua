@@ -1,25 +1,25 @@
---@include lib/batch
---@include lib/never
---@include jobs/waiting/place_job
---@include jobs/waiting/first_run
--- `check_keys` sets `exists` if the queue has deduplication keys. `has_released` tells the client to wake a worker.
+-- Frees the unique and debounce keys of jobs that finish or are deleted. If another job waits for such a key as its
+-- follow-up, that job is released.
+--@include lib/batch jobs/waiting/add_waiting
+
+-- `check_job_keys` sets `exists` if the queue has deduplication keys. `has_released` tells the client to wake a worker.
 local dedupe_state = { exists = false, has_released = false }
 
--- Frees the unique and debounce keys of jobs that finish or are deleted, and releases their follow-ups.
-local function free_keys(ids)
+-- The include is inside the function, so that a queue without deduplication keys does not pay for it.
+local function free_dedupe_keys(ids)
   if not dedupe_state.exists then return end
 --@include deduplication/follow_ups
   local holder_ids, fields, deleted_fields = {}, {}, {}
-  for index, field in ipairs(read('HMGET', dedupe, ids)) do
+  for index, field in ipairs(batch_read('HMGET', Key.dedupe, ids)) do
     if field then
       holder_ids[#holder_ids + 1], fields[#fields + 1] = ids[index], field
     end
   end
   local is_changed = {}
-  for index, record in ipairs(read('HMGET', dedupe, fields)) do
+  for index, record in ipairs(batch_read('HMGET', Key.dedupe, fields)) do
     local id, field = holder_ids[index], fields[index]
     -- `record` is stale if the key's other holder was freed earlier in this loop.
-    local holders = parse_holders(is_changed[field] and redis.call('HGET', dedupe, field) or record)
+    local holders = parse_holders(is_changed[field] and redis.call('HGET', Key.dedupe, field) or record)
     deleted_fields[#deleted_fields + 1] = id
     -- @guard redis-frees-only-own-key
     if holders and (holders.owner == id or holders.follow_up == id) then
@@ -32,10 +32,10 @@ local function free_keys(ids)
       end
     end
   end
-  write('HDEL', dedupe, deleted_fields)
+  batch_write('HDEL', Key.dedupe, deleted_fields)
 end
 
--- The mark that follows the letters of a reply if a follow-up was released.
-local function released_mark()
-  return dedupe_state.has_released and '!' or ''
+-- Returns the suffix for a reply that tells the client to wake a worker, or ''.
+local function released_suffix()
+  return dedupe_state.has_released and ReplySuffix.FOLLOW_UP_RELEASED or ''
 end

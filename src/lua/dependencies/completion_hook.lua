@@ -1,93 +1,97 @@
---@include dependencies/release_children_same_queue
---@include dependencies/release_children_same_batch
---@include dependencies/only_children
--- The hook that jobs/ack/ack_retained.lua calls after jobs complete in a queue with dependencies. This is where a
--- completed parent releases its children.
+-- Releases the children of parents that have just completed. ack_retained.lua calls `after_jobs_completed`.
+--
+-- Two common shapes have fast paths: a parent whose only child is a trigger (such as a hook), and a parent whose
+-- children are inline (stored in its own record). Other parents are indexed: their children are in `Key.children`.
+-- `parent_records` maps ids to their `ParentRecord`, and `is_retained` is false if the jobs' retention is 0.
+-- `finished_parents` and `reported_count` collect the reply (see parent_record.lua).
+--@include dependencies/release_same_queue dependencies/read_children
 
--- Releases the children of completed parents whose children are all inline and still waiting. `parent_texts` holds the
--- parents' entries by id. Returns the ids of all other parents.
-local function complete_inline_parents(parent_texts, is_retained)
-  local child_ids, is_listed, inline_of, indexed, finished, records = {}, {}, {}, {}, {}, {}
-  for id, text in pairs(parent_texts) do
-    -- Almost every parent with inline children has exactly this form.
-    -- It means unfinished (-), has children (n), no checks, and not a replay.
-    local inline = string.match(text, '^%-n 0  (.+)$')
-    if inline then
-      inline_of[id] = inline
+-- Releases the children of parents whose children are all inline and still waiting. Returns the ids of the other
+-- parents.
+local function complete_inline_parents(parent_records, is_retained)
+  local child_ids, is_listed, children_by_parent, indexed_ids, finished, records = {}, {}, {}, {}, {}, {}
+  for id, record in pairs(parent_records) do
+    local child_list = ParentRecord.inline_children_if_new(record)
+    if child_list then
+      children_by_parent[id] = child_list
     else
-      indexed[#indexed + 1] = id
+      indexed_ids[#indexed_ids + 1] = id
     end
-    for child in string.gmatch(inline or '', '%S+') do
+    for child in string.gmatch(child_list or '', '%S+') do
       if not is_listed[child] then
         child_ids[#child_ids + 1], is_listed[child] = child, true
       end
     end
   end
+
   local waiting_children = read_inline_children(child_ids)
-  for id, inline in pairs(inline_of) do
-    local is_inline = waiting_children[inline] ~= nil
-    if not is_inline then
-      is_inline = true
-      for child in string.gmatch(inline, '%S+') do
-        is_inline = is_inline and waiting_children[child] ~= nil
+  for id, child_list in pairs(children_by_parent) do
+    -- A list of one child is just that child's id, so try it before splitting the list.
+    local are_all_waiting = waiting_children[child_list] ~= nil
+    if not are_all_waiting then
+      are_all_waiting = true
+      for child in string.gmatch(child_list, '%S+') do
+        are_all_waiting = are_all_waiting and waiting_children[child] ~= nil
       end
     end
-    if is_inline then
+    if are_all_waiting then
       finished[id] = true
-      add(records, id, (is_retained and 'Cn 0  ' or 'Cnt 0  ') .. inline)
+      add_pair(
+        records, id,
+        (is_retained and ParentRecord.COMPLETED .. ' ' or ParentRecord.COMPLETED_AND_EXPIRED .. ' ') .. child_list
+      )
     else
-      indexed[#indexed + 1] = id
+      indexed_ids[#indexed_ids + 1] = id
     end
   end
-  write('HSET', parents, records)
+  batch_write('HSET', Key.parents, records)
   release_same_batch(waiting_children, finished, is_retained)
-  return indexed
+  return indexed_ids
 end
 
--- Completes the parents whose only child is a trigger, and removes them from `parent_texts`. They release no job, so
+-- Completes the parents whose only child is a trigger, and removes them from `parent_records`. They release no job, so
 -- they are only reported.
-local function complete_trigger_parents(ids, parent_texts, is_retained)
+local function complete_trigger_parents(ids, parent_records, is_retained)
   local candidates, records, times = {}, {}, {}
   for _, id in ipairs(ids) do
-    -- Unfinished (-), has children (n), no checks, not a replay, and no inline children.
-    if parent_texts[id] == '-n 0 ' then candidates[#candidates + 1] = id end
+    if parent_records[id] == ParentRecord.UNFINISHED then candidates[#candidates + 1] = id end
   end
   local only_child = read_only_children(candidates)
   for _, id in ipairs(candidates) do
     local member = only_child[id]
-    if member and string.find(member, '^ a~', #id + 1) and reported_count < REPORTED_MAX then
-      parent_texts[id] = nil
-      finished_parents[#finished_parents + 1] = { id, 'C', string.sub(member, #id + 3) }
+    if member and ChildMember.is_unnotified_trigger(member, id) and reported_count < REPORTED_MAX then
+      parent_records[id] = nil
+      finished_parents[#finished_parents + 1] = { id, ParentState.COMPLETED, ChildMember.child(member, id) }
       reported_count = reported_count + 1
-      add(records, id, is_retained and 'Cn 0 ' or 'Cnt 0 ')
-      add(times, now_text, id)
+      add_pair(records, id, is_retained and ParentRecord.COMPLETED or ParentRecord.COMPLETED_AND_EXPIRED)
+      add_pair(times, now_text, id)
     end
   end
-  write('HSET', parents, records)
-  write('ZADD', untold, times)
-  if not is_retained then write('ZADD', leaving, times) end
+  batch_write('HSET', Key.parents, records)
+  batch_write('ZADD', Key.pending_notifications, times)
+  if not is_retained then batch_write('ZADD', Key.pinned_parents, times) end
 end
 
--- `parent_texts` holds the entries of these jobs in `parents`, by id.
-local function after_jobs_completed(ids, parent_texts, is_retained)
+-- A job with children stays stored for them. An unretained job without children is deleted.
+local function after_jobs_completed(ids, parent_records, is_retained)
   local finished, unretained, childless = {}, {}, {}
   for _, id in ipairs(ids) do
-    local text = parent_texts[id]
-    -- The third field of a parent record is the job that this one replays. The mark n means that it has children.
-    local replayed = text and string.match(text, '^%S+ %S+ (%S+)')
+    local record = parent_records[id]
+    local replayed = record and ParentRecord.replayed_job(record)
     if replayed then resolve_by_replay(replayed, id) end
-    if text and string.find(text, '^.%l*n') then
-      finished[id] = text
+    if record and ParentRecord.has_children(record) then
+      finished[id] = record
     else
-      if text then childless[#childless + 1] = id end
+      if record then childless[#childless + 1] = id end
       if not is_retained then unretained[#unretained + 1] = id end
     end
   end
-  write('HDEL', parents, childless)
+
+  batch_write('HDEL', Key.parents, childless)
   if next(finished) then complete_trigger_parents(ids, finished, is_retained) end
   if next(finished) then
-    local indexed = complete_inline_parents(finished, is_retained)
-    if #indexed > 0 then complete_indexed_parents(indexed, finished, is_retained) end
+    local indexed_ids = complete_inline_parents(finished, is_retained)
+    if #indexed_ids > 0 then complete_indexed_parents(indexed_ids, finished, is_retained) end
   end
   free_parents(ids)
   if #unretained > 0 then delete_records(unretained) end

@@ -1,68 +1,75 @@
---! keys: meta defs run scheduled retrying aside terms parents children untold leaving
---! args: ...2
+-- Registers children with their parents, in the parents' queue. It also detects a parent that finished without
+-- notifying its children, which happens when an earlier release finishes it.
+--
+--! keys: meta definitions runs scheduled retrying waiting_index retry_settings parents children pending_notifications
+--!   pinned_parents
+--! args per dependency:
+--!   parent  the parent's id
+--!   child   the child's full id
+--! returns: per dependency, the parent's `StateCode`, followed by the id of the replay that resolved it, if any
 --! flags: allow-oom
---! returns: the parent's state per dependency: a letter as in jobs/read/state_letters.lua, then the id of the replay
---!   that resolved it, if any
--- Registers children with their parents. The arguments are pairs of parent and child. It also detects a parent that
--- finished without being marked, which happens when an earlier release finishes it.
---@include lib/now
---@include dependencies/parent_record
---@include jobs/read/state_letters
---@include dependencies/resolve_by_replay
---@include lib/permissions
-redis.call('HLEN', meta)
-redis.call('HLEN', terms)
-check_permissions(meta, MOVE_COMMANDS)
+--@include lib/now dependencies/parent_record jobs/read/read_states dependencies/resolve_by_replay lib/permissions
+
+AssertType.hash(Key.meta)
+AssertType.hash(Key.retry_settings)
+check_permissions(Key.meta, MOVE_COMMANDS)
+
 local ids, replies, has_registered = {}, {}, false
 for offset = 1, #ARGV, 2 do
   ids[#ids + 1] = ARGV[offset]
 end
 
 local function is_registered(id, child)
-  for _, letter in ipairs({ ' a', ' b', ' c' }) do
-    if redis.call('ZSCORE', children, id .. letter .. child) then return true end
+  for _, status in ipairs({ ChildStatus.UNNOTIFIED, ChildStatus.NOTIFIED, ChildStatus.NOTIFIED_OF_REPLAY }) do
+    if redis.call('ZSCORE', Key.children, id .. status .. child) then return true end
   end
   return false
 end
 
-local FINISHED = { c = 'C', k = 'K', d = 'D' }
+local FINAL_STATES = {
+  [StateCode.COMPLETED] = ParentState.COMPLETED,
+  [StateCode.CANCELLED] = ParentState.CANCELLED,
+  [StateCode.DEAD] = ParentState.DEAD,
+}
 local registered, new_members = {}, {}
--- Marks a job as a parent. Returns its state for the reply, and the notification letter for its new children.
-local function register_parent(id, letter)
-  local parent, state = parse_parent(redis.call('HGET', parents, id)), FINISHED[letter]
-  local replay_id = state and state ~= 'C' and resolved_by(id)
+
+-- Marks a job as a parent. Returns its part of the reply, and the `ChildStatus` of its new children. The reply itself
+-- notifies a child whose parent has already finished.
+local function register_parent(id, state_code)
+  local parent, final_state = parse_parent(redis.call('HGET', Key.parents, id)), FINAL_STATES[state_code]
+  local replay_id = final_state and final_state ~= ParentState.COMPLETED and resolved_by(id)
   index_children(id, parent)
   if replay_id then
-    letter = letter .. replay_id
-    mark(parent, 'g')
+    state_code = state_code .. replay_id
+    set_flag(parent, ParentFlag.RESOLVED_BY_REPLAY)
   end
-  if state and parent.state == '-' then
-    parent.state = state
-    if has_mark(parent, 'n') then mark_for_notification(id, parent) end
+  if final_state and parent.state == ParentState.UNFINISHED then
+    parent.state = final_state
+    if has_flag(parent, ParentFlag.HAS_CHILDREN) then mark_for_notification(id, parent) end
   end
-  mark(parent, 'n')
+  set_flag(parent, ParentFlag.HAS_CHILDREN)
   save_parent(id, parent)
-  local notification = ' b'
-  if not state then
-    notification = ' a'
-  elseif has_mark(parent, 'g') then
-    notification = ' c'
+  local child_status = ChildStatus.NOTIFIED
+  if not final_state then
+    child_status = ChildStatus.UNNOTIFIED
+  elseif has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) then
+    child_status = ChildStatus.NOTIFIED_OF_REPLAY
   end
-  return { reply = letter, notification = notification }
+  return { reply = state_code, child_status = child_status }
 end
 
-for index, letter in ipairs(state_letters(ids)) do
+for index, state_code in ipairs(read_states(ids)) do
   local id, child = ids[index], ARGV[index * 2]
-  replies[index] = letter
-  if letter ~= 'n' then
-    registered[id] = registered[id] or register_parent(id, letter)
+  replies[index] = state_code
+  if state_code ~= StateCode.NOT_FOUND then
+    registered[id] = registered[id] or register_parent(id, state_code)
     replies[index], has_registered = registered[id].reply, true
-    -- While the parent is unfinished, no child can be stored under another letter.
-    if registered[id].notification == ' a' or not is_registered(id, child) then
-      add(new_members, 0, id .. registered[id].notification .. child)
+    -- While the parent is unfinished, no child can be stored with another status.
+    if registered[id].child_status == ChildStatus.UNNOTIFIED or not is_registered(id, child) then
+      add_pair(new_members, 0, id .. registered[id].child_status .. child)
     end
   end
 end
-write('ZADD', children, new_members)
-if has_registered then redis.call('HSET', meta, 'linked', 1) end
+batch_write('ZADD', Key.children, new_members)
+if has_registered then redis.call('HSET', Key.meta, Meta.HAS_DEPENDENCIES, 1) end
 return replies

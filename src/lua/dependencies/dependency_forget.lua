@@ -1,49 +1,51 @@
---! keys: meta keep keep_outputs parents children untold leaving
---! args: ...2
+-- Removes the dependencies of parents whose children have all finished, so that retention can delete those parents.
+--
+--! keys: meta job_expiry output_expiry parents children pending_notifications pinned_parents
+--! args per parent:
+--!   id
+--!   finished_count  the children that the caller saw. A parent with more has gained a child, and is skipped
+--! returns: the number of dependencies removed. If it equals DEPENDENCIES_MAX, more may remain
 --! flags: allow-oom
---! returns: the number of dependencies removed; if it equals the per-call maximum, more may remain
--- Unregisters the children of these parents. Retention then removes the parents whose retention has expired.
--- Each id is followed by the number of its finished children. A parent with more children has a new one, and is
--- skipped. parent_record.lua lists the marks and the notification letters.
---@include lib/now
---@include dependencies/parent_record
---@include dependencies/only_children
---@include lib/permissions
+--@include lib/now dependencies/parent_record dependencies/read_children lib/permissions
+
 local DEPENDENCIES_MAX = 1000
-for _, set in ipairs({ keep, keep_outputs }) do
-  redis.call('ZCARD', set)
+for _, set in ipairs({ Key.job_expiry, Key.output_expiry }) do
+  AssertType.sorted_set(set)
 end
-check_permissions(meta, MOVE_COMMANDS)
-local ids, members, forgotten, deleted, expired_jobs, expired_outputs = {}, {}, {}, {}, {}, {}
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local ids, members, unpinned_ids, deleted_ids, expired_jobs, expired_outputs = {}, {}, {}, {}, {}, {}
 for offset = 1, #ARGV, 2 do
   ids[#ids + 1] = ARGV[offset]
 end
 
--- Returns the next `limit` members of `children` to remove, or nil if the parent has gained a child.
+-- Returns the next `limit` members of `Key.children` to remove, or nil if the parent has gained a child.
 local function unused_members(id, finished_count, limit)
-  local page = child_members(id, 'a', 'd', limit)
-  local count = #page < limit and #page or redis.call('ZLEXCOUNT', children, '[' .. id .. ' a', '(' .. id .. ' d')
+  local page = child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.END, limit)
+  local count = #page < limit and #page
+    or redis.call('ZLEXCOUNT', Key.children, '[' .. id .. ChildStatus.UNNOTIFIED, '(' .. id .. ChildStatus.END)
   return count <= finished_count and page or nil
 end
 
-local function forget(id, parent)
-  forgotten[#forgotten + 1] = id
-  if has_mark(parent, 't') then add(expired_jobs, now_text, id) end
-  if has_mark(parent, 'o') then add(expired_outputs, now_text, id) end
+-- Hands a parent back to retention. A replay keeps its record, which names the job that it replays.
+local function unpin(id, parent)
+  unpinned_ids[#unpinned_ids + 1] = id
+  if has_flag(parent, ParentFlag.JOB_EXPIRED) then add_pair(expired_jobs, now_text, id) end
+  if has_flag(parent, ParentFlag.OUTPUT_EXPIRED) then add_pair(expired_outputs, now_text, id) end
   if parent.replayed == '' then
-    deleted[#deleted + 1] = id
+    deleted_ids[#deleted_ids + 1] = id
   else
-    parent.marks = ''
+    parent.flags = ''
     save_parent(id, parent)
   end
 end
 
--- Most parents are completed and expired, and have no further data. `forget` does not change such a parent.
-local EXPIRED_TEXT = 'Cnt 0 '
-local expired_parent, only_child = parse_parent(EXPIRED_TEXT), read_only_children(ids)
-for index, text in ipairs(read('HMGET', parents, ids)) do
+-- Most parents are completed and expired, and have no further data. `unpin` does not change such a parent.
+local expired_parent, only_child = parse_parent(ParentRecord.COMPLETED_AND_EXPIRED), read_only_children(ids)
+for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
   local id, finished_count = ids[index], tonumber(ARGV[index * 2])
-  local parent = text == EXPIRED_TEXT and expired_parent or parse_parent(text)
+  local parent = record == ParentRecord.COMPLETED_AND_EXPIRED and expired_parent or parse_parent(record)
+  -- The member of an only child has been read already.
   local page = only_child[id] and parent.inline == '' and finished_count > 0 and { only_child[id] }
   index_children(id, parent)
   page = page or unused_members(id, finished_count, DEPENDENCIES_MAX - #members)
@@ -51,13 +53,14 @@ for index, text in ipairs(read('HMGET', parents, ids)) do
     members[#members + 1] = member
   end
   if #members == DEPENDENCIES_MAX then break end
-  if page then forget(id, parent) end
+  if page then unpin(id, parent) end
 end
-write('ZREM', children, members)
-write('ZADD', keep, expired_jobs)
-write('ZADD', keep_outputs, expired_outputs)
-write('HDEL', parents, deleted)
-for _, set in ipairs({ untold, leaving }) do
-  write('ZREM', set, forgotten)
+
+batch_write('ZREM', Key.children, members)
+batch_write('ZADD', Key.job_expiry, expired_jobs)
+batch_write('ZADD', Key.output_expiry, expired_outputs)
+batch_write('HDEL', Key.parents, deleted_ids)
+for _, set in ipairs({ Key.pending_notifications, Key.pinned_parents }) do
+  batch_write('ZREM', set, unpinned_ids)
 end
 return #members

@@ -1,53 +1,68 @@
---! keys: meta parents children untold leaving
---! args: ...2
---! flags: allow-oom
+-- Records that children were notified of their parent's outcome. A parent leaves `Key.pending_notifications` when all
+-- of its children have been notified.
+--
+--! keys: meta parents children pending_notifications pinned_parents
+--! args per dependency:
+--!   parent  the parent's id
+--!   child   the child's full id
 --! returns: 1
--- Records that children were notified. The arguments are pairs of parent and child.
---@include lib/now
---@include dependencies/parent_record
---@include dependencies/only_children
---@include lib/permissions
-check_permissions(meta, MOVE_COMMANDS)
-local parsed, ids, new_members = {}, {}, {}
+--! flags: allow-oom
+--@include lib/now dependencies/parent_record dependencies/read_children lib/permissions
+
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+-- Read each distinct parent. `parent_by_id` is false for a parent that is missing or needs no further work.
+local parent_by_id, ids, new_members = {}, {}, {}
 for offset = 1, #ARGV, 2 do
-  if parsed[ARGV[offset]] == nil then ids[#ids + 1] = ARGV[offset] end
-  parsed[ARGV[offset]] = false
+  if parent_by_id[ARGV[offset]] == nil then ids[#ids + 1] = ARGV[offset] end
+  parent_by_id[ARGV[offset]] = false
 end
--- Most parents have the same record, and this script changes none, so each text is parsed once.
-local parent_by_text, stored_ids = {}, {}
-for index, text in ipairs(read('HMGET', parents, ids)) do
-  if text then
-    parent_by_text[text] = parent_by_text[text] or parse_parent(text)
-    parsed[ids[index]] = parent_by_text[text]
+-- Most parents have the same record, and this script changes none, so each record is parsed once.
+local parent_by_record, stored_ids = {}, {}
+for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
+  if record then
+    parent_by_record[record] = parent_by_record[record] or parse_parent(record)
+    parent_by_id[ids[index]] = parent_by_record[record]
     stored_ids[#stored_ids + 1] = ids[index]
   end
 end
-local only_child, old_members, fully_notified = read_only_children(stored_ids), {}, {}
+
+-- Advance the status of each child.
+local only_child = read_only_children(stored_ids)
+local old_members, fully_notified = {}, {}
 for offset = 1, #ARGV, 2 do
   local id, child = ARGV[offset], ARGV[offset + 1]
-  local parent = parsed[id]
-  if parent and only_child[id] == id .. ' a' .. child and not string.find(parent.marks, '[gx]') then
+  local parent = parent_by_id[id]
+  local is_only_child = parent and only_child[id] == id .. ChildStatus.UNNOTIFIED .. child
+  if
+    is_only_child
+    and not has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY)
+    and not has_flag(parent, ParentFlag.DELETED)
+  then
+    -- The common case needs no command of its own.
     old_members[#old_members + 1], fully_notified[#fully_notified + 1] = only_child[id], id
-    add(new_members, '0', id .. ' b' .. child)
-    parsed[id] = false
+    add_pair(new_members, '0', id .. ChildStatus.NOTIFIED .. child)
+    parent_by_id[id] = false
   elseif parent then
-    -- If a replay has resolved the parent meanwhile, the child may only know of the failure, so advance by one letter.
-    local was_unnotified = redis.call('ZREM', children, id .. ' a' .. child) == 1
+    -- If a replay has resolved the parent meanwhile, the child may only know of the failure, so advance one step only.
+    local was_unnotified = redis.call('ZREM', Key.children, id .. ChildStatus.UNNOTIFIED .. child) == 1
     if was_unnotified then
-      add(new_members, 0, id .. ' b' .. child)
-    elseif has_mark(parent, 'g') then
-      local knew_of_failure = redis.call('ZREM', children, id .. ' b' .. child) == 1
-      if knew_of_failure then add(new_members, 0, id .. ' c' .. child) end
+      add_pair(new_members, 0, id .. ChildStatus.NOTIFIED .. child)
+    elseif has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) then
+      local knew_of_failure = redis.call('ZREM', Key.children, id .. ChildStatus.NOTIFIED .. child) == 1
+      if knew_of_failure then add_pair(new_members, 0, id .. ChildStatus.NOTIFIED_OF_REPLAY .. child) end
     end
   end
 end
-write('ZREM', children, old_members)
-write('ZADD', children, new_members)
+batch_write('ZREM', Key.children, old_members)
+batch_write('ZADD', Key.children, new_members)
+
 for _, id in ipairs(ids) do
-  -- A deleted parent stays in `untold`, so that dependency_due deletes its data.
-  if parsed[id] and not has_mark(parsed[id], 'x') and #unnotified_children(id, parsed[id], 1) == 0 then
+  -- A deleted parent stays in `Key.pending_notifications`, so that dependency_due deletes its data.
+  local parent = parent_by_id[id]
+  if parent and not has_flag(parent, ParentFlag.DELETED) and #unnotified_children(id, parent, 1) == 0 then
     fully_notified[#fully_notified + 1] = id
   end
 end
-write('ZREM', untold, fully_notified)
+batch_write('ZREM', Key.pending_notifications, fully_notified)
 return 1

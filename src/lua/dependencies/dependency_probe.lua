@@ -1,15 +1,21 @@
---! keys: untold leaving questions ...3
---! args:
+-- Checks many queues on one server for dependency work that is due.
+--
+--! keys: pending_notifications pinned_parents parent_polls
+--! keys per further queue: pending_notifications pinned_parents parent_polls
+--! returns: per queue, 1 if dependency_due has work there, else 0
 --! flags: no-writes
---! returns: per queue, 1 if `dependency_due` has work there
--- Checks many queues on one server in one call. Each queue has three keys.
 --@include lib/now
+
 local function is_due(set)
-  local at = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2]
-  return at and tonumber(at) <= now
+  local due_at = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2]
+  return due_at and tonumber(due_at) <= now
 end
-local due_flags = { (is_due(untold) or is_due(leaving) or is_due(questions)) and 1 or 0 }
-for at = 4, #KEYS, 3 do
-  due_flags[#due_flags + 1] = (is_due(KEYS[at]) or is_due(KEYS[at + 1]) or is_due(KEYS[at + 2])) and 1 or 0
+
+local due_flags =
+  { (is_due(Key.pending_notifications) or is_due(Key.pinned_parents) or is_due(Key.parent_polls)) and 1 or 0 }
+for first_key = 4, #KEYS, 3 do
+  local pending_notifications, pinned_parents, parent_polls = unpack(KEYS, first_key, first_key + 2)
+  local has_work = is_due(pending_notifications) or is_due(pinned_parents) or is_due(parent_polls)
+  due_flags[#due_flags + 1] = has_work and 1 or 0
 end
 return due_flags

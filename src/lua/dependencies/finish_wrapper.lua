@@ -1,16 +1,45 @@
---@include lib/now
---@include dependencies/parent_record
---@include dependencies/child_record
---@include streams/feed_finished
--- Wraps a script that finishes jobs in a queue with dependencies or with the feed. The reply has four parts: the
--- script's own reply, the finished parents that have children to notify, what the queue still has (0 dependencies,
--- 1 neither, 2 only the feed), and 1 if feed events were written.
+-- Wraps a script that finishes jobs in a queue with dependencies or with the job event feed. It returns:
+-- - reply: the script's own reply.
+-- - finished_parents: the parents that have children to notify (see parent_record.lua).
+-- - need: a `VariantNeed`, which tells the client whether to keep using this wrapper.
+-- - 1 if feed events were written, which the client must relay.
+--@include lib/now dependencies/parent_record dependencies/child_record streams/feed_moves
+
+-- The `record_` functions write a feed event when a job finishes, at most once per job.
+local is_recorded = {}
+
+local function record_finished(id, state, attempts, code)
+  if not feed_writer.is_on or is_recorded[id] then return end
+  is_recorded[id] = true
+  feed_writer.flush_moves()
+  feed_writer.add_event(id, state, attempts, code)
+end
+
+-- Records jobs that an ack has just completed. The ack held the lease, so none of them has finished before.
+local function record_completed(ids, run_records)
+  if not feed_writer.is_on then return end
+  feed_writer.flush_moves()
+  feed_writer.add_events(ids, run_records, FeedState.COMPLETED)
+end
+
+-- Records jobs that are being deleted. Deleting an unfinished job cancels it.
+local function record_deleted(ids)
+  for index, run_record in ipairs(feed_writer.is_on and batch_read('HMGET', Key.runs, ids) or {}) do
+    local previous_state, attempts = RunRecord.state_and_attempts(run_record or '')
+    if not RunRecord.is_finished(previous_state or '') then
+      record_finished(ids[index], FeedState.CANCELLED, attempts or 0, '')
+    end
+  end
+end
+
 local function run_wrapped()
 --@script
 end
 local reply = run_wrapped()
 if type(reply) == 'table' and reply.err then return reply end
 feed_writer.write()
-local remaining = redis.call('EXISTS', parents, waits) > 0 and 0 or feed_writer.is_on and 2 or 1
-if remaining == 1 then redis.call('HDEL', meta, 'linked') end
-return { reply, finished_parents, remaining, #feed_writer.buffer > 0 and 1 or 0 }
+local need = redis.call('EXISTS', Key.parents, Key.blocked_children) > 0 and VariantNeed.DEPENDENCIES
+  or feed_writer.is_on and VariantNeed.FEED_ONLY
+  or VariantNeed.NONE
+if need == VariantNeed.NONE then redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES) end
+return { reply, finished_parents, need, #feed_writer.buffer > 0 and 1 or 0 }

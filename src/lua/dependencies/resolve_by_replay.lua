@@ -1,19 +1,19 @@
 -- A replay that completes resolves the failed job that it replays, and any job which that one replayed. Children that
--- wait for a resolved job are then released. The resolution is stored as `madeGoodBy` in `terms` for as long as the job
--- is retained. Earlier releases ignore that field.
+-- wait for a resolved job are then released. The resolution is stored in the job's `RetrySettings`, in a field that
+-- earlier releases ignore.
+-- parent_record.lua must be included first.
 local REPLAYS_MAX = 100
 
--- Returns the id of the replay that resolved the job (or nil), and the stored terms.
+-- Returns the id of the replay that resolved the job (or nil), and the job's retry settings.
 local function resolved_by(id)
-  local text = redis.call('HGET', terms, id)
-  return string.match(text or '', '^{"madeGoodBy":"([^"]*)"'), text
+  local settings = redis.call('HGET', Key.retry_settings, id)
+  return RetrySettings.resolved_by(settings or ''), settings
 end
 
 -- Returns the job in this queue that a definition replays, or nil. The options are not decoded with cjson, because it
 -- rejects some metadata that JSON.stringify writes, such as a lone surrogate.
 local function replayed_job(definition)
-  -- The third line of a definition holds the job's options as a JSON object. This captures the text inside its braces.
-  local options = string.match(definition, '^[^\n]*\n[^\n]*\n{([^\n]*)}\n') or ''
+  local options = Definition.options_without_braces(definition) or ''
   -- Metadata can have its own `replayOf` field, so remove escapes, then braces in strings, then nested objects.
   options = string.gsub(options, '\\.', '')
   options = string.gsub(options, '"[^"]*"', function(text)
@@ -24,19 +24,23 @@ local function replayed_job(definition)
   return source_queue == queue and source_id or nil
 end
 
+-- Resolves the job `id`, then follows the chain of jobs that it replayed.
 local function resolve_by_replay(id, replay_id)
   for _ = 1, REPLAYS_MAX do
-    -- Only a cancelled (K) or dead-lettered (D) job can be resolved.
-    local definition = string.find(redis.call('HGET', run, id) or '', '^[KD]') and redis.call('HGET', defs, id)
+    local definition = RunRecord.is_cancelled_or_dead(redis.call('HGET', Key.runs, id) or '')
+      and redis.call('HGET', Key.definitions, id)
     if not definition then return end
-    local earlier_replay_id, text = resolved_by(id)
+    local earlier_replay_id, settings = resolved_by(id)
     if earlier_replay_id then return end
-    redis.call('HSET', terms, id, '{"madeGoodBy":"' .. replay_id .. '"' .. (text and ',' .. string.sub(text, 2) or '}'))
-    local parent = parse_parent(redis.call('HGET', parents, id))
-    -- The mark n means that the job has children, and g that a replay resolved it (see parent_record.lua).
-    if has_mark(parent, 'n') then
+    -- Insert the replay as the first field of the JSON object.
+    redis.call(
+      'HSET', Key.retry_settings, id,
+      RetrySettings.RESOLVED_BY_PREFIX .. replay_id .. '"' .. (settings and ',' .. string.sub(settings, 2) or '}')
+    )
+    local parent = parse_parent(redis.call('HGET', Key.parents, id))
+    if has_flag(parent, ParentFlag.HAS_CHILDREN) then
       index_children(id, parent)
-      mark(parent, 'g')
+      set_flag(parent, ParentFlag.RESOLVED_BY_REPLAY)
       mark_for_notification(id, parent)
     end
     id = replayed_job(definition)

@@ -1,27 +1,27 @@
 -- Helpers for commands with many members. Lists are sent in chunks, because `unpack` cannot take a long list.
-local CHUNK = 1000
+local BATCH_CHUNK = 1000
 
 -- Appends a pair, such as a field and its value, or a score and its member.
-local function add(list, first, second)
+local function add_pair(list, first, second)
   local length = #list
   list[length + 1] = first
   list[length + 2] = second
 end
 
 -- Sends `command key list...`, and nothing for an empty list.
-local function write(command, key, list)
-  for chunk_start = 1, #list, CHUNK do
-    redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + CHUNK - 1, #list)))
+local function batch_write(command, key, list)
+  for chunk_start = 1, #list, BATCH_CHUNK do
+    redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + BATCH_CHUNK - 1, #list)))
   end
 end
 
--- Like `write`, but returns one value per member of the list.
-local function read(command, key, list)
+-- Like `batch_write`, but returns one value per member of the list.
+local function batch_read(command, key, list)
   if #list == 0 then return {} end
-  if #list <= CHUNK then return redis.call(command, key, unpack(list)) end
+  if #list <= BATCH_CHUNK then return redis.call(command, key, unpack(list)) end
   local values = {}
-  for chunk_start = 1, #list, CHUNK do
-    local chunk = redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + CHUNK - 1, #list)))
+  for chunk_start = 1, #list, BATCH_CHUNK do
+    local chunk = redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + BATCH_CHUNK - 1, #list)))
     for index = 1, #chunk do
       values[#values + 1] = chunk[index]
     end

@@ -1,31 +1,38 @@
---@include lib/now
 -- Checks the keys that a claim writes, so that a wrong type or a malformed counter fails the call before any write.
--- `defs` and `fifo` need no check, because a claim reads them first. Also notes which keys can be skipped later.
-local SECONDARY_SETS = { scheduled, retrying, aside, deadlines }
--- Whether any of `SECONDARY_SETS` exists, and whether `ready` has members. Both are false in a plain FIFO queue.
+-- `Key.definitions` and `Key.fifo` need no check, because a claim reads them first. Also notes which keys can be
+-- skipped later.
+--@include lib/now
+
+local SECONDARY_SETS = { Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines }
+-- Whether any of `SECONDARY_SETS` exists, and whether `Key.ready` has members. Both are false in a plain FIFO queue.
 local has_secondary_sets, has_ready = false, false
 
--- Returns fields of `meta`: whether the queue is paused (for a timed pause, its end time), the number of placeholders
--- in `fifo`, its limits, until when a client waits for results, and whether jobs have dependencies.
+-- Returns fields of `Key.meta`: whether the queue is paused (for a timed pause, its end time), the number of
+-- placeholders in `Key.fifo`, its limits, until when a client waits for results, and whether jobs have dependencies.
 local function check_claim_keys()
-  redis.call('ZCARD', leases)
-  has_ready = redis.call('ZCARD', ready) > 0
+  AssertType.sorted_set(Key.leases)
+  has_ready = redis.call('ZCARD', Key.ready) > 0
   has_secondary_sets = redis.call('EXISTS', unpack(SECONDARY_SETS)) > 0
   if has_secondary_sets then
     for _, set in ipairs(SECONDARY_SETS) do
-      redis.call('ZCARD', set)
+      AssertType.sorted_set(set)
     end
   end
-  -- If all jobs wait in `fifo`, the first write goes to `run`, so a wrong type fails in time without this check.
-  if has_secondary_sets or has_ready then redis.call('HLEN', run) end
-  local pause, removed, orphans, limits_text, waited_until, has_dependencies =
-    unpack(redis.call('HMGET', meta, 'paused', 'removed', 'orphans', 'limits', 'waited', 'linked'))
-  local is_damaged = (removed and (#removed > 15 or not string.find(removed, '^%-?%d+$')))
-    or (orphans and (#orphans > 15 or not string.find(orphans, '^%-?%d+$')))
+  -- If all jobs wait in `Key.fifo`, the first write goes to `Key.runs`, so a wrong type fails in time without this
+  -- check.
+  if has_secondary_sets or has_ready then AssertType.hash(Key.runs) end
+
+  local pause, placeholders, orphans, limits_text, awaited_until, has_dependencies = unpack(redis.call(
+    'HMGET', Key.meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.LIMITS, Meta.AWAITED_UNTIL,
+    Meta.HAS_DEPENDENCIES
+  ))
+  local is_damaged = (placeholders and (#placeholders > Counter.LENGTH_MAX or not Counter.is_integer(placeholders)))
+    or (orphans and (#orphans > Counter.LENGTH_MAX or not Counter.is_integer(orphans)))
   if is_damaged then error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' }) end
-  -- See limits/pause_end.lua, which is not included because every call would pay for the closure.
-  local pause_end = pause and tonumber(string.match(pause, ',(%d+)%]$') or '')
+
+  -- This repeats pause_end.lua, which is not included because every claim would pay for creating its functions.
+  local pause_end = pause and tonumber(Pause.end_time(pause) or '')
   local paused = pause and true
   if pause_end then paused = pause_end > now and pause_end end
-  return paused, tonumber(removed or 0), limits_text, tonumber(waited_until or 0) or 0, has_dependencies
+  return paused, tonumber(placeholders or 0), limits_text, tonumber(awaited_until or 0) or 0, has_dependencies
 end

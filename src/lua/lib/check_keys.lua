@@ -1,34 +1,37 @@
---@include lib/check_claim_keys
---@include lib/permissions
---@include deduplication/free_keys
 -- Checks the type of every key of a queue before any write, because Redis does not roll back a script that fails. Most
 -- of these keys usually do not exist, and one EXISTS covers them all.
-local OPTIONAL_HASHES =
-  { idempotency, keyed, dedupe, failures, terms, history, outputs, progress, logs, concurrency, steps }
-local OPTIONAL_SETS = { completed, cancelled, dlq, keep, keep_outputs, parked, stepped }
+--@include lib/check_claim_keys lib/permissions deduplication/free_keys
 
+local OPTIONAL_HASHES = {
+  Key.idempotency_owners, Key.idempotency_keys, Key.dedupe, Key.failures, Key.retry_settings, Key.history, Key.outputs,
+  Key.progress, Key.logs, Key.concurrency_keys, Key.steps,
+}
+local OPTIONAL_SETS =
+  { Key.completed, Key.cancelled, Key.dlq, Key.job_expiry, Key.output_expiry, Key.parked, Key.step_index }
+
+-- Sends a read command to each key, which fails for a key of another type. Also notes whether `Key.dedupe` exists.
 local function check_each(command, keys)
   if redis.call('EXISTS', unpack(keys)) == 0 then return end
   for _, key in ipairs(keys) do
-    if redis.call(command, key) > 0 and key == dedupe then dedupe_state.exists = true end
+    if redis.call(command, key) > 0 and key == Key.dedupe then dedupe_state.exists = true end
   end
 end
 
--- Returns the first four results of `check_claim_keys`.
-local function check_keys()
-  redis.call('HLEN', defs)
-  redis.call('LLEN', fifo)
+-- Returns the queue's pause, placeholder count, limits and result wait, as `check_claim_keys` does.
+local function check_job_keys()
+  AssertType.hash(Key.definitions)
+  AssertType.list(Key.fifo)
   check_each('HLEN', OPTIONAL_HASHES)
   check_each('ZCARD', OPTIONAL_SETS)
-  local paused, placeholder_count, limits_text, waited_until, has_dependencies = check_claim_keys()
+  local paused, placeholder_count, limits_text, awaited_until, has_dependencies = check_claim_keys()
   -- Finishing a job can release its follow-up, the job that waits to take over its deduplication key.
-  if dedupe_state.exists then check_permissions(meta, MOVE_COMMANDS) end
+  if dedupe_state.exists then check_permissions(Key.meta, MOVE_COMMANDS) end
 --@if dependencies
   -- Finishing a parent can move its children, so this variant may send any command that moves a job.
-  if has_dependencies then check_permissions(meta, MOVE_COMMANDS) end
+  if has_dependencies then check_permissions(Key.meta, MOVE_COMMANDS) end
 --@else
   -- This variant would finish parents without notifying their children. The client retries with the other variant.
-  if has_dependencies then error({ err = 'HOLDFAST_LINKED the queue has jobs with dependencies' }) end
+  if has_dependencies then error({ err = ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies' }) end
 --@end
-  return paused, placeholder_count, limits_text, waited_until
+  return paused, placeholder_count, limits_text, awaited_until
 end

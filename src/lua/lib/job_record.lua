@@ -1,28 +1,19 @@
--- Codecs for the records of a job.
+-- Parses and formats a job's records: the header of its `Definition`, and its `RunRecord`.
 --
--- `defs`: the first line is `<created 13> <sequence 14> <priority> <deadline or empty> <run_at or empty>`. The client
--- encodes the other lines (backends/redis/jobs/definition.ts).
---
--- `run`: `<state><token>|<attempts>|<crashes>|<sequence 14>|<started 13 or empty>,<updated 13>,<run_at>`. It is absent
--- until the job is first claimed or moved. The states are R running, X running with a cancellation request, Q queued, W
--- suspended or waiting for a retry (or queued after that), C completed, K cancelled and D dead.
---
--- For a finished job, `updated` is the finish time and `|<marks><duration or empty>|<code or empty>` follows. The marks
--- are x (cancellation was requested) and u (the output was undefined).
---
--- Both parsers return nil for a malformed record. They check lengths, so that Redis also accepts every number.
-local function parse_header(def)
-  local created, sequence, priority, deadline, run_at = string.match(def, '^(%d+) (%d+) (%-?%d+) (%-?%d*) (%-?%d*)\n')
+-- Both parsers return nil for a malformed record. They limit the length of each number, so that no later Redis command
+-- can reject it after the script has started to write.
+local function parse_header(definition)
+  local created, sequence, priority, deadline, run_at = Definition.header_fields(definition)
   if not created or #created ~= 13 or #sequence ~= 14 or #priority + #deadline + #run_at > 48 then return nil end
   if deadline == '-' or run_at == '-' then return nil end
   return { created = created, sequence = sequence, priority = priority, deadline = deadline, run_at = run_at }
 end
 
-local function parse_run(run_text)
+local function parse_run(run_record)
   local state, token, attempts, crashes, sequence, started, updated, run_at, finish_fields =
-    string.match(run_text, '^([RXQWCKD])([^|]*)|(%d+)|(%d+)|(%d+)|(%d*),(%d+),(%-?%d+)(.*)$')
+    RunRecord.fields(run_record)
   if not state or #sequence ~= 14 or #attempts > 9 or #crashes > 9 or #run_at > 16 then return nil end
-  if finish_fields ~= '' and string.byte(finish_fields) ~= 124 then return nil end -- Byte 124 is `|`.
+  if finish_fields ~= '' and string.byte(finish_fields) ~= RunRecord.SEPARATOR_BYTE then return nil end
   return {
     state = state,
     token = token,
@@ -32,38 +23,26 @@ local function parse_run(run_text)
     started = started,
     updated = updated,
     run_at = run_at,
-    cancel_mark = state == 'X' and 'x' or '',
+    cancel_flag = state == RunState.CANCELLING and FinishFlag.CANCEL_REQUESTED or '',
   }
 end
 
 local function format_run(run)
-  return run.state
-    .. run.token
-    .. '|'
-    .. run.attempts
-    .. '|'
-    .. run.crashes
-    .. '|'
-    .. run.sequence
-    .. '|'
-    .. run.started
-    .. ','
-    .. run.updated
-    .. ','
-    .. run.run_at
+  return run.state .. run.token .. '|' .. run.attempts .. '|' .. run.crashes .. '|' .. run.sequence .. '|'
+    .. run.started .. ',' .. run.updated .. ',' .. run.run_at
 end
 
--- Invalidates a token. The epoch remains, so that the next epoch is higher.
+-- Invalidates a token by removing its nonce. The epoch remains, so that the next epoch is higher.
 local function revoked_token(token)
   return string.match(token, '^%d+:[^:]*') or ''
 end
 
--- The entry of a runnable job in `fifo` or `ready`: `<run_at 13><sequence 14><id>`.
+-- Returns the `Entry` of a runnable job in `Key.fifo` or `Key.ready`.
 local function ready_entry(id, header, run_at)
-  return string.format('%013.0f', run_at) .. header.sequence .. id
+  return Format.time(run_at) .. header.sequence .. id
 end
 
--- The member of a job in `scheduled` or `retrying`: `<sequence 14><priority>:<id>`.
+-- Returns the member of a job in `Key.scheduled` or `Key.retrying`.
 local function delayed_member(id, header)
-  return header.sequence .. header.priority .. ':' .. id
+  return Delayed.member(header.sequence, header.priority, id)
 end

@@ -3,4 +3,4 @@ local time = redis.call('TIME')
 local now_us = time[1] * 1000000 + time[2]
 local now = math.floor(now_us / 1000)
 -- Times have 13 digits until the year 2286, so these strings sort chronologically.
-local now_text = string.format('%013.0f', now)
+local now_text = Format.time(now)

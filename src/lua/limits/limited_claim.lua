@@ -3,30 +3,24 @@
 -- Running jobs are counted from the leases, so no ack can forget to free a slot. A job whose concurrency key is at its
 -- limit is parked when a claim reaches it, and is read again only when its key has a free slot.
 --
--- A parked job is a runnable job that a claim skipped and moved to `parked`. A group is the set of parked jobs under
--- one concurrency key, or under one type label if the worker had no handler for them (see type_label.lua). A job's
--- `order` is its member of `parked` without the group's digest. parked_member.lua lists the offsets in both.
+-- A parked job is a runnable job that a claim skipped and moved to `Key.parked`. A group is the parked jobs of one
+-- concurrency key, or of one job type if the worker had no handler for them (see type_label.lua).
 --
--- Cost, with n jobs claimed, R running and K keys with parked jobs: O(R) to count if keys are limited, min(K,
--- DIGESTS_MAX) lookups, O(n) to lease, and at most SCAN_MAX jobs parked (a job is parked once each time its key fills
--- up). A claim that cannot read all runnable parked jobs also does one lookup for each job that it takes from the ready
--- window, so that no job overtakes a parked job with the same key.
+-- A claim merges two lists by `Order`: the parked jobs that could now run, and a window at the front of the queue.
+-- `pick` decides which of them to lease and which to park, and `update_parked` writes that decision.
 --
+-- `types` is the set of job types that the claim covers, or nil for all.
 -- A queue that is fair, or has key pauses, overrides or rate limits, uses keyed_claim.lua instead.
 --
--- Everything is defined inside this function, because creating closures costs time that other queues should not pay.
+-- Returns the claim function, and whether the queue counts as limited. Everything is defined inside this function,
+-- because creating closures costs time that other queues should not pay.
 local function limited_claims(limits_text)
---@include limits/read_limits
---@include limits/type_label
---@include limits/parked_member
-  -- The suffix k marks a queue in keyed mode (see read_limits.lua).
-  if limits_text and string.sub(limits_text, -1) == 'k' then
+--@include limits/read_limits limits/type_label limits/parked_member
+
+  if limits_text and Limits.is_keyed(limits_text) then
 --@include limits/keys/key_policy
     local limits, policy = read_limits(limits_text), read_key_policy()
-    -- A call that only acks needs just the check above, so the code of the claim is loaded when it is called.
-    local function claim_keyed(requested_count, placeholder_count)
 --@include limits/keys/keyed_claim
-    end
     -- A queue that is only fair does not count as limited, so that workers keep prefetching.
     return claim_keyed, limits.in_flight or limits.rate or limits.per_key or policy.rate or policy.has_state
   end
@@ -34,48 +28,53 @@ local function limited_claims(limits_text)
   -- Whether this claim parked the first job of some type, and whether it saw any job that is parked under a type.
   local has_new_label, has_label = false, false
 
-  -- Records in `concurrency` the key or type label that a job is parked under, or restores the job's own key.
+  -- Records in `Key.concurrency_keys` the key or type label that a job is parked under, or restores the job's own key.
   local function set_parked_under(id, previous_group, group)
     if group == previous_group then return end
     if group then
-      redis.call('HSET', concurrency, id, group)
+      redis.call('HSET', Key.concurrency_keys, id, group)
     else
-      redis.call('HDEL', concurrency, id)
+      redis.call('HDEL', Key.concurrency_keys, id)
     end
   end
 
   local function is_empty_label(group)
     if not is_label(group) then return false end
     local digest = redis.sha1hex(group)
-    -- A digit follows the digest in every member, and `:` sorts after every digit.
-    return not redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, 1)[1]
+    local range_end = '(' .. digest .. SortsAfter.DIGITS
+    return not redis.call('ZRANGEBYLEX', Key.parked, '[' .. digest, range_end, 'LIMIT', 0, 1)[1]
   end
 
-  local function update_parked(candidates)
-    local members, aside_members, unparked_members, digest_by_group = {}, {}, {}, {}
-    for _, job in ipairs(candidates.parks) do
-      local id = string.sub(job.order, 38)
+  -- Parks the jobs that the claim skipped, and removes the leased jobs from `Key.parked`.
+  local function update_parked(claimable)
+    local members, index_members, unparked_members, digest_by_group = {}, {}, {}, {}
+    for _, job in ipairs(claimable.to_park) do
+      local id = Order.id(job.order)
       if not digest_by_group[job.next_group] then
         has_new_label = is_empty_label(job.next_group) or has_new_label
         digest_by_group[job.next_group] = redis.sha1hex(job.next_group)
       end
       has_label = has_label or is_label(job.next_group)
-      add(members, 0, digest_by_group[job.next_group] .. job.order)
-      if job.is_from_fifo then add(aside_members, string.sub(job.order, 24, 37), id) end
+      add_pair(members, 0, digest_by_group[job.next_group] .. job.order)
+      if job.is_from_fifo then add_pair(index_members, Order.sequence(job.order), id) end
       unparked_members[#unparked_members + 1] = job.member
       set_parked_under(id, job.group, job.next_group)
     end
-    for index = 1, #candidates.definitions do
-      local job = candidates.picks[index]
+    for index = 1, #claimable.definitions do
+      local job = claimable.picks[index]
       unparked_members[#unparked_members + 1] = job.member
-      if job.restored_key ~= nil then set_parked_under(candidates.ids[index], job.group, job.restored_key) end
+      if job.restored_key ~= nil then set_parked_under(claimable.ids[index], job.group, job.restored_key) end
     end
-    write('ZADD', parked, members)
-    write('ZADD', aside, aside_members)
-    write('ZREM', parked, unparked_members)
+    batch_write('ZADD', Key.parked, members)
+    batch_write('ZADD', Key.waiting_index, index_members)
+    batch_write('ZREM', Key.parked, unparked_members)
   end
 
-  local DIGESTS_MAX, SCAN_MAX, PARKED_READ_MAX, LOOKAHEAD = 100, 400, 1000, 20
+  -- These bound the work of one claim.
+  local DIGESTS_MAX = 100 -- groups visited
+  local SCAN_MAX = 400 -- jobs in the window beyond those requested
+  local PARKED_READ_MAX = 1000 -- parked jobs read
+  local LOOKAHEAD = 20 -- extra jobs read per group, if the claim covers only some types
 
   -- Counts running jobs by the digest of their concurrency key. Jobs that this call completed still have their leases,
   -- and are not counted.
@@ -84,8 +83,8 @@ local function limited_claims(limits_text)
     for _, id in ipairs(completed_leases) do
       is_completed[id] = true
     end
-    local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
-    for index, key in ipairs(read('HMGET', concurrency, ids)) do
+    local ids = redis.call('ZRANGE', Key.leases, 0, redis.call('ZCARD', Key.leases))
+    for index, key in ipairs(batch_read('HMGET', Key.concurrency_keys, ids)) do
       if key and not is_completed[ids[index]] then
         local digest = redis.sha1hex(key)
         running_by_key[digest] = (running_by_key[digest] or 0) + 1
@@ -97,48 +96,53 @@ local function limited_claims(limits_text)
   -- Returns the digests that have parked jobs, starting after `cursor` and wrapping around, and the digest after which
   -- the next claim continues.
   local function parked_digests(cursor)
-    local digests, start = {}, cursor == '' and '-' or '(' .. cursor .. ':'
+    local digests, start = {}, cursor == '' and '-' or '(' .. cursor .. SortsAfter.DIGITS
     local has_wrapped = cursor == ''
     while #digests < DIGESTS_MAX do
-      local member = redis.call('ZRANGEBYLEX', parked, start, '+', 'LIMIT', 0, 1)[1]
-      local digest = member and string.sub(member, 1, 40)
+      local member = redis.call('ZRANGEBYLEX', Key.parked, start, '+', 'LIMIT', 0, 1)[1]
+      local digest = member and Parked.digest(member)
       if not digest and not has_wrapped then
         has_wrapped, start = true, '-'
       elseif not digest or (cursor ~= '' and has_wrapped and digest > cursor) then
         return digests, ''
       else
         digests[#digests + 1] = digest
-        start = '(' .. digest .. ':'
+        start = '(' .. digest .. SortsAfter.DIGITS
       end
     end
     return digests, digests[#digests]
   end
 
-  -- The last member of `parked` that this claim has read for each digest.
+  -- The last member of `Key.parked` that this claim has read for each digest.
   local last_read = {}
 
   -- Returns whether a job from the ready window would overtake a parked job with its key that this claim has not read.
   local function would_overtake(job, digest)
     local start = last_read[digest] and '(' .. last_read[digest] or '[' .. digest
-    return redis.call('ZRANGEBYLEX', parked, start, '(' .. digest .. job.order, 'LIMIT', 0, 1)[1] ~= nil
+    return redis.call('ZRANGEBYLEX', Key.parked, start, '(' .. digest .. job.order, 'LIMIT', 0, 1)[1] ~= nil
   end
 
   -- Returns the parked jobs that could run, in claim order: as many per key as the key has free slots, plus those of
   -- the claim's types. Also returns the next cursor, and whether more could run than were read.
   local function runnable_parked_jobs(limits, running_by_key, max_jobs)
-    local digests, cursor = parked_digests(limits.after)
+    local digests, cursor = parked_digests(limits.parked_cursor)
     local candidates, is_truncated, group_quotas = {}, false, {}
     for _, digest in ipairs(digests) do
-      local first_member = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, 1)[1]
+      local first_member =
+        redis.call('ZRANGEBYLEX', Key.parked, '[' .. digest, '(' .. digest .. SortsAfter.DIGITS, 'LIMIT', 0, 1)[1]
       local group = parked_under(first_member)
       local free_slots = max_jobs
       if limits.per_key then free_slots = math.min(max_jobs, limits.per_key - (running_by_key[digest] or 0)) end
       has_label = has_label or is_label(group)
-      if not (types and is_label(group)) then add(group_quotas, digest, is_label(group) and max_jobs or free_slots) end
+      if not (types and is_label(group)) then
+        add_pair(group_quotas, digest, is_label(group) and max_jobs or free_slots)
+      end
     end
     for job_type in pairs(#digests > 0 and types or {}) do
-      add(group_quotas, redis.sha1hex(type_label(job_type)), max_jobs)
+      add_pair(group_quotas, redis.sha1hex(type_label(job_type)), max_jobs)
     end
+
+    -- `group_quotas` now has pairs of a digest and the number of jobs that the group may start.
     local per_group_max = math.max(1, math.floor(PARKED_READ_MAX / math.max(1, #group_quotas / 2)))
     for index = 1, #group_quotas, 2 do
       local digest, free_slots = group_quotas[index], group_quotas[index + 1]
@@ -146,12 +150,12 @@ local function limited_claims(limits_text)
       if free_slots > 0 then
         -- The first jobs of a key may be of types that this worker does not handle.
         local requested_count = math.min(types and free_slots + LOOKAHEAD or free_slots, per_group_max)
-        local members =
-          redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, requested_count)
+        local members = redis.call(
+          'ZRANGEBYLEX', Key.parked, '[' .. digest, '(' .. digest .. SortsAfter.DIGITS, 'LIMIT', 0, requested_count
+        )
         last_read[digest] = members[#members]
         for _, member in ipairs(members) do
-          candidates[#candidates + 1] =
-            { order = string.sub(member, 41), member = member, group = parked_under(member) }
+          candidates[#candidates + 1] = { order = Parked.order(member), member = member, group = parked_under(member) }
         end
       end
     end
@@ -174,11 +178,11 @@ local function limited_claims(limits_text)
     end
     local ids, count = {}, math.max(1, math.min(requested_count, estimated_count, 200))
     for index = start, math.min(#list, start + count - 1) do
-      ids[#ids + 1] = string.sub(list[index].order, 38)
+      ids[#ids + 1] = Order.id(list[index].order)
     end
-    for offset, def in ipairs(redis.call('HMGET', defs, unpack(ids))) do
-      list[start + offset - 1].definition = def
-      scanned_bytes = scanned_bytes + (def and #def or 0)
+    for offset, definition in ipairs(redis.call('HMGET', Key.definitions, unpack(ids))) do
+      list[start + offset - 1].definition = definition
+      scanned_bytes = scanned_bytes + (definition and #definition or 0)
     end
     scanned_count = scanned_count + #ids
     return true
@@ -187,13 +191,13 @@ local function limited_claims(limits_text)
   -- Returns where a job must be parked: under its type if the claim does not cover that type, or under its key if the
   -- key is at its limit or has an earlier job. Returns nil if the job may run.
   local function group_to_park_under(job, running_by_key, per_key, has_unread_jobs)
-    local def, key = job.definition, job.group
-    if def and types then
-      local job_type = parse_job_type(def)
+    local definition, key = job.definition, job.group
+    if definition and types then
+      local job_type = parse_job_type(definition)
       if job_type and not types[job_type] then return type_label(job_type) end
     end
     if is_label(key) then
-      key = def and parse_concurrency_key(def)
+      key = definition and parse_concurrency_key(definition)
       job.restored_key = key or false
     end
     local digest = per_key and key and redis.sha1hex(key)
@@ -209,9 +213,9 @@ local function limited_claims(limits_text)
     local entries, scores, fifo_taken = first_waiting(max_jobs + SCAN_MAX, placeholder_count)
     local ids, window = {}, { fifo_taken = fifo_taken }
     for index, entry in ipairs(entries) do
-      ids[index] = string.sub(entry, 28)
+      ids[index] = Entry.id(entry)
     end
-    local keys = read('HMGET', concurrency, ids)
+    local keys = batch_read('HMGET', Key.concurrency_keys, ids)
     for index, entry in ipairs(entries) do
       window[index] = {
         order = priority_rank(scores[index] or 0) .. entry,
@@ -226,12 +230,12 @@ local function limited_claims(limits_text)
   -- `scanned` is how much of the window was consumed up to that job.
   local function pick(limits, max_jobs, placeholder_count)
     local running_by_key = limits.per_key and count_running_by_digest() or {}
-    local unparked, cursor, is_truncated = runnable_parked_jobs(limits, running_by_key, max_jobs)
+    local parked_jobs, cursor, is_truncated = runnable_parked_jobs(limits, running_by_key, max_jobs)
     local window = ready_window(max_jobs, placeholder_count)
-    local picks, parks, window_index, parked_index = {}, {}, 1, 1
+    local picks, to_park, window_index, parked_index = {}, {}, 1, 1
     local read_ahead, has_unread_jobs = max_jobs, is_truncated or cursor ~= ''
     while #picks < max_jobs do
-      local window_job, parked_job = window[window_index], unparked[parked_index]
+      local window_job, parked_job = window[window_index], parked_jobs[parked_index]
       local is_parked = parked_job and (not window_job or parked_job.order < window_job.order)
       -- Jobs beyond the window may come before the parked ones, so stop here.
       if not window_job and #window >= max_jobs + SCAN_MAX then break end
@@ -240,7 +244,7 @@ local function limited_claims(limits_text)
       if job.definition == nil and (types or is_label(job.group)) then
         local list, start = window, window_index
         if is_parked then
-          list, start = unparked, parked_index
+          list, start = parked_jobs, parked_index
         end
         if not load_definitions(list, start, read_ahead) then
           is_truncated = true
@@ -258,17 +262,17 @@ local function limited_claims(limits_text)
       if not job.next_group then
         picks[#picks + 1] = job
       elseif not is_parked or job.next_group ~= job.group then
-        parks[#parks + 1] = job
+        to_park[#to_park + 1] = job
         -- More jobs with the same key may be parked behind this one.
         is_truncated = is_truncated or is_parked or job.is_overtaking
       end
     end
     return {
       picks = picks,
-      parks = parks,
+      to_park = to_park,
       scanned = window_index - 1,
       window = window,
-      after = cursor,
+      parked_cursor = cursor,
       is_truncated = is_truncated,
     }
   end
@@ -277,8 +281,8 @@ local function limited_claims(limits_text)
   local function read_picked(picked)
     local picks, scanned, ids, entries, may_have_run = picked.picks, picked.scanned, {}, {}, {}
     for index, job in ipairs(picks) do
-      entries[index] = string.sub(job.order, 11)
-      ids[index] = string.sub(job.order, 38)
+      entries[index] = Order.entry(job.order)
+      ids[index] = Order.id(job.order)
       may_have_run[index] = not job.is_from_fifo or nil
     end
     local definitions = types and {} or read_definitions(ids)
@@ -287,9 +291,9 @@ local function limited_claims(limits_text)
     end
     if #definitions < #picks then scanned = picks[#definitions].scanned end
     local runs, ready_ids = previous_runs(ids, may_have_run, #definitions)
-    local parks, fifo_count = {}, 0
-    for _, job in ipairs(picked.parks) do
-      if job.scanned <= scanned then parks[#parks + 1] = job end
+    local to_park, fifo_count = {}, 0
+    for _, job in ipairs(picked.to_park) do
+      if job.scanned <= scanned then to_park[#to_park + 1] = job end
     end
     for index = 1, scanned do
       if picked.window[index].is_from_fifo then fifo_count = fifo_count + 1 end
@@ -301,29 +305,32 @@ local function limited_claims(limits_text)
       definitions = definitions,
       runs = runs,
       ready_ids = ready_ids,
-      parks = parks,
+      to_park = to_park,
       picks = picks,
       update_parked = update_parked,
-      taken = { scanned - fifo_count, from_fifo },
-      skipped = from_fifo - fifo_count,
+      taken = { ready = scanned - fifo_count, fifo = from_fifo },
+      placeholders_taken = from_fifo - fifo_count,
     }
   end
 
   -- Deletes the limit state of a queue that has no limits and no parked jobs left.
   local function delete_limit_state()
-    redis.call('HDEL', meta, 'limits', 'starts', 'parked_after')
-    if redis.call('HEXISTS', meta, 'gate') == 0 then
-      redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E')
+    redis.call('HDEL', Key.meta, Meta.LIMITS, Meta.START_BUCKET, Meta.PARKED_CURSOR)
+    if redis.call('HEXISTS', Key.meta, Meta.ENQUEUE_RATE) == 0 then
+      redis.call(
+        'HDEL', Key.meta, Meta.THROTTLED_IN_FLIGHT, Meta.THROTTLED_RATE, Meta.THROTTLED_KEY, Meta.THROTTLED_ENQUEUE
+      )
     end
   end
 
-  -- Returns why a claim got fewer jobs than it wanted: I (max in flight), K (key limit), R (rate limit) followed by the
-  -- milliseconds until the next start, or ''.
+  -- Returns the `ThrottleCode` that explains why a claim got fewer jobs than it wanted, or ''.
   local function throttle_reason(limits, debt, outcome)
     if outcome.claimed >= outcome.wanted or not (outcome.has_ready or outcome.has_parked) then return '' end
-    if outcome.claimed < math.min(outcome.slots, outcome.tokens) then return outcome.has_ready and '' or 'K' end
-    if outcome.slots <= outcome.tokens then return 'I' end
-    return 'R' .. string.format('%.0f', ms_until_token(limits.rate, debt))
+    if outcome.claimed < math.min(outcome.slots, outcome.tokens) then
+      return outcome.has_ready and '' or ThrottleCode.KEY
+    end
+    if outcome.slots <= outcome.tokens then return ThrottleCode.IN_FLIGHT end
+    return ThrottleCode.RATE .. Format.integer(ms_until_token(limits.rate, debt))
   end
 
   -- Returns whether more jobs are parked that the same claim could get.
@@ -335,53 +342,59 @@ local function limited_claims(limits_text)
     return false
   end
 
-  -- Returns the same values as `lease_jobs`, then whether repeating the claim could get more, the throttle reason, and
-  -- flags: t (jobs for other workers are parked) and a (the first job of some type was parked).
+  -- Returns the results of `lease_jobs`, whether repeating the claim could get more, the throttle reason, and flags.
   local function claim_limited(limits, requested_count, placeholder_count)
-    local running = redis.call('ZCARD', leases) - #completed_leases
+    local running = redis.call('ZCARD', Key.leases) - #completed_leases
     local slots = limits.in_flight and math.max(0, limits.in_flight - running) or math.huge
     local tokens = limits.rate and available_tokens(limits.rate, limits.debt) or math.huge
     local max_jobs, debt = math.min(requested_count, slots, tokens), limits.debt
-    local ids, claimed_definitions, previous_run_texts, retry_terms, is_truncated = {}, {}, {}, {}, false
+
+    local ids, claimed_definitions, previous_records, retry_settings, is_truncated = {}, {}, {}, {}, false
     if max_jobs > 0 then
       local picked = pick(limits, max_jobs, placeholder_count)
-      local candidates = read_picked(picked)
-      is_truncated = picked.is_truncated or #candidates.definitions < #candidates.ids
-      ids, claimed_definitions, previous_run_texts, retry_terms = lease_jobs(candidates, placeholder_count)
-      if picked.after ~= limits.after then redis.call('HSET', meta, 'parked_after', picked.after) end
+      local claimable = read_picked(picked)
+      is_truncated = picked.is_truncated or #claimable.definitions < #claimable.ids
+      ids, claimed_definitions, previous_records, retry_settings = lease_jobs(claimable, placeholder_count)
+      if picked.parked_cursor ~= limits.parked_cursor then
+        redis.call('HSET', Key.meta, Meta.PARKED_CURSOR, picked.parked_cursor)
+      end
     end
     if limits.rate and #ids > 0 then
-      debt = debt + #ids * limits.rate.per
-      redis.call('HSET', meta, 'starts', format_bucket(debt))
+      debt = debt + #ids * limits.rate.period_ms
+      redis.call('HSET', Key.meta, Meta.START_BUCKET, format_bucket(debt))
     end
-    local is_any_parked = redis.call('EXISTS', parked) == 1
+
+    local is_any_parked = redis.call('EXISTS', Key.parked) == 1
     local outcome = {
       wanted = requested_count,
       claimed = #ids,
       slots = slots,
       tokens = tokens,
-      has_ready = redis.call('EXISTS', fifo, ready) > 0 or is_truncated,
+      has_ready = redis.call('EXISTS', Key.fifo, Key.ready) > 0 or is_truncated,
       has_parked = is_any_parked and is_more_parked(#ids >= requested_count),
     }
     local throttle = throttle_reason(limits, debt, outcome)
-    if throttle ~= '' then count_throttled(string.sub(throttle, 1, 1), 1) end
-    if is_any_parked and not limits_text then redis.call('HSET', meta, 'limits', BLANK_LIMITS) end
+    if throttle ~= '' then count_throttled(ThrottleText.code(throttle), 1) end
+    -- Claims look at parked jobs only while the queue has this field.
+    if is_any_parked and not limits_text then redis.call('HSET', Key.meta, Meta.LIMITS, Limits.NONE) end
     if limits_text and not (limits.in_flight or limits.rate or limits.per_key or is_any_parked) then
       delete_limit_state()
     end
+
     local has_more = false
     if #ids < math.min(slots, tokens) then
       has_more = outcome.has_ready or (#ids >= requested_count and outcome.has_parked)
     end
-    local flags = (has_label and is_any_parked and 't' or '') .. (has_new_label and 'a' or '')
-    return ids, claimed_definitions, previous_run_texts, retry_terms, has_more, throttle, flags
+    local flags = (has_label and is_any_parked and ClaimFlag.HAS_PARKED_TYPES or '')
+      .. (has_new_label and ClaimFlag.NEW_PARKED_TYPE or '')
+    return ids, claimed_definitions, previous_records, retry_settings, has_more, throttle, flags
   end
 
   -- A queue whose only parked jobs wait for other workers does not count as limited.
-  local limits = read_limits(limits_text or BLANK_LIMITS)
-  local is_limited = limits_text and (limits_text ~= BLANK_LIMITS or is_any_parked_by_key(DIGESTS_MAX))
-  return function(requested_count, placeholder_count)
+  local limits = read_limits(limits_text or Limits.NONE)
+  local is_limited = limits_text and (limits_text ~= Limits.NONE or is_any_parked_by_key(DIGESTS_MAX))
+  local function claim(requested_count, placeholder_count)
     return claim_limited(limits, requested_count, placeholder_count)
-  end,
-    is_limited
+  end
+  return claim, is_limited
 end

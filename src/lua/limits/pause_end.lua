@@ -1,9 +1,10 @@
--- `paused` in `meta` is `<since> [<by>,<reason>]`. A timed pause has its end time as a third element, and remains
--- stored after that time until maintenance removes it.
-local function parse_pause_end(text)
-  return text and tonumber(string.match(text, ',(%d+)%]$') or '')
+-- Reads a queue's `Meta.PAUSE`. A timed pause remains stored after its end, until maintenance removes it.
+
+-- Returns nil or false unless the queue has a timed pause.
+local function parse_pause_end(pause)
+  return pause and tonumber(Pause.end_time(pause) or '')
 end
 
-local function is_pause_active(text)
-  return text and (parse_pause_end(text) or math.huge) > now
+local function is_pause_active(pause)
+  return pause and (parse_pause_end(pause) or math.huge) > now
 end

@@ -1,92 +1,104 @@
+-- Changes a queue's pause and limits. For each setting, `Flag.UNCHANGED` keeps it and an empty string removes it. The
+-- script also runs when Redis is out of memory, because an operator may need it just then.
+--
 --! keys: meta parked
---! args: paused in_flight rate per_key enqueue_rate note pause_ms only_if_longer fair key_rate
---! flags: allow-oom
+--! args:
+--!   paused          a `Flag`
+--!   in_flight       the most running jobs
+--!   rate            `<limit> <period ms> <burst>` for job starts
+--!   per_key         the most running jobs per concurrency key
+--!   enqueue_rate    `<limit> <period ms>` for enqueues
+--!   pause_details   who paused the queue and why, as a JSON array
+--!   pause_ms        the duration of the pause. Empty means until resumed
+--!   only_if_longer  a `Flag`: whether to keep an existing pause that ends later
+--!   fair            `Flag.ON` to serve concurrency keys in turn
+--!   key_rate        like `rate`, for each concurrency key
 --! returns: 1
--- Changes a queue's policy. It also runs when Redis is out of memory, because an operator may need it just then. For
--- each argument, `-` leaves the setting unchanged and an empty string removes it.
--- - paused: 1 or 0. `note` says who paused the queue and why, and is stored after the time of the pause.
---   `pause_ms` is its duration or empty. With `only_if_longer`, it does not replace a pause that ends later.
--- - rate, key_rate: `<limit> <per ms> <burst>`, for job starts in the queue and per concurrency key.
--- - fair: 1 or empty.
--- - enqueue_rate: `<limit> <per ms>`, for enqueues.
---@include lib/now
---@include lib/sequence_flags
---@include lib/permissions
---@include limits/pause_end
-local old_limits, old_enqueue_rate, sequence, stored_pause, was_fair, old_key_rate, key_epoch =
-  unpack(redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused', 'fair', 'key_rate', 'key_epoch'))
-local UNCHANGED, KEYED_MODE, NO_RATE, NO_LIMITS = '-', ' k', '  ', '    '
-local is_valid = not sequence or (#sequence <= 16 and string.find(sequence, '^%-?%d+$'))
--- `limits` is `<max in flight> <rate limit> <period> <burst> <max per key>`. An unset limit is empty. The suffix is
--- described in key_policy.lua.
-local old_in_flight, old_rate, old_per_key, mode =
-  string.match(old_limits or NO_LIMITS, '^(%d*) (%d* %d* %d*) (%d*)(.*)$')
-if (mode ~= '' and mode ~= KEYED_MODE) or not is_valid then
+--! flags: allow-oom
+--@include lib/now lib/permissions limits/pause_end
+
+local old_limits, old_enqueue_rate, sequence, stored_pause, was_fair, old_key_rate, key_epoch = unpack(redis.call(
+  'HMGET', Key.meta, Meta.LIMITS, Meta.ENQUEUE_RATE, Meta.SEQUENCE, Meta.PAUSE, Meta.FAIR_SINCE, Meta.KEY_RATE,
+  Meta.KEY_EPOCH
+))
+local is_valid = not sequence or (#sequence <= 16 and Counter.is_integer(sequence))
+local old_in_flight, old_rate, old_per_key, mode = Limits.settings(old_limits or Limits.NONE)
+if (mode ~= '' and mode ~= Limits.KEYED_SUFFIX) or not is_valid then
   return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed')
 end
-local has_parked = redis.call('ZCARD', parked) > 0
-check_permissions(meta, MOVE_COMMANDS)
+local has_parked = redis.call('ZCARD', Key.parked) > 0
+check_permissions(Key.meta, MOVE_COMMANDS)
 
+-- The pause.
 local old_pause = is_pause_active(stored_pause) and stored_pause
 local pause_ends_at = tonumber(pause_ms) and now + pause_ms
 local is_shorter = old_pause and (pause_ends_at or math.huge) <= (parse_pause_end(old_pause) or math.huge)
-if paused == '1' and not (only_if_longer == '1' and is_shorter) then
-  -- `note` is a JSON array, and a timed pause appends its end time to it. See pause_end.lua.
-  local details = pause_ends_at and string.sub(note, 1, -2) .. string.format(',%.0f]', pause_ends_at) or note
-  local paused_since = string.match(old_pause or '', '^(%d+) ') or now_text
-  redis.call('HSET', meta, 'paused', paused_since .. ' ' .. details)
-elseif paused == '0' then
-  redis.call('HDEL', meta, 'paused')
+if paused == Flag.ON and not (only_if_longer == Flag.ON and is_shorter) then
+  -- A timed pause appends its end time to the JSON array.
+  local details = pause_ends_at and string.sub(pause_details, 1, -2) .. string.format(',%.0f]', pause_ends_at)
+    or pause_details
+  local paused_since = Pause.since(old_pause or '') or now_text
+  redis.call('HSET', Key.meta, Meta.PAUSE, paused_since .. ' ' .. details)
+elseif paused == Flag.OFF then
+  redis.call('HDEL', Key.meta, Meta.PAUSE)
 end
-if fair == '' then redis.call('HDEL', meta, 'fair') end
--- `fair` stores the sequence (without its flags) at which the queue became fair.
-if fair == '1' and not was_fair then
-  redis.call('HSET', meta, 'fair', string.format('%.0f', (sequence or 0) % RATE_LIMITER_FLAG))
+
+-- Fairness and the rate per key. Either one puts the queue into keyed mode (see key_policy.lua).
+if fair == '' then redis.call('HDEL', Key.meta, Meta.FAIR_SINCE) end
+if fair == Flag.ON and not was_fair then
+  redis.call('HSET', Key.meta, Meta.FAIR_SINCE, Format.integer((sequence or 0) % Sequence.RATE_LIMITER_FLAG))
 end
-if key_rate ~= UNCHANGED and key_rate ~= (old_key_rate or '') then
+if key_rate ~= Flag.UNCHANGED and key_rate ~= (old_key_rate or '') then
   if key_rate == '' then
-    redis.call('HDEL', meta, 'key_rate')
+    redis.call('HDEL', Key.meta, Meta.KEY_RATE)
   else
-    redis.call('HSET', meta, 'key_rate', key_rate)
+    redis.call('HSET', Key.meta, Meta.KEY_RATE, key_rate)
   end
-  redis.call('HSET', meta, 'key_epoch', ((tonumber(key_epoch) or 0) + 1) % 1000000000)
+  -- A new epoch refills the token buckets of all keys.
+  redis.call('HSET', Key.meta, Meta.KEY_EPOCH, ((tonumber(key_epoch) or 0) + 1) % 1000000000)
 end
 -- Only a claim or key_maintain ends keyed mode, because it lasts while jobs are parked.
-if mode == '' and (fair == '1' or #key_rate > 1) then
-  mode = KEYED_MODE
-  if has_parked then redis.call('HSET', meta, 'unindexed', '') end
+if mode == '' and (fair == Flag.ON or #key_rate > 1) then
+  mode = Limits.KEYED_SUFFIX
+  if has_parked then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end
 end
 
+-- The claim limits. Claims look at parked jobs only while the field exists, so it stays until none is left.
 local new_rate = rate
-if rate == UNCHANGED then
+if rate == Flag.UNCHANGED then
   new_rate = old_rate
 elseif rate == '' then
-  new_rate = NO_RATE
+  new_rate = Limits.NO_RATE
 end
-local new_in_flight = in_flight == UNCHANGED and old_in_flight or in_flight
-local new_per_key = per_key == UNCHANGED and old_per_key or per_key
+local new_in_flight = in_flight == Flag.UNCHANGED and old_in_flight or in_flight
+local new_per_key = per_key == Flag.UNCHANGED and old_per_key or per_key
 local limits_text = new_in_flight .. ' ' .. new_rate .. ' ' .. new_per_key .. mode
-local is_limited = limits_text ~= NO_LIMITS
-if new_rate ~= old_rate then redis.call('HDEL', meta, 'starts') end
+local is_limited = limits_text ~= Limits.NONE
+if new_rate ~= old_rate then redis.call('HDEL', Key.meta, Meta.START_BUCKET) end
 if is_limited or (has_parked and old_limits) then
-  redis.call('HSET', meta, 'limits', limits_text)
+  redis.call('HSET', Key.meta, Meta.LIMITS, limits_text)
 else
-  redis.call('HDEL', meta, 'limits', 'starts', 'parked_after')
+  redis.call('HDEL', Key.meta, Meta.LIMITS, Meta.START_BUCKET, Meta.PARKED_CURSOR)
 end
 
--- `gate` is the enqueue rate limit, and `arrivals` is its token bucket.
+-- The enqueue rate limit. A flag in the sequence counter tells enqueues to apply it.
 local new_enqueue_rate = enqueue_rate ~= '' and enqueue_rate
-if enqueue_rate == UNCHANGED then new_enqueue_rate = old_enqueue_rate end
-if new_enqueue_rate ~= old_enqueue_rate then redis.call('HDEL', meta, 'arrivals') end
+if enqueue_rate == Flag.UNCHANGED then new_enqueue_rate = old_enqueue_rate end
+if new_enqueue_rate ~= old_enqueue_rate then redis.call('HDEL', Key.meta, Meta.ENQUEUE_BUCKET) end
 if new_enqueue_rate then
-  redis.call('HSET', meta, 'gate', new_enqueue_rate)
+  redis.call('HSET', Key.meta, Meta.ENQUEUE_RATE, new_enqueue_rate)
 else
-  redis.call('HDEL', meta, 'gate')
+  redis.call('HDEL', Key.meta, Meta.ENQUEUE_RATE)
 end
-if new_enqueue_rate and not old_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', RATE_LIMITER_FLAG) end
-if old_enqueue_rate and not new_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', -RATE_LIMITER_FLAG) end
--- The `held_` fields are the throttle counters (see throttle_counters.lua).
+if new_enqueue_rate and not old_enqueue_rate then
+  redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, Sequence.RATE_LIMITER_FLAG)
+end
+if old_enqueue_rate and not new_enqueue_rate then
+  redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, -Sequence.RATE_LIMITER_FLAG)
+end
 if not (is_limited or new_enqueue_rate or (has_parked and old_limits)) then
-  redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E')
+  redis.call(
+    'HDEL', Key.meta, Meta.THROTTLED_IN_FLIGHT, Meta.THROTTLED_RATE, Meta.THROTTLED_KEY, Meta.THROTTLED_ENQUEUE
+  )
 end
 return 1

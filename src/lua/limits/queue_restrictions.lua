@@ -1,15 +1,15 @@
+-- Reads whether a queue and some of its concurrency keys are paused or have a rate limit.
+--
 --! keys: meta key_state
---! args: ...
+--! args per concurrency key:
+--!   key
+--! returns: a row `{ is_paused, has_rate }` for the queue, then one per key. Each value is 1 or 0
 --! flags: no-writes
---! returns: for the queue and then for each listed key: 1 if it is paused, and 1 if it has a rate limit
--- Reads whether a queue and the listed concurrency keys are paused or have a rate limit.
---@include lib/now
---@include lib/batch
---@include limits/pause_end
---@include limits/keys/key_state
+--@include lib/now lib/batch limits/pause_end limits/keys/key_state
+
 local policy = read_key_policy()
-local has_queue_rate = string.match(policy.limits_text, '^%d* %d')
-local rows = { { is_pause_active(redis.call('HGET', meta, 'paused')) and 1 or 0, has_queue_rate and 1 or 0 } }
+local has_queue_rate = Limits.has_rate(policy.limits_text)
+local rows = { { is_pause_active(redis.call('HGET', Key.meta, Meta.PAUSE)) and 1 or 0, has_queue_rate and 1 or 0 } }
 local get_tenant = load_keys(policy, ARGV)
 for index, key in ipairs(ARGV) do
   local tenant = get_tenant(key)

@@ -15,9 +15,9 @@ local function current_debt(rate_limit, text)
 end
 
 local function available_tokens(rate, debt)
-  return math.max(0, math.floor((rate.burst * rate.per - debt) / rate.per))
+  return math.max(0, math.floor((rate.burst * rate.period_ms - debt) / rate.period_ms))
 end
 
 local function ms_until_token(rate, debt)
-  return math.max(0, math.ceil((debt + rate.per - rate.burst * rate.per) / rate.limit))
+  return math.max(0, math.ceil((debt + rate.period_ms - rate.burst * rate.period_ms) / rate.limit))
 end

@@ -1,17 +1,23 @@
---! keys: defs run scheduled retrying aside steps
---! args: page_chunks page_bytes ...2
+-- Reads a page of live output for each job, until the reply is full.
+--
+--! keys: definitions runs scheduled retrying waiting_index steps
+--! args:
+--!   page_chunks  the number of chunks at which a page or the reply is full
+--!   page_bytes   the same in bytes
+--! args per job:
+--!   id
+--!   after  the number of the last value that the reader has
+--! returns: per job that fits, nil if it does not exist, or its `StateCode`, the number of its last value, and the
+--!   chunks
 --! flags: no-writes
---! returns: for as many jobs as fit into the reply, nil or: the state (see state_letters.lua), the end of the last
---!   chunk, the chunks
--- Reads a page of live output per job. The arguments are pairs of a job id and the position to start after.
---@include jobs/read/state_letters
---@include live-output/output_header
+--@include jobs/read/read_states live-output/output_header
+
 page_chunks, page_bytes = tonumber(page_chunks), tonumber(page_bytes)
 local reply_chunks, reply_bytes = 0, 0
 
 -- Returns a chunk and its end.
 local function read_chunk(header, number)
-  local chunk = redis.call('HGET', steps, chunk_field(header, number))
+  local chunk = redis.call('HGET', Key.steps, chunk_field(header, number))
   local chunk_end = tonumber(string.match(chunk or '', '^(%d+) '))
   if not chunk_end then error({ err = 'HOLDFAST_DAMAGED a chunk of live output is missing or malformed' }) end
   return chunk, chunk_end
@@ -47,16 +53,17 @@ local function read_chunks(header, after)
 end
 
 local function read_page(id, after)
-  local state = state_letters({ id })[1]
-  if state == 'n' then return false end
-  local header = parse_output_header(id, redis.call('HGET', steps, 'o ' .. id))
-  if not header or header.sequence ~= output_sequence(redis.call('HGET', run, id)) then return { state, 0, {} } end
+  local state = read_states({ id })[1]
+  if state == StateCode.NOT_FOUND then return false end
+  local header = parse_output_header(id, redis.call('HGET', Key.steps, StepField.OUTPUT_HEADER .. ' ' .. id))
+  if not header or header.sequence ~= output_sequence(redis.call('HGET', Key.runs, id)) then return { state, 0, {} } end
   return { state, header.last, read_chunks(header, after) }
 end
 
 local reply = {}
 for arg_index = args_read + 1, #ARGV, 2 do
-  reply[#reply + 1] = read_page(ARGV[arg_index], tonumber(ARGV[arg_index + 1]))
+  local id, after = ARGV[arg_index], tonumber(ARGV[arg_index + 1])
+  reply[#reply + 1] = read_page(id, after)
   if reply_chunks >= page_chunks or reply_bytes >= page_bytes then break end
 end
 return reply

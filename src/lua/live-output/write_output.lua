@@ -1,6 +1,6 @@
+-- Appends and deletes live output. This is part of step_store.lua, and shares its `deletions_left`. The name of
+-- every header field is also a member of `Key.step_index`, so that maintenance finds chunks whose job no longer exists.
 --@include live-output/output_header
--- Appends and deletes live output. This is part of the checkpoint store, and shares its `deletions_left`. The name of
--- every header field is also a member of `stepped`, so that maintenance finds chunks whose job no longer exists.
 
 -- A chunk counts as several deletions, so that one script deletes at most 5,000 chunks. Deleting 20,000 blocked Redis
 -- for about 50 ms (measured 2026-12-26).
@@ -21,24 +21,27 @@ local function delete_output(field, id, header_text)
     header.count, header.bytes = header.count - 1, header.bytes - chunk_bytes
     deletions_left = deletions_left - DELETIONS_PER_CHUNK - math.floor(chunk_bytes / BYTES_PER_DELETION)
   end
-  write('HDEL', steps, fields)
-  redis.call('ZREM', stepped, field)
+  batch_write('HDEL', Key.steps, fields)
+  redis.call('ZREM', Key.step_index, field)
   if not header or header.count == 0 then return end
-  local deleted_field = 'd' .. header.sequence .. ' ' .. id
-  redis.call('HSET', steps, deleted_field, format_output_header(header))
-  redis.call('ZADD', stepped, 0, deleted_field)
+  local deleted_field = StepField.DELETED_OUTPUT .. header.sequence .. ' ' .. id
+  redis.call('HSET', Key.steps, deleted_field, format_output_header(header))
+  redis.call('ZADD', Key.step_index, 0, deleted_field)
 end
 
 -- Appends the `count` chunks of `list` that start at `first_index`. A resent chunk is recognised by its end.
-function Checkpoints.append_output(id, run_text, list, first_index, count)
-  local field, sequence, fields = 'o ' .. id, output_sequence(run_text) or '0', {}
-  local header_text = redis.call('HGET', steps, field)
+function step_store.append_output(id, run_record, list, first_index, count)
+  local field = StepField.OUTPUT_HEADER .. ' ' .. id
+  local sequence = output_sequence(run_record) or '0'
+  local fields = {}
+  local header_text = redis.call('HGET', Key.steps, field)
   local header = parse_output_header(id, header_text)
   if not header or header.sequence ~= sequence then
     -- A release without live output deleted an earlier job with this id, and left its chunks behind.
     if header then delete_output(field, id, header_text) end
     header = { id = id, sequence = sequence, count = 0, last = 0, bytes = 0 }
   end
+
   local is_new = header.count == 0
   for index = first_index, first_index + count - 1 do
     local chunk = list[index]
@@ -46,11 +49,11 @@ function Checkpoints.append_output(id, run_text, list, first_index, count)
     -- @guard redis-output-ignores-resent-chunk
     if chunk_end > header.last then
       header.count, header.last, header.bytes = header.count + 1, chunk_end, header.bytes + #chunk
-      add(fields, chunk_field(header, header.count), chunk)
+      add_pair(fields, chunk_field(header, header.count), chunk)
     end
   end
   if #fields == 0 then return end
-  add(fields, field, format_output_header(header))
-  if is_new then redis.call('ZADD', stepped, next_check, field) end
-  write('HSET', steps, fields)
+  add_pair(fields, field, format_output_header(header))
+  if is_new then redis.call('ZADD', Key.step_index, next_check, field) end
+  batch_write('HSET', Key.steps, fields)
 end

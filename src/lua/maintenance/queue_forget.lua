@@ -1,8 +1,12 @@
---! keys: lanes
---! args: queue cutoff
+-- Removes an unused queue from the registry, unless it has been registered again meanwhile.
+--
+--! keys: queues
+--! args:
+--!   queue
+--!   cutoff  the latest registration time that counts as unused
+--! returns: 1 if the queue was removed, else 0
 --! flags: allow-oom
---! returns: 1 if the queue was last registered at `cutoff` or earlier, and is now removed
--- Removes a queue from the registry, unless it has been registered again meanwhile.
-local registered_at = redis.call('ZSCORE', lanes, queue)
+
+local registered_at = redis.call('ZSCORE', Key.queues, queue)
 if not registered_at or tonumber(registered_at) > tonumber(cutoff) then return 0 end
-return redis.call('ZREM', lanes, queue)
+return redis.call('ZREM', Key.queues, queue)

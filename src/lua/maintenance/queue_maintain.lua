@@ -1,30 +1,63 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe throttles failures
---!   terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
---! args: limit
+-- Does one batch of a queue's maintenance. It promotes due jobs, applies retention to jobs and outputs, and deletes
+-- orphaned checkpoints and expired throttle periods.
+--
+--! keys: JOB_KEYS throttles
+--! args:
+--!   limit  the most jobs and outputs to remove
+--! returns:
+--!   counts  three values: jobs removed, outputs removed and jobs promoted
+--!   flags   five values that are 1 if: more work is due, a deadline has passed, jobs are parked, the queue is in keyed
+--!           mode, and a follow-up was released
 --! flags: allow-oom
---! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline
---!   has passed, jobs are parked, the queue is in keyed mode; then 1 if a follow-up was released
--- Applies retention to jobs and outputs, deletes orphaned checkpoints and expired throttle periods, and promotes due
--- jobs.
---@include lib/now
---@include lib/batch
---@include jobs/waiting/promote_due
---@include jobs/ack/finish
---@include lib/check_keys
---@include lib/permissions
---@include limits/pause_end
---@include deduplication/maintain_keys
---@if dependencies
+--@include lib/now lib/batch jobs/waiting/promote_due jobs/ack/finish lib/check_keys lib/permissions limits/pause_end
+--@include deduplication/free_keys
 
+local PROMOTE_MAX, THROTTLES_MAX = 500, 500
+
+-- Removes up to `limit` expired throttle periods, and returns whether more have expired.
+local function expire_throttles(limit)
+  local expired = redis.call('ZRANGEBYSCORE', Key.throttles, '-inf', now, 'LIMIT', 0, limit)
+  batch_write('HDEL', Key.dedupe, expired)
+  batch_write('ZREM', Key.throttles, expired)
+  return #expired >= limit
+end
+
+-- Releases follow-ups whose owner was deleted by hand, because no script would ever finish that owner. It checks one
+-- page of the jobs that wait with the score `Time.NEVER`, which are at the end of `Key.scheduled`. The page rotates
+-- with the time.
+local function release_stranded()
+  if redis.call('HEXISTS', Key.meta, Meta.FOLLOW_UP_COUNT) == 0 then return end
+--@include lib/count_due
+  local PAGE = 100
+  local first_waiting_rank = count_due(Key.scheduled, Time.NEVER - 1)
+  local ids, lost_owners = {}, {}
+  local pages = math.ceil((redis.call('ZCARD', Key.scheduled) - first_waiting_rank) / PAGE)
+  if pages == 0 then return end
+  -- Maintenance runs at a fixed interval, so whole seconds could select the same pages forever.
+  local page_start = first_waiting_rank + now_us % pages * PAGE
+  for index, member in ipairs(redis.call('ZRANGE', Key.scheduled, page_start, page_start + PAGE - 1)) do
+    ids[index] = Delayed.id(member) or ''
+  end
+  for _, field in ipairs(batch_read('HMGET', Key.dedupe, ids)) do
+    local owner = field and Holders.owner(redis.call('HGET', Key.dedupe, field) or '')
+    if owner then
+      local is_deleted = redis.call('HEXISTS', Key.definitions, owner) == 0
+      local is_lost = is_deleted or RunRecord.is_finished(redis.call('HGET', Key.runs, owner) or '')
+      if is_lost then lost_owners[#lost_owners + 1] = owner end
+    end
+  end
+  free_dedupe_keys(lost_owners)
+end
+
+--@if dependencies
 -- Returns the jobs that have no children. A parent leaves the retention set `set` and is pinned until its children
--- have finished. `expiry_mark` is the parent mark that records what has expired.
-local function without_parents(ids, set, expiry_mark)
+-- have finished. `expiry_flag` is the `ParentFlag` that records what has expired.
+local function without_parents(ids, set, expiry_flag)
   local childless_ids = {}
-  for index, parent_text in ipairs(read('HMGET', parents, ids)) do
-    -- The mark n means that the job has children.
-    if parent_text and has_mark(parse_parent(parent_text), 'n') then
+  for index, parent_record in ipairs(batch_read('HMGET', Key.parents, ids)) do
+    if parent_record and has_flag(parse_parent(parent_record), ParentFlag.HAS_CHILDREN) then
       redis.call('ZREM', set, ids[index])
-      pin_parent(ids[index], expiry_mark)
+      pin_parent(ids[index], expiry_flag)
     else
       childless_ids[#childless_ids + 1] = ids[index]
     end
@@ -33,47 +66,54 @@ local function without_parents(ids, set, expiry_mark)
 end
 
 --@end
-local paused, _, limits_text = check_keys()
-if dedupe_state.exists then redis.call('ZCARD', throttles) end
-check_permissions(meta, MOVE_COMMANDS)
-if not paused and parse_pause_end(redis.call('HGET', meta, 'paused')) then redis.call('HDEL', meta, 'paused') end
-local promoted_count = promote_due(scheduled, 500) + promote_due(retrying, 500)
-local expired_jobs = redis.call('ZRANGEBYSCORE', keep, '-inf', now, 'LIMIT', 0, limit)
+local paused, _, limits_text = check_job_keys()
+if dedupe_state.exists then AssertType.sorted_set(Key.throttles) end
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+-- Remove a timed pause that has ended.
+if not paused and parse_pause_end(redis.call('HGET', Key.meta, Meta.PAUSE)) then
+  redis.call('HDEL', Key.meta, Meta.PAUSE)
+end
+local promoted_count = promote_due(Key.scheduled, PROMOTE_MAX) + promote_due(Key.retrying, PROMOTE_MAX)
+
+local expired_jobs = redis.call('ZRANGEBYSCORE', Key.job_expiry, '-inf', now, 'LIMIT', 0, limit)
 --@if dependencies
-if #expired_jobs > 0 then remove_finished(without_parents(expired_jobs, keep, 't')) end
+if #expired_jobs > 0 then remove_finished(without_parents(expired_jobs, Key.job_expiry, ParentFlag.JOB_EXPIRED)) end
 --@else
 if #expired_jobs > 0 then remove_finished(expired_jobs) end
 --@end
 local remaining_limit = limit - #expired_jobs
 local expired_outputs = {}
 if remaining_limit > 0 then
-  expired_outputs = redis.call('ZRANGEBYSCORE', keep_outputs, '-inf', now, 'LIMIT', 0, remaining_limit)
+  expired_outputs = redis.call('ZRANGEBYSCORE', Key.output_expiry, '-inf', now, 'LIMIT', 0, remaining_limit)
 end
 local outputs_to_delete = expired_outputs
 --@if dependencies
-outputs_to_delete = without_parents(expired_outputs, keep_outputs, 'o')
+outputs_to_delete = without_parents(expired_outputs, Key.output_expiry, ParentFlag.OUTPUT_EXPIRED)
 --@end
-write('HDEL', outputs, outputs_to_delete)
-write('ZREM', keep_outputs, outputs_to_delete)
+batch_write('HDEL', Key.outputs, outputs_to_delete)
+batch_write('ZREM', Key.output_expiry, outputs_to_delete)
+
 local has_more = remaining_limit <= #expired_outputs
-if redis.call('EXISTS', stepped) == 1 then
-  local has_more_checkpoints = checkpoint_store().sweep()
+if redis.call('EXISTS', Key.step_index) == 1 then
+  local has_more_checkpoints = get_step_store().sweep()
   has_more = has_more or has_more_checkpoints
 end
 if dedupe_state.exists then
-  local has_more_throttles = expire_throttles(500)
+  local has_more_throttles = expire_throttles(THROTTLES_MAX)
   has_more = has_more or has_more_throttles
   release_stranded()
 end
-local deadline = redis.call('ZRANGE', deadlines, 0, 0, 'WITHSCORES')[2]
-local has_passed_deadline, is_keyed = deadline and tonumber(deadline) <= now, string.sub(limits_text or '', -1) == 'k'
+
+local deadline = redis.call('ZRANGE', Key.deadlines, 0, 0, 'WITHSCORES')[2]
+local has_passed_deadline, is_keyed = deadline and tonumber(deadline) <= now, Limits.is_keyed(limits_text or '')
 return {
   #expired_jobs,
   #expired_outputs,
   promoted_count,
   has_more and 1 or 0,
   has_passed_deadline and 1 or 0,
-  redis.call('EXISTS', parked),
+  redis.call('EXISTS', Key.parked),
   is_keyed and 1 or 0,
   dedupe_state.has_released and 1 or nil,
 }

@@ -1,14 +1,14 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
---!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
---! args: completed_count cancelled_count dlq_count limit
---! flags: allow-oom
---! returns: the number of jobs removed
 -- Removes the oldest finished jobs beyond the retention count of each state. An empty count means no limit.
---@include lib/now
---@include lib/batch
---@include jobs/ack/finish
---@include lib/check_keys
---@include lib/permissions
+--
+--! keys: JOB_KEYS
+--! args:
+--!   completed_count  the most completed jobs to retain
+--!   cancelled_count  the most cancelled jobs to retain
+--!   dlq_count        the most dead letters to retain
+--!   limit            the most jobs to remove
+--! returns: the number of jobs removed
+--! flags: allow-oom
+--@include lib/now lib/batch jobs/ack/finish lib/check_keys lib/permissions
 
 --@if dependencies
 -- Returns up to `limit` jobs beyond the newest `max_retained` of one state, skipping parents. Any number of parents may
@@ -19,9 +19,9 @@ local function surplus_jobs(key, max_retained, limit)
   if surplus <= 0 or limit <= 0 then return {} end
   local page_start = math.floor(now / 1000) % math.ceil(surplus / PAGE_SIZE) * PAGE_SIZE
   local ids, childless_ids = redis.call('ZRANGE', key, page_start, math.min(page_start + PAGE_SIZE, surplus) - 1), {}
-  for index, parent_text in ipairs(read('HMGET', parents, ids)) do
-    -- The mark n means that the job has children. Such a job is pinned until they have finished.
-    if parent_text and has_mark(parse_parent(parent_text), 'n') then
+  for index, parent_record in ipairs(batch_read('HMGET', Key.parents, ids)) do
+    -- A job with children is pinned: it stays until they have finished.
+    if parent_record and has_flag(parse_parent(parent_record), ParentFlag.HAS_CHILDREN) then
       pin_parent(ids[index])
     elseif #childless_ids < limit then
       childless_ids[#childless_ids + 1] = ids[index]
@@ -38,15 +38,16 @@ local function surplus_jobs(key, max_retained, limit)
 end
 --@end
 
-check_keys()
-check_permissions(meta, MOVE_COMMANDS)
+check_job_keys()
+check_permissions(Key.meta, MOVE_COMMANDS)
+
 local removed_count = 0
 local function trim(key, max_retained)
   local ids = surplus_jobs(key, max_retained, limit - removed_count)
   if #ids > 0 then remove_finished(ids) end
   removed_count = removed_count + #ids
 end
-trim(completed, completed_count)
-trim(cancelled, cancelled_count)
-trim(dlq, dlq_count)
+trim(Key.completed, completed_count)
+trim(Key.cancelled, cancelled_count)
+trim(Key.dlq, dlq_count)
 return removed_count

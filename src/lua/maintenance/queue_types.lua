@@ -1,41 +1,44 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
---!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
---! args: limit keep_ms types_max gap_ms dead_after_ms handled_count ...
+-- Tracks the job types that no live worker handles, and dead-letters jobs that have waited too long for a handler.
+--
+--! keys: JOB_KEYS
+--! args:
+--!   limit          the most jobs to dead-letter
+--!   retention_ms   how long to retain those dead letters. Empty means forever
+--!   types_max      the most types to return
+--!   gap_ms         how long a report of an unhandled type stays valid
+--!   dead_after_ms  how long a job may wait for a handler
+--!   handled_count  the number of handled types
+--! more args: the handled types, then pairs of an unhandled type and the failure for its jobs
+--! returns:
+--!   parked_types  the types that have parked jobs
+--!   dead_lettered_ids
 --! flags: allow-oom
---! returns: the types that have parked jobs, and the ids of the dead-lettered jobs
--- Records job types that no live worker handles, and dead-letters up to `limit` jobs that have waited too long for a
--- handler. After the named arguments come `handled_count` handled types, then pairs of an unhandled type and the
--- failure for its jobs.
---@include lib/now
---@include lib/batch
---@include jobs/waiting/unplace_job
---@include jobs/ack/finish
---@include lib/check_keys
---@include lib/permissions
+--@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
 --@include limits/keys/key_labels
-local _, _, limits_text = check_keys()
-check_permissions(meta, MOVE_COMMANDS)
 
--- A job that a claim cannot handle is parked under a label for its type (see limits/type_label.lua). A member of
--- `parked` is `<digest 40><priority 10><run_at 13><sequence 14><id>`. A queue in keyed mode lists its labels in `meta`.
+local _, _, limits_text = check_job_keys()
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+-- Find the types that have parked jobs (see type_label.lua). A queue in keyed mode lists them. In any other queue,
+-- check the first job of each group.
 local parked_types, min_member = {}, '-'
-local is_keyed = string.sub(limits_text or '', -1) == 'k'
-for _, label in ipairs(parse_labels(is_keyed and redis.call('HGET', meta, 'labels') or '')) do
+local is_keyed = Limits.is_keyed(limits_text or '')
+for _, label in ipairs(parse_labels(is_keyed and redis.call('HGET', Key.meta, Meta.TYPE_LABELS) or '')) do
   if #parked_types < tonumber(types_max) and first_parked_under(label) then
     parked_types[#parked_types + 1] = label.type
   end
 end
 while not is_keyed and #parked_types < tonumber(types_max) do
-  local member = redis.call('ZRANGEBYLEX', parked, min_member, '+', 'LIMIT', 0, 1)[1]
+  local member = redis.call('ZRANGEBYLEX', Key.parked, min_member, '+', 'LIMIT', 0, 1)[1]
   if not member then break end
   local group = parked_under(member)
-  if is_label(group) then parked_types[#parked_types + 1] = string.sub(group, 2) end
-  min_member = '(' .. string.sub(member, 1, 40) .. ':'
+  if is_label(group) then parked_types[#parked_types + 1] = TypeLabel.without_prefix(group) end
+  min_member = '(' .. Parked.digest(member) .. SortsAfter.DIGITS
 end
 
--- `unknown` in `meta` has a line `<since> <last reported> <type>` per type. A line that was last reported more than
+-- `Meta.UNHANDLED_TYPES` has a line `<since> <last reported> <type>` per type. A line that was last reported more than
 -- `gap_ms` ago is discarded, because a worker may have handled the type in between.
-local times_by_type, stored_text = {}, redis.call('HGET', meta, 'unknown')
+local times_by_type, stored_text = {}, redis.call('HGET', Key.meta, Meta.UNHANDLED_TYPES)
 for since, reported, job_type in string.gmatch(stored_text or '', '(%d+) (%d+) ([^\n]*)\n') do
   if now - reported <= tonumber(gap_ms) then times_by_type[job_type] = { since = since, reported = reported } end
 end
@@ -52,33 +55,36 @@ for job_type, times in pairs(times_by_type) do
   lines[#lines + 1] = times.since .. ' ' .. times.reported .. ' ' .. job_type .. '\n'
 end
 if #lines > 0 then
-  redis.call('HSET', meta, 'unknown', table.concat(lines))
+  redis.call('HSET', Key.meta, Meta.UNHANDLED_TYPES, table.concat(lines))
 elseif stored_text then
-  redis.call('HDEL', meta, 'unknown')
+  redis.call('HDEL', Key.meta, Meta.UNHANDLED_TYPES)
 end
 
+-- A job is dead-lettered only if both the job and its type have waited for `dead_after_ms`.
 local dead_lettered_ids = {}
 local function dead_letter(member, failure)
-  local id = string.sub(member, 78)
-  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
-  local header = def and parse_header(def)
-  local job = header and (run_text and parse_run(run_text) or first_run(header))
+  local id = Parked.id(member)
+  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
+  local header = definition and parse_header(definition)
+  local job = header and (run_record and parse_run(run_record) or first_run(header))
   if not job then return end
-  local changed_at = tonumber(run_text and job.updated or header.created) or now
-  local ready_at = math.max(tonumber(string.sub(member, 51, 63)) or 0, changed_at)
+  local changed_at = tonumber(run_record and job.updated or header.created) or now
+  local ready_at = math.max(tonumber(Parked.run_at(member)) or 0, changed_at)
   if now - ready_at < tonumber(dead_after_ms) then return end
-  unplace(id, header, run_text and job)
-  redis.call('HSETNX', failures, id, failure)
-  finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = 'UNKNOWN_JOB_TYPE' })
+  remove_waiting(id, header, run_record and job)
+  redis.call('HSETNX', Key.failures, id, failure)
+  finish(id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = 'UNKNOWN_JOB_TYPE' })
   dead_lettered_ids[#dead_lettered_ids + 1] = id
 end
+
 for arg_index = last_handled_arg + 1, #ARGV, 2 do
-  local remaining_limit, prefix = limit - #dead_lettered_ids, label_prefix(ARGV[arg_index])
-  if remaining_limit > 0 and now - times_by_type[ARGV[arg_index]].since >= tonumber(dead_after_ms) then
-    -- Digests are hexadecimal, so `g` sorts after every member with this prefix.
-    local members = redis.call('ZRANGEBYLEX', parked, '[' .. prefix, '(' .. prefix .. 'g', 'LIMIT', 0, remaining_limit)
+  local job_type, failure = ARGV[arg_index], ARGV[arg_index + 1]
+  local remaining_limit, prefix = limit - #dead_lettered_ids, label_prefix(job_type)
+  if remaining_limit > 0 and now - times_by_type[job_type].since >= tonumber(dead_after_ms) then
+    local members =
+      redis.call('ZRANGEBYLEX', Key.parked, '[' .. prefix, '(' .. prefix .. SortsAfter.HEX, 'LIMIT', 0, remaining_limit)
     for _, member in ipairs(members) do
-      dead_letter(member, ARGV[arg_index + 1])
+      dead_letter(member, failure)
     end
   end
 end

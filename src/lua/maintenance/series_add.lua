@@ -1,10 +1,18 @@
+-- Adds job counts to one time bucket of the dashboard's charts. A series is named after its queue and job type. Once
+-- there are NAMES_MAX names, new ones are counted together under an empty queue and type.
+--
 --! keys: series_names series
---! args: bucket_ms ...3
+--! args:
+--!   ttl_ms  how long to retain the bucket
+--! args per series:
+--!   queue
+--!   job_type
+--!   counts  the numbers to add, separated by spaces
 --! returns: the number of names in the bucket
--- Adds counts to a time bucket, per queue and job type. Once there are NAMES_MAX names, new ones are counted together
--- under an empty name. Each entry has three arguments: queue, job type, and the counts separated by spaces.
 --@include lib/now
+
 local NAMES_MAX, RETENTION_MS = 1000, 8 * 24 * 3600 * 1000
+
 local function parse_numbers(text)
   local numbers = {}
   for number in string.gmatch(text or '', '%d+') do
@@ -12,24 +20,27 @@ local function parse_numbers(text)
   end
   return numbers
 end
-local cutoff = string.format('%.0f', now - RETENTION_MS)
-local expired_names = redis.call('ZRANGEBYSCORE', series_names, '-inf', cutoff, 'LIMIT', 0, 100)
-if #expired_names > 0 then redis.call('ZREM', series_names, unpack(expired_names)) end
+
+local cutoff = Format.integer(now - RETENTION_MS)
+local expired_names = redis.call('ZRANGEBYSCORE', Key.series_names, '-inf', cutoff, 'LIMIT', 0, 100)
+if #expired_names > 0 then redis.call('ZREM', Key.series_names, unpack(expired_names)) end
+
 for arg_index = args_read + 1, #ARGV, 3 do
-  local name = ARGV[arg_index] .. '\n' .. ARGV[arg_index + 1]
-  if not redis.call('ZSCORE', series_names, name) and redis.call('ZCARD', series_names) >= NAMES_MAX then
+  local queue, job_type, counts = unpack(ARGV, arg_index, arg_index + 2)
+  local name = queue .. '\n' .. job_type
+  if not redis.call('ZSCORE', Key.series_names, name) and redis.call('ZCARD', Key.series_names) >= NAMES_MAX then
     name = '\n'
   end
-  local totals = parse_numbers(redis.call('HGET', series, name))
-  for index, number in ipairs(parse_numbers(ARGV[arg_index + 2])) do
+  local totals = parse_numbers(redis.call('HGET', Key.series, name))
+  for index, number in ipairs(parse_numbers(counts)) do
     totals[index] = (totals[index] or 0) + number
   end
   for index, number in ipairs(totals) do
-    totals[index] = string.format('%.0f', number)
+    totals[index] = Format.integer(number)
   end
-  redis.call('HSET', series, name, table.concat(totals, ' '))
-  redis.call('ZADD', series_names, string.format('%.0f', now), name)
+  redis.call('HSET', Key.series, name, table.concat(totals, ' '))
+  redis.call('ZADD', Key.series_names, Format.integer(now), name)
 end
-redis.call('PEXPIRE', series_names, RETENTION_MS)
-redis.call('PEXPIRE', series, bucket_ms)
-return redis.call('HLEN', series)
+redis.call('PEXPIRE', Key.series_names, RETENTION_MS)
+redis.call('PEXPIRE', Key.series, ttl_ms)
+return redis.call('HLEN', Key.series)

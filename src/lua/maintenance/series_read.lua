@@ -1,15 +1,19 @@
---! keys: series_names ...
---! args: since
+-- Reads the time buckets that series_add wrote.
+--
+--! keys: series_names
+--! keys per bucket: series
+--! args:
+--!   since  skip the series that have had no count since this time
+--! returns: the names of the series, then per bucket their counts, or nil if the bucket does not exist
 --! flags: no-writes
---! returns: the names that were counted since `since`, then per bucket their counts, or nil if the bucket does not
---!   exist
--- Reads the time buckets that series_add wrote. Each key after the first is one bucket.
 --@include lib/batch
+
 -- The 1,000 names that series_add allows, and its overflow name.
 local NAMES_MAX = 1001
-local names = redis.call('ZRANGEBYSCORE', series_names, since, '+inf', 'LIMIT', 0, NAMES_MAX)
+local names = redis.call('ZRANGEBYSCORE', Key.series_names, since, '+inf', 'LIMIT', 0, NAMES_MAX)
 local reply = { names }
-for at = 2, #KEYS do
-  reply[at] = redis.call('EXISTS', KEYS[at]) == 1 and read('HMGET', KEYS[at], names) or false
+for key_index = 2, #KEYS do
+  local series = KEYS[key_index]
+  reply[key_index] = redis.call('EXISTS', series) == 1 and batch_read('HMGET', series, names) or false
 end
 return reply

@@ -1,15 +1,19 @@
---! keys: workers beats
---! args: max_age_ms limit
+-- Lists the workers of the namespace, most recent heartbeat first.
+--
+--! keys: workers heartbeats
+--! args:
+--!   max_age_ms  skip workers whose last heartbeat is older
+--!   limit       the most workers to return
+--! returns: the server's time, then three values per worker: its id, the time of its last heartbeat, and its record
 --! flags: no-writes
---! returns: now, then the id, last heartbeat and record of each worker seen within `max_age_ms`, most recent first
--- Lists the workers of the namespace.
 --@include lib/now
-local cutoff = string.format('%.0f', now - max_age_ms)
-local heartbeats = redis.call('ZREVRANGEBYSCORE', beats, '+inf', cutoff, 'WITHSCORES', 'LIMIT', 0, limit)
-local reply = { string.format('%.0f', now) }
+
+local cutoff = Format.integer(now - max_age_ms)
+local heartbeats = redis.call('ZREVRANGEBYSCORE', Key.heartbeats, '+inf', cutoff, 'WITHSCORES', 'LIMIT', 0, limit)
+local reply = { Format.integer(now) }
 for index = 1, #heartbeats, 2 do
   reply[#reply + 1] = heartbeats[index]
   reply[#reply + 1] = heartbeats[index + 1]
-  reply[#reply + 1] = redis.call('HGET', workers, heartbeats[index]) or ''
+  reply[#reply + 1] = redis.call('HGET', Key.workers, heartbeats[index]) or ''
 end
 return reply

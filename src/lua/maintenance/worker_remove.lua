@@ -1,12 +1,15 @@
---! keys: workers beats
---! args: ...
---! flags: allow-oom
+-- Unregisters workers that have stopped.
+--
+--! keys: workers heartbeats
+--! args per worker:
+--!   worker_id
 --! returns: the number of registered workers
--- Unregisters workers that have stopped. The arguments are worker ids. The first two commands check the key types.
-redis.call('HLEN', workers)
-redis.call('ZCARD', beats)
+--! flags: allow-oom
+
+AssertType.hash(Key.workers)
+AssertType.sorted_set(Key.heartbeats)
 for _, worker_id in ipairs(ARGV) do
-  redis.call('HDEL', workers, worker_id)
-  redis.call('ZREM', beats, worker_id)
+  redis.call('HDEL', Key.workers, worker_id)
+  redis.call('ZREM', Key.heartbeats, worker_id)
 end
-return redis.call('ZCARD', beats)
+return redis.call('ZCARD', Key.heartbeats)

@@ -1,57 +1,62 @@
---! keys: schedules schedule_ids schedule_looks schedule_jobs
---! args: retry_ms ...7
---! returns: one letter per change: a applied, e applied and its jobs must be enqueued, c revision conflict, r the jobs
---!   of the previous tick are still pending
--- Replaces schedules by compare-and-set. Each change has seven arguments: id, expected revision, new revision, next
--- check time, record, the name of its jobs, and the jobs. The jobs are stored atomically with the change until
--- schedule_confirm, so that another process enqueues them if the caller dies first.
+-- Replaces schedules by compare-and-set. The jobs of a tick are stored with the change until schedule_confirm, so that
+-- another process enqueues them if the caller dies first.
 --
--- An empty new revision deletes the schedule. `schedule_looks` is scored by next check time, and holds `s<id>` for each
--- schedule and `j<name>` for each list of pending jobs. That name is `<revision> <id>`.
---@include lib/now
---@include lib/permissions
-redis.call('HLEN', schedules)
-redis.call('ZCARD', schedule_ids)
-redis.call('ZCARD', schedule_looks)
-redis.call('HLEN', schedule_jobs)
-check_permissions(schedules, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
+--! keys: schedules schedule_ids schedule_checks schedule_jobs
+--! args:
+--!   retry_ms  after this time, another process may take over the jobs
+--! args per change:
+--!   id                 the schedule
+--!   expected_revision  empty for a new schedule
+--!   new_revision       empty to delete the schedule
+--!   check_at           when workers must next check the schedule, or empty
+--!   record             the new `ScheduleRecord`
+--!   jobs_name          the field for the jobs, `<new revision> <id>`
+--!   jobs               the jobs to enqueue, or empty
+--! returns: a `ScheduleCode` per change
+--@include lib/now lib/permissions
+
+AssertType.hash(Key.schedules)
+AssertType.sorted_set(Key.schedule_ids)
+AssertType.sorted_set(Key.schedule_checks)
+AssertType.hash(Key.schedule_jobs)
+check_permissions(Key.schedules, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
 
 local function replace_schedule(id, revision, check_at, record)
   if revision == '' then
-    redis.call('HDEL', schedules, id)
-    redis.call('ZREM', schedule_ids, id)
+    redis.call('HDEL', Key.schedules, id)
+    redis.call('ZREM', Key.schedule_ids, id)
   else
-    redis.call('HSET', schedules, id, record)
-    redis.call('ZADD', schedule_ids, 0, id)
+    redis.call('HSET', Key.schedules, id, record)
+    redis.call('ZADD', Key.schedule_ids, 0, id)
   end
   if check_at == '' then
-    redis.call('ZREM', schedule_looks, 's' .. id)
+    redis.call('ZREM', Key.schedule_checks, ScheduleCheck.SCHEDULE .. id)
   else
-    redis.call('ZADD', schedule_looks, check_at, 's' .. id)
+    redis.call('ZADD', Key.schedule_checks, check_at, ScheduleCheck.SCHEDULE .. id)
   end
 end
 
-local letters = {}
+local codes = {}
 for arg_index = args_read + 1, #ARGV, 7 do
   local id, expected_revision, new_revision, check_at, record, jobs_name, jobs = unpack(ARGV, arg_index, arg_index + 6)
-  local revision = string.match(redis.call('HGET', schedules, id) or '', '^[^ ]*')
-  local letter = 'a'
+  local revision = ScheduleRecord.revision(redis.call('HGET', Key.schedules, id) or '')
+  local code = ScheduleCode.APPLIED
   if revision == new_revision then
     -- This change is a resend.
     -- @guard redis-tick-enqueues-once
-    if jobs ~= '' and redis.call('HEXISTS', schedule_jobs, jobs_name) == 1 then letter = 'e' end
+    if jobs ~= '' and redis.call('HEXISTS', Key.schedule_jobs, jobs_name) == 1 then code = ScheduleCode.MUST_ENQUEUE end
   elseif revision ~= expected_revision then
-    letter = 'c'
-  elseif jobs ~= '' and redis.call('HEXISTS', schedule_jobs, expected_revision .. ' ' .. id) == 1 then
-    letter = 'r'
+    code = ScheduleCode.CONFLICT
+  elseif jobs ~= '' and redis.call('HEXISTS', Key.schedule_jobs, expected_revision .. ' ' .. id) == 1 then
+    code = ScheduleCode.PREVIOUS_TICK_PENDING
   else
     replace_schedule(id, new_revision, check_at, record)
     if jobs ~= '' then
-      redis.call('HSET', schedule_jobs, jobs_name, jobs)
-      redis.call('ZADD', schedule_looks, string.format('%.0f', now + retry_ms), 'j' .. jobs_name)
-      letter = 'e'
+      redis.call('HSET', Key.schedule_jobs, jobs_name, jobs)
+      redis.call('ZADD', Key.schedule_checks, Format.integer(now + retry_ms), ScheduleCheck.PENDING_JOBS .. jobs_name)
+      code = ScheduleCode.MUST_ENQUEUE
     end
   end
-  letters[#letters + 1] = letter
+  codes[#codes + 1] = code
 end
-return table.concat(letters)
+return table.concat(codes)

@@ -1,21 +1,24 @@
---! keys: schedule_looks schedule_jobs
---! args: ...3
+-- Removes the jobs that schedule_change stored for a tick, after the caller has enqueued them.
+--
+--! keys: schedule_checks schedule_jobs
+--! args per tick:
+--!   name            its field in `Key.schedule_jobs`
+--!   remaining_jobs  the jobs that could not be enqueued, or empty
+--!   retry_ms        when to try those again
+--! returns: the number of ticks that still have pending jobs
 --! flags: allow-oom
---! returns: the number of schedules that still have pending jobs
--- Removes pending jobs of schedules after they were enqueued. Each entry has three arguments: name, the remaining jobs
--- (or empty), and the retry delay in milliseconds.
--- See schedule_change.lua for the keys.
 --@include lib/now
-redis.call('ZCARD', schedule_looks)
-redis.call('HLEN', schedule_jobs)
+
+AssertType.sorted_set(Key.schedule_checks)
+AssertType.hash(Key.schedule_jobs)
 for arg_index = 1, #ARGV, 3 do
   local name, remaining_jobs, retry_ms = unpack(ARGV, arg_index, arg_index + 2)
   if remaining_jobs == '' then
-    redis.call('HDEL', schedule_jobs, name)
-    redis.call('ZREM', schedule_looks, 'j' .. name)
-  elseif redis.call('HEXISTS', schedule_jobs, name) == 1 then
-    redis.call('HSET', schedule_jobs, name, remaining_jobs)
-    redis.call('ZADD', schedule_looks, string.format('%.0f', now + retry_ms), 'j' .. name)
+    redis.call('HDEL', Key.schedule_jobs, name)
+    redis.call('ZREM', Key.schedule_checks, ScheduleCheck.PENDING_JOBS .. name)
+  elseif redis.call('HEXISTS', Key.schedule_jobs, name) == 1 then
+    redis.call('HSET', Key.schedule_jobs, name, remaining_jobs)
+    redis.call('ZADD', Key.schedule_checks, Format.integer(now + retry_ms), ScheduleCheck.PENDING_JOBS .. name)
   end
 end
-return redis.call('HLEN', schedule_jobs)
+return redis.call('HLEN', Key.schedule_jobs)

@@ -1,22 +1,25 @@
---! keys: schedule_looks schedule_jobs
---! args: retry_ms ...
+-- Takes over the jobs of schedule ticks that another process stored but did not enqueue.
+--
+--! keys: schedule_checks schedule_jobs
+--! args:
+--!   retry_ms  after this time, the jobs can be taken over again
+--! args per tick:
+--!   name  its field in `Key.schedule_jobs`
+--! returns: pairs of name and jobs, for the ticks that are still pending
 --! flags: allow-oom
---! returns: the name and jobs of each entry that exists
--- Takes over pending jobs of schedules that another process did not enqueue. If this caller fails too, they become due
--- again after `retry_ms`.
---@include lib/now
---@include lib/batch
-redis.call('ZCARD', schedule_looks)
-redis.call('HLEN', schedule_jobs)
+--@include lib/now lib/batch
+
+AssertType.sorted_set(Key.schedule_checks)
+AssertType.hash(Key.schedule_jobs)
 local reply = {}
 for arg_index = args_read + 1, #ARGV do
   local name = ARGV[arg_index]
-  local jobs = redis.call('HGET', schedule_jobs, name)
+  local jobs = redis.call('HGET', Key.schedule_jobs, name)
   if jobs then
-    redis.call('ZADD', schedule_looks, string.format('%.0f', now + retry_ms), 'j' .. name)
-    add(reply, name, jobs)
+    redis.call('ZADD', Key.schedule_checks, Format.integer(now + retry_ms), ScheduleCheck.PENDING_JOBS .. name)
+    add_pair(reply, name, jobs)
   else
-    redis.call('ZREM', schedule_looks, 'j' .. name)
+    redis.call('ZREM', Key.schedule_checks, ScheduleCheck.PENDING_JOBS .. name)
   end
 end
 return reply

@@ -1,13 +1,20 @@
---! keys: defs steps stepped
---! args: id replay_id
---! returns: 1, or 0 when the job does not exist
--- Records a replay under the finished job that it continues, as a line `><replay id>` after the awaited signal names.
---@include steps/checkpoint_store
---@include lib/permissions
-redis.call('ZCARD', stepped)
-check_permissions(defs, MOVE_COMMANDS)
-if redis.call('HEXISTS', defs, id) == 0 then return 0 end
-local header, replay_line = checkpoint_store().open(id), '\n>' .. replay_id
-if not string.find(header.awaits, replay_line, 1, true) then header.awaits = header.awaits .. replay_line end
-Checkpoints.save()
+-- Records that a replay continues a finished job, so that later signals to that job can be forwarded. The replay is
+-- stored in the job's `StepHeader`, after the awaited signal names.
+--
+--! keys: definitions steps step_index
+--! args:
+--!   id  the finished job
+--!   replay_id
+--! returns: 1, or 0 if the job does not exist
+--@include steps/step_store lib/permissions
+
+AssertType.sorted_set(Key.step_index)
+check_permissions(Key.definitions, MOVE_COMMANDS)
+if redis.call('HEXISTS', Key.definitions, id) == 0 then return 0 end
+
+local header, replay_line = get_step_store().open(id), StepHeader.REPLAY_PREFIX .. replay_id
+if not string.find(header.awaited_names, replay_line, 1, true) then
+  header.awaited_names = header.awaited_names .. replay_line
+end
+step_store.save()
 return 1

@@ -1,7 +1,7 @@
---@include streams/feed_writer
---@include lib/move_hook
--- Buffers state changes for the feed. They become events later, because the `run` record with the job's attempt count
+-- Buffers state changes for the feed. They become events later, because the run record with the job's attempt count
 -- may not be written yet.
+--@include streams/feed_writer lib/move_hook
+
 feed_writer.moved_ids, feed_writer.moved_states = {}, {}
 if feed_writer.has_moves then move_feed = feed_writer end
 
@@ -14,6 +14,6 @@ end
 function feed_writer.flush_moves()
   local ids = feed_writer.moved_ids
   if #ids == 0 then return end
-  feed_writer.add_events(ids, read('HMGET', run, ids), feed_writer.moved_states)
+  feed_writer.add_events(ids, batch_read('HMGET', Key.runs, ids), feed_writer.moved_states)
   feed_writer.moved_ids, feed_writer.moved_states = {}, {}
 end

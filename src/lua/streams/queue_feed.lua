@@ -1,22 +1,30 @@
---! keys: meta parents waits
---! args: is_enabled record_moves
---! flags: allow-oom
+-- Enables or disables the job event feed for a queue. Only the dependency variants of scripts write events for finished
+-- jobs, so a queue with the feed is also marked as having dependencies.
+--
+--! keys: meta parents blocked_children
+--! args:
+--!   is_enabled    a `Flag`
+--!   record_moves  a `Flag`: whether to record every state change. It may be UNCHANGED
 --! returns: 1
--- Enables or disables the job event feed for a queue. While it is enabled, only the dependency variants of scripts
--- finish jobs. `record_moves` is 1 or 0 for whether other state changes are recorded too, or `-` to leave that
--- unchanged.
---@include lib/sequence_flags
+--! flags: allow-oom
 --@include lib/permissions
--- A flag in the sequence counter says whether state changes are recorded (see lib/sequence_flags.lua).
-local is_recording_moves = (tonumber(redis.call('HGET', meta, 'sequence')) or 0) >= FEED_MOVES_FLAG
-if record_moves ~= '-' and (record_moves == '1') ~= is_recording_moves then
-  check_permissions(meta, MOVE_COMMANDS)
-  redis.call('HINCRBY', meta, 'sequence', record_moves == '1' and FEED_MOVES_FLAG or -FEED_MOVES_FLAG)
+
+-- A flag in the sequence counter says whether state changes are recorded (see `Sequence`).
+local is_recording_moves = (tonumber(redis.call('HGET', Key.meta, Meta.SEQUENCE)) or 0) >= Sequence.FEED_MOVES_FLAG
+if record_moves ~= Flag.UNCHANGED and (record_moves == Flag.ON) ~= is_recording_moves then
+  check_permissions(Key.meta, MOVE_COMMANDS)
+  redis.call(
+    'HINCRBY', Key.meta, Meta.SEQUENCE,
+    record_moves == Flag.ON and Sequence.FEED_MOVES_FLAG or -Sequence.FEED_MOVES_FLAG
+  )
 end
-if is_enabled == '1' then
-  redis.call('HSET', meta, 'feed', 1, 'linked', 1)
+
+if is_enabled == Flag.ON then
+  redis.call('HSET', Key.meta, Meta.HAS_FEED, 1, Meta.HAS_DEPENDENCIES, 1)
 else
-  redis.call('HDEL', meta, 'feed')
-  if redis.call('EXISTS', parents, waits) == 0 then redis.call('HDEL', meta, 'linked') end
+  redis.call('HDEL', Key.meta, Meta.HAS_FEED)
+  if redis.call('EXISTS', Key.parents, Key.blocked_children) == 0 then
+    redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES)
+  end
 end
 return 1

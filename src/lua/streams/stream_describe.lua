@@ -1,9 +1,16 @@
---! keys: meta events positions
---! args: ...
---! flags: no-writes
---! returns: now, the last offset, the first retained offset, then per listed group its position or nil
 -- Describes a stream partition.
---@include lib/now
---@include lib/batch
-local last_offset = tonumber(redis.call('HGET', meta, 'end') or 0)
-return { now_text, last_offset, last_offset + 1 - redis.call('XLEN', events), read('HMGET', positions, ARGV) }
+--
+--! keys: meta events positions
+--! args per consumer group:
+--!   group
+--! returns:
+--!   now           the server's time
+--!   last_offset   the newest event
+--!   first_offset  the oldest retained event
+--!   positions     per group, its `GroupPosition` or nil
+--! flags: no-writes
+--@include lib/now lib/batch
+
+local last_offset = tonumber(redis.call('HGET', Key.meta, StreamMeta.LAST_OFFSET) or 0)
+local first_offset = last_offset + 1 - redis.call('XLEN', Key.events)
+return { now_text, last_offset, first_offset, batch_read('HMGET', Key.positions, ARGV) }

@@ -1,6 +1,7 @@
---! keys: meta events positions sent_even sent_odd
---! args:
---! flags: allow-oom
---! returns: the number of keys that existed
 -- Deletes all keys of a stream partition. The server frees their memory in the background.
-return redis.call('UNLINK', meta, events, positions, sent_even, sent_odd)
+--
+--! keys: meta events positions nonces_even nonces_odd
+--! returns: the number of keys that existed
+--! flags: allow-oom
+
+return redis.call('UNLINK', Key.meta, Key.events, Key.positions, Key.nonces_even, Key.nonces_odd)

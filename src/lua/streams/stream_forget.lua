@@ -1,6 +1,9 @@
---! keys: streams
---! args: stream
---! flags: allow-oom
---! returns: 1 if the stream existed
 -- Deletes a stream's record. The caller deletes the partitions first, because only the record tells how many there are.
-return redis.call('HDEL', streams, stream)
+--
+--! keys: streams
+--! args:
+--!   stream
+--! returns: 1 if the stream existed, else 0
+--! flags: allow-oom
+
+return redis.call('HDEL', Key.streams, stream)

@@ -1,8 +1,12 @@
+-- Deletes a consumer group's position in a partition, unless the group has joined again meanwhile.
+--
 --! keys: positions
---! args: group join
+--! args:
+--!   group
+--!   join  the join number of the group that was dropped
+--! returns: 1 if the position was deleted, else 0
 --! flags: allow-oom
---! returns: 1 if the position existed
--- Deletes a group's position in a partition, unless the group has joined again after `join`.
-local stored_join = string.match(redis.call('HGET', positions, group) or '', '^%d+')
+
+local stored_join = GroupPosition.join(redis.call('HGET', Key.positions, group) or '')
 if not stored_join or tonumber(stored_join) > tonumber(join) then return 0 end
-return math.min(1, redis.call('HDEL', positions, group, group .. '\ncrashes'))
+return math.min(1, redis.call('HDEL', Key.positions, group, group .. GroupPosition.CRASHES_SUFFIX))

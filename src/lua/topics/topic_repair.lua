@@ -1,28 +1,33 @@
---! keys: meta defs run scheduled retrying line heads places
---! args: max_removed
---! flags: allow-oom
+-- Makes the first job of each partition claimable again after keys were changed by hand. It also forgets the previous
+-- partition count once its jobs are gone.
+--
+--! keys: meta definitions runs scheduled retrying partition_queues heads placements
+--! args:
+--!   max_removed  the most entries of deleted jobs to remove
 --! returns: the number of partitions that had no head
--- Restores heads that were deleted by hand, and forgets the previous partition count once its jobs are gone.
---@include topics/partition_queue
---@include topics/partition_generations
-local old_generation = parse_generation(redis.call('HGET', meta, 'before'))
-if old_generation and not first_in_partition(old_generation) then redis.call('HDEL', meta, 'before') end
-local initial_head_count, removed_count = redis.call('ZCARD', heads), 0
-for _, generation in ipairs({ 'a', 'b' }) do
+--! flags: allow-oom
+--@include topics/partition_queue topics/partitions
+
+local old_generation = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
+if old_generation and not first_in_partition(old_generation) then redis.call('HDEL', Key.meta, Meta.OLD_GENERATION) end
+
+local initial_head_count, removed_count = redis.call('ZCARD', Key.heads), 0
+for _, generation in ipairs({ Generation.FIRST, Generation.SECOND }) do
   local member = first_in_partition(generation)
   while member and removed_count < tonumber(max_removed) do
-    -- A member is `<partition 3><position 14><sequence 14><id>`.
-    local partition, id = string.sub(member, 1, 3), string.sub(member, 32)
-    local continue_after = partition .. '~'
-    if redis.call('HEXISTS', defs, id) == 1 and redis.call('HEXISTS', places, id) == 1 then
+    local partition, id = PartitionMember.partition(member), PartitionMember.id(member)
+    local continue_after = partition .. SortsAfter.ALL
+    if redis.call('HEXISTS', Key.definitions, id) == 1 and redis.call('HEXISTS', Key.placements, id) == 1 then
       partitions_needing_head[partition] = true
     else
       -- The job was deleted by hand.
-      redis.call('ZREM', line, member)
+      redis.call('ZREM', Key.partition_queues, member)
       removed_count, continue_after = removed_count + 1, member
     end
-    member = redis.call('ZRANGEBYLEX', line, '(' .. continue_after, '(' .. generation .. '~', 'LIMIT', 0, 1)[1]
+    member = redis.call(
+      'ZRANGEBYLEX', Key.partition_queues, '(' .. continue_after, '(' .. generation .. SortsAfter.ALL, 'LIMIT', 0, 1
+    )[1]
   end
 end
 fill_heads()
-return redis.call('ZCARD', heads) - initial_head_count
+return redis.call('ZCARD', Key.heads) - initial_head_count

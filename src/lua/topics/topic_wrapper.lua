@@ -1,7 +1,7 @@
---@include lib/now
---@include topics/partition_queue
--- Wraps a queue script for use on a topic. Whatever the script finishes or moves, every partition has its head
--- afterwards.
+-- Wraps a queue script for use on a topic. After the script has finished or moved jobs, the next job of each affected
+-- partition becomes claimable.
+--@include lib/now topics/partition_queue
+
 local function run_script()
 --@script
 end

@@ -6,6 +6,7 @@
 
 import { type ErrorCode, HoldfastError } from '../../../core/errors.ts'
 import { isError } from '../../../core/values/type-checks.ts'
+import { ScriptError } from '../../../lua/key-map/codes.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
 import { type CertificateProblem, certificateProblem } from '../../shared/connection-errors.ts'
 
@@ -46,7 +47,7 @@ const REPLIES: Readonly<Record<string, ReplyRule>> = {
   ),
   HOLDFAST_DAMAGED: rule('STORE_CORRUPT', 'refused', 'has a corrupt Holdfast key; check for other writers'),
   HOLDFAST_TOPIC: rule('INVALID_ARGUMENT', 'refused', 'has a topic with this queue name'),
-  HOLDFAST_LINKED: unavailable('has jobs with dependencies in this queue; try again'),
+  [ScriptError.HAS_DEPENDENCIES]: unavailable('has jobs with dependencies in this queue; try again'),
   HOLDFAST_ARGUMENTS: rule('INTERNAL', 'refused', 'received invalid script arguments'),
   CROSSSLOT: rule('INTERNAL', 'refused', 'received keys from different Cluster slots'),
 }

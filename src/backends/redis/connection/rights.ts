@@ -2,7 +2,9 @@
  * Asks the server which of the commands that Holdfast needs are denied to the ACL user, so that all can be reported at
  * once.
  */
+
 import { HoldfastError, isHoldfastError } from '../../../core/errors.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
 import { channelPattern, finishChannel, keyPatterns, registryKey } from '../key.ts'
 import { listOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
@@ -53,7 +55,7 @@ export async function missingRights(session: RedisSession): Promise<MissingRight
   // The store is open, so the user has the pattern of the namespace's own keys. The pattern of queues may be missing.
   const [onNamespace, onQueue] = await Promise.all([
     check(registryKey(namespace)),
-    check(session.keys(NO_QUEUE).key('meta')).catch((error: unknown) => {
+    check(session.keys(NO_QUEUE).key(Key.meta)).catch((error: unknown) => {
       if (isKeyDenied(error)) return null
       throw error
     }),

@@ -1,4 +1,5 @@
 /** Changes a job that has not started. */
+import { EditCode } from '../../../lua/key-map/codes.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { unlessCorrupt } from '../jobs/control.ts'
@@ -7,11 +8,11 @@ import { meaningOf, textOf } from '../reply.ts'
 import { localId, type RedisSession } from '../session.ts'
 
 const OUTCOMES: Readonly<Record<string, 'edited' | 'started' | 'not_found' | 'damaged'>> = {
-  e: 'edited',
-  m: 'edited',
-  t: 'started',
-  n: 'not_found',
-  x: 'damaged',
+  [EditCode.EDITED]: 'edited',
+  [EditCode.MOVED]: 'edited',
+  [EditCode.ALREADY_STARTED]: 'started',
+  [EditCode.NOT_FOUND]: 'not_found',
+  [EditCode.CORRUPT]: 'damaged',
 }
 
 /** Calls `onReady` if the job may start sooner than before. */
@@ -31,12 +32,12 @@ export async function edit(
     metadata === undefined ? '' : JSON.stringify(metadata),
   ]
   const [letter, stateLetter] = textOf(
-    await session.runOnJobs('job_edit', parsedId.queue, args, (reply) => textOf(reply) === 'n'),
+    await session.runOnJobs('job_edit', parsedId.queue, args, (reply) => textOf(reply) === EditCode.NOT_FOUND),
   )
   const outcome = unlessCorrupt(meaningOf(OUTCOMES, letter), id)
   const state = outcome === 'not_found' ? null : meaningOf(STATES, stateLetter)
   if (outcome === 'not_found' || state === null) return { outcome: 'not_found' }
   // The letter m means that the job moved, because its priority or run time changed.
-  if (letter === 'm' && state !== 'waiting') onReady(parsedId.queue)
+  if (letter === EditCode.MOVED && state !== 'waiting') onReady(parsedId.queue)
   return { outcome, state }
 }

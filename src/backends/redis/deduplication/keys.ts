@@ -1,16 +1,19 @@
 /** Encodes the keys of unique and debounced jobs, and finds the jobs that hold one. See `key_holders.lua`. */
+
 import type { Deduplication } from '../../../core/job.ts'
+import { RuleKind } from '../../../lua/key-map/codes.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import { listOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 
 /** The field of a key in the `dedupe` hash. A job type contains no line feed, so two keys never share a field. */
 const dedupeField = (kind: Deduplication['kind'], type: string, key: string): string =>
-  `${kind === 'throttle' ? 't' : 'u'}\n${type}\n${key}`
+  `${kind === 'throttle' ? RuleKind.THROTTLE : RuleKind.UNIQUE}\n${type}\n${key}`
 
 function packRuleSettings(rule: Deduplication, mayBeResent: boolean): string {
-  if (rule.kind === 'debounce') return `${mayBeResent ? 'r' : 'd'}${rule.waitMs} ${rule.maxWaitMs ?? ''} ${rule.sender}`
-  return rule.kind === 'throttle' ? `t${rule.forMs}  ` : 'u0  '
+  if (rule.kind === 'debounce')
+    return `${mayBeResent ? RuleKind.DEBOUNCE_RESEND : RuleKind.DEBOUNCE}${rule.waitMs} ${rule.maxWaitMs ?? ''} ${rule.sender}`
+  return rule.kind === 'throttle' ? `${RuleKind.THROTTLE}${rule.forMs}  ` : `${RuleKind.UNIQUE}0  `
 }
 
 /** Adds the deduplication rule to a job's spec, in the form that `unique_rules.lua` decodes. */

@@ -2,7 +2,10 @@
  * Registers children with their parents, and notifies children when a parent has finished. A parent and its child may
  * be in different Cluster slots.
  */
+
 import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../../core/job.ts'
+import { NotifyCode, ParentOutcome, StateCode } from '../../../lua/key-map/codes.ts'
+import { OnParentFailure } from '../../../lua/key-map/records.ts'
 import type {
   Dependency,
   NotificationOutcome,
@@ -19,15 +22,15 @@ import type { DependencyContext } from './due-dependencies.ts'
 
 /** Job states by the letters that the Lua scripts return. */
 export const STATES: Readonly<Record<string, JobState | null>> = {
-  n: null,
-  r: 'running',
-  q: 'queued',
-  s: 'scheduled',
-  w: 'retry_wait',
-  h: 'waiting',
-  c: 'completed',
-  k: 'cancelled',
-  d: 'dlq',
+  [StateCode.NOT_FOUND]: null,
+  [StateCode.RUNNING]: 'running',
+  [StateCode.QUEUED]: 'queued',
+  [StateCode.SCHEDULED]: 'scheduled',
+  [StateCode.RETRYING]: 'retry_wait',
+  [StateCode.BLOCKED]: 'waiting',
+  [StateCode.COMPLETED]: 'completed',
+  [StateCode.CANCELLED]: 'cancelled',
+  [StateCode.DEAD]: 'dlq',
 }
 
 export async function createDependencies(
@@ -38,16 +41,17 @@ export async function createDependencies(
   const calls = groupByQueue(dependencies, ({ parent }: Dependency) => parent).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
-      const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
+      const isUnknown = (reply: unknown): boolean =>
+        listOf(reply as never).some((each) => textOf(each) === StateCode.NOT_FOUND)
       const replies = listOf(await session.runOnJobs('dependency_create', queue, args, isUnknown)).map(textOf)
-      chunk.forEach(({ index }, place) => {
-        const code = replies[place] ?? ''
+      chunk.forEach(({ index }, position) => {
+        const code = replies[position] ?? ''
         const state = meaningOf(STATES, code[0])
         const by = code.length > 1 && { resolvedBy: `${queue}/${code.slice(1)}` }
         parents[index] = state === null ? null : { state, isResolvedByReplay: by !== false, ...by }
       })
       // The queue is registered only if it has a parent, so a nonexistent queue is never listed. Children poll anyway.
-      if (replies.some((code) => code !== 'n')) {
+      if (replies.some((code) => code !== StateCode.NOT_FOUND)) {
         session.dependencyQueues.add(queue)
         await registry.registerDependencies(queue)
       }
@@ -58,13 +62,17 @@ export async function createDependencies(
 }
 
 const OUTCOMES: Readonly<Record<string, NotificationOutcome>> = {
-  w: 'blocked',
-  r: 'released',
-  c: 'cancelled',
-  d: 'dead',
-  g: 'gone',
+  [NotifyCode.STILL_BLOCKED]: 'blocked',
+  [NotifyCode.RELEASED]: 'released',
+  [NotifyCode.CANCELLED]: 'cancelled',
+  [NotifyCode.DEAD]: 'dead',
+  [NotifyCode.GONE]: 'gone',
 }
-const OUTCOME_CODES = { completed: 'w', failed: 'b', missing: 'u' } as const
+const OUTCOME_CODES = {
+  completed: ParentOutcome.COMPLETED,
+  failed: ParentOutcome.FAILED,
+  missing: ParentOutcome.MISSING,
+} as const
 
 function notificationArguments(notification: ParentNotification): readonly RedisArgument[] {
   const letter = OUTCOME_CODES[notification.parentOutcome]
@@ -93,11 +101,12 @@ export async function notifyChildren(
       const notifying = session.runOnJobs('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGoneFlag)
       queues.soon(queue)
       const letters = textOf(await notifying)
-      chunk.forEach(({ index }, place) => {
-        outcomes[index] = meaningOf(OUTCOMES, letters[place])
+      chunk.forEach(({ index }, position) => {
+        outcomes[index] = meaningOf(OUTCOMES, letters[position])
       })
-      const hasFinished = /[cd]/.test(letters)
-      if (letters.includes('r') || hasReleased(letters) || (hasFinished && session.isTopic(queue))) queues.ready(queue)
+      const hasFinished = letters.includes(NotifyCode.CANCELLED) || letters.includes(NotifyCode.DEAD)
+      if (letters.includes(NotifyCode.RELEASED) || hasReleased(letters) || (hasFinished && session.isTopic(queue)))
+        queues.ready(queue)
       if (hasFinished) onFinished(queue)
     }
   })
@@ -105,7 +114,11 @@ export async function notifyChildren(
   return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
 
-const POLICIES: Readonly<Record<ParentPolicy, string>> = { cancel: 'c', run: 'r', wait: 'w' }
+const POLICIES: Readonly<Record<ParentPolicy, string>> = {
+  cancel: OnParentFailure.CANCEL,
+  run: OnParentFailure.RUN,
+  wait: OnParentFailure.WAIT,
+}
 
 export const hasParents = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 

@@ -1,13 +1,16 @@
 /** Tracks the queues in which this process has seen dependencies, and buffers finished parents until the next reply. */
+
 import type { TerminalState } from '../../../core/job.ts'
+import { VariantNeed } from '../../../lua/key-map/codes.ts'
+import { ParentFlag, ParentState } from '../../../lua/key-map/records.ts'
 import type { FinishedParent, WithFinishedParents } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, meaningOf, textOf } from '../reply.ts'
 
 export const TERMINAL_STATE_CODES: Readonly<Record<string, TerminalState>> = {
-  C: 'completed',
-  K: 'cancelled',
-  D: 'dlq',
+  [ParentState.COMPLETED]: 'completed',
+  [ParentState.CANCELLED]: 'cancelled',
+  [ParentState.DEAD]: 'dlq',
 }
 
 /** Each entry has the parent's id, its state letter (followed by `g` if a replay resolved it), and its children. */
@@ -17,7 +20,7 @@ export function readFinishedParents(queue: string, reply: RedisReply | undefined
     return {
       parent: `${queue}/${id}`,
       state: meaningOf(TERMINAL_STATE_CODES, state[0]),
-      isResolvedByReplay: state.endsWith('g'),
+      isResolvedByReplay: state.endsWith(ParentFlag.RESOLVED_BY_REPLAY),
       children,
     }
   })
@@ -44,14 +47,14 @@ export class DependencyQueues {
   }
 
   /**
-   * Reads the values that a dependency-aware script appends to its reply: the parents that it finished, what the
-   * queue still has (0 dependencies, 1 neither, 2 only the feed), and 1 if it wrote feed events.
+   * Reads the values that a dependency-aware script appends to its reply: the parents that it finished, a
+   * `VariantNeed`, and 1 if it wrote feed events.
    */
-  readReply(queue: string, [parentEntries, remaining, hasWrittenFeed]: readonly RedisReply[]): void {
+  readReply(queue: string, [parentEntries, need, hasWrittenFeed]: readonly RedisReply[]): void {
     if (hasWrittenFeed === 1) this.onFeedWritten(queue)
     this.finishedParents.push(...readFinishedParents(queue, parentEntries))
-    if (remaining === 1) this.queues.delete(queue)
-    else this.queues.set(queue, remaining === 2 ? 'feed' : 'dependencies')
+    if (need === VariantNeed.NONE) this.queues.delete(queue)
+    else this.queues.set(queue, need === VariantNeed.FEED_ONLY ? 'feed' : 'dependencies')
   }
 
   /** Empties the buffer of finished parents into the reply of a message that may have finished them. */

@@ -2,7 +2,10 @@
  * Finds pending dependency work: unsent notifications, children whose poll is due, and parents that retention would
  * remove.
  */
+
 import type { JobId } from '../../../core/job.ts'
+import { ParentOutcome } from '../../../lua/key-map/codes.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
@@ -15,7 +18,7 @@ export interface DependencyContext {
   readonly registry: QueueRegistry
 }
 
-const PROBED_KEYS = ['untold', 'leaving', 'questions'] as const
+const PROBED_KEYS = [Key.pending_notifications, Key.pinned_parents, Key.parent_polls] as const
 const QUEUES_PER_PROBE = 200
 
 /** Returns the queues that have due work. In a Cluster each queue has its own slot, so each needs its own call. */
@@ -62,7 +65,17 @@ export async function dependenciesDue(
       const [child, ...parents] = listOf(entry)
       // The child's parent list was deleted manually, so release the child.
       if (parents.length === 0)
-        await session.run('dependency_notify', queue, [queue, 0, textOf(child), '', 'w', '', '', '', ''])
+        await session.run('dependency_notify', queue, [
+          queue,
+          0,
+          textOf(child),
+          '',
+          ParentOutcome.COMPLETED,
+          '',
+          '',
+          '',
+          '',
+        ])
       else polls.push({ child: nameOf(child), parents: parents.map(textOf) })
     }
     for (const entry of listOf(dueExpiring)) {

@@ -3,6 +3,7 @@
  * worker with one queue usually makes a single call. Acks are idempotent. A resent claim is first looked up by its
  * nonce, in case only the reply was lost.
  */
+import { AckCode, ClaimFlag, ClaimLimit, ThrottleCode } from '../../../lua/key-map/codes.ts'
 import type {
   AckResult,
   Claim,
@@ -52,7 +53,7 @@ export interface ClaimListener {
   onJobUnblocked(queue: string): void
   /** Jobs finished while a client waits for results from this queue. */
   onJobsFinished(queue: string): void
-  /** The first job of a type that this worker does not handle was parked (set aside for other workers). */
+  /** The first job of a type that this worker does not handle was parked for other workers. */
   onTypeParked(queue: string): void
   readonly mixedQueues: MixedQueues
 }
@@ -135,7 +136,7 @@ export class AckAndClaimCall {
     const { workerId, nonce, leaseMs } = claim?.claim ?? NO_CLAIM
     const { ordinal, limit: count } = claim ?? NO_CLAIM
     const isTopic = this.session.isTopic(queue)
-    const queueLimit = claim?.claim.ignoresDueBacklogs === true ? `${count}!` : count
+    const queueLimit = claim?.claim.ignoresDueBacklogs === true ? `${count}${ClaimLimit.IGNORE_DUE_BACKLOG}` : count
     const limit = isTopic ? topicLimitArgument(claim ?? this.laterClaim(queue)) : queueLimit
     const claimArgs: ClaimArguments = { limit, workerId, nonce, leaseMs, ordinal }
     const types = claim === null ? [] : this.listener.mixedQueues.typesFor(claim.claim, queue)
@@ -164,7 +165,7 @@ export class AckAndClaimCall {
         sections = new AckSections(items, !sections.hasDependencies)
       return ackAndClaimArguments(claimArgs, sections)
     }
-    const isGone = (ackReply: RedisReply): boolean => textOf(listOf(ackReply)[0]).includes('g')
+    const isGone = (ackReply: RedisReply): boolean => textOf(listOf(ackReply)[0]).includes(AckCode.GONE)
     const reply = await this.session.runOnJobs('job_ack_and_claim', queue, argsOf, isGone)
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, position) => {
@@ -175,23 +176,20 @@ export class AckAndClaimCall {
 
   private async handleReply(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueResult> {
     const { jobs, corruptJobs, flags, nextDueAt, nowMs } = reply
-    // The flags are w (a client waits for results), t (jobs for other workers are parked), a (the first job of a type
-    // was parked), o (a job was unblocked), l (the queue has limits), m (more could run), d (a deadline has passed)
-    // and b (the queue has a due backlog).
-    if (flags.includes('w')) this.listener.onJobsFinished(queue)
+    if (flags.includes(ClaimFlag.RESULTS_AWAITED)) this.listener.onJobsFinished(queue)
     if (corruptJobs.length > 0) await this.deadLetterCorrupt(queue, corruptJobs)
-    if (flags.includes('t')) this.listener.mixedQueues.markMixed(queue)
-    if (flags.includes('a')) this.listener.onTypeParked(queue)
-    if (flags.includes('o')) this.listener.onJobUnblocked(queue)
+    if (flags.includes(ClaimFlag.HAS_PARKED_TYPES)) this.listener.mixedQueues.markMixed(queue)
+    if (flags.includes(ClaimFlag.NEW_PARKED_TYPE)) this.listener.onTypeParked(queue)
+    if (flags.includes(ClaimFlag.JOB_UNBLOCKED)) this.listener.onJobUnblocked(queue)
     const unhandled = claim === null ? [] : unhandledIn(jobs, claim)
-    if (unhandled.length > 0 && flags.includes('l')) await refundTokens(this.session, queue, unhandled)
+    if (unhandled.length > 0 && flags.includes(ClaimFlag.LIMITED)) await refundTokens(this.session, queue, unhandled)
     if (unhandled.length > 0) await this.releaseUnhandled(queue, unhandled)
     return {
-      more: flags.includes('m') || unhandled.length > 0,
-      hasPassedDeadline: flags.includes('d'),
-      hasDueBacklog: flags.includes('b'),
+      more: flags.includes(ClaimFlag.HAS_MORE) || unhandled.length > 0,
+      hasPassedDeadline: flags.includes(ClaimFlag.DEADLINE_PASSED),
+      hasDueBacklog: flags.includes(ClaimFlag.DUE_BACKLOG),
       dueInMs: nextDueAt === null ? null : Math.max(0, nextDueAt - nowMs),
-      isLimited: flags.includes('l'),
+      isLimited: flags.includes(ClaimFlag.LIMITED),
       throttle: parseThrottle(queue, reply.throttle),
       jobs: unhandled.length === 0 ? jobs : jobs.filter((job) => !unhandled.includes(job)),
     }
@@ -278,13 +276,13 @@ export class AckAndClaimCall {
         const reply = await this.session.run('lease_find', queue, [owner, firstRank, BATCH.leases])
         const [nowUs, scannedCount, ...columns] = listOf(reply)
         const nowMs = Math.floor(numberOf(nowUs) / 1000)
-        const [ids = [], definitions, runs, terms, stepped] = columns.map(listOf)
+        const [ids = [], definitions, runs, terms, hasSteps] = columns.map(listOf)
         ids.forEach((id, index) => {
           leasedJobs.push(
             readLeasedJob([id, definitions?.[index] ?? null, runs?.[index] ?? null, terms?.[index] ?? null], {
               queue,
               nowMs,
-              isResumed: stepped?.[index] !== null,
+              isResumed: hasSteps?.[index] !== null,
             }),
           )
         })
@@ -309,7 +307,7 @@ const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.la
 
 /** Encodes the count, partitions and types of a topic claim, as `claim_heads.lua` reads them. */
 function topicLimitArgument(queueClaim: QueueClaim | null): string {
-  if (queueClaim === null) return '-1'
+  if (queueClaim === null) return ClaimLimit.NO_CLAIM
   const { claim, queue, limit } = queueClaim
   const { partitions } = claim
   const types = typesIn(claim, queue)
@@ -325,9 +323,9 @@ function splitRepeatedJobs(items: readonly LocalAck[]): readonly (readonly Local
 }
 
 const REASONS: Readonly<Record<string, ThrottleReason>> = {
-  I: 'IN_FLIGHT_EXCEEDED',
-  R: 'RATE_EXCEEDED',
-  K: 'KEY_LIMIT_EXCEEDED',
+  [ThrottleCode.IN_FLIGHT]: 'IN_FLIGHT_EXCEEDED',
+  [ThrottleCode.RATE]: 'RATE_EXCEEDED',
+  [ThrottleCode.KEY]: 'KEY_LIMIT_EXCEEDED',
 }
 
 /** Parses a throttle reason: a letter, followed by the milliseconds until the next start if that is known. */

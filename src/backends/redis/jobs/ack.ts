@@ -5,6 +5,8 @@
  */
 
 import type { Payload } from '../../../core/job.ts'
+import { AckCode } from '../../../lua/key-map/codes.ts'
+import { Encoding } from '../../../lua/key-map/records.ts'
 import type { Ack, AckResult, JobUpdate } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, textOf } from '../reply.ts'
@@ -20,11 +22,11 @@ export interface LocalAck {
 }
 
 export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
-  a: 'applied',
-  s: 'alreadyApplied',
-  c: 'cancelled',
-  l: 'leaseLost',
-  g: 'gone',
+  [AckCode.APPLIED]: 'applied',
+  [AckCode.ALREADY_APPLIED]: 'alreadyApplied',
+  [AckCode.CANCELLED]: 'cancelled',
+  [AckCode.LEASE_LOST]: 'leaseLost',
+  [AckCode.GONE]: 'gone',
 }
 
 /** The failure of a job whose deadline passed while it waited. */
@@ -38,11 +40,11 @@ const numberOrEmpty = (value: number | null): RedisArgument => (value === null ?
 type Completion = Extract<Ack, { kind: 'complete' }>
 type OtherAck = Exclude<Ack, Completion>
 
-/** Encodes an output as `=`, the letter of its kind (u undefined, j JSON, b bytes) and the data. */
+/** Encodes an output as `=`, its encoding and the data. */
 function outputArgument(output: Payload | null): RedisArgument {
   if (output === null) return ''
-  if (typeof output === 'string') return output === '' ? '=u' : `=j${output}`
-  return Buffer.concat([Buffer.from('=b'), output])
+  if (typeof output === 'string') return output === '' ? `=${Encoding.UNDEFINED}` : `=${Encoding.JSON}${output}`
+  return Buffer.concat([Buffer.from(`=${Encoding.BYTES}`), output])
 }
 
 /** The cost of an ack other than a completion, expressed in bytes of output. */
@@ -173,7 +175,7 @@ export async function expireDeadlines(
 /** The failure to record if a job is released or suspended after its cancellation was requested. */
 const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cancelled on request' })
 
-function termsArgument(item: Ack): string {
+function detailsArgument(item: Ack): string {
   if ('isUnhandled' in item) return 'unhandled'
   if (item.kind === 'wait') return [item.signalsSeen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
   return item.kind === 'retry' ? termsText(item) : ''
@@ -184,7 +186,7 @@ function delayOrCode(item: OtherAck): RedisArgument {
   return item.kind === 'dead' ? item.code : ''
 }
 
-/** Encodes an ack other than a completion as the ten arguments that `ack_other_arguments.lua` decodes. */
+/** Encodes an ack other than a completion as the ten arguments that `ack_other.lua` decodes. */
 export function otherAckArguments(item: OtherAck, local: string): readonly RedisArgument[] {
   const failure = item.kind === 'release' || item.kind === 'wait' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
   return [
@@ -196,7 +198,7 @@ export function otherAckArguments(item: OtherAck, local: string): readonly Redis
     outcomeOf(item),
     'crashes' in item ? item.crashes : '',
     failure,
-    termsArgument(item),
+    detailsArgument(item),
     delayOrCode(item),
   ]
 }

@@ -69,7 +69,7 @@ export interface ClaimReply {
   /** Leased jobs whose records could not be decoded. */
   readonly corruptJobs: readonly { readonly local: string; readonly token: string }[]
   readonly nowMs: number
-  /** The letters are listed in `claim_and_reply.lua`, `claim_heads.lua` and `job_ack_and_claim.lua`. */
+  /** Any number of `ClaimFlag`. */
   readonly flags: string
   readonly nextDueAt: number | null
   readonly throttle: string | null

@@ -1,6 +1,8 @@
 /** Operator and maintenance requests: cancel, promote, remove, purge, maintain and health. */
+
 import { HoldfastError } from '../../../core/errors.ts'
 import type { Failure, JobId, JobState } from '../../../core/job.ts'
+import { CancelCode, PromoteCode, RemoveCode, Source } from '../../../lua/key-map/codes.ts'
 import {
   type CancelOutcome,
   DEFERRED_TYPES_MAX,
@@ -25,19 +27,18 @@ import { BATCH, chunksOf, groupByQueue, moveBatches, type RedisSession, serverTi
 import { expireDeadlines } from './ack.ts'
 import { WAITING_STATE_LETTERS } from './list-queue.ts'
 
-// The scripts reply with one letter per job. These tables map each letter to an outcome.
 const CANCEL_OUTCOMES: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
-  c: 'cancelled',
-  r: 'requested',
-  t: 'already_terminal',
-  n: 'not_found',
-  x: 'damaged',
+  [CancelCode.CANCELLED]: 'cancelled',
+  [CancelCode.REQUESTED]: 'requested',
+  [CancelCode.ALREADY_FINISHED]: 'already_terminal',
+  [CancelCode.NOT_FOUND]: 'not_found',
+  [CancelCode.CORRUPT]: 'damaged',
 }
 const PROMOTE_OUTCOMES: Readonly<Record<string, PromoteOutcome | 'damaged'>> = {
-  p: 'promoted',
-  i: 'invalid_state',
-  n: 'not_found',
-  x: 'damaged',
+  [PromoteCode.PROMOTED]: 'promoted',
+  [PromoteCode.INVALID_STATE]: 'invalid_state',
+  [PromoteCode.NOT_FOUND]: 'not_found',
+  [PromoteCode.CORRUPT]: 'damaged',
 }
 const FORCE_CANCEL_FAILURE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by force while it ran' })
 
@@ -68,7 +69,8 @@ export async function cancel(
       : deadLetterArguments(dead, retentionMs)
   for (const { queue, chunk, locals } of moveBatches(ids)) {
     const letters = textOf(await session.runOnJobs('job_cancel', queue, [...cancelArguments, ...locals], hasMissing))
-    if (((force || session.isTopic(queue)) && letters.includes('c')) || hasReleased(letters)) onReady(queue)
+    if (((force || session.isTopic(queue)) && letters.includes(CancelCode.CANCELLED)) || hasReleased(letters))
+      onReady(queue)
     for (const [position, { item, index }] of chunk.entries())
       outcomes[index] = unlessCorrupt(meaningOf(CANCEL_OUTCOMES, letters[position]), item)
   }
@@ -84,7 +86,7 @@ export async function promote(
   const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
   for (const { queue, chunk, locals } of moveBatches(ids)) {
     const letters = textOf(await session.runOnJobs('job_promote', queue, locals, hasMissing))
-    if (letters.includes('p')) onReady(queue)
+    if (letters.includes(PromoteCode.PROMOTED)) onReady(queue)
     for (const [position, { item, index }] of chunk.entries())
       outcomes[index] = unlessCorrupt(meaningOf(PROMOTE_OUTCOMES, letters[position]), item)
   }
@@ -206,10 +208,10 @@ async function usedMemory({ servers, namespace }: RedisSession): Promise<{ reado
 // Removes jobs that are not running: by id, or by purging the old jobs of a queue in batches.
 
 const REMOVE_OUTCOMES: Readonly<Record<string, RemoveOutcome>> = {
-  m: 'removed',
-  r: 'running',
-  p: 'pending',
-  n: 'not_found',
+  [RemoveCode.REMOVED]: 'removed',
+  [RemoveCode.RUNNING]: 'running',
+  [RemoveCode.TRIGGER_PENDING]: 'pending',
+  [RemoveCode.NOT_FOUND]: 'not_found',
 }
 
 /** Is called for a queue in which jobs were removed. `hasReleased` is true if that released a follow-up. */
@@ -237,13 +239,13 @@ export async function remove(
   return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
 
-/** The indexes that a purge scans, in order. Each has its letter from `job_list.lua` and its job states. */
+/** The indexes that a purge scans, in order, with the job states in each. */
 const SOURCES: readonly (readonly [letter: string, states: readonly JobState[]])[] = [
-  ['f', ['queued']],
-  ['a', ['waiting', 'queued', 'scheduled', 'retry_wait']],
-  ['c', ['completed']],
-  ['k', ['cancelled']],
-  ['d', ['dlq']],
+  [Source.FIFO, ['queued']],
+  [Source.WAITING_INDEX, ['waiting', 'queued', 'scheduled', 'retry_wait']],
+  [Source.COMPLETED, ['completed']],
+  [Source.CANCELLED, ['cancelled']],
+  [Source.DLQ, ['dlq']],
 ]
 
 export async function purge(
@@ -255,15 +257,15 @@ export async function purge(
   const sources = SOURCES.filter(([, sourceStates]) => sourceStates.some((state) => states.includes(state)))
   const source = sources[order]?.[0]
   if (source === undefined) return { removed: 0, cursor: null }
-  const maxJobs = Math.min(limit, source === 'a' ? BATCH.moves : BATCH.leases)
+  const maxJobs = Math.min(limit, source === Source.WAITING_INDEX ? BATCH.moves : BATCH.leases)
   const letters = states.map((state) => WAITING_STATE_LETTERS[state] ?? '').join('')
   const args = [source, after, maxJobs, olderThanMs, SET_BACK_MS, letters]
-  const [removed, lastSequence, isReleased, kept] = listOf(
+  const [removed, lastSequence, isReleased, pendingIds] = listOf(
     await session.runOnJobs('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )
   if (numberOf(removed) > 0) onRemoved(queue, isReleased === 1)
   const next = textOf(lastSequence) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(lastSequence) }
-  const pending = listOf(kept).map((local) => `${queue}/${textOf(local)}`)
+  const pending = listOf(pendingIds).map((local) => `${queue}/${textOf(local)}`)
   return {
     removed: numberOf(removed),
     ...(pending.length > 0 && { pending }),

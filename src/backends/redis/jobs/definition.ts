@@ -1,10 +1,12 @@
 /**
- * Encodes and decodes the definition of a job in the `defs` hash. It has four lines: the header that Lua
+ * Encodes and decodes the definition of a job in `Key.definitions`. It has four lines: the header that Lua
  * writes and reads (times, sequence, priority), the type, the non-default options as JSON, and the payload prefixed
  * with a letter for its kind.
  */
+
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, Payload } from '../../../core/job.ts'
+import { Encoding, Time } from '../../../lua/key-map/records.ts'
 import { type FieldsWith, JOB_FIELD_LIST, JOB_FIELDS, type StoredJob } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 
@@ -16,10 +18,6 @@ type Options = Partial<Pick<JobDefinition, FieldsWith<{ redis: object }>>> & {
 }
 
 const OPTIONS = JOB_FIELD_LIST.flatMap(([name, { redis }]) => (redis === 'separate' ? [] : [{ name, ...redis }]))
-
-const JSON_PAYLOAD = 'j'
-const BYTES_PAYLOAD = 'b'
-const NO_PAYLOAD = 'u'
 
 /** Returns the options line, which is empty for a job that has only defaults. */
 function packOptions(job: JobDefinition): string {
@@ -45,21 +43,21 @@ function packOptions(job: JobDefinition): string {
 export function packDefinition(job: JobDefinition): RedisArgument {
   const { type, payload } = job
   const lines = `${type}\n${packOptions(job)}\n`
-  if (typeof payload === 'string') return payload === '' ? lines + NO_PAYLOAD : lines + JSON_PAYLOAD + payload
-  return Buffer.concat([Buffer.from(lines + BYTES_PAYLOAD, 'utf8'), payload])
+  if (typeof payload === 'string') return payload === '' ? lines + Encoding.UNDEFINED : lines + Encoding.JSON + payload
+  return Buffer.concat([Buffer.from(lines + Encoding.BYTES, 'utf8'), payload])
 }
 
 /** Encodes the spec that `enqueue_spec.lua` decodes. It is empty for a job that is queued now at priority 0. */
 export function packSpec(job: JobDefinition): string {
   const { concurrencyKey } = job
-  if (concurrencyKey === null) return packPlaces(job)
-  return `@${Buffer.byteLength(concurrencyKey)} ${concurrencyKey} ${packPlaces(job)}`
+  if (concurrencyKey === null) return packSpecFields(job)
+  return `@${Buffer.byteLength(concurrencyKey)} ${concurrencyKey} ${packSpecFields(job)}`
 }
 
-/** The due time of a job that waits for its parents, as in `never.lua`. */
-export const NEVER = 9_999_999_999_999
+/** The due time of a job that waits for its parents. */
+export const NEVER = Number(Time.NEVER)
 
-function packPlaces(job: JobDefinition): string {
+function packSpecFields(job: JobDefinition): string {
   const { priority, delayMs, deadlineAt, idempotencyKey, after } = job
   const runAt = after === undefined || after.parents.length === 0 ? job.runAt : NEVER
   if (priority === 0 && runAt === null && delayMs === 0 && deadlineAt === null && idempotencyKey === null) return ''
@@ -93,10 +91,10 @@ function damaged(cause?: unknown): HoldfastError {
 
 function payloadOf(bytes: Buffer, from: number): Payload {
   const kind = bytes[from]
-  if (kind === JSON_PAYLOAD.charCodeAt(0)) return bytes.toString('utf8', from + 1)
-  if (kind === BYTES_PAYLOAD.charCodeAt(0)) return Uint8Array.from(bytes.subarray(from + 1))
+  if (kind === Encoding.JSON.charCodeAt(0)) return bytes.toString('utf8', from + 1)
+  if (kind === Encoding.BYTES.charCodeAt(0)) return Uint8Array.from(bytes.subarray(from + 1))
   // Listings omit the payload.
-  if (kind === NO_PAYLOAD.charCodeAt(0) || kind === undefined) return ''
+  if (kind === Encoding.UNDEFINED.charCodeAt(0) || kind === undefined) return ''
   throw damaged()
 }
 
@@ -114,7 +112,7 @@ function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
   if (bytes.length > PLAIN_BYTES_MAX) return null
   const text = bytes.toString()
   const head = PLAIN.exec(text)
-  if (head === null || text[head[0].length] !== JSON_PAYLOAD) return null
+  if (head === null || text[head[0].length] !== Encoding.JSON) return null
   const [, createdAt, runAt, type = '', optionsJson] = head
   if (type !== lastType) lastType = type
   const options = optionsJson ? readOptions(optionsJson) : NO_OPTIONS
@@ -137,13 +135,13 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
   const second = bytes.indexOf(NEWLINE, first + 1)
   const third = bytes.indexOf(NEWLINE, second + 1)
   if (first === -1 || second === -1 || third === -1) throw damaged()
-  const places = bytes.toString('latin1', 0, first)
-  const createdAt = Number.parseInt(places, 10)
+  const header = bytes.toString('latin1', 0, first)
+  const createdAt = Number.parseInt(header, 10)
   if (Number.isNaN(createdAt)) throw damaged()
   const json = third - second > 1 ? bytes.toString('utf8', second + 1, third) : ''
   const options = json === '' ? NO_OPTIONS : readOptions(json)
   // The last two fields are almost always empty, and then the split can be skipped.
-  const [, , , deadline, runAt] = places.endsWith('  ') ? [] : places.split(' ')
+  const [, , , deadline, runAt] = header.endsWith('  ') ? [] : header.split(' ')
   return {
     runAt: optional(runAt) ?? createdAt,
     deadlineAt: optional(deadline),
@@ -158,8 +156,8 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
 /** Throws STORE_CORRUPT. */
 export function unpackDefinition(bytes: Buffer): StoredDefinition {
   const claimed = unpackClaimed(bytes)
-  const places = bytes.toString('latin1', 0, bytes.indexOf(NEWLINE))
-  const [created = '', sequence = '', priority = ''] = places.split(' ')
+  const header = bytes.toString('latin1', 0, bytes.indexOf(NEWLINE))
+  const [created = '', sequence = '', priority = ''] = header.split(' ')
   const createdAt = Number(created)
   if (Number.isNaN(createdAt)) throw damaged()
   return {

@@ -1,6 +1,8 @@
 /** Enqueues jobs, queue by queue. Enqueues are idempotent by job id, so a partly failed call can be resent. */
+
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
+import { EnqueueCode, EnqueueFlag } from '../../../lua/key-map/codes.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { awaitAll } from '../combined-call.ts'
 import { replyWordOf } from '../connection/errors.ts'
@@ -41,10 +43,10 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   if (registering !== null) await registering
   const wakeKey = context.queues.listFor(queue)
   const reply = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], wakeKey))
-  // job_add.lua lists the letters. Without q (queued), the job exists or needs the general script.
-  if (!reply.startsWith('q')) return enqueueMany(context, { jobs: [job] })
-  if (wakeKey === null && reply.includes('w')) context.queues.ready(queue)
-  if (reply.includes('n')) await context.registry.onFirstJob(queue)
+  // A job that was not queued already exists or needs the general script.
+  if (!reply.startsWith(EnqueueCode.QUEUED)) return enqueueMany(context, { jobs: [job] })
+  if (wakeKey === null && reply.includes(EnqueueFlag.WAKE_WORKER)) context.queues.ready(queue)
+  if (reply.includes(EnqueueFlag.FIRST_JOB)) await context.registry.onFirstJob(queue)
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }
 
@@ -136,10 +138,9 @@ async function storeBatch(context: EnqueueContext, queue: string, batch: Batch):
     return reportMisplaced(context, batch, { isTopic: true })
   }
   readEnqueueReply(reply, queue, batch)
-  // The flags are w (a worker must be woken) and n (these are the queue's first jobs).
   const flags = textOf(reply[2])
-  if (wakeKey === null && flags.includes('w')) queues.ready(queue)
-  if (flags.includes('n')) await registry.onFirstJob(queue)
+  if (wakeKey === null && flags.includes(EnqueueFlag.WAKE_WORKER)) queues.ready(queue)
+  if (flags.includes(EnqueueFlag.FIRST_JOB)) await registry.onFirstJob(queue)
 }
 
 /** Stores one batch after the other, because the last input of a debounce key must be applied last. */
@@ -169,7 +170,7 @@ async function storeTopicJobs(context: EnqueueContext, queue: string, all: Batch
       await runEnqueueScript(context, queue, { jobs: batchJobs, args: [...args, ...topicArguments], wakeKey: null }),
     )
     readEnqueueReply(reply, queue, { chunk, jobs, results })
-    if (textOf(reply[2]).includes('w')) queues.ready(queue)
+    if (textOf(reply[2]).includes(EnqueueFlag.WAKE_WORKER)) queues.ready(queue)
   }
 }
 
@@ -188,11 +189,11 @@ async function reportMisplaced(
 }
 
 function createdState(letter: string, job: JobDefinition | undefined): JobState {
-  if (letter === 'q') return 'queued'
-  return letter === 'f' || (job !== undefined && hasParents(job)) ? 'waiting' : 'scheduled'
+  if (letter === EnqueueCode.QUEUED) return 'queued'
+  return letter === EnqueueCode.FOLLOW_UP || (job !== undefined && hasParents(job)) ? 'waiting' : 'scheduled'
 }
 
-/** Fills in `results` from the reply, which job_enqueue.lua describes. A job whose id exists (letter e) stays null. */
+/** Fills in `results` from the reply, which job_enqueue.lua describes. A job whose id exists stays null. */
 function readEnqueueReply(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Batch): void {
   const [letterText, ownerList, , retryAfterMs, ownerStates] = reply
   const letters = textOf(letterText)
@@ -202,19 +203,20 @@ function readEnqueueReply(reply: readonly RedisReply[], queue: string, { chunk, 
   chunk.forEach(({ index }, position) => {
     const id = jobs[index]?.id ?? ''
     const letter = letters[position]
-    // dependencies/enqueue_wrapper.lua adds the letter h: this call also stored all parents of the job.
-    if (letter === 'h') results[index] = { outcome: 'created', id, state: 'waiting', isStoredWithParents: true }
-    else if (letter === 'q' || letter === 's' || letter === 'f')
+    if (letter === EnqueueCode.STORED_WITH_PARENTS)
+      results[index] = { outcome: 'created', id, state: 'waiting', isStoredWithParents: true }
+    else if (letter === EnqueueCode.QUEUED || letter === EnqueueCode.SCHEDULED || letter === EnqueueCode.FOLLOW_UP)
       results[index] = { outcome: 'created', id, state: createdState(letter, jobs[index]) }
-    else if (letter === 'd') {
+    else if (letter === EnqueueCode.DEDUPLICATED) {
       const ownerId = `${queue}/${textOf(owners[ownerIndex])}`
       results[index] =
         states === null
           ? { outcome: 'unread', id: ownerId }
           : { outcome: 'deduplicated', id: ownerId, state: meaningOf(STATES, states[ownerIndex]) ?? 'completed' }
       ownerIndex += 1
-    } else if (letter === 'm') results[index] = { outcome: 'misplaced', id, isTopic: false }
-    else if (letter === 'r') results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(retryAfterMs) }
+    } else if (letter === EnqueueCode.NOT_A_TOPIC) results[index] = { outcome: 'misplaced', id, isTopic: false }
+    else if (letter === EnqueueCode.RATE_LIMITED)
+      results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(retryAfterMs) }
   })
 }
 

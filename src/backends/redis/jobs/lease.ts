@@ -1,4 +1,7 @@
 /** Renews leases, reaps expired ones, and probes queues for work. */
+import { AckCode, RenewCode } from '../../../lua/key-map/codes.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
+import { RunState } from '../../../lua/key-map/records.ts'
 import type { AckResult, ExpiredLease, RenewOutcome, Reply, Request } from '../../protocol/index.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
@@ -23,10 +26,10 @@ import { nonEmptyQueues } from './non-empty-queues.ts'
 import { parseRun, parseTerms } from './record.ts'
 
 const RENEW_OUTCOMES: Readonly<Record<string, RenewOutcome>> = {
-  r: 'renewed',
-  c: 'cancelRequested',
-  l: 'leaseLost',
-  g: 'gone',
+  [RenewCode.RENEWED]: 'renewed',
+  [RenewCode.CANCEL_REQUESTED]: 'cancelRequested',
+  [RenewCode.LEASE_LOST]: 'leaseLost',
+  [RenewCode.GONE]: 'gone',
 }
 
 export async function renew(
@@ -62,8 +65,8 @@ export async function reap(
       chunk.forEach(({ index }, position) => {
         ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
       })
-      // The ack was applied (a), or became a cancellation (c). The job has freed its slot, and may be runnable again.
-      if (/[ac]/.test(letters)) onReady(queue)
+      // The job has freed its slot, and may be runnable again.
+      if (letters.includes(AckCode.APPLIED) || letters.includes(AckCode.CANCELLED)) onReady(queue)
     }
   }
   const expired: ExpiredLease[] = []
@@ -109,7 +112,7 @@ async function probeAll(session: RedisSession, registry: QueueRegistry): Promise
 }
 
 async function probeLeased(session: RedisSession, candidates: readonly string[]): Promise<ProbedQueues & ProbeResult> {
-  const queues = await nonEmptyQueues(session, candidates, ['leases'])
+  const queues = await nonEmptyQueues(session, candidates, [Key.leases])
   return { queues, ...(await probe(session, queues)) }
 }
 
@@ -119,12 +122,21 @@ export interface QueueProbe {
   readonly expiresInMs: number | null
 }
 
-const KEY_ROLES = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'deadlines', 'parked'] as const
+const KEY_ROLES = [
+  Key.meta,
+  Key.fifo,
+  Key.ready,
+  Key.scheduled,
+  Key.retrying,
+  Key.leases,
+  Key.deadlines,
+  Key.parked,
+] as const
 const QUEUES_PER_PROBE = 200
 
 /** For a topic, the runnable jobs are in `heads`. */
 const keysToProbe = (keys: QueueKeys): readonly string[] =>
-  KEY_ROLES.map((role) => keys.key(role === 'ready' && keys.isTopic ? 'heads' : role))
+  KEY_ROLES.map((role) => keys.key(role === Key.ready && keys.isTopic ? Key.heads : role))
 
 export interface ProbeResult {
   readonly probes: readonly QueueProbe[]
@@ -169,7 +181,7 @@ function readExpired(reply: readonly RedisReply[], queue: string): readonly Expi
         maxAttempts: termsText === null ? maxAttempts : parseTerms(termsText).maxAttempts,
         crashes: run.crashes,
         maxCrashes,
-        cancelRequested: run.state === 'X',
+        cancelRequested: run.state === RunState.CANCELLING,
         startedAt: run.startedAt ?? now,
         expiredForMs: now - numberOf(expiries?.[index]),
       }

@@ -6,28 +6,30 @@
 
 import { invalidArgument } from '../../../core/errors.ts'
 import type { JobState } from '../../../core/job.ts'
+import { Source, StateCode } from '../../../lua/key-map/codes.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
 import type { Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 
-/** The keys that can hold jobs of each state, as the scripts' source letters. */
+/** The keys that can hold jobs of each state. */
 const SOURCES: Readonly<Record<JobState, string>> = {
-  waiting: 'a',
-  scheduled: 'a',
-  queued: 'fa',
-  running: 'l',
-  retry_wait: 'a',
-  completed: 'c',
-  cancelled: 'k',
-  dlq: 'd',
+  waiting: Source.WAITING_INDEX,
+  scheduled: Source.WAITING_INDEX,
+  queued: Source.FIFO + Source.WAITING_INDEX,
+  running: Source.LEASES,
+  retry_wait: Source.WAITING_INDEX,
+  completed: Source.COMPLETED,
+  cancelled: Source.CANCELLED,
+  dlq: Source.DLQ,
 }
 /** The states that share the secondary index of waiting jobs, as letters for `job_list.lua` and `queue_purge.lua`. */
 export const WAITING_STATE_LETTERS: Readonly<Partial<Record<JobState, string>>> = {
-  waiting: 'h',
-  scheduled: 's',
-  queued: 'q',
-  retry_wait: 'w',
+  waiting: StateCode.BLOCKED,
+  scheduled: StateCode.SCHEDULED,
+  queued: StateCode.QUEUED,
+  retry_wait: StateCode.RETRYING,
 }
 
 export interface Filter {
@@ -109,7 +111,16 @@ export async function openScans(
   return (await Promise.all(calls)).flat()
 }
 
-const KEY_ROLES = ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'] as const
+const KEY_ROLES = [
+  Key.definitions,
+  Key.runs,
+  Key.fifo,
+  Key.waiting_index,
+  Key.leases,
+  Key.completed,
+  Key.cancelled,
+  Key.dlq,
+] as const
 
 /** The remaining jobs of a queue were created before this time. Ties are listed in the order of queue names. */
 const createdBeforeIn = (queue: string, cursorPosition: Exclude<CursorPosition, { queues: unknown }> | null): number =>

@@ -2,7 +2,9 @@
  * Lists jobs newest first, from one queue or merged from all. Each queue has its own order, and the merge takes the
  * queue with the newest next job. A queue is read only as far as it can contribute to the page.
  */
+
 import type { Clock } from '../../../core/clock.ts'
+import { Source } from '../../../lua/key-map/codes.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import type { RedisSession } from '../session.ts'
 import {
@@ -114,7 +116,7 @@ class ScanMerger {
     const activeScans = unfinished.filter((scan) => scan.matches.length === 0 && scan.createdBy >= since)
     // Most queued jobs are in `fifo` and always match, so the first round assumes that matches are common.
     const { type, sources } = this.filter
-    const isRare = isFiltering(this.filter) && (type !== '' || !sources.includes('f') || this.scannedCount > 0)
+    const isRare = isFiltering(this.filter) && (type !== '' || !sources.includes(Source.FIFO) || this.scannedCount > 0)
     // Read twice the average share from each queue. A queue that contributes more is read again in the next round.
     const jobsPerQueue = Math.min(count, Math.max(JOBS_PER_QUEUE_MIN, Math.ceil((2 * count) / activeScans.length)))
     const request = { ...this.filter, count: isRare ? count : jobsPerQueue, since, isRare }

@@ -1,7 +1,7 @@
 /**
  * Handles queues that are shared by workers with different handlers. A claim sends its job types only to queues in
  * which it recently met a job that it cannot handle, so other queues pay nothing for the filter. Such a job is
- * released, and the next claim parks it: it sets the job aside for workers that handle its type.
+ * released, and the next claim parks it for workers that handle its type.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Claim, ClaimedJob } from '../../protocol/index.ts'

@@ -1,11 +1,12 @@
 /** Skips empty queues cheaply. One EXISTS checks a group of queues at a twentieth of the cost of probing each. */
+import { Key } from '../../../lua/key-map/keys.ts'
 import { numberOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 
 const QUEUES_PER_GROUP = 32
 
 /** Every waiting job of an ordinary queue is in one of these keys. */
-export const WAITING = ['fifo', 'aside'] as const
+export const WAITING = [Key.fifo, Key.waiting_index] as const
 
 /**
  * Drops the groups of queues that have none of these keys, and keeps the order. Topics are never dropped. It cannot be

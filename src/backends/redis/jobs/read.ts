@@ -1,5 +1,9 @@
 /** Reads jobs and their attempts, and decodes the reply of `job_read.lua`. Reads never write. */
+
 import type { AttemptRecord, JobId, JobState, Payload } from '../../../core/job.ts'
+import { ReadDetail, StateCode } from '../../../lua/key-map/codes.ts'
+import { Key, Meta } from '../../../lua/key-map/keys.ts'
+import { Entry, RunState } from '../../../lua/key-map/records.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import { NEWEST_ATTEMPTS, trimHistory } from '../../shared/retention.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -17,31 +21,35 @@ export interface JobView {
   readonly hasDependencies: boolean
 }
 
-const TERMINAL_STATES: Readonly<Record<string, JobState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
+const TERMINAL_STATES: Readonly<Record<string, JobState>> = {
+  [RunState.COMPLETED]: 'completed',
+  [RunState.CANCELLED]: 'cancelled',
+  [RunState.DEAD]: 'dlq',
+}
 
-/** `placement` says which set holds the job: s for `scheduled`, w for `retrying`, q for neither. */
-function stateOf(run: Run | null, setLetter: string, dueAt: number | null): JobState {
+/** `waitingState` is the `StateCode` that applies unless the job is running or finished. */
+function stateOf(run: Run | null, waitingState: string, dueAt: number | null): JobState {
   if (run !== null) {
-    if (run.state === 'R' || run.state === 'X') return 'running'
+    if (run.state === RunState.RUNNING || run.state === RunState.CANCELLING) return 'running'
     const terminal = TERMINAL_STATES[run.state]
     if (terminal !== undefined) return terminal
   }
-  if (setLetter === 's') return dueAt === NEVER ? 'waiting' : 'scheduled'
-  return setLetter === 'w' ? 'retry_wait' : 'queued'
+  if (waitingState === StateCode.SCHEDULED) return dueAt === NEVER ? 'waiting' : 'scheduled'
+  return waitingState === StateCode.RETRYING ? 'retry_wait' : 'queued'
 }
 
-/** An entry in `places` starts with the generation letter and the partition number in hexadecimal. */
+/** An entry in `Key.placements` starts with the generation letter and the partition number in hexadecimal. */
 const partitionOf = (placement: string | null): number | null =>
   placement === null ? null : Number.parseInt(placement.slice(1, 3), 16)
 
-/** A started job that was moved to the front has its position after its run time (see `partition_queue.lua`). */
+/** A started job that was moved to the front has its position after its run time (see `Placement` in the key map). */
 const positionOf = (placement: string): number =>
   Number(placement.length > 44 ? placement.slice(44, 58) : placement.slice(3, 17))
 
 interface JobIdentity {
   readonly id: string
   readonly queue: string
-  /** The job's entry in `places`, or null if it is not in a topic. */
+  /** The job's entry in `Key.placements`, or null if it is not in a topic. */
   readonly placement: string | null
 }
 
@@ -49,12 +57,12 @@ interface JobIdentity {
 const HISTORY_COLUMN = 9
 
 function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisReply[]): JobView {
-  const [definition, runReply, setLetter, dueTime, lease, failure, terms, output, progress] = reply
+  const [definition, runReply, waitingState, dueTime, lease, failure, terms, output, progress] = reply
   const [history, laterAttemptCount, dependencies, followedReply] = reply.slice(HISTORY_COLUMN)
   const runText = optionalText(runReply)
   const run = runText === null ? null : parseRun(runText)
   const dueAt = optionalNumber(dueTime)
-  const state = stateOf(run, textOf(setLetter), dueAt)
+  const state = stateOf(run, textOf(waitingState), dueAt)
   const failureText = optionalText(failure)
   const termsText = optionalText(terms)
   const stored = unpackDefinition(bufferOf(definition))
@@ -95,7 +103,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
     leaseExpiresAt: state === 'running' ? optionalNumber(lease) : null,
     startedAt: run?.startedAt ?? null,
     finishedAt: run?.finishDetails ? run.updatedAt : null,
-    cancelRequested: run?.state === 'X' || run?.finishDetails?.cancelRequested === true,
+    cancelRequested: run?.state === RunState.CANCELLING || run?.finishDetails?.cancelRequested === true,
     lastFailure: failureText === null ? null : parseFailure(failureText),
     dlqCode: run?.finishDetails?.dlqCode ?? null,
     keepResultMs: options.keepResultMs ?? null,
@@ -136,9 +144,9 @@ function withCurrentAttempt(job: StoredJob, run: Run | null, past: readonly Atte
 
 /** The script's detail letter and the batch size of each kind of read. One history can be as large as many values. */
 const READS = {
-  values: { letter: '1', count: BATCH.values },
-  attempts: { letter: 'h', count: 1 },
-  plain: { letter: '0', count: BATCH.reads },
+  values: { letter: ReadDetail.VALUES, count: BATCH.values },
+  attempts: { letter: ReadDetail.HISTORY, count: 1 },
+  plain: { letter: ReadDetail.PLAIN, count: BATCH.reads },
 } as const
 
 /**
@@ -176,7 +184,7 @@ export function readOutputs(session: RedisSession, ids: readonly JobId[]): Promi
     const readFields = async (key: string): Promise<readonly RedisReply[]> =>
       listOf(await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)]))
     const keys = session.keys(queue)
-    const [runs, outputs] = await Promise.all([readFields(keys.key('run')), readFields(keys.key('outputs'))])
+    const [runs, outputs] = await Promise.all([readFields(keys.key(Key.runs)), readFields(keys.key(Key.outputs))])
     return outputs.map((output, position) => {
       const runText = output === null ? optionalText(runs[position]) : null
       return runText !== null && parseRun(runText).finishDetails?.isOutputUndefined === true ? '' : storedValue(output)
@@ -189,14 +197,14 @@ async function readPlacements(
   queue: string,
   locals: readonly string[],
 ): Promise<readonly (string | null)[]> {
-  const key = session.keys(queue).key('places')
+  const key = session.keys(queue).key(Key.placements)
   return listOf(await session.servers.command('HMGET', key, [key, ...locals])).map(optionalText)
 }
 
 // Finds the queue position of a job. Only the front of the queue is read, so the cost is bounded.
 
 /** The digits of the time and the sequence that precede the id in an entry. */
-const PREFIX_CHARS = 27
+const PREFIX_CHARS = Entry.SEQUENCE_END
 const PLACEHOLDERS_MAX = 10_000
 
 interface RunnableEntry {
@@ -224,21 +232,22 @@ async function queuePosition(session: RedisSession, id: JobId, limit: number): P
   const name = localId(id)
   if (name === null) return null
   // In a fair queue, the position depends on the other keys.
-  const meta = session.keys(name.queue).key('meta')
-  if (numberOf(await session.servers.command('HEXISTS', meta, [meta, 'fair'])) === 1) return null
+  const meta = session.keys(name.queue).key(Key.meta)
+  if (numberOf(await session.servers.command('HEXISTS', meta, [meta, Meta.FAIR_SINCE])) === 1) return null
   const front = await readQueueFront(session, name.queue, limit)
   const position = front.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.local)
   if (position !== -1) return Math.min(position, limit)
-  // A job that was set aside for another worker's handler is in neither list.
+  // A job that was parked for another worker's handler is in neither list.
   return front.length < limit ? null : limit
 }
 
 /** Returns at least the first `limit` runnable jobs in claim order, merged from `fifo` and `ready`. */
 async function readQueueFront(session: RedisSession, queue: string, limit: number): Promise<readonly RunnableEntry[]> {
   const keys = session.keys(queue)
-  const [meta, fifo, ready] = [keys.key('meta'), keys.key('fifo'), keys.key('ready')]
+  const [meta, fifo, ready] = [keys.key(Key.meta), keys.key(Key.fifo), keys.key(Key.ready)]
   // Cancelled jobs leave placeholders in `fifo`.
-  const placeholderCount = optionalNumber(await session.servers.command('HGET', meta, [meta, 'removed'])) ?? 0
+  const placeholderCount =
+    optionalNumber(await session.servers.command('HGET', meta, [meta, Meta.PLACEHOLDER_COUNT])) ?? 0
   const [fifoEntries, readyEntries] = await Promise.all([
     session.servers.command('LRANGE', fifo, [fifo, 0, limit + Math.min(placeholderCount, PLACEHOLDERS_MAX)]),
     session.servers.command('ZRANGE', ready, [ready, 0, limit, 'WITHSCORES']),

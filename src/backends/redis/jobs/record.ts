@@ -2,17 +2,12 @@
 
 import { HoldfastError } from '../../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, JobRecord, RetryPolicy } from '../../../core/job.ts'
+import { FinishFlag, type RunState } from '../../../lua/key-map/records.ts'
 import type { Ack } from '../../protocol/index.ts'
-
-/**
- * R running, X running with a cancellation request, Q queued, W suspended or waiting for a retry (or queued after
- * that), C completed, K cancelled, D dead.
- */
-export type RunState = 'R' | 'X' | 'Q' | 'W' | 'C' | 'K' | 'D'
 
 export interface Run
   extends Pick<JobRecord, 'leaseEpoch' | 'workerId' | 'attempts' | 'crashes' | 'startedAt' | 'updatedAt' | 'runAt'> {
-  readonly state: RunState
+  readonly state: (typeof RunState)[keyof typeof RunState]
   /** The full token, the epoch and worker of a revoked token, or empty. */
   readonly token: string
   /** Set only for a finished job, whose `updatedAt` is its finish time. */
@@ -34,17 +29,17 @@ function corruptRecordError(subject: string): HoldfastError {
   })
 }
 
-/** `<state><token>|<attempts>|<crashes>|<sequence>|<started>,<updated>,<run at>[|<marks><duration>|<code>]` */
+/** See `RunRecord` in the key map. */
 const RUN_RECORD = /^([RXQWCKD])([^|]*)\|(\d+)\|(\d+)\|\d+\|(\d*),(\d+),(-?\d+)(?:\|([xu]*)([^|]*)\|([\s\S]*))?$/
 
 /** Throws STORE_CORRUPT. */
 export function parseRun(text: string): Run {
   const match = RUN_RECORD.exec(text)
   if (match === null) throw corruptRecordError('run')
-  const [, state, token = '', attempts, crashes, started = '', updated, runAt, marks, duration = '', code = ''] = match
+  const [, state, token = '', attempts, crashes, started = '', updated, runAt, flags, duration = '', code = ''] = match
   const [epoch = '', worker] = token.split(':', 2)
   return {
-    state: state as RunState,
+    state: state as Run['state'],
     token,
     leaseEpoch: epoch === '' ? null : Number(epoch),
     workerId: worker ?? null,
@@ -54,11 +49,11 @@ export function parseRun(text: string): Run {
     updatedAt: Number(updated),
     runAt: Number(runAt),
     finishDetails:
-      marks === undefined
+      flags === undefined
         ? null
         : {
-            cancelRequested: marks.includes('x'),
-            isOutputUndefined: marks.includes('u'),
+            cancelRequested: flags.includes(FinishFlag.CANCEL_REQUESTED),
+            isOutputUndefined: flags.includes(FinishFlag.OUTPUT_UNDEFINED),
             durationMs: duration === '' ? null : Number(duration),
             dlqCode: code === '' ? null : code,
           },

@@ -1,5 +1,6 @@
 /** Counts the jobs of queues from the sizes of their sets. On a single server, one call covers many queues. */
 
+import { Key } from '../../../lua/key-map/keys.ts'
 import type { QueueStats, Reply, Request } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -25,7 +26,19 @@ async function recountIfTopic(session: RedisSession, stats: QueueStats): Promise
 }
 
 /** The keys of each queue, in the order that `queue_stats.lua` takes them. */
-const KEY_ROLES = 'meta fifo ready scheduled retrying leases completed cancelled dlq parked waits'.split(' ')
+const KEY_ROLES = [
+  Key.meta,
+  Key.fifo,
+  Key.ready,
+  Key.scheduled,
+  Key.retrying,
+  Key.leases,
+  Key.completed,
+  Key.cancelled,
+  Key.dlq,
+  Key.parked,
+  Key.blocked_children,
+]
 const QUEUES_PER_CALL = 100
 const VALUES_PER_QUEUE = 14
 

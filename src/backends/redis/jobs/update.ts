@@ -2,8 +2,12 @@
  * Stores job updates (progress, logs, checkpoints and live output), and reads logs and states. A job's log is one hash
  * value that is trimmed as it grows.
  */
+
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../../core/job.ts'
+import { AckCode } from '../../../lua/key-map/codes.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
+import { Encoding } from '../../../lua/key-map/records.ts'
 import type {
   AckResult,
   Checkpoint,
@@ -20,7 +24,11 @@ import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, stor
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 import { readOutputs } from './read.ts'
 
-const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
+const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = {
+  [AckCode.APPLIED]: 'applied',
+  [AckCode.LEASE_LOST]: 'leaseLost',
+  [AckCode.GONE]: 'gone',
+}
 
 /**
  * Estimates how much an update adds to the cost of a call. Appending rewrites the stored log, so the estimate includes
@@ -71,17 +79,17 @@ function chunkArgument({ end, data }: OutputChunk): RedisArgument {
 
 export const stepBytes = ({ head, value }: Checkpoint): number => head.length + value.length
 
-/** Encodes one checkpoint as the arguments that `write_checkpoints.lua` decodes. */
+/** Encodes one checkpoint as the arguments that `step_store.lua` decodes. */
 export function stepArguments({ number, takes, head, value }: Checkpoint): readonly RedisArgument[] {
   const stored = valueArgument(value)
   const text = typeof stored === 'string' ? `${head}\n${stored}` : Buffer.concat([Buffer.from(`${head}\n`), stored])
   return [number, takes ?? '', text]
 }
 
-/** Prefixes a value with the letter of its kind: j JSON, b bytes, u undefined. */
+/** Prefixes a value with its encoding. */
 export function valueArgument(value: string | Uint8Array): string | Uint8Array {
-  if (typeof value === 'string') return value === '' ? 'u' : `j${value}`
-  return Buffer.concat([Buffer.from('b'), value])
+  if (typeof value === 'string') return value === '' ? Encoding.UNDEFINED : Encoding.JSON + value
+  return Buffer.concat([Buffer.from(Encoding.BYTES), value])
 }
 
 export async function applyUpdates(
@@ -159,7 +167,7 @@ export async function states(
 
 function readProgress(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
   return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.values, fallback: null }, async (queue, chunk) => {
-    const key = session.keys(queue).key('progress')
+    const key = session.keys(queue).key(Key.progress)
     const values = await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)])
     return listOf(values).map(storedValue)
   })

@@ -1,5 +1,7 @@
 /** Changes and lists the overrides, pauses and usage of concurrency keys. */
+
 import { invalidArgument } from '../../../core/errors.ts'
+import { BlockerCode } from '../../../lua/key-map/codes.ts'
 import type { KeyBlocker, KeyChange, KeyOverride, KeyUsage, Reply, Request } from '../../protocol/index.ts'
 import { KEY_WAITING_MAX } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -65,7 +67,11 @@ function checkedCursor(cursor: string | null): string {
   throw invalidArgument('cursor', 'expected the cursor of the previous page', { outcome: 'refused' })
 }
 
-const BLOCKERS: Readonly<Record<string, KeyBlocker>> = { p: 'paused', m: 'maxInFlight', r: 'rate' }
+const BLOCKERS: Readonly<Record<string, KeyBlocker>> = {
+  [BlockerCode.PAUSED]: 'paused',
+  [BlockerCode.MAX_IN_FLIGHT]: 'maxInFlight',
+  [BlockerCode.RATE]: 'rate',
+}
 
 function parseKeyUsage(row: readonly RedisReply[], now: number): KeyUsage {
   const [key, waiting, running, readyAt, blocker, blockedUntil, override, pausedSince, note] = row

@@ -1,5 +1,6 @@
 /** Reads and changes queue policies. Each change is one script in the queue's slot, so claims see it atomically. */
 
+import { Key, Meta } from '../../../lua/key-map/keys.ts'
 import type {
   PolicyChange,
   QueueLimits,
@@ -59,12 +60,11 @@ function changeArguments(change: PolicyChange): readonly string[] {
   ]
 }
 
-/** Fields of the queue's `meta` hash. `gate` is the enqueue rate limit. queue_policy.lua describes their formats. */
-const POLICY_FIELDS = ['paused', 'limits', 'gate', 'fair', 'key_rate']
+const POLICY_FIELDS = [Meta.PAUSE, Meta.LIMITS, Meta.ENQUEUE_RATE, Meta.FAIR_SINCE, Meta.KEY_RATE]
 
 /** Returns null if the queue is not paused and has no limits. */
 async function readPolicy(session: RedisSession, queue: string): Promise<QueuePolicy | null> {
-  const meta = session.keys(queue).key('meta')
+  const meta = session.keys(queue).key(Key.meta)
   const fields = listOf(await session.servers.command('HMGET', meta, [meta, ...POLICY_FIELDS]))
   const [paused = null, limits = null, enqueueRate = null, fair = null, keyRate = null] = fields.map(optionalText)
   const policy: QueuePolicy = {

@@ -8,6 +8,7 @@
 import type { Clock } from '../../../core/clock.ts'
 import type { JobDefinition } from '../../../core/job.ts'
 import { fromStored, type StoredWithLane, toStored } from '../../../core/lane-aliases.ts'
+import { ScheduleCode, ScheduleQuery } from '../../../lua/key-map/codes.ts'
 import type {
   Reply,
   Request,
@@ -70,12 +71,19 @@ async function applyBatch(
   const args = packed.flatMap((each) => each.args)
   const letters = textOf(await context.session.runShared('schedule_change', [RETRY_MS, ...args]))
   for (const [index, { change }] of packed.entries()) outcomes.set(change, meaningOf(OUTCOMES, letters[index]))
-  const pendingLists = packed.flatMap(({ change }, index) => (letters[index] === 'e' ? [pendingJobsOf(change)] : []))
+  const pendingLists = packed.flatMap(({ change }, index) =>
+    letters[index] === ScheduleCode.MUST_ENQUEUE ? [pendingJobsOf(change)] : [],
+  )
   if (context.clock.monotonic() - startedAt < STALE_MS) await enqueuePending(context, pendingLists)
 }
 
 /** The letter e also means that the change's jobs are pending and must be enqueued. */
-const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = { a: 'applied', e: 'applied', c: 'conflict', r: 'refused' }
+const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = {
+  [ScheduleCode.APPLIED]: 'applied',
+  [ScheduleCode.MUST_ENQUEUE]: 'applied',
+  [ScheduleCode.CONFLICT]: 'conflict',
+  [ScheduleCode.PREVIOUS_TICK_PENDING]: 'refused',
+}
 
 /** Identifies a job's queue together with the kind of queue that the job needs: plain, or a topic. */
 const destinationOf = ({ queue, keyHash }: JobDefinition): string =>
@@ -188,7 +196,7 @@ export async function listSchedules(
 ): Promise<Reply<'schedule.list'>> {
   const { ids, due, after, limit } = query
   // The script lists the named (n), the due (d) or all (a) schedules.
-  const kind = ids !== undefined ? 'n' : due ? 'd' : 'a'
+  const kind = ids !== undefined ? ScheduleQuery.BY_ID : due ? ScheduleQuery.DUE : ScheduleQuery.ALL
   const args = [kind, after ?? '', limit, ...new Set(ids)]
   const [now, nextCheck, pendingNames, ...rows] = listOf(await context.session.runShared('schedule_list', args))
   const names = new Set(listOf(pendingNames).map(textOf))

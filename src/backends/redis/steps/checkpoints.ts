@@ -1,8 +1,10 @@
 /**
  * Reads the checkpoints of jobs, delivers signals, and copies the checkpoints of a job to its replay.
- * `docs/reference/redis-keys.md` describes the storage layout.
+ * `StepField` in `lua/key-map/keys.ts` describes the storage layout.
  */
+
 import type { JobDefinition, Payload } from '../../../core/job.ts'
+import { SignalCode } from '../../../lua/key-map/codes.ts'
 import {
   type JobSteps,
   type NewSignal,
@@ -78,12 +80,12 @@ function decodeEntries(pairs: readonly RedisReply[]): readonly Entry[] {
 }
 
 const SIGNAL_OUTCOMES: Readonly<Record<string, Extract<SignalOutcome, string> | 'damaged'>> = {
-  d: 'delivered',
-  s: 'stored',
-  f: 'full',
-  t: 'already_terminal',
-  n: 'not_found',
-  x: 'damaged',
+  [SignalCode.WOKE_JOB]: 'delivered',
+  [SignalCode.STORED]: 'stored',
+  [SignalCode.TOO_MANY]: 'full',
+  [SignalCode.JOB_FINISHED]: 'already_terminal',
+  [SignalCode.NOT_FOUND]: 'not_found',
+  [SignalCode.CORRUPT]: 'damaged',
 }
 
 /**
@@ -100,7 +102,7 @@ export async function signal(
     for (const chunk of chunksOf(items, BATCH.moves, ({ item }) => item.value.length)) {
       const args = chunk.flatMap(({ item, local }) => [local, ...signalArguments(item)])
       const letters = textOf(await session.runOnJobs('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
-      if (letters.includes('d')) onReady(queue)
+      if (letters.includes(SignalCode.WOKE_JOB)) onReady(queue)
       for (const [position, { item, local, index }] of chunk.entries()) {
         const outcome = unlessCorrupt(meaningOf(SIGNAL_OUTCOMES, letters[position]), item.id)
         outcomes[index] =

@@ -7,6 +7,8 @@
 import type { Clock, Timers } from '../../../core/clock.ts'
 import type { JobState } from '../../../core/job.ts'
 import { toStored } from '../../../core/lane-aliases.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
+import { FeedState } from '../../../lua/key-map/records.ts'
 import { hashOfKey, partitionOf } from '../../../partitions/partition.ts'
 import { FEED, type JobChange, streamHint } from '../../protocol/index.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
@@ -29,11 +31,11 @@ export interface FeedOptions {
 
 const STATES: Readonly<Record<string, JobState>> = {
   ...TERMINAL_STATE_CODES,
-  H: 'waiting',
-  S: 'scheduled',
-  Q: 'queued',
-  R: 'running',
-  W: 'retry_wait',
+  [FeedState.BLOCKED]: 'waiting',
+  [FeedState.SCHEDULED]: 'scheduled',
+  [FeedState.QUEUED]: 'queued',
+  [FeedState.RUNNING]: 'running',
+  [FeedState.RETRYING]: 'retry_wait',
 }
 
 /** The number of outbox entries to relay at once. Each entry contains the jobs that one call finished. */
@@ -145,7 +147,7 @@ export class Feed {
 
   private async drain(queue: string): Promise<void> {
     const { session } = this.options
-    const key = session.keys(queue).key('feed')
+    const key = session.keys(queue).key(Key.feed)
     for (;;) {
       const entries = listOf(
         await session.servers.command('XRANGE', key, [key, '-', '+', 'COUNT', ENTRIES_PER_BATCH]),

@@ -5,7 +5,9 @@
  *
  * Each join gets the next *join number* of the stream, which tells a recreated group from an earlier one of that name.
  */
+
 import { delay, type Timers } from '../../../core/clock.ts'
+import { GroupAction, GroupCode } from '../../../lua/key-map/codes.ts'
 import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, Reply, Request } from '../../protocol/index.ts'
 import { awaitAll } from '../combined-call.ts'
 import type { RedisArgument } from '../connection/servers.ts'
@@ -14,6 +16,7 @@ import type { RedisSession } from '../session.ts'
 import type { LeasedEpochs } from './leased-epochs.ts'
 import { type PartitionView, partitionQueueName, positionOf, readView } from './stream-partition.ts'
 import type { Member, StreamRecord, StreamRecords } from './stream-record.ts'
+import { START_CODES } from './stream-record.ts'
 
 export interface GroupContext {
   readonly session: RedisSession
@@ -27,7 +30,12 @@ export interface GroupContext {
 /** How long to wait for a Cluster partition that no change in the call affects. */
 const PARTITION_WAIT_MS = 250
 
-const OUTCOMES: Readonly<Record<string, GroupOutcome>> = { d: 'done', h: 'held', l: 'lost', b: 'beyond' }
+const OUTCOMES: Readonly<Record<string, GroupOutcome>> = {
+  [GroupCode.DONE]: 'done',
+  [GroupCode.LEASED_BY_OTHER]: 'held',
+  [GroupCode.LEASE_LOST]: 'lost',
+  [GroupCode.OUT_OF_RANGE]: 'beyond',
+}
 
 type PartitionChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
@@ -183,7 +191,7 @@ export class GroupCall {
         return null
       }
       // Only a freshly read membership may create a position. A cached one could bring a dropped group back.
-      const from = this.isFresh ? member.from.charAt(0) : ''
+      const from = this.isFresh ? START_CODES[member.from] : ''
       const partitionQueue = partitionQueueName(this.request.stream, partition)
       const reply = listOf(
         await session.run('stream_group', partitionQueue, [member.group, member.join, storedJoinNumber, from, ...args]),
@@ -222,14 +230,14 @@ const missingGroupOutcome = (change: PartitionChange): GroupOutcome =>
 function changeArguments(change: PartitionChange): readonly RedisArgument[] {
   switch (change.kind) {
     case 'hold':
-      return ['hold', change.epoch ?? '', change.leaseMs, change.holder]
+      return [GroupAction.LEASE, change.epoch ?? '', change.leaseMs, change.holder]
     case 'free':
-      return ['free', change.epoch, '', '']
+      return [GroupAction.RELEASE, change.epoch, '', '']
     case 'ack':
-      return ['ack', change.epoch ?? '', change.offset, '']
+      return [GroupAction.ACK, change.epoch ?? '', change.offset, '']
     case 'record':
-      return ['record', change.epoch, '', change.text ?? '']
+      return [GroupAction.SET_CRASHES, change.epoch, '', change.text ?? '']
     case 'seek':
-      return ['seek', '', change.offset, '']
+      return [GroupAction.SEEK, '', change.offset, '']
   }
 }

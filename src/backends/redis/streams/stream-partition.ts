@@ -3,6 +3,7 @@
  * the offsets, so the server itself rejects a duplicate offset. Payloads pass through Lua only when they are appended.
  */
 
+import { Key } from '../../../lua/key-map/keys.ts'
 import {
   type EventPage,
   type EventRead,
@@ -63,7 +64,7 @@ export async function eventsAfter(
   { stream, partition, after, limit }: EventRead,
 ): Promise<readonly StoredEvent[]> {
   if (limit <= 0) return []
-  const key = session.keys(partitionQueueName(stream, partition)).key('events')
+  const key = session.keys(partitionQueueName(stream, partition)).key(Key.events)
   const reply = await session.servers.command('XRANGE', key, [key, after + 1, '+', 'COUNT', limit])
   return listOf(reply).map((entry) => readEvent(entry, partition))
 }

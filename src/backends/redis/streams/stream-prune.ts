@@ -1,10 +1,12 @@
 /** Removes the oldest events of a stream, one partition at a time and in bounded batches. */
+
 import type { Reply, Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 import { describePartition, eventsAfter, partitionQueueName } from './stream-partition.ts'
 import type { StreamRecord, StreamRecords } from './stream-record.ts'
+import { START_CODES } from './stream-record.ts'
 
 /** The number of events that one script removes, which takes a fraction of a millisecond. */
 const STEP_EVENTS = 10_000
@@ -84,7 +86,7 @@ class PartitionPrune {
     { through, limit, joins }: { readonly through: number; readonly limit: number; readonly joins: number },
   ): Promise<readonly RedisReply[]> {
     const { stream, events, force } = this.request
-    const groups = members.flatMap(({ group, join, from }) => [group, join, from.charAt(0)])
+    const groups = members.flatMap(({ group, join, from }) => [group, join, START_CODES[from]])
     const args = [through, events ?? '', force ? 1 : 0, limit, joins, ...groups]
     return listOf(await this.context.session.run('stream_prune', partitionQueueName(stream, this.partition), args))
   }

@@ -3,11 +3,14 @@
  * consumer groups. Caching is safe because the record is reread whenever a partition does not recognize a group, and
  * before the first publish to a partition, which detects a deleted stream.
  */
+import { StartFrom } from '../../../lua/key-map/records.ts'
 import type { GroupStart, StreamChange, StreamRetention } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { streamsKey } from '../key.ts'
 import { listOf, optionalText, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
+
+export const START_CODES = { start: StartFrom.START, end: StartFrom.END } as const
 
 /**
  * One membership of a group. A partition may still have a position from an earlier membership, which does not apply.
@@ -39,7 +42,7 @@ function parseRecord(text: string): StreamRecord {
     joins: Number(joins),
     members: lines.map((line): Member => {
       const [, join, from, group = ''] = /^(\d+) ([se]) (.*)$/.exec(line) ?? []
-      return { group, join: Number(join), from: from === 's' ? 'start' : 'end' }
+      return { group, join: Number(join), from: from === StartFrom.START ? 'start' : 'end' }
     }),
   }
 }
@@ -85,7 +88,7 @@ export class StreamRecords {
 
   /** Adds a group. An existing group is unchanged. */
   async join(stream: string, group: string, from: GroupStart): Promise<StreamRecord | null> {
-    const letter = from === 'start' ? 's' : 'e'
+    const letter = START_CODES[from]
     return this.parseAndCache(stream, await this.session.runShared('stream_join', [stream, group, letter]))
   }
 

@@ -1,4 +1,6 @@
 /** Registers, repartitions and describes topics in Redis. */
+import { PartitionAge } from '../../../lua/key-map/codes.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
 import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { readJobs } from '../jobs/read.ts'
@@ -26,10 +28,12 @@ export async function describeTopics(
 
 /** The keys that can remain in a queue without unfinished jobs. Registering a topic moves them to the topic's keys. */
 const MOVED_KEY_ROLES = [
-  ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
-  ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
-  ...['parents', 'children', 'untold', 'leaving', 'feed', 'key_order', 'key_state', 'key_expiry', 'key_settings'],
-  ...['dedupe', 'throttles'],
+  ...[Key.meta, Key.definitions, Key.runs, Key.failures, Key.retry_settings],
+  ...[Key.history, Key.outputs, Key.progress, Key.logs, Key.idempotency_owners],
+  ...[Key.idempotency_keys, Key.concurrency_keys, Key.completed, Key.cancelled, Key.dlq],
+  ...[Key.job_expiry, Key.output_expiry, Key.steps, Key.step_index, Key.parents],
+  ...[Key.children, Key.pending_notifications, Key.pinned_parents, Key.feed, Key.key_order],
+  ...[Key.key_state, Key.key_expiry, Key.key_settings, Key.dedupe, Key.throttles],
 ]
 
 /** A crash between the two writes leaves the topic out of the topic list until it is registered again. */
@@ -37,11 +41,11 @@ async function register({ session, registry }: TopicContext, { topic, partitions
   const { namespace, scripts, servers } = session
   if (!(await session.detectTopic(topic))) {
     const [plainKeys, topicKeys] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
-    const queueKeys = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) =>
+    const queueKeys = [Key.meta, Key.fifo, Key.ready, Key.scheduled, Key.retrying, Key.leases, Key.parked].map((role) =>
       plainKeys.key(role),
     )
     const keyPairs = MOVED_KEY_ROLES.flatMap((role) => [plainKeys.key(role), topicKeys.key(role)])
-    await servers.run(scripts.topic_register, [...queueKeys, topicKeys.key('meta'), ...keyPairs], [partitions])
+    await servers.run(scripts.topic_register, [...queueKeys, topicKeys.key(Key.meta), ...keyPairs], [partitions])
     if (!(await session.detectTopic(topic))) return
   }
   await registry.registerTopic(topic)
@@ -69,7 +73,7 @@ async function readBacklogs(
   const backlogs: { isOld: boolean; partition: number; depth: number; id: string }[] = []
   for (let offset = 3; offset < reply.length; offset += 4)
     backlogs.push({
-      isOld: textOf(reply[offset]) === 'o',
+      isOld: textOf(reply[offset]) === PartitionAge.OLD,
       partition: numberOf(reply[offset + 1]),
       depth: numberOf(reply[offset + 2]),
       id: `${topic}/${textOf(reply[offset + 3])}`,

@@ -1,110 +1,175 @@
---@include jobs/ack/ack
---@include jobs/waiting/place_job
---@include jobs/ack/ack_other_arguments
--- Applies acks other than completions, one at a time. APPLY has one function per kind of ack. Each takes the ack (see
--- ack_other_arguments.lua), the job's parsed `run` record, which it updates, and the header of the job's definition.
--- The states of a `run` record are Q queued, W waiting, X running with a cancellation request, K cancelled and D dead.
+-- Decodes and applies every ack other than a completion. backends/redis/jobs/ack.ts encodes these fields:
+-- - kind: one of KINDS.
+-- - id, token: the job and its fencing token.
+-- - retention_ms: how long to retain the job if the ack finishes it. Empty means forever.
+-- - duration, outcome, failure: the attempt for the history. It is not recorded if `outcome` is empty.
+-- - crashes: the job's new count of consecutive crashes.
+-- - details: for a retry, the `RetrySettings`. For a wait, the number of signals that the run has seen, then a line per
+--   awaited signal name. For a release, `unhandled` if the job never reached a handler.
+-- - delay_or_code: the delay in milliseconds of a retry, wait or release, or the error code of a dead letter.
+--@include jobs/ack/ack jobs/waiting/add_waiting
+
+local KINDS = { retry = true, dead = true, cancel = true, release = true, requeue = true, wait = true }
+
+-- An invalid ack fails the call before any write.
+local function read_other_acks(count)
+  local acks = {}
+  for offset = args_read, args_read + ArgCount.OTHER_ACK * (count - 1), ArgCount.OTHER_ACK do
+    local ack = {
+      kind = ARGV[offset + 1],
+      id = ARGV[offset + 2],
+      token = ARGV[offset + 3],
+      retention_ms = ARGV[offset + 4],
+      duration = ARGV[offset + 5],
+      outcome = ARGV[offset + 6],
+      crashes = ARGV[offset + 7],
+      failure = ARGV[offset + 8],
+      details = ARGV[offset + 9],
+      delay_or_code = ARGV[offset + 10],
+    }
+    local is_delay_valid = ack.kind ~= 'retry' or tonumber(ack.delay_or_code)
+    if ack.kind == 'release' then is_delay_valid = ack.delay_or_code == '' or tonumber(ack.delay_or_code) end
+    if ack.kind == 'wait' then is_delay_valid = tonumber(ack.delay_or_code) and string.find(ack.details, '^%d') end
+    if not (KINDS[ack.kind] and is_delay_valid and (ack.retention_ms == '' or tonumber(ack.retention_ms))) then
+      error({ err = 'HOLDFAST_ARGUMENTS invalid ack' })
+    end
+    acks[#acks + 1] = ack
+  end
+  args_read = args_read + ArgCount.OTHER_ACK * count
+  return acks
+end
+
+-- One function per kind of ack. Each takes the ack, the job's parsed run record, which it updates, and the header of
+-- the job's definition.
 local APPLY = {}
---@include steps/suspend_job
+
+-- Suspends a job that sleeps or waits for a signal, and resets its attempt and crash counts.
+function APPLY.wait(ack, job, header)
+  local checkpoints = get_step_store().open(ack.id)
+  local signals_seen, awaited_names = string.match(ack.details, '^(%d+)(.*)$')
+  checkpoints.awaited_names = awaited_names
+  step_store.save()
+  job.attempts, job.crashes = 0, '0'
+  -- @guard redis-suspend-checks-signals
+  if awaited_names ~= '' and checkpoints.signal_count > tonumber(signals_seen) then
+    -- A signal arrived after the run read its signals. Nothing else would wake the job, so queue it now.
+    job.state, job.run_at = RunState.QUEUED, now_text
+    add_ready(ack.id, header, now)
+  else
+    job.state, job.run_at = RunState.WAITING, Format.integer(now + ack.delay_or_code)
+    add_delayed(Key.scheduled, ack.id, header, job.run_at)
+  end
+end
 
 -- Schedules a job that was released with a delay.
 local function snooze(ack, job, header)
   -- The signals that an earlier suspension awaited must not wake the job.
-  if redis.call('HEXISTS', steps, 'h ' .. ack.id) == 1 then
-    checkpoint_store().open(ack.id).awaits = ''
-    Checkpoints.save()
+  if redis.call('HEXISTS', Key.steps, StepField.HEADER .. ack.id) == 1 then
+    get_step_store().open(ack.id).awaited_names = ''
+    step_store.save()
   end
-  job.crashes, job.state, job.run_at = '0', 'W', string.format('%.0f', now + ack.extra)
-  place_delayed(scheduled, ack.id, header, job.run_at)
+  job.crashes, job.state, job.run_at = '0', RunState.WAITING, Format.integer(now + ack.delay_or_code)
+  add_delayed(Key.scheduled, ack.id, header, job.run_at)
 end
 
+-- Returns a job to the queue without using an attempt.
 function APPLY.release(ack, job, header)
   if ack.outcome ~= '' then add_attempt(ack.id, job, 'released', ack.duration, '') end
   -- @guard redis-release-refunds-attempt
   job.attempts = job.attempts - 1
-  if ack.extra ~= '' then return snooze(ack, job, header) end
-  job.state = 'Q'
+  if ack.delay_or_code ~= '' then return snooze(ack, job, header) end
+  job.state = RunState.QUEUED
   -- The backend claimed this job, but the worker has no handler for it. A job without attempts or checkpoints is reset
   -- to never claimed, so that a debounced enqueue can still replace it.
-  if ack.terms == 'unhandled' then
-    local has_attempts = redis.call('HEXISTS', history, ack.id) == 1
-    local has_checkpoints = redis.call('HEXISTS', steps, 'h ' .. ack.id) == 1
+  if ack.details == 'unhandled' then
+    local has_attempts = redis.call('HEXISTS', Key.history, ack.id) == 1
+    local has_checkpoints = redis.call('HEXISTS', Key.steps, StepField.HEADER .. ack.id) == 1
     if not (has_attempts or has_checkpoints) then
       job.token, job.started = '', ''
     end
   end
-  place_ready(ack.id, header, job.run_at)
+  add_ready(ack.id, header, job.run_at)
 end
 
+-- Queues a job again after a crash, without a backoff.
 function APPLY.requeue(ack, job, header)
   add_attempt(ack.id, job, ack.outcome, '', ack.failure)
-  redis.call('HSET', failures, ack.id, ack.failure)
-  job.crashes, job.state = ack.crashes, 'Q'
-  place_ready(ack.id, header, job.run_at)
+  redis.call('HSET', Key.failures, ack.id, ack.failure)
+  job.crashes, job.state = ack.crashes, RunState.QUEUED
+  add_ready(ack.id, header, job.run_at)
 end
 
 function APPLY.retry(ack, job, header)
   add_attempt(ack.id, job, ack.outcome, ack.duration, ack.failure)
-  redis.call('HSET', failures, ack.id, ack.failure)
-  redis.call('HSET', terms, ack.id, ack.terms)
-  job.crashes, job.state, job.run_at = ack.crashes, 'W', string.format('%.0f', now + ack.extra)
-  place_delayed(retrying, ack.id, header, job.run_at)
+  redis.call('HSET', Key.failures, ack.id, ack.failure)
+  redis.call('HSET', Key.retry_settings, ack.id, ack.details)
+  job.crashes, job.state, job.run_at = ack.crashes, RunState.WAITING, Format.integer(now + ack.delay_or_code)
+  add_delayed(Key.retrying, ack.id, header, job.run_at)
 end
 
 -- `crashes` is empty for a job that is dead-lettered because its definition is corrupt.
 function APPLY.dead(ack, job)
   add_attempt(ack.id, job, ack.outcome, ack.duration, ack.failure)
-  redis.call('HSET', failures, ack.id, ack.failure)
+  redis.call('HSET', Key.failures, ack.id, ack.failure)
   if ack.crashes ~= '' then job.crashes = ack.crashes end
-  job.state = 'D'
+  job.state = RunState.DEAD
 end
 
 function APPLY.cancel(ack, job)
   add_attempt(ack.id, job, 'cancelled', ack.duration, ack.failure)
-  redis.call('HSET', failures, ack.id, ack.failure)
-  job.state = 'K'
+  redis.call('HSET', Key.failures, ack.id, ack.failure)
+  job.state = RunState.CANCELLED
 end
 
--- Returns the ack result (see ack.lua). The reaper sets `ack.is_reaped`: its ack applies only if the lease has expired,
+-- Returns the `AckCode`. The reaper sets `ack.is_reaped`: its ack applies only if the lease has expired,
 -- and revokes the token.
 local function ack_other(ack)
   local is_reaped = ack.is_reaped
-  local run_text = redis.call('HGET', run, ack.id)
-  if not run_text or not holds_lease(run_text, ack.token) then
+  local run_record = redis.call('HGET', Key.runs, ack.id)
+  if not run_record or not holds_lease(run_record, ack.token) then
     -- A release with a delay schedules the job, as a wait does.
-    local kind = ack.kind == 'release' and ack.extra ~= '' and 'wait' or ack.kind
-    local result = unapplied_result(ack.id, run_text, ack.token, kind)
+    local kind = ack.kind == 'release' and ack.delay_or_code ~= '' and 'wait' or ack.kind
+    local result = unapplied_result(ack.id, run_record, ack.token, kind)
     -- The reaper uses the worker's token, so an ack that is already applied may be the worker's. Report a lost lease.
-    if is_reaped and result == 's' then return 'l' end
+    if is_reaped and result == AckCode.ALREADY_APPLIED then return AckCode.LEASE_LOST end
     return result
   end
-  local def = redis.call('HGET', defs, ack.id)
-  if not def then return 'g' end
+
+  local definition = redis.call('HGET', Key.definitions, ack.id)
+  if not definition then return AckCode.GONE end
   -- @guard redis-reap-checks-expiry
-  if is_reaped and tonumber(redis.call('ZSCORE', leases, ack.id) or 0) > now then return 'l' end
-  local job, header, kind, result = parse_run(run_text), parse_header(def), ack.kind, 'a'
-  if not job then return 'l' end
+  if is_reaped and tonumber(redis.call('ZSCORE', Key.leases, ack.id) or 0) > now then return AckCode.LEASE_LOST end
+  local job = parse_run(run_record)
+  local header = parse_header(definition)
+  local kind = ack.kind
+  local result = AckCode.APPLIED
+  if not job then return AckCode.LEASE_LOST end
   local would_run_again = kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait'
   -- @guard redis-ack-honours-cancellation
-  if job.state == 'X' and would_run_again then
-    kind, result = 'cancel', 'c'
+  if job.state == RunState.CANCELLING and would_run_again then
+    kind, result = 'cancel', AckCode.CANCELLED
   end
   -- A job with a corrupt definition cannot be queued again.
   if not header and kind ~= 'cancel' then
-    kind, ack.extra = 'dead', 'STORE_CORRUPT'
+    kind, ack.delay_or_code = 'dead', 'STORE_CORRUPT'
   end
+
   -- @guard redis-failure-removes-lease
-  redis.call('ZREM', leases, ack.id)
+  redis.call('ZREM', Key.leases, ack.id)
   APPLY[kind](ack, job, header)
   -- @guard redis-reap-clears-token
   if is_reaped then job.token = revoked_token(job.token) end
   if kind == 'dead' then
-    finish(ack.id, job, { set = dlq, state = 'D', keep_ms = ack.keep_ms, code = ack.extra })
+    finish(
+      ack.id,
+      job,
+      { set = Key.dlq, state = RunState.DEAD, retention_ms = ack.retention_ms, code = ack.delay_or_code }
+    )
   elseif kind == 'cancel' then
-    finish(ack.id, job, { set = cancelled, state = 'K', keep_ms = ack.keep_ms, code = '' })
+    finish(ack.id, job, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = ack.retention_ms, code = '' })
   else
     job.updated = now_text
-    redis.call('HSET', run, ack.id, format_run(job))
+    redis.call('HSET', Key.runs, ack.id, format_run(job))
   end
   return result
 end

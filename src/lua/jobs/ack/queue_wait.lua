@@ -1,8 +1,10 @@
+-- Records that a client waits for results from this queue. Workers publish finish notifications only during that time.
+--
 --! keys: meta
---! args: wait_ms
+--! args:
+--!   wait_ms  how long the client waits
 --! returns: 1
--- Records that a client waits for results from this queue for `wait_ms`. Workers publish finish notifications only
--- during that time.
 --@include lib/now
-redis.call('HSET', meta, 'waited', string.format('%.0f', now + wait_ms))
+
+redis.call('HSET', Key.meta, Meta.AWAITED_UNTIL, Format.integer(now + wait_ms))
 return 1

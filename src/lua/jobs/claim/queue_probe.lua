@@ -1,24 +1,24 @@
---! keys: lanes ...8
---! args:
---! flags: no-writes
---! returns: per queue: 1 if a claim has work now, ms until a job is due or a pause ends or empty, ms until the first
---!   lease expires or empty; at the end, the registry version
--- Checks many queues on one server in one call. Each queue has eight keys: meta, fifo, ready, scheduled, retrying,
--- leases, deadlines, parked.
+-- Checks many queues on one server for work. A paused queue has no work. A passed deadline counts as work, because the
+-- next claim dead-letters the job.
 --
--- A paused queue has no work. A passed deadline counts as work, because the next claim dead-letters the job. The
--- registry version changes whenever a queue is added to the registry.
---@include lib/now
---@include lib/never
---@include limits/pause_end
+--! keys: queues
+--! keys per queue: meta fifo ready scheduled retrying leases deadlines parked
+--! returns: three values per queue, then a version of the queue registry that changes whenever a queue is added
+--!   is_ready       1 if a claim has work now
+--!   due_in_ms      until a job is due or the pause ends, or empty
+--!   expires_in_ms  until the first lease expires, or empty
+--! flags: no-writes
+--@include lib/now limits/pause_end
+
 local function earliest_time(key)
   local score = redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]
-  return score ~= NEVER and tonumber(score)
+  return score ~= Time.NEVER and tonumber(score)
 end
+
 local reply = {}
 for first_key = 2, #KEYS, 8 do
   local meta, fifo, ready, scheduled, retrying, leases, deadlines, parked = unpack(KEYS, first_key, first_key + 7)
-  local pause = redis.call('HGET', meta, 'paused')
+  local pause = redis.call('HGET', meta, Meta.PAUSE)
   local is_paused = is_pause_active(pause)
   local scheduled_at, retry_at = earliest_time(scheduled), earliest_time(retrying)
   local lease_expiry, deadline = earliest_time(leases), earliest_time(deadlines)
@@ -28,9 +28,10 @@ for first_key = 2, #KEYS, 8 do
   local has_due = (next_due and next_due <= now) or (deadline and deadline <= now)
   local is_ready = not is_paused and (redis.call('EXISTS', fifo, ready, parked) > 0 or has_due)
   reply[#reply + 1] = is_ready and 1 or 0
-  reply[#reply + 1] = next_due and string.format('%.0f', next_due - now) or ''
-  reply[#reply + 1] = lease_expiry and string.format('%.0f', lease_expiry - now) or ''
+  reply[#reply + 1] = next_due and Format.integer(next_due - now) or ''
+  reply[#reply + 1] = lease_expiry and Format.integer(lease_expiry - now) or ''
 end
-local latest_registration = redis.call('ZREVRANGEBYSCORE', lanes, '+inf', '-inf', 'WITHSCORES', 'LIMIT', 0, 1)[2]
-reply[#reply + 1] = redis.call('ZCARD', lanes) .. ' ' .. (latest_registration or '')
+
+local latest_registration = redis.call('ZREVRANGEBYSCORE', Key.queues, '+inf', '-inf', 'WITHSCORES', 'LIMIT', 0, 1)[2]
+reply[#reply + 1] = redis.call('ZCARD', Key.queues) .. ' ' .. (latest_registration or '')
 return reply

@@ -1,53 +1,53 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
---!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
---! args: force keep_ms failure ...
+-- Cancels waiting jobs, and requests the cancellation of running jobs.
+--
+--! keys: JOB_KEYS
+--! args:
+--!   force         a `Flag`: whether to cancel running jobs at once by revoking their leases. `1=CODE` also does so,
+--!                 but dead-letters the jobs with that error code
+--!   retention_ms  how long to retain the jobs. Empty means forever
+--!   failure       the failure to record, as JSON
+--! args per job:
+--!   id
+--! returns: a `CancelCode` per job, then any `ReplySuffix`
 --! flags: allow-oom
---! returns: one letter per id: c cancelled, r cancellation requested, t already finished, n not found, x corrupt; then
---!   ! if a follow-up was released
--- Cancels waiting jobs. For a running job it requests cancellation, or with `force` revokes the lease. `force` is 0, 1,
--- or `1=CODE` to dead-letter the jobs with that code and `failure`.
---@include lib/now
---@include lib/batch
---@include jobs/waiting/unplace_job
---@include jobs/ack/finish
---@include lib/check_keys
---@include lib/permissions
-check_keys()
-check_permissions(meta, MOVE_COMMANDS)
-local letters, dead_letter_code = {}, string.match(force, '^1=(.+)$')
+--@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
+
+check_job_keys()
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local codes, dead_letter_code = {}, string.match(force, '^1=(.+)$')
 for arg_index = args_read + 1, #ARGV do
   local id = ARGV[arg_index]
-  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
-  -- The state letters are listed in lib/job_record.lua.
-  local state = run_text and string.sub(run_text, 1, 1) or 'Q'
-  local is_running = state == 'R' or state == 'X'
-  if not def then
-    letters[#letters + 1] = 'n'
-  elseif not parse_header(def) or (run_text and not parse_run(run_text)) then
-    letters[#letters + 1] = 'x'
-  elseif state == 'C' or state == 'K' or state == 'D' then
-    letters[#letters + 1] = 't'
-  elseif is_running and force ~= '1' and not dead_letter_code then
-    redis.call('HSET', run, id, 'X' .. string.sub(run_text, 2))
-    letters[#letters + 1] = 'r'
+  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
+  local state = run_record and RunRecord.state(run_record) or RunState.QUEUED
+  local is_running = state == RunState.RUNNING or state == RunState.CANCELLING
+  if not definition then
+    codes[#codes + 1] = CancelCode.NOT_FOUND
+  elseif not parse_header(definition) or (run_record and not parse_run(run_record)) then
+    codes[#codes + 1] = CancelCode.CORRUPT
+  elseif state == RunState.COMPLETED or state == RunState.CANCELLED or state == RunState.DEAD then
+    codes[#codes + 1] = CancelCode.ALREADY_FINISHED
+  elseif is_running and force ~= Flag.ON and not dead_letter_code then
+    redis.call('HSET', Key.runs, id, RunState.CANCELLING .. RunRecord.without_state(run_record))
+    codes[#codes + 1] = CancelCode.REQUESTED
   else
-    local header = parse_header(def)
-    local job = run_text and parse_run(run_text) or first_run(header)
+    local header = parse_header(definition)
+    local job = run_record and parse_run(run_record) or first_run(header)
     if is_running then
-      redis.call('ZREM', leases, id)
+      redis.call('ZREM', Key.leases, id)
       add_attempt(id, job, dead_letter_code and 'failed' or 'cancelled', '', failure)
     else
-      unplace(id, header, run_text and job)
+      remove_waiting(id, header, run_record and job)
     end
     -- @guard redis-force-cancel-clears-token
     job.token = revoked_token(job.token)
     if dead_letter_code then
-      redis.call('HSET', failures, id, failure)
-      finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = dead_letter_code })
+      redis.call('HSET', Key.failures, id, failure)
+      finish(id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = dead_letter_code })
     else
-      finish(id, job, { set = cancelled, state = 'K', keep_ms = keep_ms, code = '' })
+      finish(id, job, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = retention_ms, code = '' })
     end
-    letters[#letters + 1] = 'c'
+    codes[#codes + 1] = CancelCode.CANCELLED
   end
 end
-return table.concat(letters) .. released_mark()
+return table.concat(codes) .. released_suffix()

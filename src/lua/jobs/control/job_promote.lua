@@ -1,46 +1,46 @@
---! keys: meta defs run ready scheduled retrying aside deadlines steps stepped feed
---! args: ...
+-- Makes scheduled and retrying jobs due now.
+--
+--! keys: meta definitions runs ready scheduled retrying waiting_index deadlines steps step_index feed
+--! args per job:
+--!   id
+--! returns: a `PromoteCode` per job
 --! flags: allow-oom
---! returns: one letter per id: p promoted, i invalid state, n not found, x corrupt
--- Makes scheduled and retrying jobs due now. A suspended job gets a nameless signal, which ends its first wait.
---@include lib/now
---@include streams/feed_moves
---@include jobs/waiting/make_due
---@include jobs/waiting/first_run
---@include steps/checkpoint_store
---@include lib/permissions
---@include lib/never
-for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, stepped }) do
-  redis.call('ZCARD', set)
+--@include lib/now streams/feed_moves jobs/waiting/add_waiting steps/step_store lib/permissions
+
+for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines, Key.step_index }) do
+  AssertType.sorted_set(set)
 end
-redis.call('HLEN', steps)
-check_permissions(defs, MOVE_COMMANDS)
-local letters = {}
+AssertType.hash(Key.steps)
+check_permissions(Key.definitions, MOVE_COMMANDS)
+
+local codes = {}
 for index, id in ipairs(ARGV) do
-  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
-  if not def then
-    letters[index] = 'n'
-  elseif not parse_header(def) or (run_text and not parse_run(run_text)) then
-    letters[index] = 'x'
+  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
+  if not definition then
+    codes[index] = PromoteCode.NOT_FOUND
+  elseif not parse_header(definition) or (run_record and not parse_run(run_record)) then
+    codes[index] = PromoteCode.CORRUPT
   else
-    local header = parse_header(def)
+    local header = parse_header(definition)
     local member = delayed_member(id, header)
-    local scheduled_at, removed_count = redis.call('ZSCORE', scheduled, member), 0
-    -- A job with the score NEVER waits for its parents or its deduplication key, and cannot be promoted.
-    if scheduled_at ~= NEVER then
-      removed_count = redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member)
+    local scheduled_at, removed_count = redis.call('ZSCORE', Key.scheduled, member), 0
+    -- A job with the score `Time.NEVER` waits for its parents or its deduplication key, and cannot be promoted.
+    if scheduled_at ~= Time.NEVER then
+      removed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
     end
     if removed_count == 0 then
-      letters[index] = 'i'
+      codes[index] = PromoteCode.INVALID_STATE
     else
-      local job = run_text and parse_run(run_text) or first_run(header)
-      -- A job in `scheduled` with the state W is suspended. The signal has the name "" and the value undefined (u).
-      if scheduled_at and job.state == 'W' then checkpoint_store().signal(Checkpoints.open(id), '""\nu') end
+      local job = run_record and parse_run(run_record) or first_run(header)
+      -- A suspended job gets a signal with an empty name, which ends its first wait.
+      if scheduled_at and job.state == RunState.WAITING then
+        get_step_store().signal(step_store.open(id), '""\n' .. Encoding.UNDEFINED)
+      end
       make_due(id, header, job)
-      letters[index] = 'p'
+      codes[index] = PromoteCode.PROMOTED
     end
   end
 end
-if Checkpoints then Checkpoints.save() end
+if step_store then step_store.save() end
 feed_writer.write()
-return table.concat(letters)
+return table.concat(codes)

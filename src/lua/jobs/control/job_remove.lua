@@ -1,28 +1,26 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
---!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
---! args: ...
---! flags: allow-oom
---! returns: one letter per id: m removed, r running, p finished with a pending trigger, n not found; then ! if a
---!   follow-up was released
 -- Removes jobs that are not running, with all of their data. It also cleans up after a job whose definition was deleted
 -- by hand.
---@include lib/now
---@include lib/batch
---@include jobs/control/remove_job
---@include lib/check_keys
---@include lib/permissions
-check_keys()
-check_permissions(meta, MOVE_COMMANDS)
-local letters = {}
+--
+--! keys: JOB_KEYS
+--! args per job:
+--!   id
+--! returns: a `RemoveCode` per job, then any `ReplySuffix`
+--! flags: allow-oom
+--@include lib/now lib/batch jobs/control/remove_job lib/check_keys lib/permissions
+
+check_job_keys()
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local codes = {}
 for index, id in ipairs(ARGV) do
-  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
-  if def and is_running(run_text) then
-    letters[index] = 'r'
-  elseif def and string.find(run_text or '', '^[CKD]') and has_pending_trigger(id) then
-    letters[index] = 'p'
+  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
+  if definition and is_running(run_record) then
+    codes[index] = RemoveCode.RUNNING
+  elseif definition and RunRecord.is_finished(run_record or '') and has_pending_trigger(id) then
+    codes[index] = RemoveCode.TRIGGER_PENDING
   else
-    letters[index] = def and 'm' or 'n'
-    remove_job(id, def, run_text)
+    codes[index] = definition and RemoveCode.REMOVED or RemoveCode.NOT_FOUND
+    remove_job(id, definition, run_record)
   end
 end
-return table.concat(letters) .. released_mark()
+return table.concat(codes) .. released_suffix()

@@ -1,16 +1,16 @@
---@include jobs/waiting/unplace_job
---@include jobs/ack/finish
-local function is_running(run_text)
-  -- A `run` record starts with its state: R is running, and X is running with a cancellation request.
-  return run_text and string.find(run_text, '^[RX]') ~= nil
+-- Removes one job with all of its data, for job_remove and queue_purge.
+--@include jobs/waiting/remove_waiting jobs/ack/finish
+
+local function is_running(run_record)
+  return run_record and RunRecord.is_running(run_record) ~= nil
 end
 
 -- Returns whether a hook or caller trigger of a job has not been confirmed. Such a trigger needs the job's record.
 local function has_pending_trigger(id)
 --@if dependencies
-  for _, prefix in ipairs({ 'a~hook', 'a~caller' }) do
-    -- The character 0 follows the slash. See parent_record.lua for the letter a.
-    if #child_members(id, prefix .. '/', prefix .. '0', 1) > 0 then return true end
+  for _, trigger in ipairs({ ChildMember.HOOK, ChildMember.CALLER }) do
+    local prefix = ChildStatus.UNNOTIFIED .. trigger
+    if #child_members(id, prefix .. '/', prefix .. SortsAfter.SLASH, 1) > 0 then return true end
   end
 --@end
   return false
@@ -18,16 +18,15 @@ end
 
 -- Removes a job that is not running, whatever its state. For a corrupt job, everything stored under its id is deleted.
 -- A later claim drops any entry that still refers to it.
-local function remove_job(id, def, run_text)
-  local header = def and parse_header(def)
+local function remove_job(id, definition, run_record)
+  local header = definition and parse_header(definition)
   if not header then
-    -- Without a definition, only the sets keyed by id can be cleaned. `aside` is the secondary index of waiting jobs.
-    for _, set in ipairs({ aside, deadlines, leases }) do
+    -- Without a definition, only the sets whose members are plain ids can be cleaned.
+    for _, set in ipairs({ Key.waiting_index, Key.deadlines, Key.leases }) do
       redis.call('ZREM', set, id)
     end
-  elseif not (run_text and string.find(run_text, '^[CKD]')) then
-    -- The job is not completed (C), cancelled (K) or dead-lettered (D), so it is still waiting.
-    unplace(id, header, run_text and parse_run(run_text))
+  elseif not (run_record and RunRecord.is_finished(run_record)) then
+    remove_waiting(id, header, run_record and parse_run(run_record))
   end
   remove_finished({ id })
 end

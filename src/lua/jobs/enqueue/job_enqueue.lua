@@ -1,34 +1,34 @@
---! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency parked key_order feed wake?
---! deduplication_keys: run retrying dedupe throttles
---! args: ...3
---! returns: one letter per job (q queued, s scheduled, f follow-up, e id exists, d idempotency or deduplication key
---!   exists, r rate limited); the owners of the existing keys; flags (w a job can start sooner than before, n first
---!   jobs of the queue); ms until rate-limited jobs may be retried; with deduplication, the states of the owners
--- Enqueues jobs. Each has three arguments: id, spec (see enqueue_spec.lua) and definition. If the wake key is given, it
--- also wakes a worker.
---@include lib/now
---@include lib/batch
---@include lib/permissions
---@include jobs/enqueue/enqueue_spec
---@include limits/enqueue_rate_limiter
---@include jobs/enqueue/wake_worker
+-- Enqueues a batch of jobs. It checks all jobs first, then collects their writes, and sends one command per key. If the
+-- wake key is given, it also wakes a worker.
+--
+--! keys: meta definitions fifo ready scheduled waiting_index deadlines idempotency_owners idempotency_keys
+--!   concurrency_keys parked key_order feed wake?
+--! deduplication_keys: runs retrying dedupe throttles
+--! args per job:
+--!   id
+--!   spec        its priority, timing and keys (see enqueue_spec.lua)
+--!   definition  its `Definition`, without the header
+--! returns:
+--!   codes           an `EnqueueCode` per job
+--!   owner_ids       the existing job for each DEDUPLICATED code
+--!   flags           any number of `EnqueueFlag`
+--!   retry_after_ms  when rate-limited jobs may be sent again
+--!   owner_states    a `StateCode` per owner, in the deduplication variant only
+--@include lib/now lib/batch lib/permissions jobs/enqueue/enqueue_spec jobs/enqueue/wake_worker
 --@if deduplication
---@include lib/never
---@include streams/feed_moves
---@include limits/parked_member
---@include deduplication/unique_rules
+--@include streams/feed_moves limits/parked_member deduplication/unique_rules
 --@end
 
--- Returns the parsed specs by position (nil for a plain job that is appended to `fifo`), the current owners of their
--- idempotency keys, and whether any job has a concurrency key. An invalid spec or a Redis key of the wrong type fails
--- the call before any write.
+-- Returns the parsed specs by position (nil for a plain job that is appended to `Key.fifo`), the current owners of
+-- their idempotency keys, and whether any job has a concurrency key. An invalid spec or a Redis key of the wrong type
+-- fails the call before any write.
 local function read_specs(count, can_append)
   local specs, idempotency_owners, has_concurrency_key = {}, {}, false
   for index = 1, count do
-    local spec = ARGV[index * 3 - 1]
+    local spec = EnqueueArgs.spec(ARGV, index)
 --@if deduplication
-    spec = Keys.split_rule(spec, index)
-    local has_rule = Keys.rules[index]
+    spec = dedupe_keys.split_rule(spec, index)
+    local has_rule = dedupe_keys.rules[index]
 --@else
     local has_rule = false
 --@end
@@ -43,11 +43,11 @@ local function read_specs(count, can_append)
     end
   end
   if next(specs) then
-    for _, set in ipairs({ ready, scheduled, aside, deadlines }) do
-      redis.call('ZCARD', set)
+    for _, set in ipairs({ Key.ready, Key.scheduled, Key.waiting_index, Key.deadlines }) do
+      AssertType.sorted_set(set)
     end
-    redis.call('HLEN', keyed)
-    redis.call('HLEN', concurrency)
+    AssertType.hash(Key.idempotency_keys)
+    AssertType.hash(Key.concurrency_keys)
   end
   return specs, idempotency_owners, has_concurrency_key
 end
@@ -63,73 +63,83 @@ local function sequence_digits(job_sequence)
   return tens_text, UNITS[unit + 1]
 end
 
--- `fifo` is sorted by time, so jobs cannot be appended to it after the server's clock went backwards.
+-- `Key.fifo` is sorted by time, so jobs cannot be appended to it after the server's clock went backwards.
 -- `ARGV` is copied because a local is faster to read than a global.
-local ARGV, fifo_last_time = ARGV, string.sub(redis.call('LINDEX', fifo, -1) or '', 1, 13)
+local ARGV, fifo_last_time = ARGV, Entry.run_at(redis.call('LINDEX', Key.fifo, -1) or '')
 local can_append, ids, is_created = now_text >= fifo_last_time, {}, {}
-for index = 1, #ARGV / 3 do
-  ids[index] = ARGV[index * 3 - 2]
+for index = 1, #ARGV / ArgCount.NEW_JOB do
+  ids[index] = EnqueueArgs.id(ARGV, index)
 end
-local existing_defs = read('HMGET', defs, ids)
+local existing_definitions = batch_read('HMGET', Key.definitions, ids)
 local specs, idempotency_owners, has_concurrency_key = read_specs(#ids, can_append)
-local is_fair = has_concurrency_key and redis.call('HEXISTS', meta, 'fair') == 1
+local is_fair = has_concurrency_key and redis.call('HEXISTS', Key.meta, Meta.FAIR_SINCE) == 1
 if is_fair then
-  for _, set in ipairs({ parked, key_order }) do
-    redis.call('ZCARD', set)
+  for _, set in ipairs({ Key.parked, Key.key_order }) do
+    AssertType.sorted_set(set)
   end
 end
 --@if deduplication
-Keys.load(#ids)
+dedupe_keys.load(#ids)
 -- If all jobs are plain or unique, and all owners are queued, the call skips the checks and closures of debounce_rules.
-local Debounce = nil
-if next(specs) or #Keys.with_follow_up > 0 or Keys.has_claimed_owner or redis.call('EXISTS', scheduled) == 1 then
+local debounce = nil
+if
+  next(specs)
+  or #dedupe_keys.with_follow_up > 0
+  or dedupe_keys.has_claimed_owner
+  or redis.call('EXISTS', Key.scheduled) == 1
+then
 --@include deduplication/debounce_rules
 end
-check_permissions(meta, { 'HDEL', unpack(ENQUEUE_COMMANDS) })
+check_permissions(Key.meta, { 'HDEL', unpack(ENQUEUE_COMMANDS) })
 --@else
 -- Plain jobs need only the first two commands, RPUSH and HSET.
-check_permissions(meta, ENQUEUE_COMMANDS, next(specs) and 3 or 2)
+check_permissions(Key.meta, ENQUEUE_COMMANDS, next(specs) and 3 or 2)
 --@end
---@include jobs/enqueue/allocate_sequences
+
+-- The first write. This defines `sequence`, `rate_limiter` and `record_enqueued`.
+--@include jobs/enqueue/admit_jobs
 --@if deduplication
-if Debounce then Debounce.repair() end
+if debounce then debounce.repair() end
 --@end
-local letters, owner_ids, earliest_run_at = {}, {}, nil
+
+local codes, owner_ids, earliest_run_at = {}, {}, nil
 -- The arguments of the writes at the end, named after their keys.
-local def_fields, idempotency_fields, keyed_fields, concurrency_fields = {}, {}, {}, {}
-local fifo_entries, ready_members, scheduled_members, aside_members, deadline_members = {}, {}, {}, {}, {}
+local definition_fields, owner_fields, idempotency_fields, concurrency_fields = {}, {}, {}, {}
+local fifo_entries, ready_members, scheduled_members, index_members, deadline_members = {}, {}, {}, {}, {}
 for index = 1, #ids do
-  local id, spec, definition, tens, unit = ids[index], specs[index], ARGV[index * 3], sequence_digits(sequence + index)
+  local id = ids[index]
+  local spec = specs[index]
+  local definition = EnqueueArgs.definition(ARGV, index)
+  local tens, unit = sequence_digits(sequence + index)
 --@if deduplication
-  local field, rule = Keys.fields[index], Keys.rules[index]
-  local holder, is_debounced = Keys.newest[field], rule and rule.is_debounce
-  if holder and is_debounced and not (existing_defs[index] or is_created[id]) then
-    holder = Debounce.merge_into_holder(id, spec, definition, field, rule)
+  local field, rule = dedupe_keys.fields[index], dedupe_keys.rules[index]
+  local holder, is_debounced = dedupe_keys.newest[field], rule and rule.is_debounce
+  if holder and is_debounced and not (existing_definitions[index] or is_created[id]) then
+    holder = debounce.merge_into_holder(id, spec, definition, field, rule)
   end
 --@end
   -- @guard redis-enqueue-deduplicates-id
-  if existing_defs[index] or is_created[id] then
-    letters[index] = 'e'
+  if existing_definitions[index] or is_created[id] then
+    codes[index] = EnqueueCode.ID_EXISTS
   elseif spec and idempotency_owners[spec.idempotency_key] then
-    letters[index] = 'd'
+    codes[index] = EnqueueCode.DEDUPLICATED
     owner_ids[#owner_ids + 1] = idempotency_owners[spec.idempotency_key]
 --@if deduplication
   elseif holder then
-    letters[index], owner_ids[#owner_ids + 1] = 'd', holder
+    codes[index], owner_ids[#owner_ids + 1] = EnqueueCode.DEDUPLICATED, holder
 --@end
   elseif rate_limiter and not is_admitted(rate_limiter) then
-    letters[index] = 'r'
+    codes[index] = EnqueueCode.RATE_LIMITED
 --@if deduplication
   elseif is_debounced then
-    letters[index], is_created[id] = Debounce.create(id, spec, definition, field, rule, tens .. unit), true
+    codes[index], is_created[id] = debounce.create(id, spec, definition, field, rule, tens .. unit), true
   elseif not spec then
-    if field then Keys.take(id, field, rule) end
+    if field then dedupe_keys.take(id, field, rule) end
 --@else
   elseif not spec then
 --@end
-    letters[index], is_created[id] = 'q', true
-    -- The header (see lib/job_record.lua) has priority 0, and an empty deadline and run time.
-    add(def_fields, id, now_text .. ' ' .. tens .. unit .. ' 0  \n' .. definition)
+    codes[index], is_created[id] = EnqueueCode.QUEUED, true
+    add_pair(definition_fields, id, now_text .. ' ' .. tens .. unit .. Definition.DEFAULT_HEADER_END .. definition)
     fifo_entries[#fifo_entries + 1] = now_text .. tens .. unit .. id
   else
     local priority, deadline, idempotency_key = spec.priority, spec.deadline, spec.idempotency_key
@@ -140,68 +150,114 @@ for index = 1, #ids do
     elseif spec.delay ~= '' then
       run_at = now + spec.delay
     end
-    letters[index], is_created[id] = run_at > now and 's' or 'q', true
-    local run_at_text = string.format('%.0f', run_at)
+    codes[index], is_created[id] = run_at > now and EnqueueCode.SCHEDULED or EnqueueCode.QUEUED, true
+    local run_at_text = Format.integer(run_at)
     local header = now_text .. ' ' .. job_sequence .. ' ' .. priority .. ' ' .. deadline .. ' ' .. run_at_text
-    add(def_fields, id, header .. '\n' .. definition)
+    add_pair(definition_fields, id, header .. '\n' .. definition)
     if run_at > now then
-      add(scheduled_members, run_at_text, job_sequence .. priority .. ':' .. id)
-      add(aside_members, job_sequence, id)
+      add_pair(scheduled_members, run_at_text, Delayed.member(job_sequence, priority, id))
+      add_pair(index_members, job_sequence, id)
       earliest_run_at = math.min(earliest_run_at or run_at, run_at)
     elseif priority == '0' and run_at == now and can_append then
       fifo_entries[#fifo_entries + 1] = now_text .. job_sequence .. id
     else
-      add(ready_members, -priority, string.format('%013.0f', run_at) .. job_sequence .. id)
-      add(aside_members, job_sequence, id)
+      add_pair(ready_members, -priority, Format.time(run_at) .. job_sequence .. id)
+      add_pair(index_members, job_sequence, id)
     end
-    if deadline ~= '' then add(deadline_members, deadline, id) end
+    if deadline ~= '' then add_pair(deadline_members, deadline, id) end
     if idempotency_key ~= '' then
       -- @guard redis-batch-deduplicates-key
       idempotency_owners[idempotency_key] = id
-      add(idempotency_fields, idempotency_key, id)
-      add(keyed_fields, id, idempotency_key)
+      add_pair(owner_fields, idempotency_key, id)
+      add_pair(idempotency_fields, id, idempotency_key)
     end
-    if spec.concurrency_key ~= '' then add(concurrency_fields, id, spec.concurrency_key) end
+    if spec.concurrency_key ~= '' then add_pair(concurrency_fields, id, spec.concurrency_key) end
 --@if deduplication
-    if field then Keys.take(id, field, rule) end
+    if field then dedupe_keys.take(id, field, rule) end
 --@end
   end
 end
+
 -- Whether a job can start sooner than any job could before, in which case a worker must be woken.
 local is_sooner = false
 if earliest_run_at then
-  local first_due = redis.call('ZRANGE', scheduled, 0, 0, 'WITHSCORES')[2]
+  local first_due = redis.call('ZRANGE', Key.scheduled, 0, 0, 'WITHSCORES')[2]
   is_sooner = not first_due or earliest_run_at < tonumber(first_due)
 end
 if is_fair then
---@include limits/keys/fair_enqueue
+--@include limits/keys/key_order limits/parked_member
+  -- Parks the new runnable jobs that have a concurrency key, so that a claim finds each key without reading the
+  -- backlog.
+  -- They are taken out of `fifo_entries` and `ready_members`. Jobs without a key stay there, and claims index them.
+  local key_by_id, digests, rotation_members, parked_members = {}, {}, {}, {}
+  local keyless_fifo_entries, keyless_ready_members = {}, {}
+  for index = 1, #concurrency_fields, 2 do
+    key_by_id[concurrency_fields[index]] = concurrency_fields[index + 1]
+  end
+
+  -- Returns false if the job has no concurrency key.
+  local function park(entry, rank)
+    local key = key_by_id[Entry.id(entry)]
+    if not key then return false end
+    if not digests[key] then
+      digests[key] = redis.sha1hex(key)
+      rotation_members[#rotation_members + 1] = digests[key] .. key
+    end
+    add_pair(parked_members, '0', digests[key] .. rank .. entry)
+    return true
+  end
+
+  local default_rank = priority_rank(0)
+  for _, entry in ipairs(fifo_entries) do
+    local is_parked = park(entry, default_rank)
+    if is_parked then
+      add_pair(index_members, Entry.sequence(entry), Entry.id(entry))
+    else
+      keyless_fifo_entries[#keyless_fifo_entries + 1] = entry
+    end
+  end
+  for index = 1, #ready_members, 2 do
+    local score, entry = ready_members[index], ready_members[index + 1]
+    local is_parked = park(entry, priority_rank(score))
+    if not is_parked then add_pair(keyless_ready_members, score, entry) end
+  end
+  fifo_entries, ready_members = keyless_fifo_entries, keyless_ready_members
+  if #parked_members > 0 then
+    local was_empty = redis.call('EXISTS', Key.parked) == 0
+    batch_write('ZADD', Key.parked, parked_members)
+    local new_key_count = join_rotation(rotation_members)
+    if new_key_count > 0 or was_empty then is_sooner = true end
+  end
 end
--- An existing `fifo` always has a runnable job, because it is deleted when only placeholders remain.
+-- An existing `Key.fifo` always has a runnable job, because it is deleted when only placeholders remain.
 if not is_sooner and #fifo_entries + #ready_members > 0 and fifo_last_time == '' then
-  is_sooner = redis.call('EXISTS', ready) == 0
+  is_sooner = redis.call('EXISTS', Key.ready) == 0
 end
-write('HSET', defs, def_fields)
-write('RPUSH', fifo, fifo_entries)
-write('ZADD', ready, ready_members)
-write('ZADD', scheduled, scheduled_members)
-write('ZADD', aside, aside_members)
-write('ZADD', deadlines, deadline_members)
-write('HSET', idempotency, idempotency_fields)
-write('HSET', keyed, keyed_fields)
-write('HSET', concurrency, concurrency_fields)
+
+batch_write('HSET', Key.definitions, definition_fields)
+batch_write('RPUSH', Key.fifo, fifo_entries)
+batch_write('ZADD', Key.ready, ready_members)
+batch_write('ZADD', Key.scheduled, scheduled_members)
+batch_write('ZADD', Key.waiting_index, index_members)
+batch_write('ZADD', Key.deadlines, deadline_members)
+batch_write('HSET', Key.idempotency_owners, owner_fields)
+batch_write('HSET', Key.idempotency_keys, idempotency_fields)
+batch_write('HSET', Key.concurrency_keys, concurrency_fields)
 --@if deduplication
-Keys.save()
-is_sooner = is_sooner or (Debounce and Debounce.should_wake_worker)
+dedupe_keys.save()
+is_sooner = is_sooner or (debounce and debounce.should_wake_worker)
 --@end
-if is_sooner and wake then wake_one(1) end
-if record_enqueued then record_enqueued(letters) end
-local flags = (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or '')
+
+if is_sooner and Key.wake then wake_one(1) end
+if record_enqueued then record_enqueued(codes) end
+local flags = (is_sooner and EnqueueFlag.WAKE_WORKER or '') .. (sequence == 0 and EnqueueFlag.FIRST_JOB or '')
 local retry_after_ms = nil
 if rate_limiter then retry_after_ms = close_rate_limiter(rate_limiter) end
-local reply = { table.concat(letters), owner_ids, flags, retry_after_ms }
+local reply = { table.concat(codes), owner_ids, flags, retry_after_ms }
 --@if deduplication
 -- The states of the owners save the client a second call.
-reply[4] = retry_after_ms or ''
-reply[5] = Debounce and table.concat(Debounce.state_letters(owner_ids)) or string.rep('q', #owner_ids)
+reply[ReplyIndex.RETRY_AFTER] = retry_after_ms or ''
+reply[ReplyIndex.OWNER_STATES] = debounce and table.concat(debounce.read_states(owner_ids))
+  or string.rep(StateCode.QUEUED, #owner_ids)
 --@end
 return reply

@@ -1,7 +1,10 @@
+-- Wakes a worker when the enqueue script cannot, such as on a cluster, where the wake key is in another slot.
+--
 --! keys: wake
---! args: limit
---! flags: allow-oom
+--! args:
+--!   limit  the most wake-up tokens to store
 --! returns: the number of wake-up tokens in the list
--- Wakes a worker, for cases in which the enqueue script could not do so itself.
+--! flags: allow-oom
 --@include jobs/enqueue/wake_worker
+
 return wake_one(tonumber(limit))

@@ -1,7 +1,7 @@
 -- Pushes a wake-up token for one idle worker. At most `limit` tokens are stored, because each worker wakes the next one
 -- while work remains.
 local function wake_one(limit)
-  local token_count = redis.call('LLEN', wake)
+  local token_count = redis.call('LLEN', Key.wake)
   if token_count >= limit then return token_count end
-  return redis.call('RPUSH', wake, '1')
+  return redis.call('RPUSH', Key.wake, '1')
 end

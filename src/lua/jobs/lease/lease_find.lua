@@ -1,26 +1,33 @@
---! keys: defs run leases terms stepped
---! args: owner first_rank count
+-- Finds the jobs of a claim whose reply was lost, one page of leases at a time.
+--
+--! keys: definitions runs leases retry_settings step_index
+--! args:
+--!   owner       the part of a token that identifies the claim, `:<worker>:<nonce>.`
+--!   first_rank  where the page starts in `Key.leases`
+--!   count       the size of the page
+--! returns:
+--!   now_us   the server's time
+--!   scanned  the number of leases on the page
+--!   ids      the claim's jobs. Four lists in the same order follow: definitions, run records, retry settings, and
+--!            non-nil if the job has checkpoints
 --! flags: no-writes
---! returns: now_us; the number of leases scanned; ids, definitions, runs and terms of the jobs whose token contains
---!   `owner`; per job, non-nil if it has checkpoints
--- Finds the jobs of a claim whose reply was lost, one page of leases at a time. `owner` is `:worker:nonce.`.
---@include lib/now
---@include lib/batch
-local leased_ids = redis.call('ZRANGE', leases, first_rank, first_rank + count - 1)
+--@include lib/now lib/batch
+
+local leased_ids = redis.call('ZRANGE', Key.leases, first_rank, first_rank + count - 1)
 local ids, runs, has_checkpoints = {}, {}, {}
-for index, run_text in ipairs(read('HMGET', run, leased_ids)) do
-  if run_text and string.find(run_text, owner, 1, true) then
+for index, run_record in ipairs(batch_read('HMGET', Key.runs, leased_ids)) do
+  if run_record and string.find(run_record, owner, 1, true) then
     ids[#ids + 1] = leased_ids[index]
-    runs[#runs + 1] = run_text
-    has_checkpoints[#ids] = redis.call('ZSCORE', stepped, leased_ids[index])
+    runs[#runs + 1] = run_record
+    has_checkpoints[#ids] = redis.call('ZSCORE', Key.step_index, leased_ids[index])
   end
 end
 return {
-  string.format('%.0f', now_us),
+  Format.integer(now_us),
   #leased_ids,
   ids,
-  read('HMGET', defs, ids),
+  batch_read('HMGET', Key.definitions, ids),
   runs,
-  read('HMGET', terms, ids),
+  batch_read('HMGET', Key.retry_settings, ids),
   has_checkpoints,
 }

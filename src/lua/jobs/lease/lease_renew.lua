@@ -1,27 +1,32 @@
---! keys: defs run leases
---! args: lease_ms ...2
+-- Extends the leases whose tokens are still valid.
+--
+--! keys: definitions runs leases
+--! args:
+--!   lease_ms  the new duration, counted from now
+--! args per lease:
+--!   id
+--!   token  the fencing token from the claim
+--! returns: a `RenewCode` per lease
 --! flags: allow-oom
---! returns: one letter per lease: r renewed, c renewed and cancellation requested, l lost, g gone
--- Extends the leases that are still held. The arguments are pairs of id and token.
---@include lib/now
---@include lib/batch
---@include jobs/lease/lease_token
-local ids, renewed, letters = {}, {}, {}
-local expires_at = string.format('%.0f', now + lease_ms)
+--@include lib/now lib/batch jobs/lease/lease_token
+
+local ids, renewed, codes = {}, {}, {}
+local expires_at = Format.integer(now + lease_ms)
 for arg_index = args_read + 1, #ARGV, 2 do
   ids[#ids + 1] = ARGV[arg_index]
 end
-local run_texts = read('HMGET', run, ids)
+local run_records = batch_read('HMGET', Key.runs, ids)
 for index, id in ipairs(ids) do
-  local run_text, token = run_texts[index], ARGV[args_read + index * 2]
+  local run_record, token = run_records[index], ARGV[args_read + index * 2]
   -- @guard redis-renew-checks-token
-  if run_text and holds_lease(run_text, token) then
-    -- Byte 88 is the state X: running, with a cancellation request.
-    letters[index] = string.byte(run_text, 1) == 88 and 'c' or 'r'
-    add(renewed, expires_at, id)
+  if run_record and holds_lease(run_record, token) then
+    codes[index] = string.byte(run_record, 1) == RunRecord.CANCELLING_BYTE and RenewCode.CANCEL_REQUESTED
+      or RenewCode.RENEWED
+    add_pair(renewed, expires_at, id)
   else
-    letters[index] = (run_text or redis.call('HEXISTS', defs, id) == 1) and 'l' or 'g'
+    codes[index] = (run_record or redis.call('HEXISTS', Key.definitions, id) == 1) and RenewCode.LEASE_LOST
+      or RenewCode.GONE
   end
 end
-write('ZADD', leases, renewed)
-return table.concat(letters)
+batch_write('ZADD', Key.leases, renewed)
+return table.concat(codes)

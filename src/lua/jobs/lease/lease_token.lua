@@ -1,12 +1,13 @@
--- Fencing checks on a `run` record. A token holds the lease only if it matches in full, and the job is running (R, byte
--- 82) or running with a cancellation request (X, byte 88). Byte 124 is the `|` that ends the token.
+-- Fencing checks on a `RunRecord`. They run for every ack, so they compare bytes and do not parse the record.
 local find, byte = string.find, string.byte
 
-local function has_token(run_text, token)
-  return find(run_text, token, 2, true) == 2 and byte(run_text, 2 + #token) == 124
+-- The token follows the one-letter state, and ends at the first separator. It must match in full.
+local function has_token(run_record, token)
+  return find(run_record, token, 2, true) == 2 and byte(run_record, 2 + #token) == RunRecord.SEPARATOR_BYTE
 end
 
-local function holds_lease(run_text, token)
-  local state = byte(run_text, 1)
-  return (state == 82 or state == 88) and has_token(run_text, token)
+-- A job keeps its token after the attempt ends, so the job must also still be running.
+local function holds_lease(run_record, token)
+  local state = byte(run_record, 1)
+  return (state == RunRecord.RUNNING_BYTE or state == RunRecord.CANCELLING_BYTE) and has_token(run_record, token)
 end

@@ -1,7 +1,10 @@
---! keys: logs
---! args: ...
---! flags: no-writes
---! returns: per id, its stored log or nil
 -- Reads the logs of jobs.
+--
+--! keys: logs
+--! args per job:
+--!   id
+--! returns: per job, its `Log` or nil
+--! flags: no-writes
 --@include lib/batch
-return read('HMGET', logs, ARGV)
+
+return batch_read('HMGET', Key.logs, ARGV)

@@ -1,65 +1,67 @@
---! keys: meta defs run scheduled retrying leases failures terms outputs progress history dedupe
---! args: detail ...
+-- Reads jobs with all of their records.
+--
+--! keys: meta definitions runs scheduled retrying leases failures retry_settings outputs progress history dedupe
+--! args:
+--!   detail  a `ReadDetail`
+--! args per job:
+--!   id
+--! returns: per job, nil if it does not exist, or the row at the end of this script
 --! flags: no-writes
---! returns: per id, nil or: definition, run, set (s scheduled, w retrying, q neither), due time there, lease expiry,
---!   failure, terms, output, progress, attempts, number of attempts after the first ones, 1 if the queue has
---!   dependencies, the job that it is a follow-up of
--- Reads jobs. `detail` selects the detail: 1 includes payload and output, 0 omits them, and h omits them but includes
--- the attempt history.
---@include lib/never
-local NEWEST_ATTEMPTS = 50
--- Returns the attempts in order. See jobs/ack/attempt_history.lua for the layout.
+
+-- Returns the job's attempts in order, and how many were ever written to the ring (see `History`).
 local function read_attempts(id)
-  local text, ring_count = redis.call('HGET', history, id) or '', tonumber(redis.call('HGET', history, id .. '#') or 0)
+  local text = redis.call('HGET', Key.history, id) or ''
+  local ring_count = tonumber(redis.call('HGET', Key.history, id .. History.RING_SUFFIX) or 0)
   local fields = {}
-  for attempt = math.max(0, ring_count - NEWEST_ATTEMPTS), ring_count - 1 do
-    fields[#fields + 1] = id .. '#' .. attempt % NEWEST_ATTEMPTS
+  for attempt = math.max(0, ring_count - History.RING_SIZE), ring_count - 1 do
+    fields[#fields + 1] = id .. History.RING_SUFFIX .. attempt % History.RING_SIZE
   end
-  if #fields > 0 then text = text .. table.concat(redis.call('HMGET', history, unpack(fields))) end
+  if #fields > 0 then text = text .. table.concat(redis.call('HMGET', Key.history, unpack(fields))) end
   return text, ring_count
 end
+
 -- Returns the owner of the key for which a waiting job is the follow-up. See deduplication/key_holders.lua.
 local function deduplication_key_owner(id)
-  local field = redis.call('HGET', dedupe, id)
-  local owner = field and string.match(redis.call('HGET', dedupe, field) or '', '^%S+')
+  local field = redis.call('HGET', Key.dedupe, id)
+  local owner = field and Holders.owner(redis.call('HGET', Key.dedupe, field) or '')
   return owner ~= id and owner or false
 end
-local reply, has_dependencies = {}, detail == '1' and redis.call('HEXISTS', meta, 'linked')
+
+local reply = {}
+local has_dependencies = detail == ReadDetail.VALUES and redis.call('HEXISTS', Key.meta, Meta.HAS_DEPENDENCIES)
 for arg_index = args_read + 1, #ARGV do
   local id = ARGV[arg_index]
-  local def = redis.call('HGET', defs, id)
-  if def then
-    -- The definition starts with `<created 13> <sequence 14> <priority>`.
-    local sequence, priority = string.sub(def, 15, 28), string.match(def, '^(%-?%d+) ', 30) or ''
-    local member = sequence .. priority .. ':' .. id
-    local scheduled_at = redis.call('ZSCORE', scheduled, member)
-    local retry_at = not scheduled_at and redis.call('ZSCORE', retrying, member)
-    local set_letter = 'q'
+  local definition = redis.call('HGET', Key.definitions, id)
+  if definition then
+    local sequence, priority = Definition.sequence(definition), Definition.priority_at_offset(definition) or ''
+    local member = Delayed.member(sequence, priority, id)
+    local scheduled_at = redis.call('ZSCORE', Key.scheduled, member)
+    local retry_at = not scheduled_at and redis.call('ZSCORE', Key.retrying, member)
+    local waiting_state = StateCode.QUEUED
     if scheduled_at then
-      set_letter = 's'
+      waiting_state = StateCode.SCHEDULED
     elseif retry_at then
-      set_letter = 'w'
+      waiting_state = StateCode.RETRYING
     end
-    -- The payload follows the first three lines of the definition.
-    if detail ~= '1' then def = string.match(def, '^[^\n]*\n[^\n]*\n[^\n]*\n') end
+    if detail ~= ReadDetail.VALUES then definition = Definition.without_payload(definition) end
     local attempts, ring_count = '', 0
-    if detail == 'h' then
+    if detail == ReadDetail.HISTORY then
       attempts, ring_count = read_attempts(id)
     end
     reply[#reply + 1] = {
-      def,
-      redis.call('HGET', run, id),
-      set_letter,
-      scheduled_at or retry_at or '',
-      redis.call('ZSCORE', leases, id),
-      redis.call('HGET', failures, id),
-      redis.call('HGET', terms, id),
-      detail == '1' and redis.call('HGET', outputs, id),
-      redis.call('HGET', progress, id),
+      definition,
+      redis.call('HGET', Key.runs, id),
+      waiting_state, -- a `StateCode`, which applies unless the job is running or finished
+      scheduled_at or retry_at or '', -- the due time
+      redis.call('ZSCORE', Key.leases, id), -- the lease expiry
+      redis.call('HGET', Key.failures, id),
+      redis.call('HGET', Key.retry_settings, id),
+      detail == ReadDetail.VALUES and redis.call('HGET', Key.outputs, id),
+      redis.call('HGET', Key.progress, id),
       attempts,
       ring_count,
-      has_dependencies,
-      scheduled_at == NEVER and deduplication_key_owner(id),
+      has_dependencies, -- 1 if the queue has dependencies
+      scheduled_at == Time.NEVER and deduplication_key_owner(id),
     }
   else
     reply[#reply + 1] = false

@@ -1,7 +1,10 @@
---! keys: defs run scheduled retrying aside
---! args: ...
---! flags: no-writes
---! returns: one letter per id, as in state_letters.lua
 -- Reads only the states of jobs. Clients that wait for results poll this script.
---@include jobs/read/state_letters
-return table.concat(state_letters(ARGV))
+--
+--! keys: definitions runs scheduled retrying waiting_index
+--! args per job:
+--!   id
+--! returns: a `StateCode` per job
+--! flags: no-writes
+--@include jobs/read/read_states
+
+return table.concat(read_states(ARGV))

@@ -1,7 +1,8 @@
---@include lib/batch
 -- Lists a queue's jobs before a given sequence, newest first, as a flat list of ids and sequences.
 -- If the script's `order` is 'oldest', all sequences and creation times are mirrored, in arguments and in replies. The
 -- oldest job then looks like the newest, so the callers need no second code path.
+--@include lib/batch
+
 local RUNNING_MAX = 10000
 local is_mirrored = order == 'oldest'
 
@@ -19,7 +20,7 @@ local function mirror_index(index)
 end
 
 local function fifo_sequence(entry)
-  return mirror_sequence(tonumber(string.sub(entry, 14, 27)) or 0)
+  return mirror_sequence(tonumber(Entry.sequence(entry)) or 0)
 end
 
 local function flatten_newest_first(jobs)
@@ -28,25 +29,23 @@ local function flatten_newest_first(jobs)
   end)
   local rows = {}
   for _, job in ipairs(jobs) do
-    add(rows, job.id, job.sequence)
+    add_pair(rows, job.id, job.sequence)
   end
   return rows
 end
 
 -- Leases are not ordered by sequence. There are only as many as workers have slots, so all are read, up to a bound.
-local function running_before(leases, run, before)
+local function running_before(leases, runs, before)
   local ids, jobs = redis.call('ZRANGE', leases, -RUNNING_MAX, -1), {}
-  for index, run_text in ipairs(read('HMGET', run, ids)) do
-    -- The sequence precedes the three times at the end of an unfinished job's `run` record.
-    local sequence = tonumber(run_text and string.match(run_text, '|(%d+)|%d*,%d+,%-?%d+$') or nil)
+  for index, run_record in ipairs(batch_read('HMGET', runs, ids)) do
+    local sequence = tonumber(run_record and RunRecord.sequence_if_unfinished(run_record) or nil)
     sequence = sequence and mirror_sequence(sequence)
     if sequence and sequence < before then jobs[#jobs + 1] = { id = ids[index], sequence = sequence } end
   end
   return flatten_newest_first(jobs)
 end
 
--- `fifo` is ordered by sequence. An entry is `<run_at 13><sequence 14><id>`, or without an id the placeholder of a
--- removed job.
+-- `Key.fifo` is ordered by sequence. This finds `before` by bisection, then reads backwards in pages.
 local function fifo_before(fifo, before, limit)
   local low, high, rows = 0, redis.call('LLEN', fifo), {}
   while low < high do
@@ -63,7 +62,7 @@ local function fifo_before(fifo, before, limit)
     local entries = redis.call('LRANGE', fifo, math.min(first, last), math.max(first, last))
     for index = 1, #entries do
       local entry = entries[is_mirrored and index or #entries + 1 - index]
-      if #entry > 27 and #rows < limit * 2 then add(rows, string.sub(entry, 28), fifo_sequence(entry)) end
+      if Entry.has_job(entry) and #rows < limit * 2 then add_pair(rows, Entry.id(entry), fifo_sequence(entry)) end
     end
     high = from
   end

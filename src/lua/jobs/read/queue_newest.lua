@@ -1,13 +1,18 @@
---! keys: ...8
---! args: sources order ...
+-- Finds the newest job before a given time in many queues on one server, so that a listing can skip most queues.
+--
+--! keys per queue: definitions runs fifo waiting_index leases completed cancelled dlq
+--! args:
+--!   sources  the keys to search, each as a `Source`
+--!   order    `newest`, or `oldest` to mirror all sequences and times (see newest_first.lua)
+--! args per queue:
+--!   created_before
+--! returns: per queue, the sequence and creation time of that job, or 0 and 0
 --! flags: no-writes
---! returns: per queue, the sequence and creation time of its newest job created before the given time, or 0 and 0
--- Checks many queues on one server in one call. Each queue has eight keys: defs, run, fifo, aside, leases, completed,
--- cancelled, dlq. `sources` and `order` are the same as in job_list.
 --@include jobs/read/newest_first
--- A definition and a `fifo` entry both start with the 13-digit creation time. In an entry, the sequence follows.
+
+-- Returns the creation time from a definition or from an entry of `Key.fifo`, which both start with it.
 local function time_in(text)
-  local time = tonumber(string.sub(text, 1, 13))
+  local time = tonumber(Definition.created(text))
   return time and mirror_time(time) or 0
 end
 
@@ -34,13 +39,14 @@ local function search_newest(count, created_before, time_of)
   return low
 end
 
-local function newest_in_set(set, defs, created_before)
+-- Each `newest_` function returns a sequence and a creation time, or 0 and 0.
+local function newest_in_set(set, definitions, created_before)
   local rank = search_newest(redis.call('ZCARD', set), created_before, function(index)
-    return created_at(defs, redis.call('ZRANGE', set, mirror_index(index), mirror_index(index))[1])
+    return created_at(definitions, redis.call('ZRANGE', set, mirror_index(index), mirror_index(index))[1])
   end)
   if rank < 0 then return 0, 0 end
   local member_and_score = redis.call('ZRANGE', set, mirror_index(rank), mirror_index(rank), 'WITHSCORES')
-  return mirror_sequence(tonumber(member_and_score[2])), created_at(defs, member_and_score[1])
+  return mirror_sequence(tonumber(member_and_score[2])), created_at(definitions, member_and_score[1])
 end
 
 local function newest_in_fifo(fifo, created_before)
@@ -54,10 +60,10 @@ local function newest_in_fifo(fifo, created_before)
   return fifo_sequence(entry(position)), time_in(entry(position))
 end
 
-local function newest_running(leases, defs, run, created_before)
-  local rows = redis.call('EXISTS', leases) == 1 and running_before(leases, run, math.huge) or {}
+local function newest_running(leases, definitions, runs, created_before)
+  local rows = redis.call('EXISTS', leases) == 1 and running_before(leases, runs, math.huge) or {}
   for index = 1, #rows, 2 do
-    local created = created_at(defs, rows[index])
+    local created = created_at(definitions, rows[index])
     if created < created_before then return rows[index + 1], created end
   end
   return 0, 0
@@ -65,22 +71,29 @@ end
 
 local reply = {}
 for queue_index = 1, #KEYS / 8 do
-  local defs, run, fifo, aside, leases, completed, cancelled, dlq = unpack(KEYS, queue_index * 8 - 7, queue_index * 8)
-  local sets = { a = aside, c = completed, k = cancelled, d = dlq }
-  local created_before, newest_sequence, newest_created = tonumber(ARGV[args_read + queue_index]), 0, 0
-  for letter in string.gmatch(sources, '.') do
+  local definitions, runs, fifo, waiting_index, leases, completed, cancelled, dlq =
+    unpack(KEYS, queue_index * 8 - 7, queue_index * 8)
+  local sets = {
+    [Source.WAITING_INDEX] = waiting_index,
+    [Source.COMPLETED] = completed,
+    [Source.CANCELLED] = cancelled,
+    [Source.DLQ] = dlq,
+  }
+  local created_before = tonumber(ARGV[args_read + queue_index])
+  local newest_sequence, newest_created = 0, 0
+  for source in string.gmatch(sources, '.') do
     local sequence, created = 0, 0
-    if letter == 'f' then
+    if source == Source.FIFO then
       sequence, created = newest_in_fifo(fifo, created_before)
-    elseif letter == 'l' then
-      sequence, created = newest_running(leases, defs, run, created_before)
+    elseif source == Source.LEASES then
+      sequence, created = newest_running(leases, definitions, runs, created_before)
     else
-      sequence, created = newest_in_set(sets[letter], defs, created_before)
+      sequence, created = newest_in_set(sets[source], definitions, created_before)
     end
     if sequence > newest_sequence then
       newest_sequence, newest_created = sequence, created
     end
   end
-  add(reply, newest_sequence, newest_created)
+  add_pair(reply, newest_sequence, newest_created)
 end
 return reply

@@ -1,22 +1,24 @@
---! keys: ...11
---! args:
+-- Counts the jobs of many queues on one server. Counts are the sizes of the sets, so they cannot drift.
+--
+--! keys per queue: meta fifo ready scheduled retrying leases completed cancelled dlq parked blocked_children
+--! returns: one flat list, with these values per queue
+--!   paused   1 or 0
+--!   orphans  the entries that were dropped because their job did not exist
+--!   counts   seven values: queued, scheduled, retrying, running, completed, cancelled and dead
+--!   oldest   the run time of the oldest runnable job, or empty
+--!   now      the server's time
+--!   blocked  the scheduled jobs that wait for parents or for their deduplication key
+--!   due      two values: the scheduled jobs and the retries that are due
 --! flags: no-writes
---! returns: per queue: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, run time of
---!   the oldest runnable job or empty, now, scheduled jobs that wait for parents or for their key, due scheduled jobs,
---!   due retry_wait jobs
--- Counts the jobs of many queues on one server. Counts are the sizes of the sets, so they cannot drift. Each queue has
--- eleven keys: meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits.
---@include lib/now
---@include lib/count_due
---@include limits/pause_end
+--@include lib/now lib/count_due limits/pause_end
+
 local PRIORITIES_MAX, PARKED_GROUPS_MAX = 100, 500
 
--- An entry is `<run_at 13><sequence 14><id>`. A removed job leaves a placeholder, which has no id.
 local function oldest_in_fifo(key)
   -- The first entry is almost always a job, and not the placeholder of a cancelled one.
   for _, last_index in ipairs({ 0, 999 }) do
     for _, entry in ipairs(redis.call('LRANGE', key, 0, last_index)) do
-      if #entry > 27 then return string.sub(entry, 1, 13) end
+      if Entry.has_job(entry) then return Entry.run_at(entry) end
     end
   end
 end
@@ -30,32 +32,31 @@ local function oldest_in_ready(set, oldest)
   local first = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')
   for _ = 1, PRIORITIES_MAX do
     if not first[1] then break end
-    oldest = earlier(oldest, string.sub(first[1], 1, 13))
+    oldest = earlier(oldest, Entry.run_at(first[1]))
     first = redis.call('ZRANGEBYSCORE', set, '(' .. first[2], '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
   end
   return oldest
 end
 
--- The same holds for each key and priority in `parked`. With more groups than are read, the result is a sample.
--- A member is a prefix of 50 characters that identifies the group, followed by an entry.
+-- The same holds for each key and priority in `Key.parked`. With more groups than are read, the result is a sample.
 local function oldest_in_parked(set, oldest)
   local from = '-'
   for _ = 1, PARKED_GROUPS_MAX do
     local member = redis.call('ZRANGEBYLEX', set, from, '+', 'LIMIT', 0, 1)[1]
     if not member then break end
-    oldest = earlier(oldest, string.sub(member, 51, 63))
-    -- `:` sorts after every digit, so this skips the rest of the group.
-    from = '(' .. string.sub(member, 1, 50) .. ':'
+    oldest = earlier(oldest, Parked.run_at(member))
+    -- Skip the other jobs with this key and priority.
+    from = '(' .. Parked.digest_and_rank(member) .. SortsAfter.DIGITS
   end
   return oldest
 end
 
 local counts = {}
 for first_key = 1, #KEYS, 11 do
-  local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits =
+  local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, blocked_children =
     unpack(KEYS, first_key, first_key + 10)
   local pause, placeholders, orphans, follow_ups =
-    unpack(redis.call('HMGET', meta, 'paused', 'removed', 'orphans', 'follow_ups'))
+    unpack(redis.call('HMGET', meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.FOLLOW_UP_COUNT))
   local parked_count = redis.call('ZCARD', parked)
   local oldest = oldest_in_ready(ready, oldest_in_fifo(fifo))
   if parked_count > 0 then oldest = oldest_in_parked(parked, oldest) end
@@ -64,9 +65,10 @@ for first_key = 1, #KEYS, 11 do
     local first_due_at = tonumber(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2])
     if first_due_at and first_due_at <= now then
       due_counts[set] = count_due(set, now)
-      oldest = earlier(oldest, string.format('%013.0f', first_due_at))
+      oldest = earlier(oldest, Format.time(first_due_at))
     end
   end
+
   counts[#counts + 1] = is_pause_active(pause) and 1 or 0
   counts[#counts + 1] = tonumber(orphans or 0) or 0
   local fifo_count = redis.call('LLEN', fifo) - (tonumber(placeholders or 0) or 0)
@@ -76,7 +78,7 @@ for first_key = 1, #KEYS, 11 do
   end
   counts[#counts + 1] = oldest or ''
   counts[#counts + 1] = now_text
-  counts[#counts + 1] = redis.call('HLEN', waits) + (tonumber(follow_ups or 0) or 0)
+  counts[#counts + 1] = redis.call('HLEN', blocked_children) + (tonumber(follow_ups or 0) or 0)
   counts[#counts + 1] = due_counts[scheduled] or 0
   counts[#counts + 1] = due_counts[retrying] or 0
 end

@@ -1,8 +1,7 @@
+-- Picks jobs in weighted round robin over the concurrency keys. A key whose turn has ended goes to the end of the
+-- rotation (key_order.lua). If the claim is full in the middle of a turn, the key stays in front and remembers how many
+-- jobs it has started. A tenant is the state of one key, and `pick` collects the chosen jobs.
 --@include limits/keys/key_pick
--- The rotation is the order in which concurrency keys take turns (key_order.lua). key_pick.lua defines pick and tenant.
---
--- Picks jobs in weighted round robin. A key whose turn has ended goes to the end of the rotation. If the claim is full
--- in the middle of a turn, the key stays in front and remembers how many jobs it has started.
 
 -- A turn also ends after this many jobs that the claim does not handle, so that they cannot delay other keys.
 local UNHANDLED_PER_TURN = 20
@@ -32,28 +31,33 @@ end
 -- the key's state, which would double the cost of a claim that takes one job from each of many keys. Returns whether
 -- the key has more jobs.
 local function serve_plain_turn(pick, digest)
-  local members = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', '0', '2')
+  local members =
+    redis.call('ZRANGEBYLEX', Key.parked, '[' .. digest, '(' .. digest .. SortsAfter.DIGITS, 'LIMIT', '0', '2')
   local member, count = members[1], pick.count + 1
   if not member then return false end
   pick.unparked_members[#pick.unparked_members + 1] = member
   -- `lease_jobs` reads only the run time and sequence of an entry.
   pick.count, pick.may_have_run[count] = count, true
-  pick.entries[count], pick.ids[count] = string.sub(member, 51, 77), string.sub(member, 78)
+  pick.entries[count], pick.ids[count] = Parked.entry_without_id(member), Parked.id(member)
   return members[2]
 end
 
 -- Reads up to `max_keys` keys. Returns a function that writes the new order of the keys.
 local function pick_fair(policy, pick, max_keys)
-  local members, names = redis.call('ZRANGEBYSCORE', key_order, '0', BELOW_BLOCKED, 'LIMIT', 0, max_keys), {}
+  local members = redis.call('ZRANGEBYSCORE', Key.key_order, '0', KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, max_keys)
+  local key_names = {}
   for index = 1, #members do
-    names[index] = string.sub(members[index], 41)
+    key_names[index] = KeyMember.key(members[index])
   end
-  local get_tenant, records = load_keys(policy, names)
-  local visited, reordered_members, drained_members, round, turn = {}, {}, {}, names, last_turn()
-  local rounds = math.ceil(pick.max_jobs / math.max(1, #names))
+  local get_tenant, records = load_keys(policy, key_names)
+  local visited, reordered_members, drained_members = {}, {}, {}
+  local round, turn = key_names, last_turn()
+  local rounds = math.ceil(pick.max_jobs / math.max(1, #key_names))
   -- Keys that were not read have their turn before any key has a second one.
   local is_single_round = #members >= max_keys
   local has_plain_turns = is_single_round and not (types or policy.per_key or policy.rate)
+
+  -- Each round gives one turn to every key that still has jobs.
   while #round > 0 and pick.count < pick.max_jobs and not pick.is_truncated do
     local next_round = {}
     for index = 1, #round do
@@ -61,18 +65,18 @@ local function pick_fair(policy, pick, max_keys)
       if not has_plain_turns or records[round[index]] then
         local tenant = get_tenant(round[index])
         -- In the first round, `round` and `members` have the same order.
-        if round == names then
+        if round == key_names then
           visited[#visited + 1] = tenant
-          tenant.member, tenant.digest = members[index], string.sub(members[index], 1, 40)
+          tenant.member, tenant.digest = members[index], KeyMember.digest(members[index])
         end
         if can_start(tenant) and serve_turn(pick, tenant, rounds) then
           turn = turn + 1
           tenant.turn = turn
           if peek(tenant, 2) then next_round[#next_round + 1] = tenant.key end
         end
-      elseif serve_plain_turn(pick, string.sub(members[index], 1, 40)) then
+      elseif serve_plain_turn(pick, KeyMember.digest(members[index])) then
         turn = turn + 1
-        add(reordered_members, turn, members[index])
+        add_pair(reordered_members, turn, members[index])
       else
         drained_members[#drained_members + 1] = members[index]
       end
@@ -80,18 +84,19 @@ local function pick_fair(policy, pick, max_keys)
     if is_single_round and pick.count < pick.max_jobs then pick.is_truncated = true end
     round = next_round
   end
+
   return function()
     for _, tenant in ipairs(visited) do
-      local blocked_at = (tenant.rate or tenant.paused_until) and blocked_until(tenant)
+      local unblocks_at = (tenant.rate or tenant.paused_until) and blocked_until(tenant)
       if tenant.is_drained and not tenant.members[tenant.next_index] then
         drained_members[#drained_members + 1] = tenant.member
-      elseif blocked_at then
-        add(reordered_members, time_score(policy, blocked_at), tenant.member)
+      elseif unblocks_at then
+        add_pair(reordered_members, time_score(policy, unblocks_at), tenant.member)
       elseif tenant.turn then
-        add(reordered_members, tenant.turn, tenant.member)
+        add_pair(reordered_members, tenant.turn, tenant.member)
       end
     end
-    write('ZADD', key_order, reordered_members)
-    write('ZREM', key_order, drained_members)
+    batch_write('ZADD', Key.key_order, reordered_members)
+    batch_write('ZREM', Key.key_order, drained_members)
   end
 end

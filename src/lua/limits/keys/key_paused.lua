@@ -1,20 +1,24 @@
+-- Finds the paused concurrency keys on one page of the keys that have an override or a pause.
+--
 --! keys: meta key_state key_settings
---! args: limit cursor
+--! args:
+--!   limit   the size of the page
+--!   cursor  the short digest after which the page starts, or empty
+--! returns:
+--!   next_cursor  empty on the last page
+--!   paused_keys
 --! flags: no-writes
---! returns: the next cursor or empty; the paused keys
--- Checks up to `limit` concurrency keys with an override or a pause, in the order of key_list.lua.
---@include lib/now
---@include lib/batch
---@include limits/keys/key_state
+--@include lib/now lib/batch limits/keys/key_state
+
 limit = tonumber(limit)
-local range_start = cursor == '' and '-' or '(' .. cursor .. 'g'
-local members = redis.call('ZRANGEBYLEX', key_settings, range_start, '+', 'LIMIT', 0, limit + 1)
-local names, paused_keys = {}, {}
+local range_start = cursor == '' and '-' or '(' .. cursor .. SortsAfter.HEX
+local members = redis.call('ZRANGEBYLEX', Key.key_settings, range_start, '+', 'LIMIT', 0, limit + 1)
+local key_names, paused_keys = {}, {}
 for index = 1, math.min(#members, limit) do
-  names[index] = string.sub(members[index], 41)
+  key_names[index] = KeyMember.key(members[index])
 end
-local get_tenant = load_keys(read_key_policy(), names)
-for _, key in ipairs(names) do
+local get_tenant = load_keys(read_key_policy(), key_names)
+for _, key in ipairs(key_names) do
   if get_tenant(key).paused_until then paused_keys[#paused_keys + 1] = key end
 end
-return { #members > limit and string.sub(members[limit], 1, 20) or '', paused_keys }
+return { #members > limit and Digest.short(members[limit]) or '', paused_keys }

@@ -1,9 +1,9 @@
---@include limits/keys/key_index
 -- Shared code of fair_pick.lua and ordered_pick.lua. Picking only reads, so a claim can pick again with other bounds.
---
--- A tenant is the state of one concurrency key (key_state.lua). parked_member.lua describes the members of `parked`.
--- A pick has `max_jobs`, the chosen jobs (`entries`, `ids`, `may_have_run`), their `unparked_members`,
--- the jobs of types that the claim does not cover (`unhandled`), and `is_truncated` if it stopped at a bound.
+-- A tenant is the state of one concurrency key (key_state.lua). A pick collects the chosen jobs (keyed_claim.lua).
+-- `types` is the set of job types that the claim covers, or nil for all. keyed_claim.lua sets SCAN_MAX.
+--@include limits/keys/key_index
+
+-- The number of running jobs per key. It is counted on first use.
 local running_by_key = nil
 
 -- Jobs that this call completed still have their leases, and are not counted.
@@ -12,13 +12,14 @@ local function count_running()
   for _, id in ipairs(completed_leases) do
     is_completed[id] = true
   end
-  local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
-  for index, key in ipairs(read('HMGET', concurrency, ids)) do
+  local ids = redis.call('ZRANGE', Key.leases, 0, redis.call('ZCARD', Key.leases))
+  for index, key in ipairs(batch_read('HMGET', Key.concurrency_keys, ids)) do
     if key and not is_completed[ids[index]] then counts[key] = (counts[key] or 0) + 1 end
   end
   return counts
 end
 
+-- Returns whether the key has reached its concurrency limit, including the jobs that this claim has taken.
 local function is_full(tenant)
   if not tenant.max then return false end
   running_by_key = running_by_key or count_running()
@@ -39,36 +40,40 @@ local function peek(tenant, count)
   local range_start = members and '(' .. members[#members] or '[' .. tenant.digest
   -- Passing the most common count as a string saves Redis from formatting a float.
   local limit_argument = count == 2 and '2' or count
-  members = redis.call('ZRANGEBYLEX', parked, range_start, '(' .. tenant.digest .. ':', 'LIMIT', '0', limit_argument)
+  members = redis.call(
+    'ZRANGEBYLEX', Key.parked, range_start, '(' .. tenant.digest .. SortsAfter.DIGITS, 'LIMIT', '0', limit_argument
+  )
   tenant.members, tenant.next_index, tenant.is_drained = members, 1, #members < count
   return members[1]
 end
 
 -- Returns whether the claim covers the type of a job. If not, notes that the job must be parked under its type.
 local function is_handled(pick, tenant, order)
-  local def = redis.call('HGET', defs, string.sub(order, 38))
-  local job_type = def and parse_job_type(def)
-  pick.bytes = pick.bytes + (def and #def or 0)
+  local definition = redis.call('HGET', Key.definitions, Order.id(order))
+  local job_type = definition and parse_job_type(definition)
+  pick.bytes = pick.bytes + (definition and #definition or 0)
   local is_covered = not job_type or types[job_type]
   if not is_covered then pick.unhandled[#pick.unhandled + 1] = { order = order, key = tenant.key, type = job_type } end
   if pick.bytes >= BYTES_MAX or #pick.unhandled >= SCAN_MAX then pick.is_truncated = true end
   return is_covered
 end
 
+-- Adds a job to the pick, and charges it to its key's limits.
 local function take(pick, tenant, entry, may_have_run)
   local position = pick.count + 1
   pick.count, pick.may_have_run[position] = position, may_have_run
-  pick.entries[position], pick.ids[position] = entry, string.sub(entry, 28)
+  pick.entries[position], pick.ids[position] = entry, Entry.id(entry)
   if tenant.taken == 0 and (tenant.rate or tenant.weight) then pick.changed_keys[#pick.changed_keys + 1] = tenant end
   tenant.taken = tenant.taken + 1
   -- @guard redis-start-takes-key-token
-  if tenant.rate then tenant.debt = tenant.debt + tenant.rate.per end
+  if tenant.rate then tenant.debt = tenant.debt + tenant.rate.period_ms end
 end
 
 -- Consumes the job that `peek` returned. Returns whether it was picked.
 local function take_parked(pick, tenant, member)
-  tenant.next_index, pick.unparked_members[#pick.unparked_members + 1] = tenant.next_index + 1, member
-  if types and not is_handled(pick, tenant, string.sub(member, 41)) then return false end
-  take(pick, tenant, string.sub(member, 51), true)
+  tenant.next_index = tenant.next_index + 1
+  pick.unparked_members[#pick.unparked_members + 1] = member
+  if types and not is_handled(pick, tenant, Parked.order(member)) then return false end
+  take(pick, tenant, Parked.entry(member), true)
   return true
 end

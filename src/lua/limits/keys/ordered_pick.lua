@@ -1,12 +1,16 @@
+-- Picks jobs in the order of the queue, and skips the concurrency keys that cannot start a job. A tenant is the state
+-- of one key. The pick merges three sorted sources, and always takes the earliest:
+-- - the window: the jobs at the front of `Key.fifo` and `Key.ready`.
+-- - the heads: the members of `Key.key_order`, each of which stands for the first parked job of one key.
+-- - the open tenants: the keys whose head was reached, and whose parked jobs are now read one by one.
+-- `types` is the set of job types that the claim covers, or nil for all.
 --@include limits/keys/key_pick
--- Picks jobs in the order of the queue, and skips the keys that cannot start a job. It merges three sorted sources: the
--- front of `fifo` and `ready`, the heads in `key_order`, and the parked jobs of the keys whose head it has passed.
 
 -- Inserts a key into `open_tenants`, which is sorted so that the key with the earliest job is last.
-local function reopen(open_tenants, tenant)
+local function open_tenant(open_tenants, tenant)
   local member = can_start(tenant) and peek(tenant, 2)
   if not member then return end
-  tenant.order = string.sub(member, 41)
+  tenant.order = Parked.order(member)
   local low, high = 1, #open_tenants + 1
   while low < high do
     local middle = math.floor((low + high) / 2)
@@ -22,89 +26,94 @@ end
 -- Reads up to `scan_size` runnable jobs, each with its order and key.
 local function read_window(scan_size, placeholder_count)
   local entries, scores, fifo_taken, all_taken = first_waiting(scan_size, placeholder_count)
-  local ids, window, default_rank = {}, { fifo_taken = fifo_taken, all_taken = all_taken }, priority_rank(0)
+  local ids = {}
+  local window = { fifo_taken = fifo_taken, all_taken = all_taken }
+  local default_rank = priority_rank(0)
   for index, entry in ipairs(entries) do
-    ids[index] = string.sub(entry, 28)
+    ids[index] = Entry.id(entry)
   end
-  for index, key in ipairs(read('HMGET', concurrency, ids)) do
+  for index, key in ipairs(batch_read('HMGET', Key.concurrency_keys, ids)) do
     local rank = scores[index] and priority_rank(scores[index]) or default_rank
     window[index] = { order = rank .. entries[index], key = key or '', is_from_fifo = not scores[index] }
   end
-  window.has_more = #entries < redis.call('LLEN', fifo) - placeholder_count + redis.call('ZCARD', ready)
+  window.has_more = #entries < redis.call('LLEN', Key.fifo) - placeholder_count + redis.call('ZCARD', Key.ready)
   return window
 end
 
--- Notes how the first `count` jobs of the window leave `ready` and `fifo`, in the form that `lease_jobs` takes.
+-- Notes how the first `count` jobs of the window leave `Key.ready` and `Key.fifo`, in the form that `lease_jobs` takes.
 local function consume_window(pick, window, count)
   local fifo_count = 0
   for index = 1, count do
     fifo_count = fifo_count + (window[index].is_from_fifo and 1 or 0)
   end
   local from_fifo = window.fifo_taken[count] or count
-  if count == #window then from_fifo = window.all_taken[2] end
-  pick.taken, pick.skipped = { count - fifo_count, from_fifo }, from_fifo - fifo_count
+  if count == #window then from_fifo = window.all_taken.fifo end
+  pick.taken, pick.placeholders_taken = { ready = count - fifo_count, fifo = from_fifo }, from_fifo - fifo_count
 end
 
 -- Reads up to `scan_size` jobs and keys. While keys are still being indexed, only parked jobs are picked, because a job
 -- from the window could overtake a parked job of its key. Returns a function that parks jobs and writes the new heads.
 local function pick_ordered(policy, pick, scan_size, placeholder_count)
-  local window = policy.is_indexing and { fifo_taken = {}, all_taken = { 0, 0 } }
+  local window = policy.is_indexing and { fifo_taken = {}, all_taken = { ready = 0, fifo = 0 } }
     or read_window(scan_size, placeholder_count)
-  local members, names = redis.call('ZRANGEBYSCORE', key_order, HEAD, HEAD, 'LIMIT', 0, scan_size), {}
-  for index, member in ipairs(members) do
-    names[index] = string.sub(member, 38)
+  local heads = redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.HEAD, KeyOrder.HEAD, 'LIMIT', 0, scan_size)
+  local key_names = {}
+  for index, member in ipairs(heads) do
+    key_names[index] = KeyOrder.head_key(member)
   end
   for _, job in ipairs(window) do
-    names[#names + 1] = job.key
+    key_names[#key_names + 1] = job.key
   end
-  local get_tenant = load_keys(policy, names)
-  local open_tenants, passed_heads, moved_tenants, parked_members, aside_members = {}, {}, {}, {}, {}
+  local get_tenant = load_keys(policy, key_names)
+  local open_tenants, visited_heads, moved_tenants, parked_members, index_members = {}, {}, {}, {}, {}
   local window_index, head_index = 1, 1
 
-  -- Notes that the key's member in `key_order` must be rewritten. Only such keys get a digest.
+  -- Notes that the key's member in `Key.key_order` must be rewritten. Only such keys get a digest.
   local function mark_moved(tenant)
     if tenant.digest then return end
     moved_tenants[#moved_tenants + 1], tenant.digest = tenant, redis.sha1hex(tenant.key)
   end
 
-  local function pass_head(tenant, member)
+  local function visit_head(tenant, member)
     -- A key at its concurrency limit keeps its head, so that the next claim checks it again.
     local keeps_head = not tenant.is_seen and not blocked_until(tenant) and is_full(tenant)
     if not keeps_head then
-      passed_heads[#passed_heads + 1] = member
+      visited_heads[#visited_heads + 1] = member
       mark_moved(tenant)
-      if not tenant.is_seen then reopen(open_tenants, tenant) end
+      if not tenant.is_seen then open_tenant(open_tenants, tenant) end
     end
     tenant.is_seen = true
   end
 
-  local function pass_job(tenant, job)
+  -- Takes a job from the window, or parks it if its key cannot start a job.
+  local function visit_job(tenant, job)
     local is_free = can_start(tenant)
     if is_free and (not types or is_handled(pick, tenant, job.order)) then
-      return take(pick, tenant, string.sub(job.order, 11), not job.is_from_fifo or nil)
+      return take(pick, tenant, Order.entry(job.order), not job.is_from_fifo or nil)
     end
     if job.is_from_fifo then
-      add(aside_members, string.match(string.sub(job.order, 24, 37), '^%d+$') or '0', string.sub(job.order, 38))
+      add_pair(index_members, string.match(Order.sequence(job.order), '^%d+$') or '0', Order.id(job.order))
     end
     if is_free then return end
     mark_moved(tenant)
-    add(parked_members, '0', tenant.digest .. job.order)
+    add_pair(parked_members, '0', tenant.digest .. job.order)
   end
 
   while pick.count < pick.max_jobs and not pick.is_truncated do
-    local job, head, tenant = window[window_index], members[head_index], open_tenants[#open_tenants]
-    local head_order = head and string.sub(head, 1, 37)
-    if (not job and window.has_more) or (not head and #members >= scan_size) then
+    local job, head, tenant = window[window_index], heads[head_index], open_tenants[#open_tenants]
+    local head_order = head and KeyOrder.head_order(head)
+    if (not job and window.has_more) or (not head and #heads >= scan_size) then
+      -- A source is used up, and its unread part may come first.
       pick.is_truncated = true
     elseif head and (not job or head_order < job.order) and (not tenant or head_order < tenant.order) then
-      pass_head(get_tenant(names[head_index]), head)
+      visit_head(get_tenant(key_names[head_index]), head)
       head_index = head_index + 1
     elseif tenant and (not job or tenant.order < job.order) then
       open_tenants[#open_tenants] = nil
       if can_start(tenant) then take_parked(pick, tenant, peek(tenant, 2)) end
-      reopen(open_tenants, tenant)
+      open_tenant(open_tenants, tenant)
     elseif job then
-      pass_job(get_tenant(job.key), job)
+      visit_job(get_tenant(job.key), job)
       window_index = window_index + 1
     else
       break
@@ -112,9 +121,9 @@ local function pick_ordered(policy, pick, scan_size, placeholder_count)
   end
   consume_window(pick, window, window_index - 1)
   return function()
-    write('ZADD', parked, parked_members)
-    write('ZADD', aside, aside_members)
-    write('ZREM', key_order, passed_heads)
+    batch_write('ZADD', Key.parked, parked_members)
+    batch_write('ZADD', Key.waiting_index, index_members)
+    batch_write('ZREM', Key.key_order, visited_heads)
     reorder_keys(policy, moved_tenants)
   end
 end

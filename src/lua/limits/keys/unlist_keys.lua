@@ -1,5 +1,7 @@
 --@include limits/keys/key_state
--- Removes the keys that have neither an override nor a pause from `key_settings`, which lists keys by digest.
+
+-- Removes the concurrency keys that have neither an override nor a pause from `Key.key_settings`, so that listings no
+-- longer show them. Each tenant is the state of one key (see key_state.lua).
 local function unlist_keys(tenants)
   local members = {}
   for _, tenant in ipairs(tenants) do
@@ -7,5 +9,5 @@ local function unlist_keys(tenants)
       members[#members + 1] = redis.sha1hex(tenant.key) .. tenant.key
     end
   end
-  write('ZREM', key_settings, members)
+  batch_write('ZREM', Key.key_settings, members)
 end

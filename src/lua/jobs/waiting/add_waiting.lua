@@ -1,0 +1,57 @@
+-- Adds a stored job to the keys in which jobs wait. `header` is the parsed header of its definition.
+-- In a topic, a job keeps its position in its partition, and only its run time changes.
+--@include lib/job_record lib/move_hook
+
+-- Updates the indexes that runnable and delayed jobs share.
+local function index_waiting(id, header, run_at)
+  redis.call('ZADD', Key.waiting_index, header.sequence, id)
+  if header.deadline ~= '' then redis.call('ZADD', Key.deadlines, header.deadline, id) end
+--@if topic
+  local placement = redis.call('HGET', Key.placements, id)
+  if not placement then return end
+  local before_run_at, after_run_at = Placement.member_prefix(placement), Placement.after_run_at(placement)
+  redis.call('HSET', Key.placements, id, before_run_at .. Format.time(run_at) .. after_run_at)
+  partitions_needing_head[Placement.partition(placement)] = true
+--@end
+end
+
+local function add_ready(id, header, run_at)
+--@if not topic
+  redis.call('ZADD', Key.ready, -header.priority, ready_entry(id, header, run_at))
+--@end
+  index_waiting(id, header, run_at)
+  if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
+end
+
+-- `set` is `Key.scheduled` or `Key.retrying`.
+local function add_delayed(set, id, header, run_at)
+  redis.call('ZADD', set, Format.integer(run_at), delayed_member(id, header))
+--@if topic
+  has_delayed = true
+--@end
+  index_waiting(id, header, run_at)
+  if move_feed then move_feed.add_move(id, set == Key.retrying and FeedState.RETRYING or FeedState.SCHEDULED) end
+end
+
+-- Builds the parsed run record (see lib/job_record.lua) of a job that has none, because it was never claimed.
+local function first_run(header)
+  return {
+    state = RunState.QUEUED,
+    token = '',
+    attempts = 0,
+    crashes = '0',
+    sequence = header.sequence,
+    started = '',
+    updated = now_text,
+    run_at = (header.run_at ~= '' and header.run_at) or header.created,
+    cancel_flag = '',
+  }
+end
+
+-- Makes a job runnable now, after the caller removed it from `Key.scheduled` or `Key.retrying`. `job` is its parsed
+-- run.
+local function make_due(id, header, job)
+  job.state, job.updated, job.run_at = RunState.QUEUED, now_text, now_text
+  redis.call('HSET', Key.runs, id, format_run(job))
+  add_ready(id, header, now)
+end
