@@ -15,14 +15,14 @@ const EVENTS = Object.entries({ INSERT: ['NEW'], DELETE: ['OLD'], UPDATE: ['OLD'
 const SIGN = { NEW: 1, OLD: -1 }
 
 function rowTrigger(table, [event, rows]) {
-  const add = (row) => `INSERT INTO counted VALUES (${row}.ns, ${row}.lane, ${row}.state, ${SIGN[row]})
+  const add = (row) => `INSERT INTO counted VALUES (${row}.namespace_id, ${row}.queue, ${row}.state, ${SIGN[row]})
     ON CONFLICT DO UPDATE SET jobs = jobs + excluded.jobs;`
   return `CREATE TRIGGER ${table}_${event} AFTER ${event} ON holdfast_${table} BEGIN ${rows.map(add).join(' ')} END`
 }
 
 /** Counter rows are append-only, so no transaction locks a counter. Compacting them would cost extra. */
 function statementTrigger([event, rows]) {
-  const sum = (row) => `SELECT ns, lane, state, ${SIGN[row]} * count(*) FROM ${row}_rows GROUP BY 1, 2, 3`
+  const sum = (row) => `SELECT namespace_id, queue, state, ${SIGN[row]} * count(*) FROM ${row}_rows GROUP BY 1, 2, 3`
   return `CREATE FUNCTION holdfast.on_${event}() RETURNS trigger LANGUAGE plpgsql AS
     $$ BEGIN INSERT INTO holdfast.counted ${rows.map(sum).join(' UNION ALL ')}; RETURN NULL; END $$;
     CREATE TRIGGER on_${event} AFTER ${event} ON holdfast.job
@@ -34,10 +34,10 @@ const WAYS = {
   sqlite: {
     plain: [],
     counters: [
-      'CREATE TABLE counted (ns, lane, state, jobs, PRIMARY KEY (ns, lane, state)) WITHOUT ROWID',
+      'CREATE TABLE counted (namespace_id, queue, state, jobs, PRIMARY KEY (namespace_id, queue, state)) WITHOUT ROWID',
       ...TABLES.flatMap((table) => EVENTS.map((event) => rowTrigger(table, event))),
     ],
-    index: TABLES.map((table) => `CREATE INDEX ${table}_type ON holdfast_${table} (ns, type)`),
+    index: TABLES.map((table) => `CREATE INDEX ${table}_type ON holdfast_${table} (namespace_id, type)`),
   },
   postgres: {
     plain: [],

@@ -4,7 +4,7 @@
  */
 import { invalidArgument } from '../core/errors.ts'
 import type { BackendOptions } from './backend.ts'
-import { parseStoreUrl } from './open.ts'
+import { parseStoreUrl, unescapedPath } from './open.ts'
 import { isPostgresUrl } from './postgres/connection/url.ts'
 import { withPg } from './shared/package-advice.ts'
 import { type Migration, titleOf } from './sql/migration.ts'
@@ -41,14 +41,19 @@ export async function planStore(request: MigrateRequest): Promise<MigrationRepor
   const location = parseStoreUrl(url)
   if (location.kind !== 'sqlite') return { store: location.kind, schemaVersion: null, migrations: [], sql: '' }
   const { planMigration } = await import('./sqlite/migration-plan.ts')
-  const { version, missing, sql } = planMigration(location.path)
+  const { version, missing, sql } = planMigration(unescapedPath(location.path))
   return { store: 'sqlite', schemaVersion: version, migrations: titles(missing), sql }
 }
 
-/** Applies pending migrations. Returns null, and does nothing, for a store that migrates itself when it is opened. */
+/** Applies pending migrations. Returns null if the caller must still open the store, which then migrates itself. */
 export async function migrateStore(request: MigrateRequest): Promise<MigrationReport | null> {
   if (isPostgresUrl(request.url)) return migratePostgres(request, false)
   rejectRoleOption(request)
+  const location = parseStoreUrl(request.url)
+  if (location.kind === 'sqlite' && location.mode !== 'ro') {
+    const { applyBreakingUpgrade } = await import('./sqlite/migration-plan.ts')
+    applyBreakingUpgrade(unescapedPath(location.path), request)
+  }
   return null
 }
 
@@ -69,7 +74,7 @@ async function migratePostgres(request: MigrateRequest, isDryRun: boolean): Prom
   const postgresOptions = { ...parsePostgresUrl(request.url), isMigrating: true }
   const db = await openDatabase(postgresOptions, request)
   try {
-    const options = { ...request, location: await resolveSchema(db, postgresOptions) }
+    const options = { ...request, isExplicit: true, location: await resolveSchema(db, postgresOptions) }
     const { version, applied, sql } = isDryRun
       ? await planMigration(db, options)
       : { ...(await migrate(db, options)), sql: null }

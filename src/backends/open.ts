@@ -108,7 +108,7 @@ async function openSqlite(
 }
 
 /** Decodes the percent escapes in the path of a file URL, unless a file or folder has the literal, escaped name. */
-function unescapedPath(path: string): string {
+export function unescapedPath(path: string): string {
   if (!/%[0-9a-f]{2}/i.test(path) || existsSync(path)) return path
   try {
     const decoded = decodeURIComponent(path)

@@ -40,7 +40,7 @@ async function postgresKeys(server: PostgresServer): Promise<number> {
   }
 }
 
-const QUEUE_TABLE = /^(holdfast_)?(namespace|lane|counter|series|worker|migration)$/
+const QUEUE_TABLE = /^(holdfast_)?(namespace|queue_policy|counter|series|worker|migration)$/
 const QUEUE_KEY = /:(meta|lanes|linked|keyspace|workers|beats|series_names|series:.*|wake:.*|nudge:.*)$/
 
 function sqliteJobTables(path: string): readonly string[] {

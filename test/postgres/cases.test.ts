@@ -51,7 +51,7 @@ it('trims and counts thousands of attempts stored by an earlier release when the
   const { id } = await put(store)
   const job = await claimOne(store)
   await query(`INSERT INTO holdfast.attempt SELECT seq, n, n, n, 1, n, 'failed', 'w', '{"code":"X","message":"m"}'
-    FROM holdfast.job, generate_series(1, 2000) AS n; UPDATE holdfast.job SET recorded = true`)
+    FROM holdfast.job, generate_series(1, 2000) AS n; UPDATE holdfast.job SET has_history = true`)
   expect(await settle(store, release(job))).toBe('applied')
   expect(await query('SELECT count(*)::integer AS rows FROM holdfast.attempt')).toEqual([{ rows: 60 }])
   expect((await history(store, id))[10]?.omittedBefore).toBe(1_941)
@@ -310,7 +310,7 @@ describe('retention', () => {
     const client = await server.connect({ database })
     stage.defer(() => client.end())
     const pages = async (): Promise<number> => {
-      const look = `SELECT seq FROM holdfast.job WHERE ns = 1 AND lane = 'default' AND state = 'queued'
+      const look = `SELECT seq FROM holdfast.job WHERE namespace_id = 1 AND queue = 'default' AND state = 'queued'
         ORDER BY priority DESC, run_at, seq LIMIT 10`
       const { rows } = await client.query(`EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) ${look}`)
       return rows[0]['QUERY PLAN'][0].Plan['Shared Hit Blocks']

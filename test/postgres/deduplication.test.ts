@@ -52,7 +52,7 @@ const claimAll = (): Promise<readonly ClaimedJob[]> => claim(backend, { limit: 1
 
 /** Counts the namespace's rows in a table. */
 async function rowsIn(table: string): Promise<number> {
-  const text = `SELECT count(*)::integer AS n FROM holdfast.${table} JOIN holdfast.namespace AS space USING (ns) WHERE space.name = $1`
+  const text = `SELECT count(*)::integer AS n FROM holdfast.${table} JOIN holdfast.namespace AS space USING (namespace_id) WHERE space.name = $1`
   return (await tx.query(text, [namespace])).rows[0].n
 }
 

@@ -17,17 +17,18 @@ export const LIVE_JOBS = `(
 /** URL parameters for fault tests. A claim of one job uses a row lease and a larger claim a batch, so both occur. */
 export const MIXED_LEASES = { batch_lease: '2' }
 
-const COLUMNS = `seq::float8 AS seq, ns, id, lane, state, attempts, max_attempts, lease_epoch::float8 AS lease_epoch,
+const COLUMNS = `seq::float8 AS seq, namespace_id, id, queue, state, attempts, max_attempts, lease_epoch::float8 AS lease_epoch,
   idempotency_key, token, worker_id, started_at::float8 AS started_at, cancel_requested`
 const QUERIES: Readonly<Record<keyof Tables, string>> = {
-  jobs: `SELECT ${COLUMNS}, recorded, lease_expires_at::float8 AS lease_expires_at FROM ${LIVE_JOBS}`,
-  archive: `SELECT ${COLUMNS}, history IS NOT NULL AS recorded, coalesce(json_array_length(history), 0) AS history
+  jobs: `SELECT ${COLUMNS}, has_history, lease_expires_at::float8 AS lease_expires_at FROM ${LIVE_JOBS}`,
+  archive: `SELECT ${COLUMNS}, history IS NOT NULL AS has_history, coalesce(json_array_length(history), 0) AS history
     FROM holdfast.archive`,
   attempts: 'SELECT job_seq::float8 AS job_seq, lease_epoch::float8 AS lease_epoch FROM holdfast.attempt',
   lines: `SELECT job_seq::float8 AS job_seq FROM holdfast.job_log UNION ALL SELECT job_seq FROM holdfast.job_chunk
     UNION ALL SELECT job_seq FROM holdfast.job_step UNION ALL SELECT job_seq FROM holdfast.job_signal`,
-  keys: 'SELECT ns, lane, key, id FROM holdfast.key',
-  counters: 'SELECT ns, lane, state, sum(jobs)::float8 AS jobs FROM holdfast.counter GROUP BY ns, lane, state',
+  keys: 'SELECT namespace_id, queue, key, id FROM holdfast.key',
+  counters:
+    'SELECT namespace_id, queue, state, sum(jobs)::float8 AS jobs FROM holdfast.counter GROUP BY namespace_id, queue, state',
 }
 
 /** Reads all tables from one snapshot. */

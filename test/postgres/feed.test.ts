@@ -31,7 +31,10 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
   async (name) => {
     const namespace = `feed-${randomBytes(6).toString('hex')}`
     const [raw, other] = [await openBackend(server.url, namespace), await server.connect()]
-    const ns = Number((await other.query('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].ns)
+    const ns = Number(
+      (await other.query('SELECT namespace_id FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0]
+        .namespace_id,
+    )
     const jobs = [await put(raw), await put(raw)]
     const [first, second] = [await claimOne(raw), await claimOne(raw)]
     const { id, token } = first

@@ -62,8 +62,8 @@ it('finds a job that commits after its queue has stopped being fair', async () =
 it('reaches a new key at once, although another key has thousands of hints', async () => {
   await put(backend, { concurrencyKey: 'a' })
   await put(backend, { concurrencyKey: 'a' })
-  await other.query(`INSERT INTO holdfast.key_hint (ns, lane, key, seq)
-    SELECT max(ns), 'default', 'a', -i FROM holdfast.namespace, generate_series(1, 5000) AS i GROUP BY i`)
+  await other.query(`INSERT INTO holdfast.key_hint (namespace_id, queue, key, seq)
+    SELECT max(namespace_id), 'default', 'a', -i FROM holdfast.namespace, generate_series(1, 5000) AS i GROUP BY i`)
   const { id } = await put(backend, { concurrencyKey: 'b' })
   expect((await claim(backend, { limit: 2 })).map((job) => job.id)).toContain(id)
 })

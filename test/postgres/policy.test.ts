@@ -35,7 +35,10 @@ afterAll(async () => {
 beforeEach(async () => {
   const namespace = `policy-${randomBytes(6).toString('hex')}`
   backend = await openBackend(server.url, namespace)
-  ns = Number((await other.query('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].ns)
+  ns = Number(
+    (await other.query('SELECT namespace_id FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0]
+      .namespace_id,
+  )
   return () => backend.close()
 })
 
@@ -75,7 +78,7 @@ it('serializes claims under a limit, so that each counts the jobs of the previou
   const claims = Promise.all([1, 2, 3, 4].map((n) => claim(backend, { workerId: `w${n}`, queues: ['a'], limit: 2 })))
   await eventually(isWaiting, 'the claims to wait')
   const first = await other.query(
-    "SELECT seq FROM holdfast.job WHERE ns = $1 AND state = 'queued' ORDER BY seq LIMIT 1",
+    "SELECT seq FROM holdfast.job WHERE namespace_id = $1 AND state = 'queued' ORDER BY seq LIMIT 1",
     [ns],
   )
   await run('job_claim_selected', { ...ASKED, seqs: [Number(first.rows[0].seq)] })

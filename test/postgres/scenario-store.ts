@@ -21,7 +21,7 @@ import { openBackend } from './support.ts'
 
 const NAMESPACE = 'scenario'
 /** Batches come first, because a trigger protects their members from deletion. */
-const TABLES = ['batch_lease', 'job', 'archive', 'attempt', 'key', 'counter', 'lane']
+const TABLES = ['batch_lease', 'job', 'archive', 'attempt', 'key', 'counter', 'queue_policy']
 /** Options that reconnect and retry immediately, because backoff is not under test. */
 const QUICK = {
   random: { next: () => 0.001, bytes: (count: number) => new Uint8Array(count) },
@@ -185,7 +185,7 @@ export class PostgresScenarioStore implements ScenarioStore {
     const client = await this.observing()
     const [{ rows }, policies] = [
       await client.query<LookRow>(LOOK),
-      await client.query<{ queue: string }>('SELECT lane AS queue FROM holdfast.lane WHERE paused'),
+      await client.query<{ queue: string }>('SELECT queue FROM holdfast.queue_policy WHERE paused'),
     ]
     if (rows.some(({ token }) => token?.includes('.b.'))) this.hasSeenBatch = true
     return {

@@ -27,7 +27,10 @@ afterAll(async () => {
 beforeEach(async () => {
   const namespace = `shared-${randomBytes(6).toString('hex')}`
   backend = await openBackend(server.url, namespace)
-  ns = Number((await other.query('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].ns)
+  ns = Number(
+    (await other.query('SELECT namespace_id FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0]
+      .namespace_id,
+  )
   return () => backend.close()
 })
 
@@ -51,7 +54,7 @@ const claimIsWaiting = (): Promise<unknown> =>
   eventually(async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted')).length > 0, 'the claim to wait')
 
 const policyRows = async (): Promise<number> =>
-  (await other.query('SELECT FROM holdfast.lane WHERE ns = $1', [ns])).rows.length
+  (await other.query('SELECT FROM holdfast.queue_policy WHERE namespace_id = $1', [ns])).rows.length
 
 it('claims without the statements of a limited claim', async () => {
   const idsOf = await fill(8, ['a', 'b'])
@@ -133,7 +136,9 @@ it.each([{ paused: true }, { maxInFlight: 1 }, { fair: true }])(
     await fill(4, ['a', 'b'])
     await backend.call('queue.policy', { changes: [{ queue: 'default', ...change }] })
     await claimAsOther('a', 5)
-    expect((await other.query("SELECT FROM holdfast.job WHERE ns = $1 AND state = 'running'", [ns])).rows).toEqual([])
+    expect(
+      (await other.query("SELECT FROM holdfast.job WHERE namespace_id = $1 AND state = 'running'", [ns])).rows,
+    ).toEqual([])
   },
 )
 

@@ -149,7 +149,7 @@ it('events committed in a transaction precede events published afterwards', asyn
 it('stores a publish once if it is resent while the first try is running', async () => {
   const [client] = clients as readonly [Client]
   await client.query('BEGIN')
-  await client.query('SELECT FROM holdfast.part FOR UPDATE')
+  await client.query('SELECT FROM holdfast.stream_partition FOR UPDATE')
   const request = { stream: STREAM, nonce: 'same', events: [eventOf('a'), eventOf('b')] }
   const waiting = async (count: number) =>
     (await server.query("SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock'")).length === count
@@ -250,12 +250,18 @@ it('leaves no row of a deleted stream, and stores no publish that waited for the
   const [client, observer] = clients as [Client, Client]
   const publish = (nonce: string) =>
     raw.call('stream.publish', { stream: STREAM, nonce, resend: false, events: [eventOf(nonce)] })
-  const tables = ['stream', 'part', 'stream_group', 'sent'].map((table) => `${table} WHERE stream_id = $1`)
-  const eventTables = ['event', 'event_waiting'].map((table) => `${table} WHERE part = $2`)
+  const tables = ['stream', 'stream_partition', 'stream_group', 'publish_receipt'].map(
+    (table) => `${table} WHERE stream_id = $1`,
+  )
+  const eventTables = ['event', 'event_waiting'].map((table) => `${table} WHERE partition_id = $2`)
   const counts = [...tables, ...eventTables].map((rows) => `(SELECT count(*)::integer FROM holdfast.${rows})`)
-  const [ids] = (await client.query('SELECT stream_id, part FROM holdfast.part ORDER BY part DESC LIMIT 1')).rows
+  const [ids] = (
+    await client.query(
+      'SELECT stream_id, partition_id FROM holdfast.stream_partition ORDER BY partition_id DESC LIMIT 1',
+    )
+  ).rows
   const countRows = async () =>
-    (await client.query(`SELECT ARRAY[${counts.join()}] AS counts`, [ids.stream_id, ids.part])).rows[0].counts
+    (await client.query(`SELECT ARRAY[${counts.join()}] AS counts`, [ids.stream_id, ids.partition_id])).rows[0].counts
   const blocked = (sessions: number) =>
     eventually(async () => {
       const { rows } = await observer.query("SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock'")

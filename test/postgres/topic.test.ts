@@ -32,7 +32,9 @@ afterAll(async () => {
 beforeEach(async () => {
   const namespace = `topic-${randomBytes(6).toString('hex')}`
   backend = await openBackend(server.url, namespace)
-  ns = Number((await late.query('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].ns)
+  ns = Number(
+    (await late.query('SELECT namespace_id FROM holdfast.namespace WHERE name = $1', [namespace])).rows[0].namespace_id,
+  )
   await change('register', 2)
   return () => backend.close()
 })

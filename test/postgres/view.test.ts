@@ -2,7 +2,7 @@
 import { defineJob, handle, retry } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
-import { migrate, readMigrations } from '#dist/src/backends/postgres/migrate.js'
+import { migrate, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { open, optionsOf } from './opening.ts'
 import { PostgresStage } from './stage.ts'
 
@@ -18,7 +18,11 @@ it('a NUL character, a lone surrogate or an extreme timestamp does not break the
   const database = await server.createDatabase()
   const url = server.urlOf({ database })
   // Start from the schema of an earlier release.
-  const before = { ...optionsOf(), location: parsePostgresUrl(url), migrations: readMigrations().slice(0, 5) }
+  const before = {
+    ...optionsOf(),
+    location: parsePostgresUrl(url),
+    migrations: readSchemaFiles().migrations.slice(0, 5),
+  }
   await migrate(await open(url), before)
   const hf = await stage.client(url)
   const shown = ['ada', '\u{1F600}', 'C:\\u0000', '\\\\ud800', '\u0001']

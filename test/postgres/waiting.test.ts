@@ -65,7 +65,7 @@ it('a child committed late does not block its parent, and polls for the outcome'
   expect(await tell(raw, parent.id, child.id, 'completed')).toBe('gone')
   expect((await due(raw, { notified: finishedParents })).pendingParents).toEqual([])
   await admin.query('COMMIT')
-  await admin.query('UPDATE holdfast.child SET ask_at = 1 WHERE id = $1', [child.id])
+  await admin.query('UPDATE holdfast.child SET poll_at = 1 WHERE id = $1', [child.id])
   expect((await due(raw)).polls).toEqual([{ child: child.id, parents: [parent.id] }])
   expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
   expect(await tell(raw, parent.id, child.id, 'completed')).toBe('released')

@@ -89,7 +89,7 @@ test('stores the same row as the client, in ordinary and fair queues', async () 
     const runAt = job.run_at === Date.parse(future) ? future : job.run_at - job.created_at
     const times = { created_at: null, updated_at: job.updated_at - job.created_at, run_at: runAt }
     const hints = await admin.query('SELECT key FROM holdfast.key_hint WHERE seq = $1', [job.seq])
-    return { ...job, ...times, id: null, seq: null, ns: null, hints: hints.rows }
+    return { ...job, ...times, id: null, seq: null, namespace_id: null, hints: hints.rows }
   }
   const other = await setUp()
   await other.hf.setPolicy('fair', { fair: true })

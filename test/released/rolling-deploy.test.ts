@@ -1,21 +1,28 @@
-/** Builds earlier releases from their commits, and runs each on one store together with the current build. */
+/**
+ * Builds earlier releases from their commits, and runs each on one store together with the current build. Redis allows a
+ * rolling deploy. SQL stores have a breaking migration, which must stop an earlier release without harm.
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import Database from 'better-sqlite3'
 import * as current from 'holdfast'
+import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { FIELDS } from '../chaos/fields.ts'
 import { readLedger, violations } from '../chaos/ledgers/ledger.ts'
 import type { Field } from '../chaos/processes.suite.ts'
 import { Child, START_MS } from '../support/child.ts'
+import { gate } from '../support/event.ts'
 import { lookFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
 import { buildRelease } from './build.ts'
 import { workflowHandlers } from './workflow-app.mjs'
 
+/** `rejection` matches the errors of a running process after a breaking migration. */
 const RELEASES = [
-  { version: '0.2.0', commit: 'a62bca5' },
-  { version: '0.6.1', commit: '81c5d734' },
+  { version: '0.2.0', commit: 'a62bca5', rejection: /does not exist|no such|no column|database/ },
+  { version: '0.6.1', commit: '81c5d734', rejection: /does not exist|no such|no column|later release/ },
 ]
 const BUILD_MS = 300_000
 const DEPLOY_MS = 120_000
@@ -35,7 +42,36 @@ function producersServedBy(worker: Child, ledger: string): readonly string[] {
   return [...new Set(names)]
 }
 
-describe.each(RELEASES)('release $version and the current build', ({ commit }) => {
+/** Runs `work` in a transaction of the application's own connection to a SQL store. */
+async function inTransaction<T>(url: string, work: (connection: Client | Database.Database) => Promise<T>): Promise<T> {
+  const connection = url.startsWith('sqlite:') ? new Database(url.slice('sqlite:'.length)) : new Client(url)
+  const run = (text: string) => (connection instanceof Client ? connection.query(text) : connection.exec(text))
+  if (connection instanceof Client) await connection.connect()
+  try {
+    await run('BEGIN')
+    const result = await work(connection)
+    await run('COMMIT')
+    return result
+  } finally {
+    await (connection instanceof Client ? connection.end() : connection.close())
+  }
+}
+
+/** Returns the contents of every table of a SQL store. */
+const allRows = (url: string): Promise<unknown> =>
+  inTransaction(url, async (connection) => {
+    if (connection instanceof Client) {
+      const contents = "SELECT table_to_xml(('holdfast.' || tablename)::regclass, false, false, '') FROM pg_tables"
+      return (await connection.query(`${contents} WHERE schemaname = 'holdfast' ORDER BY tablename`)).rows
+    }
+    const tables = connection.prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name LIKE 'holdfast%'")
+    return tables
+      .pluck()
+      .all()
+      .map((name) => connection.prepare(`SELECT * FROM ${name}`).all())
+  })
+
+describe.each(RELEASES)('release $version and the current build', ({ commit, rejection }) => {
   let folder: ServerFolder
   let oldDist: string
 
@@ -64,10 +100,83 @@ describe.each(RELEASES)('release $version and the current build', ({ commit }) =
     /** An earlier release rejects URL parameters that were added after it. */
     const oldUrl = (): string => field.url.replace(/\?.*/, '')
 
-    async function connect(build: typeof current): Promise<current.Holdfast> {
-      const hf = await build.connect(build === current ? field.url : oldUrl(), { namespace: NAMESPACE, logger: silent })
+    const importOld = (): Promise<typeof current> => import(join(oldDist, 'src/index.js'))
+
+    async function connect(build: typeof current, options: current.ConnectOptions = {}): Promise<current.Holdfast> {
+      const hf = await build.connect(build === current ? field.url : oldUrl(), {
+        namespace: NAMESPACE,
+        logger: silent,
+        ...options,
+      })
       clients.push(hf)
       return hf
+    }
+
+    if (store !== 'redis') {
+      test('connect() leaves the store to a running old worker, and migrates it once that worker was killed', {
+        timeout: DEPLOY_MS,
+      }, async () => {
+        const args = [oldUrl(), NAMESPACE, join(folder.path, `${store}-ledger`), JSON.stringify(WORKER)]
+        const worker = new Child('crew.mjs', args, { HOLDFAST_DIST: oldDist })
+        children.push(worker)
+        await worker.line('ready', START_MS)
+        const old = await connect(await importOld())
+        await lookFor('a heartbeat', async () => (await old.workers())[0])
+        await expect(connect(current)).rejects.toMatchObject({
+          code: 'UNSUPPORTED',
+          message: expect.stringContaining('of an earlier release is still running'),
+        })
+        const job = await old.enqueue('task', {})
+        await job.result()
+
+        await worker.kill()
+        expect(await (await connect(current)).get(job.id)).toMatchObject({ state: 'completed' })
+      })
+
+      test('after migrate(), an old process fails and changes nothing, and its jobs resume', {
+        timeout: DEPLOY_MS,
+      }, async () => {
+        const oldBuild = await importOld()
+        const old = await connect(oldBuild, { feed: { changes: 'all' } })
+        const effects: string[] = []
+        const suspended = await old.enqueue('order', 'upgraded')
+        await old.runUntilEmpty({ handlers: workflowHandlers(oldBuild, effects, false).slice(0, 1) })
+        const delayed = await old.enqueue('task', null, { queue: 'tasks', delay: '1h' })
+        const running = await old.enqueue('task', null, { queue: 'tasks' })
+        const [started, migrated] = [gate(), gate()]
+        const task = oldBuild.handle(oldBuild.defineJob('task', { queue: 'tasks' }), async (_input, ctx) => {
+          started.open()
+          await migrated.passed
+          await ctx.step('late', () => 1)
+        })
+        const worker = await old.worker({ handlers: [task], lease: '1h', reap: WORKER.reap, poll: WORKER.poll })
+        await started.passed
+
+        await current.migrate(field.url)
+        const before = await allRows(oldUrl())
+        migrated.open()
+        for (const call of [
+          () => old.enqueue('task', null),
+          () => inTransaction(oldUrl(), (connection) => old.enqueueTx(connection, 'task', null)),
+          () => old.cancel(delayed.id),
+          () => old.cancel(running.id),
+          () => old.signal(suspended.id, 'paid', 1),
+          () => old.pause('tasks'),
+          () => old.stream('orders').publish('placed', 1),
+        ])
+          await expect(call(), String(call)).rejects.toThrow(rejection)
+        const tooNew = { code: 'STORE_SCHEMA_TOO_NEW', message: expect.stringContaining('glossary-names') }
+        await expect(connect(oldBuild)).rejects.toMatchObject(tooNew)
+        await worker.stop({ deadline: '1s' })
+        expect(await allRows(oldUrl())).toEqual(before)
+
+        const hf = await connect(current)
+        await hf.signal(suspended.id, 'paid', 5)
+        await hf.runUntilEmpty({ handlers: workflowHandlers(current, effects, false).slice(0, 1) })
+        expect(effects).toEqual(['charge upgraded', 'ship upgraded'])
+        expect(await field.miscounts(NAMESPACE)).toEqual([])
+      })
+      return
     }
 
     test("run each other's jobs during a rolling deploy, and lose none", { timeout: DEPLOY_MS }, async () => {
@@ -116,7 +225,7 @@ describe.each(RELEASES)('release $version and the current build', ({ commit }) =
     })
 
     test("resume each other's suspended jobs without repeating a step", async () => {
-      const oldBuild: typeof current = await import(join(oldDist, 'src/index.js'))
+      const oldBuild = await importOld()
       const effects: string[] = []
       const open = async (build: typeof current) => {
         const hf = await connect(build)

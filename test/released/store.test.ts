@@ -171,7 +171,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     expect(await store.miscounts()).toEqual([])
   })
 
-  test('has no breaking migration, and encodes values as that release does', async () => {
+  test('has no unannounced breaking migration, and encodes values as that release does', async () => {
     expect(await store.refusals()).toEqual([])
   })
 })

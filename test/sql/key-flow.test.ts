@@ -25,7 +25,7 @@ afterAll(() => server.stop())
 async function openPostgres(): Promise<Opened> {
   const namespace = `keys-${randomBytes(6).toString('hex')}`
   const backend = await openBackend(server.url, namespace)
-  const from = (table: string): string => `holdfast.${table} JOIN holdfast.namespace USING (ns)`
+  const from = (table: string): string => `holdfast.${table} JOIN holdfast.namespace USING (namespace_id)`
   const count = async (table: string): Promise<number> =>
     Number((await server.query(`SELECT count(*) AS n FROM ${from(table)} WHERE name = '${namespace}'`))[0]?.n)
   return { backend, count, close: () => backend.close() }
@@ -121,7 +121,11 @@ describe.each([
     const rest = await drain(500)
     expect(rest.map(({ id }) => id)).toEqual(jobs.map(({ id }) => id).filter((id) => !taken.has(id)))
     await maintain()
-    expect([await store.count('lane'), await store.count('gate'), await store.count('key_state')]).toEqual([0, 0, 0])
+    expect([
+      await store.count('queue_policy'),
+      await store.count('enqueue_limiter'),
+      await store.count('key_state'),
+    ]).toEqual([0, 0, 0])
   })
 
   it('starts no job of a paused key, and keeps run order across 400 resumed keys', async () => {

@@ -4,9 +4,9 @@
  */
 export interface JobRow {
   readonly seq: number
-  readonly ns: number
+  readonly namespace_id: number
   readonly id: string
-  readonly lane: string
+  readonly queue: string
   readonly state: string
   readonly attempts: number
   readonly max_attempts: number
@@ -14,7 +14,7 @@ export interface JobRow {
   readonly idempotency_key: string | null
   readonly token: string | null
   readonly worker_id: string | null
-  readonly recorded: boolean
+  readonly has_history: boolean
   readonly lease_expires_at: number | null
   readonly started_at: number | null
   readonly cancel_requested: boolean
@@ -39,11 +39,16 @@ export interface Tables {
   readonly lines: readonly { readonly job_seq: number }[]
   /** Null if idempotency keys are stored only in the job rows. */
   readonly keys:
-    | readonly { readonly ns: number; readonly lane: string; readonly key: string; readonly id: string }[]
+    | readonly { readonly namespace_id: number; readonly queue: string; readonly key: string; readonly id: string }[]
     | null
   /** Null if the store has no counter table. */
   readonly counters:
-    | readonly { readonly ns: number; readonly lane: string; readonly state: string; readonly jobs: number }[]
+    | readonly {
+        readonly namespace_id: number
+        readonly queue: string
+        readonly state: string
+        readonly jobs: number
+      }[]
     | null
 }
 
@@ -60,13 +65,14 @@ export function recount(tables: Tables): readonly string[] {
 function doubles({ jobs, archive }: Tables): string[] {
   const found: string[] = []
   const [ids, seqs, keys] = [new Set<string>(), new Set<number>(), new Set<string>()]
-  for (const { ns, id, seq, lane, idempotency_key: key } of [...jobs, ...archive]) {
-    if (ids.has(`${ns} ${id}`)) found.push(`${id} is there twice`)
+  for (const { namespace_id, id, seq, queue, idempotency_key: key } of [...jobs, ...archive]) {
+    if (ids.has(`${namespace_id} ${id}`)) found.push(`${id} is there twice`)
     if (seqs.has(seq)) found.push(`${id} has sequence ${seq} of another job`)
-    if (key !== null && keys.has(`${ns} ${lane} ${key}`)) found.push(`${id} is not the only job of the key ${key}`)
-    ids.add(`${ns} ${id}`)
+    if (key !== null && keys.has(`${namespace_id} ${queue} ${key}`))
+      found.push(`${id} is not the only job of the key ${key}`)
+    ids.add(`${namespace_id} ${id}`)
     seqs.add(seq)
-    if (key !== null) keys.add(`${ns} ${lane} ${key}`)
+    if (key !== null) keys.add(`${namespace_id} ${queue} ${key}`)
   }
   return found
 }
@@ -79,7 +85,7 @@ function jobFaults(job: JobRow): string[] {
   if (state === 'running' && (lease.includes(null) || attempts < 1)) found.push(`${id} runs without a whole lease`)
   if (state !== 'running' && job.lease_expires_at !== null) found.push(`${id} is ${state} and has a lease`)
   if (state !== 'running' && job.cancel_requested) found.push(`${id} is ${state} and to be cancelled`)
-  if (!id.startsWith(`${job.lane}/`)) found.push(`${id} is in queue ${job.lane}`)
+  if (!id.startsWith(`${job.queue}/`)) found.push(`${id} is in queue ${job.queue}`)
   if (attempts < 0 || attempts > most) found.push(`${id} has ${attempts} attempts of ${most}`)
   if (token !== null && !token.startsWith(`${job.lease_epoch}:`))
     found.push(`${id} has token ${token} not of its epoch`)
@@ -95,7 +101,7 @@ function archiveFaults({ id, state, attempts, max_attempts: most }: ArchiveRow):
 
 function attemptFaults({ jobs, archive, attempts, lines, keys }: Tables): string[] {
   const found: string[] = []
-  // A job is marked `recorded` if it has attempts or any of these rows.
+  // A job is marked `has_history` if it has attempts or any of these rows.
   const logging = new Set(lines.map(({ job_seq: seq }) => seq))
   // A store with a separate key table also stores the attempts of finished jobs in their archive rows.
   const owners = new Map((keys === null ? [...jobs, ...archive] : jobs).map((job) => [job.seq, job]))
@@ -104,13 +110,14 @@ function attemptFaults({ jobs, archive, attempts, lines, keys }: Tables): string
     const owner = owners.get(seq)
     counts.set(seq, (counts.get(seq) ?? 0) + 1)
     if (owner === undefined) found.push(`an attempt of job ${seq}, which is not there`)
-    else if (!owner.recorded) found.push(`${owner.id} has attempts and does not know`)
+    else if (!owner.has_history) found.push(`${owner.id} has attempts and does not know`)
     else if (epoch > owner.lease_epoch) found.push(`${owner.id} has an attempt of ${epoch} after ${owner.lease_epoch}`)
   }
-  for (const { seq, id, recorded } of jobs)
-    if (recorded && !counts.has(seq) && !logging.has(seq)) found.push(`${id} should have attempts or lines on record`)
-  for (const { seq, id, recorded, history } of archive)
-    if (recorded && !logging.has(seq) && history + (counts.get(seq) ?? 0) === 0)
+  for (const { seq, id, has_history } of jobs)
+    if (has_history && !counts.has(seq) && !logging.has(seq))
+      found.push(`${id} should have attempts or lines on record`)
+  for (const { seq, id, has_history, history } of archive)
+    if (has_history && !logging.has(seq) && history + (counts.get(seq) ?? 0) === 0)
       found.push(`${id} ended and has lost its attempts`)
   return found
 }
@@ -118,10 +125,10 @@ function attemptFaults({ jobs, archive, attempts, lines, keys }: Tables): string
 function keyFaults({ jobs, archive, keys }: Tables): string[] {
   if (keys === null) return []
   const found: string[] = []
-  const owners = new Map(keys.map(({ ns, lane, key, id }) => [`${ns} ${lane} ${key}`, id]))
-  for (const { ns, lane, id, idempotency_key: key } of [...jobs, ...archive]) {
+  const owners = new Map(keys.map(({ namespace_id, queue, key, id }) => [`${namespace_id} ${queue} ${key}`, id]))
+  for (const { namespace_id, queue, id, idempotency_key: key } of [...jobs, ...archive]) {
     if (key === null) continue
-    const name = `${ns} ${lane} ${key}`
+    const name = `${namespace_id} ${queue} ${key}`
     if (owners.get(name) !== id) found.push(`the key ${key} of ${id} leads to ${owners.get(name) ?? 'nothing'}`)
     owners.delete(name)
   }
@@ -133,7 +140,7 @@ function counterFaults({ archive, counters }: Tables): string[] {
   if (counters === null) return []
   const left = new Map<string, number>()
   const add = (name: string, count: number): Map<string, number> => left.set(name, (left.get(name) ?? 0) + count)
-  for (const { ns, lane, state, jobs } of counters) add(`${ns} ${lane} ${state}`, jobs)
-  for (const { ns, lane, state } of archive) add(`${ns} ${lane} ${state}`, -1)
+  for (const { namespace_id, queue, state, jobs } of counters) add(`${namespace_id} ${queue} ${state}`, jobs)
+  for (const { namespace_id, queue, state } of archive) add(`${namespace_id} ${queue} ${state}`, -1)
   return [...left].flatMap(([name, count]) => (count === 0 ? [] : [`the counter of ${name} is off by ${count}`]))
 }

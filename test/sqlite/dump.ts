@@ -2,15 +2,15 @@
 import Database from 'better-sqlite3'
 import { recount, type Tables } from '../sql/recount.ts'
 
-const COLUMNS = `seq, ns, id, lane, state, attempts, max_attempts, lease_epoch, idempotency_key, token, worker_id, started_at,
-  cancel_requested, recorded`
+const COLUMNS = `seq, namespace_id, id, queue, state, attempts, max_attempts, lease_epoch, idempotency_key, token, worker_id, started_at,
+  cancel_requested, has_history`
 const LIVE = `SELECT ${COLUMNS}, lease_expires_at FROM holdfast_job`
 const ENDED = `SELECT ${COLUMNS}, 0 AS history FROM holdfast_archive`
 
-type Raw = { readonly recorded: number; readonly cancel_requested: number }
+type Raw = { readonly has_history: number; readonly cancel_requested: number }
 const withFlags = <R extends Raw>(row: R) => ({
   ...row,
-  recorded: row.recorded === 1,
+  has_history: row.has_history === 1,
   cancel_requested: row.cancel_requested === 1,
 })
 

@@ -92,7 +92,7 @@ test('finds running jobs among many queued ones without a scan', () => {
 
 test('lists a queue or state with few or no jobs without scanning the others', () => {
   const store = filled()
-  store.connection.database.exec("UPDATE holdfast_job SET lane = 'small', parked = seq % 2 WHERE seq <= 2")
+  store.connection.database.exec("UPDATE holdfast_job SET queue = 'small', parked = seq % 2 WHERE seq <= 2")
   expect(pagesOf(store, { queue: 'small', timeLimitMs: 0 })).toEqual([{ ids: ['mail/1', 'mail/0'], looked: undefined }])
   for (const query of [{ queue: 'none' }, { states: ['waiting'] }] as const)
     expect(pagesOf(store, { ...query, timeLimitMs: 0 })).toEqual([{ ids: [], looked: undefined }])

@@ -12,9 +12,9 @@ import { ManualClock, openStore } from './support.ts'
 
 // Guarantees: O4, R7.
 
-/** Attempts whose job is gone or is not marked `recorded`. */
+/** Attempts whose job is gone or is not marked `has_history`. */
 const ORPHANS = `SELECT job_seq FROM holdfast_attempt WHERE job_seq NOT IN (
-  SELECT seq FROM holdfast_job WHERE recorded = 1 UNION SELECT seq FROM holdfast_archive WHERE recorded = 1)`
+  SELECT seq FROM holdfast_job WHERE has_history = 1 UNION SELECT seq FROM holdfast_archive WHERE has_history = 1)`
 /** Jobs that are both live and archived. */
 const DOUBLES = 'SELECT id FROM holdfast_job INTERSECT SELECT id FROM holdfast_archive'
 

@@ -5,7 +5,7 @@ import Database from 'better-sqlite3'
 import { expect, test } from 'vitest'
 import { migrationOf } from '#dist/src/backends/sql/migration.js'
 import { SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
-import { migrate, readMigrations } from '#dist/src/backends/sqlite/migrate.js'
+import { migrate, readSchemaFiles } from '#dist/src/backends/sqlite/migrate.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { claim, freshPath, job, openStore, quiet } from './support.ts'
 
@@ -109,7 +109,7 @@ test('applies migrations once, and rejects a changed checksum or a later breakin
   openStore({ path }).close()
   const database = new Database(path)
   const ledger = database.prepare('SELECT version, checksum FROM holdfast_migration')
-  expect(ledger.all()).toEqual(readMigrations().map(({ version, checksum }) => ({ version, checksum })))
+  expect(ledger.all()).toEqual(readSchemaFiles().migrations.map(({ version, checksum }) => ({ version, checksum })))
 
   const add = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, 0)')
   add.run(9_001, 'later', 'x', 0)
@@ -127,9 +127,12 @@ test('rolls back a failed migration completely', () => {
   const store = openStore()
   const { database } = store.connection
   const broken = migrationOf(9_999, 'broken', 'CREATE TABLE half (a); CREATE TABLE holdfast_job (b);')
-  const target = { database, path: ':memory:', isReadonly: false, nowMs: 0 }
+  const target = { database, path: ':memory:', isReadonly: false, isExplicit: false, nowMs: 0, pause: () => {} }
+  const files = readSchemaFiles()
   const write = (run: () => void): void => store.connection.write(run)
-  expect(() => migrate({ ...target, write }, [...readMigrations(), broken])).toThrow(/already exists/)
+  expect(() => migrate({ ...target, write }, { ...files, migrations: [...files.migrations, broken] })).toThrow(
+    /already exists/,
+  )
   expect(database.prepare("SELECT name FROM sqlite_schema WHERE name = 'half'").all()).toEqual([])
   store.close()
 })

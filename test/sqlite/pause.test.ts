@@ -6,7 +6,7 @@ test('ignores the pause details of a queue that release 0.1.0 resumed', () => {
   const store = openStore()
   const policies = () => store.call('queue.policy', { changes: [] }).policies
   const set = (paused: number): unknown =>
-    store.connection.database.prepare('UPDATE holdfast_lane SET paused = ?').run(paused)
+    store.connection.database.prepare('UPDATE holdfast_queue_policy SET paused = ?').run(paused)
   const pause = { by: 'anna', reason: 'provider down' }
   store.call('queue.policy', { changes: [{ queue: 'mail', paused: true, pause, maxInFlight: 3 }] })
   expect(policies()[0]).toMatchObject({ paused: true, pause })

@@ -23,64 +23,75 @@ function planOf({ connection }: SqliteStore, name: StatementName): readonly stri
 
 /** The lookup that each query plan must contain, which keeps the statement fast in a large file. */
 const LOOK_UPS: Partial<Record<StatementName, string>> = {
-  ready_list: 'SEARCH holdfast_job USING INDEX holdfast_job_ready (ns=? AND lane=?)',
-  ready_first: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_ready (ns=? AND lane=?)',
-  running_count_by_key: 'SEARCH holdfast_job USING INDEX holdfast_job_lease (ns=?)',
-  ready_keys: 'SEARCH holdfast_job USING INDEX holdfast_job_ready (ns=? AND lane=?)',
-  parked_keys: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_parked (ns=? AND lane=? AND concurrency_key>?)',
-  parked_first: 'SEARCH holdfast_job USING INDEX holdfast_job_parked (ns=? AND lane=? AND concurrency_key=?)',
-  key_next: 'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (ns=? AND lane=? AND type=?)',
+  ready_list: 'SEARCH holdfast_job USING INDEX holdfast_job_ready (namespace_id=? AND queue=?)',
+  ready_first: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_ready (namespace_id=? AND queue=?)',
+  running_count_by_key: 'SEARCH holdfast_job USING INDEX holdfast_job_lease (namespace_id=?)',
+  ready_keys: 'SEARCH holdfast_job USING INDEX holdfast_job_ready (namespace_id=? AND queue=?)',
+  parked_keys:
+    'SEARCH holdfast_job USING COVERING INDEX holdfast_job_parked (namespace_id=? AND queue=? AND concurrency_key>?)',
+  parked_first:
+    'SEARCH holdfast_job USING INDEX holdfast_job_parked (namespace_id=? AND queue=? AND concurrency_key=?)',
+  key_next: 'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (namespace_id=? AND queue=? AND type=?)',
   key_rotate:
-    'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (ns=? AND lane=? AND type=? AND rank_priority=? AND rank_at=? AND rank_seq>? AND rank_seq<?)',
-  key_find: 'SEARCH holdfast_key_state USING PRIMARY KEY (ns=? AND lane=? AND key=?)',
-  job_index: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  partition_head_list: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line=?)',
-  partition_queue_count: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line>?)',
-  topic_enqueue: 'SEARCH topic USING PRIMARY KEY (ns=? AND lane=?)',
-  schedule_due: 'SEARCH holdfast_schedule USING INDEX holdfast_schedule_look (ns=? AND look_at<?)',
-  schedule_list: 'SEARCH holdfast_schedule USING INDEX sqlite_autoindex_holdfast_schedule_1 (ns=? AND id>?)',
-  series_list: 'SEARCH holdfast_series USING PRIMARY KEY (ns=? AND every_ms=? AND at>?) LEFT-JOIN',
+    'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (namespace_id=? AND queue=? AND type=? AND rank_priority=? AND rank_at=? AND rank_seq>? AND rank_seq<?)',
+  key_find: 'SEARCH holdfast_key_state USING PRIMARY KEY (namespace_id=? AND queue=? AND key=?)',
+  job_index: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
+  partition_head_list:
+    'SEARCH holdfast_job USING COVERING INDEX holdfast_job_partition_queue (namespace_id=? AND queue=? AND partition_queue=?)',
+  partition_queue_count:
+    'SEARCH holdfast_job USING COVERING INDEX holdfast_job_partition_queue (namespace_id=? AND queue=? AND partition_queue>?)',
+  topic_enqueue: 'SEARCH topic USING PRIMARY KEY (namespace_id=? AND queue=?)',
+  schedule_due: 'SEARCH holdfast_schedule USING INDEX holdfast_schedule_check (namespace_id=? AND check_at<?)',
+  schedule_list: 'SEARCH holdfast_schedule USING INDEX sqlite_autoindex_holdfast_schedule_1 (namespace_id=? AND id>?)',
+  series_list: 'SEARCH holdfast_series USING PRIMARY KEY (namespace_id=? AND every_ms=? AND at>?) LEFT-JOIN',
   event_list: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   event_first_unexpired: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   event_drop: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   event_reserve_offsets:
-    'SEARCH holdfast_part USING INDEX sqlite_autoindex_holdfast_part_1 (stream_id=? AND partition=?)',
+    'SEARCH holdfast_stream_partition USING INDEX sqlite_autoindex_holdfast_stream_partition_1 (stream_id=? AND partition=?)',
   group_ack_and_renew: 'SEARCH group_row USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
-  publish_receipt_add: 'SEARCH holdfast_sent USING COVERING INDEX holdfast_sent_at (at<?)',
-  worker_heartbeat: 'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_look (ns=? AND look_at>?)',
-  child_poll: 'SEARCH child USING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
-  child_find: 'SEARCH child USING PRIMARY KEY (ns=? AND id=?)',
-  dependency_pending: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=?)',
-  dependency_pending_trigger: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=? AND child>?)',
-  dependency_due: 'SEARCH holdfast_child USING COVERING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
-  parent_find: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  parent_expiring: 'SEARCH holdfast_parent USING INDEX holdfast_parent_leaving (ns=? AND look_at<?)',
-  archive_trim: 'SEARCH holdfast_parent USING INDEX holdfast_parent_record (ns=? AND lane=? AND state=? AND seq<?)',
-  deduplication_find: 'SEARCH key USING PRIMARY KEY (ns=? AND name=?) LEFT-JOIN',
+  publish_receipt_add: 'SEARCH holdfast_publish_receipt USING COVERING INDEX holdfast_publish_receipt_at (at<?)',
+  worker_heartbeat:
+    'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_check (namespace_id=? AND check_at>?)',
+  child_poll: 'SEARCH child USING INDEX holdfast_child_poll (namespace_id=? AND poll_at<?)',
+  child_find: 'SEARCH child USING PRIMARY KEY (namespace_id=? AND id=?)',
+  dependency_pending: 'SEARCH holdfast_dependency USING PRIMARY KEY (namespace_id=? AND parent=?)',
+  dependency_pending_trigger: 'SEARCH holdfast_dependency USING PRIMARY KEY (namespace_id=? AND parent=? AND child>?)',
+  dependency_due: 'SEARCH holdfast_child USING COVERING INDEX holdfast_child_poll (namespace_id=? AND poll_at<?)',
+  parent_find: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
+  parent_expiring: 'SEARCH holdfast_parent USING INDEX holdfast_parent_check (namespace_id=? AND check_at<?)',
+  archive_trim:
+    'SEARCH holdfast_parent USING INDEX holdfast_parent_record (namespace_id=? AND queue=? AND state=? AND seq<?)',
+  deduplication_find: 'SEARCH key USING PRIMARY KEY (namespace_id=? AND name=?) LEFT-JOIN',
   chunk_add:
     'SEARCH chunk USING COVERING INDEX holdfast_job_chunk_number (job_seq=? AND job_created_at=? AND last_number>?)',
   chunk_list:
     'SEARCH holdfast_job_chunk USING INDEX holdfast_job_chunk_number (job_seq=? AND job_created_at=? AND last_number>?)',
-  chunk_prune: 'SEARCH holdfast_job_emitter USING PRIMARY KEY (ns=? AND job_seq=? AND job_created_at=?)',
-  due_next: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (ns=? AND lane=?)',
-  due_promote: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (ns=? AND lane=? AND run_at<?)',
-  deadline_passed: 'SEARCH holdfast_job USING INDEX holdfast_job_deadline (ns=? AND lane=? AND deadline_at<?)',
-  lease_expired: 'SEARCH holdfast_job USING INDEX holdfast_job_lease (ns=? AND lease_expires_at<?)',
+  chunk_prune: 'SEARCH holdfast_job_emitter USING PRIMARY KEY (namespace_id=? AND job_seq=? AND job_created_at=?)',
+  due_next: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (namespace_id=? AND queue=?)',
+  due_promote: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (namespace_id=? AND queue=? AND run_at<?)',
+  deadline_passed:
+    'SEARCH holdfast_job USING INDEX holdfast_job_deadline (namespace_id=? AND queue=? AND deadline_at<?)',
+  lease_expired: 'SEARCH holdfast_job USING INDEX holdfast_job_lease (namespace_id=? AND lease_expires_at<?)',
   lease_grant: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
-  lease_renew: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  job_delete: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  job_finish: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  idempotency_key_find: 'SEARCH holdfast_job USING INDEX holdfast_job_key (ns=? AND lane=? AND idempotency_key=?)',
-  archive_prune: 'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_keep (ns=? AND keep_until<?)',
-  output_drop: 'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_output (ns=? AND output_until<?)',
+  lease_renew: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
+  job_delete: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
+  job_finish: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
+  idempotency_key_find:
+    'SEARCH holdfast_job USING INDEX holdfast_job_key (namespace_id=? AND queue=? AND idempotency_key=?)',
+  archive_prune: 'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_keep (namespace_id=? AND keep_until<?)',
+  output_drop:
+    'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_output (namespace_id=? AND output_until<?)',
   archive_list: 'SEARCH holdfast_archive USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   archive_list_queue:
-    'SEARCH holdfast_archive USING INDEX holdfast_archive_lane (ns=? AND lane=? AND state=? AND rowid>? AND rowid<?)',
+    'SEARCH holdfast_archive USING INDEX holdfast_archive_by_queue (namespace_id=? AND queue=? AND state=? AND rowid>? AND rowid<?)',
   archive_list_state:
-    'SEARCH holdfast_archive USING INDEX holdfast_archive_unsuccessful (ns=? AND state=? AND rowid>? AND rowid<?)',
+    'SEARCH holdfast_archive USING INDEX holdfast_archive_unsuccessful (namespace_id=? AND state=? AND rowid>? AND rowid<?)',
   job_list: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
-  job_list_seqs: 'SEARCH job USING COVERING INDEX holdfast_job_timed (ns=? AND state=? AND lane>? AND lane<?)',
-  partition_queue_list: 'SEARCH job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line>?)',
+  job_list_seqs:
+    'SEARCH job USING COVERING INDEX holdfast_job_timed (namespace_id=? AND state=? AND queue>? AND queue<?)',
+  partition_queue_list:
+    'SEARCH job USING COVERING INDEX holdfast_job_partition_queue (namespace_id=? AND queue=? AND partition_queue>?)',
   job_list_by_seq: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
 }
 
@@ -144,9 +155,9 @@ test('checks the full lease token in every write after a claim', () => {
 test('restricts every statement on jobs to a namespace or to a known sequence number', () => {
   for (const name of STATEMENTS) {
     for (const text of textsOf(name)) {
-      if (!/holdfast_(job|archive|lane)\b/.test(text)) continue
+      if (!/holdfast_(job|archive|queue_policy)\b/.test(text)) continue
       expect(text, name).toMatch(
-        /\bns = (:ns|\?|\(SELECT ns FROM holdfast_namespace WHERE name = :namespace\))|WHERE seq = (\?|:seq)|VALUES \(\s*:ns/,
+        /\bnamespace_id = (:ns|\?|\(SELECT namespace_id FROM holdfast_namespace WHERE name = :namespace\))|WHERE seq = (\?|:seq)|VALUES \(\s*:ns/,
       )
     }
   }

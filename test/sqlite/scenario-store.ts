@@ -199,10 +199,10 @@ export class SqliteScenarioStore implements ScenarioStore {
 
   async look(): Promise<Glimpse> {
     const rows = this.observing.prepare(SNAPSHOT).all() as readonly SnapshotRow[]
-    const queues = this.observing.prepare('SELECT lane FROM holdfast_lane WHERE paused = 1').all()
+    const queues = this.observing.prepare('SELECT queue FROM holdfast_queue_policy WHERE paused = 1').all()
     return {
       jobs: new Map(rows.map((row) => [row.id, seen(row)])),
-      paused: new Set((queues as readonly { lane: string }[]).map(({ lane }) => lane)),
+      paused: new Set((queues as readonly { queue: string }[]).map(({ queue }) => queue)),
     }
   }
 

@@ -29,13 +29,13 @@ const register = (child: string) =>
 /** Finishes a job as release 0.1.0 did, without updating the dependency tables. */
 function endUnseen(ending: Pick<JobFinish, 'id' | 'from' | 'to' | 'retentionMs'>): void {
   const { connection } = store
-  const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
+  const ns = connection.database.prepare('SELECT namespace_id FROM holdfast_namespace').pluck().get() as number
   const plan = write('job_finish', [finishRow({ ...FINISH_DEFAULTS, token: null, ...ending }, { hasDependents: true })])
   expect(connection.write(() => connection.sql.run(plan, { ns, now: clock.now() })).written).toEqual([true])
 }
 
 const rowsLeft = (): readonly unknown[] =>
-  ['child', 'link', 'parent'].map((name) =>
+  ['child', 'dependency', 'parent'].map((name) =>
     store.connection.database.prepare(`SELECT count(*) FROM holdfast_${name}`).pluck().get(),
   )
 

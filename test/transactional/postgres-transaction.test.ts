@@ -334,7 +334,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
   })
 
   it('uses no sequential scan with plans that the session cached while the tables were empty', async () => {
-    await client.query('ANALYZE holdfast.namespace, holdfast.gate, holdfast.job, holdfast.key')
+    await client.query('ANALYZE holdfast.namespace, holdfast.enqueue_limiter, holdfast.job, holdfast.key')
     await client.query('SET plan_cache_mode = force_generic_plan; BEGIN')
     const scans = async (): Promise<{ sequential: number; inserted: number }> => {
       const { rows } = await client.query(
@@ -362,14 +362,14 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await guest.query('ROLLBACK')
     await admin.query('GRANT INSERT ON holdfast.job, holdfast.key TO guest')
     await admin.query(
-      'GRANT SELECT ON holdfast.namespace, holdfast.job, holdfast.key, holdfast.archive, holdfast.gate TO guest',
+      'GRANT SELECT ON holdfast.namespace, holdfast.job, holdfast.key, holdfast.archive, holdfast.enqueue_limiter TO guest',
     )
     await guest.query('BEGIN')
     for (const expected of [false, true])
       expect((await hf.enqueueTx(guest, task, 1, { idempotencyKey: 'k' })).deduplicated).toBe(expected)
     await guest.query('COMMIT')
     expect(await total()).toBe(1)
-    await admin.query('GRANT INSERT ON holdfast.parent, holdfast.link TO guest')
+    await admin.query('GRANT INSERT ON holdfast.parent, holdfast.dependency TO guest')
     await guest.query('BEGIN')
     const withHook = await hf.enqueueTx(guest, defineJob<number>('hooked', { onCancelled: defineJob('hook') }), 1)
     await guest.query('COMMIT')

@@ -37,7 +37,7 @@ import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
 import { archiveKeyStatus } from './maintenance/archive-key.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
 import { partitionPublications } from './maintenance/publications.ts'
-import { checkLedger, migrate, readMigrations, resolveSchema } from './migrate.ts'
+import { checkLedger, migrate, readSchemaFiles, resolveSchema } from './migrate.ts'
 import type { FinishNotifications } from './notify/finish-notifications.ts'
 import { openWake } from './notify/open-wake.ts'
 import type { Wake } from './notify/wake.ts'
@@ -223,7 +223,7 @@ export class PostgresBackend implements Backend {
     const { version, isPooled, repeats } = db.facts
     const setup = rights
       ? {
-          missingRights: await missingRights(db, schema, readMigrations()),
+          missingRights: await missingRights(db, schema, readSchemaFiles().routines),
           batchLeaseTriggers: await batchLeaseTriggers(db, schema),
           archiveKey: await archiveKeyStatus(db, schema),
           ...(await partitionPublications(db, schema)),
@@ -302,7 +302,7 @@ const NO_NAMESPACE = -1
 
 async function findOrCreateNamespace(runner: Runner, name: string): Promise<number> {
   const find = async (): Promise<number | undefined> =>
-    (await runner.run(() => read<{ ns: number }>('namespace_find', [{ name }])))[0]?.ns
+    (await runner.run(() => read<{ namespace_id: number }>('namespace_find', [{ name }])))[0]?.namespace_id
   const existing = await find()
   if (existing !== undefined) return existing
   await runner.run(() => change('namespace_add', [{ name }]))

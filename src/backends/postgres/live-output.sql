@@ -14,7 +14,7 @@ leased AS MATERIALIZED (
   FOR NO KEY UPDATE OF job
 ),
 added_emitters AS (
-  INSERT INTO holdfast.job_emitter (job_seq, check_at, ns, id)
+  INSERT INTO holdfast.job_emitter (job_seq, check_at, namespace_id, id)
   SELECT leased.seq, clock.now + 3600000, :ns, leased.id
   FROM clock, leased
   ON CONFLICT DO NOTHING
@@ -73,7 +73,7 @@ WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) *
 due AS MATERIALIZED (
   SELECT emitter.job_seq, emitter.id
   FROM holdfast.job_emitter AS emitter
-  WHERE emitter.ns = :ns AND emitter.check_at <= (SELECT now FROM clock)
+  WHERE emitter.namespace_id = :ns AND emitter.check_at <= (SELECT now FROM clock)
   ORDER BY emitter.check_at
   LIMIT :limit
   FOR UPDATE SKIP LOCKED

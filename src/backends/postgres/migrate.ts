@@ -1,31 +1,35 @@
 /**
- * Applies the migrations in `migration/` and records them in the ledger, which is the schema's `migration` table. They
- * run in one transaction under a per-schema advisory lock, so processes can start concurrently. If the schema is up to
- * date, the only privilege needed is to read the ledger.
+ * Creates or upgrades the schema (see `sql/migration.ts`). The ledger is the schema's `migration` table. All changes run
+ * in one transaction under a per-schema advisory lock, so processes can start concurrently. If the schema is up to date,
+ * the only privilege needed is to read the ledger.
  */
 import { createHash } from 'node:crypto'
+import { delay } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { type HeartbeatRow, heartbeatWaitMs, rejectRunningWorkers } from '../sql/earlier-workers.ts'
 import {
+  isBreakingUpgrade,
   type LedgerRow,
   lastVersion,
   type Migration,
-  migrationsIn,
   missingMigrations,
+  type SchemaFiles,
   type StoreLabel,
+  schemaFilesIn,
+  scriptsFor,
 } from '../sql/migration.ts'
 import { type OpenOptions, openDatabase, wiringOf } from './connection/connect.ts'
 import type { Database, PostgresDatabase, Prepared } from './connection/database.ts'
 import { sqlStateOf } from './connection/errors.ts'
 import type { PostgresLocation } from './connection/location.ts'
-import { calledFunctions } from './connection/rights.ts'
 import { completeArchiveKey, listUnkeyedPartitions } from './maintenance/archive-key.ts'
 import { lockTimeout, SchemaChange, type SchemaChangeOptions, TABLE_LOCK_MS } from './maintenance/schema-change.ts'
 import { NO_TRANSACTION_TIMEOUT } from './maintenance/statements.ts'
+import { calledFunctions, installSql } from './routines.ts'
 import { inSchema, quoted } from './statement.ts'
 import { TEXTS } from './texts.js'
 
-/** The migrations of this release, in order. */
-export const readMigrations = (): readonly Migration[] => migrationsIn(TEXTS)
+export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS)
 
 export interface MigrateOptions extends OpenOptions {
   readonly location: PostgresLocation
@@ -33,6 +37,9 @@ export interface MigrateOptions extends OpenOptions {
   readonly role?: string | undefined
   /** The timeout for migrating, once connected. Defaults to the timeout for opening the store. */
   readonly timeoutMs?: number
+  /** The user asked for the migration, so it may break running workers of an earlier release. */
+  readonly isExplicit?: boolean
+  /** For tests: runs only these migrations, in place of this release's files. */
   readonly migrations?: readonly Migration[]
 }
 
@@ -51,9 +58,8 @@ const UNDEFINED_OBJECT = '42704'
 const unprepared = (name: string, text: string): Prepared => ({ name, text, isOnce: true })
 
 /** The schema to migrate. */
-interface Target {
+interface Target extends SchemaFiles {
   readonly schema: string
-  readonly migrations: readonly Migration[]
   readonly role: string | undefined
   readonly label: StoreLabel
 }
@@ -72,6 +78,8 @@ export async function migrate(db: PostgresDatabase, options: MigrateOptions): Pr
   if (missing.length === 0 && target.role === undefined) return { version, applied: [] }
   if (missing.length > 0 && !location.isMigrating) throw notMigrated(target, { ledger, reason: 'migrate=off' })
   try {
+    if (options.isExplicit !== true && isBreakingUpgrade(target, missing))
+      await checkEarlierWorkers(db, target, options)
     const applied = await withLongTimeouts(options, 1, (changeOptions) => {
       const change = new SchemaChange(changeOptions)
       return change.run((query) => apply(query, target, change))
@@ -83,6 +91,24 @@ export async function migrate(db: PostgresDatabase, options: MigrateOptions): Pr
     if (sqlStateOf(error) === UNDEFINED_OBJECT) throw invalidArgument('role', `there is no role '${target.role}'`)
     throw error
   }
+}
+
+const WORKER_TABLE = "SELECT WHERE to_regclass('holdfast.worker') IS NOT NULL"
+const HEARTBEATS = 'SELECT *, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now FROM holdfast.worker'
+
+async function checkEarlierWorkers(db: PostgresDatabase, target: Target, options: MigrateOptions): Promise<void> {
+  const query: Database['query'] = (statement, values) => db.query(statement, values)
+  const read = async <Row>(text: string): Promise<readonly Row[]> =>
+    (await query(unprepared('workers', inSchema(text, target.schema)), [])).rows as readonly Row[]
+  if ((await read(WORKER_TABLE)).length === 0) return
+  const before = await read<HeartbeatRow>(HEARTBEATS)
+  const waitMs = heartbeatWaitMs(before)
+  if (waitMs === 0) return
+  await delay(waitMs, wiringOf(options).timers)
+  const after = await read<HeartbeatRow>(HEARTBEATS)
+  // If another process has migrated the store meanwhile, the heartbeats come from workers of this release.
+  const missing = missingMigrations(target.migrations, await readLedger(query, target), target.label)
+  if (missing.length > 0) rejectRunningWorkers(before, after, target.label)
 }
 
 /** Builds the indexes that migrations leave out on a large store. This can take minutes, so `connect()` skips it. */
@@ -134,8 +160,8 @@ export async function planMigration(
   const steps = [
     ...(hasSchema ? [] : [createSchema(target.schema)]),
     ...(hasLedger ? [] : [createLedger(target.schema)]),
-    ...applied.flatMap((migration) => [migrationSql(migration, schema), ledgerEntrySql(migration, schema)]),
-    ...(target.role === undefined ? [] : [grantsFor(schema, target.role, target.migrations)]),
+    ...changesSql(target, applied),
+    ...(target.role === undefined ? [] : [grantsFor(schema, target.role, target.routines)]),
   ]
   const start = ['BEGIN;', `${NO_TRANSACTION_TIMEOUT};`, lockSql(target), `${lockTimeout(TABLE_LOCK_MS)};`]
   const transaction = applied.length === 0 && target.role === undefined ? [] : [...start, ...steps, 'COMMIT;']
@@ -143,19 +169,20 @@ export async function planMigration(
   return { version: lastVersion(ledger), applied, sql: `${[...transaction, ...advice].join('\n\n')}\n` }
 }
 
-function grantAdvice({ schema, migrations }: Target): string {
-  const lines = grantsFor(schema, 'NAME', migrations).split('\n')
+function grantAdvice({ schema, routines }: Target): string {
+  const lines = grantsFor(schema, 'NAME', routines).split('\n')
   return [
     '-- A role that only runs jobs needs these grants (pass --role NAME to include them):',
     ...lines.map((line) => `-- ${line}`),
   ].join('\n')
 }
 
-function toTarget(db: PostgresDatabase, { location, role, migrations = readMigrations() }: MigrateOptions): Target {
+function toTarget(db: PostgresDatabase, { location, role, migrations }: MigrateOptions): Target {
   const { server } = db.facts
   const { schema } = location
   const label = { store: `PostgreSQL at ${server}, schema ${schema}`, details: { server, schema } }
-  return { schema, role, migrations, label }
+  const files = migrations === undefined ? readSchemaFiles() : { migrations, tables: null, routines: '' }
+  return { ...files, schema, role, label }
 }
 
 function notMigrated(
@@ -181,17 +208,14 @@ async function apply(query: Database['query'], target: Target, change: SchemaCha
   if (!hasLedger) await run('ledger', createLedger(schema))
   // Another process may have migrated while this one waited for the lock.
   const missing = missingMigrations(migrations, await readLedger(query, target), label)
-  await change.lock(query, missing.flatMap(tablesChangedBy))
-  for (const migration of missing) {
-    await run(migration.name, migrationSql(migration, schema))
-    await run('record', ledgerEntrySql(migration, schema))
-  }
-  if (role !== undefined) await run('grants', grantsFor(schema, role, migrations))
+  await change.lock(query, scriptsFor(target, missing).flatMap(tablesChangedBy))
+  for (const text of changesSql(target, missing)) await run('migration', text)
+  if (role !== undefined) await run('grants', grantsFor(schema, role, target.routines))
   return missing
 }
 
-/** The tables that a migration alters, or on which it creates an index or a trigger. */
-const tablesChangedBy = ({ text }: Migration): readonly string[] =>
+/** The tables that a script alters, or on which it creates an index or a trigger. */
+const tablesChangedBy = (text: string): readonly string[] =>
   text.match(/(?<=\b(?:ALTER TABLE|ONLY|ON) holdfast\.)\w+/g) ?? []
 
 /** Builds the SQL that takes the schema's advisory lock. */
@@ -249,8 +273,14 @@ function createLedger(schema: string): string {
 const selectLedgerSql = (schema: string): string =>
   `SELECT version, name, checksum, breaking AS "isBreaking" FROM ${quoted(schema)}.migration ORDER BY version`
 
-/** Returns the migration's SQL for the store's schema. */
-const migrationSql = ({ text }: Migration, schema: string): string => inSchema(text, schema).trim()
+/** Returns the SQL that applies the missing migrations to the store's schema, and records them. */
+function changesSql(target: Target, missing: readonly Migration[]): readonly string[] {
+  const scripts = scriptsFor({ ...target, routines: installSql(target.routines) }, missing)
+  return [
+    ...scripts.map((text) => inSchema(text, target.schema).trim()),
+    missing.map((migration) => ledgerEntrySql(migration, target.schema)).join('\n'),
+  ].filter((text) => text !== '')
+}
 
 function ledgerEntrySql({ version, name, checksum, isBreaking }: Migration, schema: string): string {
   const values = [version, literal(name), literal(checksum), isBreaking].join(', ')
@@ -261,7 +291,7 @@ function ledgerEntrySql({ version, name, checksum, isBreaking }: Migration, sche
  * Builds the grants for a role that runs or enqueues jobs but does not migrate. They also cover tables that the same
  * owner creates later. Functions are granted by name, because a database may have revoked EXECUTE from PUBLIC.
  */
-export function grantsFor(schema: string, role: string, migrations = readMigrations()): string {
+export function grantsFor(schema: string, role: string, routines = readSchemaFiles().routines): string {
   const [quotedSchema, quotedRole] = [quoted(schema), quoted(role)]
   const rights = 'SELECT, INSERT, UPDATE, DELETE'
   return [
@@ -269,6 +299,6 @@ export function grantsFor(schema: string, role: string, migrations = readMigrati
     `GRANT ${rights} ON ALL TABLES IN SCHEMA ${quotedSchema} TO ${quotedRole};`,
     `REVOKE INSERT, UPDATE, DELETE ON ${quotedSchema}.migration FROM ${quotedRole};`,
     `ALTER DEFAULT PRIVILEGES IN SCHEMA ${quotedSchema} GRANT ${rights} ON TABLES TO ${quotedRole};`,
-    ...calledFunctions(migrations).map((name) => `GRANT EXECUTE ON FUNCTION ${quotedSchema}.${name} TO ${quotedRole};`),
+    ...calledFunctions(routines).map((name) => `GRANT EXECUTE ON FUNCTION ${quotedSchema}.${name} TO ${quotedRole};`),
   ].join('\n')
 }

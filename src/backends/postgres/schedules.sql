@@ -1,16 +1,15 @@
 -- Schedules.
 
 -- name: schedule_add
--- Inserts the schedules whose ids are new. `look_at` is the time at which a schedule must next be checked. The id order
--- prevents deadlocks between concurrent calls.
---! rows: id text, revision text, look_at bigint, body value
+-- Inserts the schedules whose ids are new. The id order prevents deadlocks between concurrent calls.
+--! rows: id text, revision text, check_at bigint, body value
 WITH input AS MATERIALIZED (
   SELECT *
-  FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, look_at, body, i)
+  FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, check_at, body, i)
 ),
 added AS (
-  INSERT INTO holdfast.schedule (ns, id, revision, look_at, body)
-  SELECT :ns, id, revision, look_at, body
+  INSERT INTO holdfast.schedule (namespace_id, id, revision, check_at, body)
+  SELECT :ns, id, revision, check_at, body
   FROM input
   ORDER BY id
   ON CONFLICT DO NOTHING
@@ -22,15 +21,15 @@ JOIN added ON added.id = input.id
 
 -- name: schedule_find
 -- Reads a schedule by id. It always returns at least one row, which carries the store's time and the earliest check
--- time (`look_at`) of any schedule as `next_at`.
+-- time of any schedule as `next_at`.
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT
-  page.id, page.revision, page.look_at, page.body, clock.now,
+  page.id, page.revision, page.check_at, page.body, clock.now,
   --@include next_schedule_check
 FROM clock
 LEFT JOIN (
-  SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body
+  SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
   FROM unnest(:id) WITH ORDINALITY AS input (id, i)
   JOIN holdfast.schedule AS schedule ON
     --@include schedule_by_id
@@ -38,35 +37,35 @@ LEFT JOIN (
 
 -- name: schedule_list
 -- Lists one page of schedules by id. It always returns at least one row, which carries the store's time and the
--- earliest check time (`look_at`) of any schedule as `next_at`.
+-- earliest check time of any schedule as `next_at`.
 --! args: after text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT
-  page.id, page.revision, page.look_at, page.body, clock.now,
+  page.id, page.revision, page.check_at, page.body, clock.now,
   --@include next_schedule_check
 FROM clock
 LEFT JOIN LATERAL (
-  SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body
+  SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
   FROM holdfast.schedule AS schedule
-  WHERE schedule.ns = :ns AND schedule.id > :after
+  WHERE schedule.namespace_id = :ns AND schedule.id > :after
   ORDER BY schedule.id
   LIMIT :limit
 ) AS page ON true
 
 -- name: schedule_due
--- Lists the schedules whose check time (`look_at`) has come. It always returns at least one row, which carries the
--- store's time and the earliest check time of any schedule (`next_at`).
+-- Lists the schedules whose check time has come. It always returns at least one row, which carries the store's time and
+-- the earliest check time of any schedule (`next_at`).
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT
-  page.id, page.revision, page.look_at, page.body, clock.now,
+  page.id, page.revision, page.check_at, page.body, clock.now,
   --@include next_schedule_check
 FROM clock
 LEFT JOIN LATERAL (
-  SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body
+  SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
   FROM holdfast.schedule AS schedule
-  WHERE schedule.ns = :ns AND schedule.look_at <= clock.now
-  ORDER BY schedule.look_at
+  WHERE schedule.namespace_id = :ns AND schedule.check_at <= clock.now
+  ORDER BY schedule.check_at
   LIMIT :limit
 ) AS page ON true
 
@@ -82,13 +81,13 @@ FOR UPDATE OF schedule
 
 -- name: schedule_set
 -- Updates schedules that `schedule_lock` has locked.
---! rows: id text, revision text, look_at bigint, body value
+--! rows: id text, revision text, check_at bigint, body value
 UPDATE holdfast.schedule AS schedule
 SET
   revision = input.revision,
-  look_at = input.look_at,
+  check_at = input.check_at,
   body = input.body
-FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, look_at, body, i)
+FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, check_at, body, i)
 WHERE
   --@include schedule_by_id
 
@@ -102,14 +101,14 @@ WHERE
 
 -- fragment: schedule_by_id
 -- Forces one index lookup per schedule id (see by_id).
-schedule.ns = ANY (ARRAY[:ns + 0 * input.i::integer]) AND schedule.id = input.id
+schedule.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer]) AND schedule.id = input.id
 
 -- fragment: next_schedule_check
 -- The earliest time at which any schedule must be checked, or NULL if there is none.
 (
-  SELECT earliest.look_at
+  SELECT earliest.check_at
   FROM holdfast.schedule AS earliest
-  WHERE earliest.ns = :ns AND earliest.look_at IS NOT NULL
-  ORDER BY earliest.look_at
+  WHERE earliest.namespace_id = :ns AND earliest.check_at IS NOT NULL
+  ORDER BY earliest.check_at
   LIMIT 1
 ) AS next_at

@@ -30,9 +30,9 @@ ON CONFLICT DO NOTHING
 -- that the job's transactions do not conflict under REPEATABLE READ.
 --! args: id text, token text, number integer, head text, value value
 WITH leased AS MATERIALIZED (
-  SELECT job.seq, job.recorded
+  SELECT job.seq, job.has_history
   FROM holdfast.job AS job
-  WHERE job.ns = :ns
+  WHERE job.namespace_id = :ns
     AND job.id = :id
     AND job.state || '' = 'running'
     AND job.token = :token
@@ -40,10 +40,10 @@ WITH leased AS MATERIALIZED (
 ),
 marked AS (
   UPDATE holdfast.job AS job
-  SET recorded = true
-  WHERE job.ns = :ns
+  SET has_history = true
+  WHERE job.namespace_id = :ns
     AND job.id = :id
-    AND EXISTS (SELECT 1 FROM leased WHERE NOT leased.recorded)
+    AND EXISTS (SELECT 1 FROM leased WHERE NOT leased.has_history)
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
 SELECT leased.seq, :number, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, :head, :value
@@ -56,7 +56,7 @@ RETURNING 1 AS written
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 marked AS (
   UPDATE holdfast.job AS job
-  SET recorded = true
+  SET has_history = true
   FROM (
     SELECT id, min(i) AS i
     FROM unnest(:id) WITH ORDINALITY AS step (id, i)
@@ -129,8 +129,7 @@ CROSS JOIN LATERAL (
 ) AS page
 
 -- name: signal_add
--- Stores a signal for a job. If `wakes` is set, the suspended job is also queued. `recorded` marks a job that has rows
--- in other tables.
+-- Stores a signal for a job. If `wakes` is set, the suspended job is also queued.
 --! rows: seq bigint, number integer, key text, name text, value value, wakes integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 new_signals AS MATERIALIZED (
@@ -145,7 +144,7 @@ stored AS (
 UPDATE holdfast.job AS job
 SET
   signals = input.number,
-  recorded = true,
+  has_history = true,
   state = CASE WHEN input.wakes = 1 THEN 'queued' ELSE job.state END,
   run_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.run_at END,
   updated_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.updated_at END

@@ -1,34 +1,36 @@
 -- Topics, which are queues with ordered partitions.
 
 -- name: topic_add
--- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter
--- (`gate`). A `rate_limit` of 0 means no limit.
+-- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
+-- `rate_limit` of 0 means no limit.
 --! rows: queue text, partitions integer
-INSERT INTO holdfast.topic (ns, lane, partitions, first_line, rate_limit, rate_per_ms, rate_debt, rate_at)
+INSERT INTO holdfast.topic (
+  namespace_id, queue, partitions, first_partition_queue, rate_limit, rate_per_ms, rate_debt, rate_at
+)
 SELECT
-  :ns, input.lane, input.partitions, 0, coalesce(gate.rate_limit, 0), coalesce(gate.rate_per_ms, 1),
-  coalesce(gate.rate_debt, 0), coalesce(gate.rate_at, 0)
-FROM unnest(:rows) AS input (lane, partitions)
-LEFT JOIN holdfast.gate AS gate ON gate.ns = :ns AND gate.lane = input.lane
+  :ns, input.queue, input.partitions, 0, coalesce(limiter.rate_limit, 0), coalesce(limiter.rate_per_ms, 1),
+  coalesce(limiter.rate_debt, 0), coalesce(limiter.rate_at, 0)
+FROM unnest(:rows) AS input (queue, partitions)
+LEFT JOIN holdfast.enqueue_limiter AS limiter ON limiter.namespace_id = :ns AND limiter.queue = input.queue
 ON CONFLICT DO NOTHING
 
 -- name: topic_close
 -- Closes a topic to ordinary enqueues with a rate limiter that never refills. 0.1.0 may have overwritten the row, so an
--- existing one is reset. `gate` holds the enqueue rate limiters. This one allows one job per hour, has used that job,
--- and starts refilling at the largest possible date (8640000000000000).
+-- existing one is reset. `enqueue_limiter` holds the enqueue rate limiters. This one allows one job per hour, has used
+-- that job, and starts refilling at the largest possible date (8640000000000000).
 --! rows: queue text
-INSERT INTO holdfast.gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
-SELECT :ns, input.lane, 1, 3600000, 3600000, 8640000000000000, true
-FROM unnest(:queue) AS input (lane)
+INSERT INTO holdfast.enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
+SELECT :ns, input.queue, 1, 3600000, 3600000, 8640000000000000, true
+FROM unnest(:queue) AS input (queue)
 WHERE NOT EXISTS (
-  SELECT FROM holdfast.gate AS gate
-  WHERE gate.ns = :ns
-    AND gate.lane = input.lane
-    AND gate.topic
-    AND gate.rate_at = 8640000000000000
+  SELECT FROM holdfast.enqueue_limiter AS limiter
+  WHERE limiter.namespace_id = :ns
+    AND limiter.queue = input.queue
+    AND limiter.topic
+    AND limiter.rate_at = 8640000000000000
 )
-ORDER BY input.lane
-ON CONFLICT (ns, lane) DO UPDATE SET
+ORDER BY input.queue
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_limit = excluded.rate_limit,
   rate_per_ms = excluded.rate_per_ms,
   rate_debt = excluded.rate_debt,
@@ -36,7 +38,7 @@ ON CONFLICT (ns, lane) DO UPDATE SET
   topic = excluded.topic
 
 -- name: topic_enqueue
--- Inserts topic jobs (see job_enqueue). `line` is the job's partition queue, and `place` is its position there.
+-- Inserts topic jobs (see job_enqueue).
 -- A replay passes the position of its source. After a repartition, a current partition waits for the old partitions
 -- with the same number modulo the greatest common divisor of the two counts. If one of those has a job with a greater
 -- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
@@ -44,25 +46,25 @@ ON CONFLICT (ns, lane) DO UPDATE SET
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
 --! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
---! rows: admitted integer, key_hash bigint, place bigint, deduplication json, is_parent integer
+--! rows: admitted integer, key_hash bigint, position bigint, deduplication json, is_parent integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT
     input.*,
     coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
-    clock.now, topic.first_line, topic.partitions, topic.partitions_before
+    clock.now, topic.first_partition_queue, topic.partitions, topic.partitions_before
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
+    id, queue, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
     max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash,
-    place, deduplication, is_parent, i
+    position, deduplication, is_parent, i
   )
-  JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
+  JOIN holdfast.topic AS topic ON topic.namespace_id = :ns AND topic.queue = input.queue
   -- A topic with an enqueue rate limit accepts only admitted jobs.
   WHERE input.admitted <> 0 OR topic.rate_limit = 0
 ),
 inserted_keys AS (
-  INSERT INTO holdfast.key (ns, lane, key, id)
-  SELECT :ns, lane, key, id
+  INSERT INTO holdfast.key (namespace_id, queue, key, id)
+  SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
     AND NOT EXISTS (
@@ -71,18 +73,18 @@ inserted_keys AS (
       WHERE job.state <> ''
         --@include by_id
     )
-  ORDER BY lane, key, i
+  ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
 ),
 inserted_jobs AS (
   INSERT INTO holdfast.job (
-    ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
-    max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload,
-    payload_bytes, deduplication, linked, own_key, parked, key_hash, place, line
+    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
+    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
+    payload, payload_bytes, deduplication, has_dependencies, own_key, parked, key_hash, position, partition_queue
   )
   SELECT
-    :ns, input.id, input.lane, key,
+    :ns, input.id, input.queue, key,
     CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
     type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
     retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
@@ -91,25 +93,25 @@ inserted_jobs AS (
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
     deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
-    concurrency_key, true, key_hash, input.place,
+    concurrency_key, true, key_hash, input.position,
     CASE
-      WHEN input.place IS NOT NULL
+      WHEN input.position IS NOT NULL
         AND EXISTS (
           SELECT
           FROM holdfast.job AS other
-          WHERE other.ns = :ns AND other.lane = input.lane
-            AND other.line >= first_line - 256 AND other.line < first_line
-            AND (other.line % 256 - input.key_hash) % gcd(partitions, partitions_before) = 0
-            AND coalesce(other.place, other.seq) > input.place
+          WHERE other.namespace_id = :ns AND other.queue = input.queue
+            AND other.partition_queue >= first_partition_queue - 256 AND other.partition_queue < first_partition_queue
+            AND (other.partition_queue % 256 - input.key_hash) % gcd(partitions, partitions_before) = 0
+            AND coalesce(other.position, other.seq) > input.position
         )
-        THEN first_line - 256 + (key_hash % partitions_before)::integer
-      ELSE first_line + (key_hash % partitions)::integer
+        THEN first_partition_queue - 256 + (key_hash % partitions_before)::integer
+      ELSE first_partition_queue + (key_hash % partitions)::integer
     END
   FROM input
   WHERE key IS NULL
     OR input.id IN (SELECT id FROM inserted_keys)
   ORDER BY i
-  ON CONFLICT (ns, id) DO NOTHING
+  ON CONFLICT (namespace_id, id) DO NOTHING
   RETURNING id
 )
 SELECT input.i, input.now
@@ -118,14 +120,14 @@ JOIN inserted_jobs ON inserted_jobs.id = input.id
 
 -- name: topic_set
 -- Stores a topic's partition count, its previous count during a repartition, and the number of its first current
--- partition queue (`first_line`).
---! args: queue text, partitions integer, partitions_before integer, first_line integer
+-- partition queue.
+--! args: queue text, partitions integer, partitions_before integer, first_partition_queue integer
 UPDATE holdfast.topic
 SET
   partitions = :partitions,
   partitions_before = :partitions_before,
-  first_line = :first_line
-WHERE ns = :ns AND lane = :queue
+  first_partition_queue = :first_partition_queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: topic_set_enqueue_rate
 -- Stores a topic's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
@@ -136,13 +138,13 @@ SET
   rate_per_ms = input.rate_per_ms,
   rate_debt = input.rate_debt,
   rate_at = input.rate_at
-FROM unnest(:rows) AS input (lane, rate_limit, rate_per_ms, rate_debt, rate_at)
-WHERE topic.ns = :ns AND topic.lane = input.lane
+FROM unnest(:rows) AS input (queue, rate_limit, rate_per_ms, rate_debt, rate_at)
+WHERE topic.namespace_id = :ns AND topic.queue = input.queue
 
 -- name: partition_head_claim (PostgreSQL only)
 -- Claims the head (the first job) of each of a topic's partitions. If the topic has limits or is being repartitioned,
--- it claims nothing and reports that, and `heads.ts` claims under a lock instead. `line` is a job's partition queue,
--- and `place` is its position there. The columns match `job_claim` and are read by position.
+-- it claims nothing and reports that, and `heads.ts` claims under a lock instead. The columns match `job_claim` and are
+-- read by position.
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint
 --! args: types text[], bytes bigint
@@ -150,18 +152,18 @@ WHERE topic.ns = :ns AND topic.lane = input.lane
 --@include fence,
 policy AS MATERIALIZED (
   SELECT policy.paused
-  FROM holdfast.lane AS policy
-  WHERE policy.ns = :ns
-    AND policy.lane = :queue
+  FROM holdfast.queue_policy AS policy
+  WHERE policy.namespace_id = :ns
+    AND policy.queue = :queue
     AND (policy.paused OR policy.limited)
     AND NOT EXISTS (SELECT FROM fence)
 ),
 topic AS MATERIALIZED (
   SELECT
-    topic.partitions, topic.first_line,
+    topic.partitions, topic.first_partition_queue,
     topic.partitions_before IS NOT NULL OR EXISTS (SELECT FROM policy) AS needs_lock
   FROM holdfast.topic AS topic
-  WHERE topic.ns = :ns AND topic.lane = :queue
+  WHERE topic.namespace_id = :ns AND topic.queue = :queue
 ),
 ready AS MATERIALIZED (
   SELECT head.seq, row_number() OVER claim_order AS rank, sum(head.bytes) OVER claim_order - head.bytes AS bytes_before
@@ -172,9 +174,10 @@ ready AS MATERIALIZED (
       job.seq, job.type, job.state, job.run_at,
       coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
     FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane = :queue AND job.line = topic.first_line + requested.partition
+    WHERE job.namespace_id = :ns AND job.queue = :queue
+      AND job.partition_queue = topic.first_partition_queue + requested.partition
     -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
-    ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq
+    ORDER BY (job.lease_epoch = 0), (coalesce(job.position, job.seq)), job.seq
     LIMIT 1
   ) AS head
   WHERE NOT topic.needs_lock
@@ -218,67 +221,66 @@ SELECT
 FROM clock
 
 -- name: partition_head_list
--- Returns the head of each partition queue (`line`): the job that has already started, or else the first by position
--- (`place`).
---! rows: queue text, line integer
+-- Returns the head of each partition queue: the job that has already started, or else the first by position.
+--! rows: queue text, partition_queue integer
 SELECT head.*, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
-FROM unnest(:rows) AS input (lane, line)
+FROM unnest(:rows) AS input (queue, partition_queue)
 CROSS JOIN LATERAL (
   SELECT
-    job.line, job.seq, job.id, job.type, job.own_key AS key, job.priority, job.run_at,
+    job.partition_queue, job.seq, job.id, job.type, job.own_key AS key, job.priority, job.run_at,
     coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes,
     job.state, job.token, job.created_at, job.updated_at, job.worker_id, job.lease_epoch
   FROM holdfast.job AS job
-  WHERE job.ns = :ns AND job.lane = input.lane AND job.line = input.line
+  WHERE job.namespace_id = :ns AND job.queue = input.queue AND job.partition_queue = input.partition_queue
   -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
-  ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq
+  ORDER BY (job.lease_epoch = 0), (coalesce(job.position, job.seq)), job.seq
   LIMIT 1
 ) AS head
 
 -- name: partition_queue_count
--- Counts a topic's unfinished jobs in each partition queue (`line`).
+-- Counts a topic's unfinished jobs in each partition queue.
 --! args: queue text
-SELECT line, count(*) AS depth
+SELECT partition_queue, count(*) AS depth
 FROM holdfast.job
-WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
-GROUP BY line
-ORDER BY line
+WHERE namespace_id = :ns AND queue = :queue AND partition_queue IS NOT NULL
+GROUP BY partition_queue
+ORDER BY partition_queue
 
 -- name: partition_queue_list
--- Lists a topic's non-empty partition queues (`line`) with one index lookup each, however many jobs they have.
+-- Lists a topic's non-empty partition queues with one index lookup each, however many jobs they have.
 --! args: queue text
-WITH RECURSIVE lines (line) AS (
+WITH RECURSIVE lines (partition_queue) AS (
   (
-    SELECT line
+    SELECT partition_queue
     FROM holdfast.job
-    WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
-    ORDER BY line
+    WHERE namespace_id = :ns AND queue = :queue AND partition_queue IS NOT NULL
+    ORDER BY partition_queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT job.line
+    SELECT job.partition_queue
     FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane = :queue AND job.line > lines.line
-    ORDER BY job.line
+    WHERE job.namespace_id = :ns AND job.queue = :queue AND job.partition_queue > lines.partition_queue
+    ORDER BY job.partition_queue
     LIMIT 1
   )
   FROM lines
-  WHERE lines.line IS NOT NULL
+  WHERE lines.partition_queue IS NOT NULL
 )
-SELECT line
+SELECT partition_queue
 FROM lines
-WHERE line IS NOT NULL
+WHERE partition_queue IS NOT NULL
 
 -- name: partition_queue_move (PostgreSQL only)
--- Moves the jobs of a partition queue (`line`) to the one that their key hash selects under the current partition
--- count. Jobs that have already started stay where they are.
---! rows: queue text, line integer
+-- Moves the jobs of a partition queue to the one that their key hash selects under the current partition count. Jobs
+-- that have already started stay where they are.
+--! rows: queue text, partition_queue integer
 UPDATE holdfast.job AS job
-SET line = topic.first_line + (job.key_hash % topic.partitions)::integer
-FROM unnest(:rows) AS input (lane, line)
-JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
-WHERE job.ns = :ns
-  AND job.lane = input.lane
-  AND job.line = input.line
+SET partition_queue = topic.first_partition_queue + (job.key_hash % topic.partitions)::integer
+FROM unnest(:rows) AS input (queue, partition_queue)
+JOIN holdfast.topic AS topic ON topic.namespace_id = :ns AND topic.queue = input.queue
+WHERE job.namespace_id = :ns
+  AND job.queue = input.queue
+  AND job.partition_queue = input.partition_queue
   AND job.lease_epoch = 0

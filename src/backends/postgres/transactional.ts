@@ -168,8 +168,8 @@ const REFUSALS: Readonly<Record<string, string>> = {
   '42883': WRONG_DATABASE,
 }
 
-const NAMESPACE = '(SELECT ns FROM holdfast.namespace WHERE mark = $1::text::uuid)'
-const MARK = 'SELECT mark::text FROM holdfast.namespace WHERE ns = $1'
+const NAMESPACE = '(SELECT namespace_id FROM holdfast.namespace WHERE mark = $1::text::uuid)'
+const MARK = 'SELECT mark::text FROM holdfast.namespace WHERE namespace_id = $1'
 
 /** Reads the UUID that identifies this namespace across all stores. */
 export async function markOf(db: Database, schema: string, ns: number): Promise<string> {

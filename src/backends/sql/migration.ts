@@ -1,7 +1,11 @@
 /**
- * Migrations of the SQL stores. They are numbered, append-only files, and a ledger table stores the checksum of each
- * applied one. A checksum mismatch is STORE_CORRUPT. An unknown migration that a later release marked `--! breaking` is
- * STORE_SCHEMA_TOO_NEW.
+ * Creates and upgrades the schema of a SQL store from three kinds of file:
+ *
+ * - `schema.sql` creates the tables of a new store.
+ * - `migration/` upgrades an existing store. The files are numbered and append-only, and a ledger table stores the
+ *   checksum of each. A new store lists them all as applied.
+ * - `*routines.sql` files define functions, triggers and views, and run after either of those. Changing a routine
+ *   therefore needs a new migration, which may be only a comment. An earlier release never overwrites newer routines.
  */
 import { createHash } from 'node:crypto'
 import { HoldfastError } from '../../core/errors.ts'
@@ -26,10 +30,35 @@ export interface StoreLabel {
   readonly details: Readonly<Record<string, unknown>>
 }
 
+export interface SchemaFiles {
+  readonly migrations: readonly Migration[]
+  /** The text of `schema.sql`. If null, the migrations also create a new store. */
+  readonly tables: string | null
+  readonly routines: string
+}
+
+export function schemaFilesIn(texts: Texts): SchemaFiles {
+  const routines = Object.entries(texts).flatMap(([path, text]) => (path.endsWith('routines.sql') ? [text] : []))
+  return { migrations: migrationsIn(texts), tables: textAt(texts, 'schema.sql'), routines: routines.join('\n') }
+}
+
+/** Returns the scripts that bring a store up to date, in order. The caller adds the missing migrations to the ledger. */
+export function scriptsFor(files: SchemaFiles, missing: readonly Migration[]): readonly string[] {
+  if (missing.length === 0) return []
+  if (files.tables !== null && isNewStore(files, missing)) return [files.tables, files.routines]
+  return [...missing.map(({ text }) => text), files.routines]
+}
+
+const isNewStore = ({ migrations }: SchemaFiles, missing: readonly Migration[]): boolean =>
+  missing.length === migrations.length
+
+export const isBreakingUpgrade = (files: SchemaFiles, missing: readonly Migration[]): boolean =>
+  !isNewStore(files, missing) && missing.some(({ isBreaking }) => isBreaking)
+
 const MIGRATION_PATH = /^migration\/(\d{4})-([a-z0-9-]+)\.sql$/
 
 /** Returns the migrations among a backend's SQL files, ordered by version. */
-export function migrationsIn(texts: Texts): readonly Migration[] {
+function migrationsIn(texts: Texts): readonly Migration[] {
   return Object.keys(texts)
     .sort()
     .flatMap((path) => {

@@ -18,37 +18,37 @@ SELECT
   (
     SELECT state
     FROM holdfast_job
-    WHERE ns = :ns AND id = key.owner_id
+    WHERE namespace_id = :ns AND id = key.owner_id
   ) AS owner_state,
   (
     SELECT state
     FROM holdfast_job
-    WHERE ns = :ns AND id = key.follow_up_id
+    WHERE namespace_id = :ns AND id = key.follow_up_id
   ) AS follow_up_state,
   (
     SELECT created_at
     FROM holdfast_job
-    WHERE ns = :ns AND id = key.debounced_id AND lease_epoch = 0
+    WHERE namespace_id = :ns AND id = key.debounced_id AND lease_epoch = 0
   ) AS unclaimed_since,
   (
     SELECT run_at
     FROM holdfast_job
-    WHERE ns = :ns AND id = key.debounced_id
+    WHERE namespace_id = :ns AND id = key.debounced_id
   ) AS debounced_run_at,
   EXISTS (
     SELECT 1
-    FROM holdfast_gate
-    WHERE ns = :ns AND lane = :queue AND topic = 1
+    FROM holdfast_enqueue_limiter
+    WHERE namespace_id = :ns AND queue = :queue AND topic = 1
   ) AS is_topic
 FROM (SELECT 1)
-LEFT JOIN holdfast_deduplication AS key ON key.ns = :ns AND key.name = :name
+LEFT JOIN holdfast_deduplication AS key ON key.namespace_id = :ns AND key.name = :name
 
 -- name: deduplication_set
 -- Stores the key of a unique or debounced job. `owner_id` is the job that holds the key, and `follow_up_id` is a
 -- debounced job that waits for it. `expires_at` ends a throttle period, and `senders` is used to recognize a resend.
-INSERT INTO holdfast_deduplication (ns, name, owner_id, follow_up_id, debounced_id, expires_at, senders)
+INSERT INTO holdfast_deduplication (namespace_id, name, owner_id, follow_up_id, debounced_id, expires_at, senders)
 VALUES (:ns, :name, :owner_id, :follow_up_id, :debounced_id, :expires_at, :senders)
-ON CONFLICT (ns, name) DO UPDATE SET
+ON CONFLICT (namespace_id, name) DO UPDATE SET
   owner_id = excluded.owner_id,
   follow_up_id = excluded.follow_up_id,
   debounced_id = excluded.debounced_id,
@@ -58,16 +58,16 @@ ON CONFLICT (ns, name) DO UPDATE SET
 -- name: deduplication_drop
 -- Deletes the key of a unique or debounced job. `name` identifies the key within the namespace.
 DELETE FROM holdfast_deduplication
-WHERE ns = :ns AND name = :name
+WHERE namespace_id = :ns AND name = :name
 
 -- name: deduplication_prune
 -- Deletes throttle keys whose period has ended.
 DELETE FROM holdfast_deduplication
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND name IN (
     SELECT name
     FROM holdfast_deduplication INDEXED BY holdfast_deduplication_expiry
-    WHERE ns = :ns AND expires_at <= :now
+    WHERE namespace_id = :ns AND expires_at <= :now
     ORDER BY expires_at
     LIMIT :limit
   )
@@ -79,7 +79,7 @@ WHERE ns = :ns
 -- The state is set separately, and only if it changes. Setting `waiting` again would fire the trigger of the job feed.
 UPDATE holdfast_job
 SET state = :state, updated_at = :updated_at
-WHERE ns = :ns AND id = :id AND lease_epoch = 0 AND state <> :state;
+WHERE namespace_id = :ns AND id = :id AND lease_epoch = 0 AND state <> :state;
 
 UPDATE holdfast_job
 SET
@@ -102,13 +102,13 @@ SET
   -- The concurrency key may have changed, so a job that was parked under the old key returns to the ready index.
   parked = 0,
   own_key = NULL
-WHERE ns = :ns AND id = :id AND lease_epoch = 0
+WHERE namespace_id = :ns AND id = :id AND lease_epoch = 0
 
 -- name: job_edit
 -- Changes a job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and so does
 -- `sets_metadata` = 0. A job that a claim had set aside (`parked`) returns to the ready index with its real concurrency
--- key (`own_key`), unless it belongs to a topic (`line`). The state has its own statement, because setting it to
--- `waiting` again would fire a feed trigger.
+-- key (`own_key`), unless it belongs to a topic. The state has its own statement, because setting it to `waiting` again
+-- would fire a feed trigger.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 UPDATE holdfast_job
@@ -124,8 +124,8 @@ SET
   metadata = iif(:sets_metadata, :metadata, metadata),
   run_at = coalesce(:run_at, :now + :delay_ms, run_at),
   updated_at = :now,
-  parked = line IS NOT NULL,
-  own_key = iif(line IS NOT NULL, own_key, NULL),
+  parked = partition_queue IS NOT NULL,
+  own_key = iif(partition_queue IS NOT NULL, own_key, NULL),
   concurrency_key = iif(concurrency_key < char(2), own_key, concurrency_key)
 WHERE seq = :seq
 RETURNING state

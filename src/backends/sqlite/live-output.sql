@@ -2,15 +2,15 @@
 
 -- name: chunk_add
 -- Appends a chunk of live output to a running job, unless the chunk is not after the job's last one.
-INSERT OR IGNORE INTO holdfast_job_emitter (ns, job_seq, job_created_at)
-SELECT ns, seq, created_at
+INSERT OR IGNORE INTO holdfast_job_emitter (namespace_id, job_seq, job_created_at)
+SELECT namespace_id, seq, created_at
 FROM holdfast_job
-WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token;
+WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token;
 
 INSERT INTO holdfast_job_chunk (job_seq, job_created_at, last_number, is_text, data)
 SELECT job.seq, job.created_at, :last_number, :is_text, :data
 FROM holdfast_job AS job
-WHERE job.ns = :ns
+WHERE job.namespace_id = :ns
   AND job.id = :id
   AND job.state = 'running'
   AND job.token = :token
@@ -26,11 +26,11 @@ WHERE job.ns = :ns
 WITH target_job AS MATERIALIZED (
   SELECT seq, created_at, state
   FROM holdfast_job
-  WHERE ns = :ns AND id = :id
+  WHERE namespace_id = :ns AND id = :id
   UNION ALL
   SELECT seq, created_at, state
   FROM holdfast_archive
-  WHERE ns = :ns AND id = :id
+  WHERE namespace_id = :ns AND id = :id
 ),
 candidates AS (
   SELECT rowid AS chunk_id, last_number, length(data) AS bytes
@@ -74,7 +74,7 @@ WHERE (job_seq, job_created_at) IN (
 );
 
 DELETE FROM holdfast_job_emitter
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND (job_seq, job_created_at) IN (
     --@include finished_emitters
   )
@@ -83,7 +83,7 @@ WHERE ns = :ns
 -- Selects the first rows of `holdfast_job_emitter` whose job has finished or was deleted.
 SELECT emitter.job_seq, emitter.job_created_at
 FROM holdfast_job_emitter AS emitter
-WHERE emitter.ns = :ns
+WHERE emitter.namespace_id = :ns
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_job AS job

@@ -1,16 +1,20 @@
 /**
- * Applies the migrations in `migration/` that the file's ledger does not list. They run in one transaction under the
- * write lock, so several processes can safely start at the same time.
+ * Creates or upgrades the schema (see `sql/migration.ts`). All changes run in one transaction under the write lock, so
+ * several processes can safely start at the same time.
  */
 import type Database from 'better-sqlite3'
 import { HoldfastError } from '../../core/errors.ts'
+import { type HeartbeatRow, heartbeatWaitMs, rejectRunningWorkers } from '../sql/earlier-workers.ts'
 import {
+  isBreakingUpgrade,
   type LedgerRow,
   lastVersion,
   type Migration,
-  migrationsIn,
   missingMigrations,
+  type SchemaFiles,
   type StoreLabel,
+  schemaFilesIn,
+  scriptsFor,
 } from '../sql/migration.ts'
 import { TEXTS } from './texts.js'
 
@@ -21,19 +25,18 @@ interface LedgerRecord {
   readonly breaking: number
 }
 
-/** Returns the migrations of this release, in order. */
-export const readMigrations = (): readonly Migration[] => migrationsIn(TEXTS)
+export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS)
 
 export const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
   version INTEGER PRIMARY KEY, name TEXT NOT NULL, checksum TEXT NOT NULL, breaking INTEGER NOT NULL,
   applied_at INTEGER NOT NULL
 ) STRICT`
 
+const hasTable = (database: Database.Database, name: string): boolean =>
+  database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(name) !== undefined
+
 function readLedger(database: Database.Database): readonly LedgerRow[] {
-  const table = database
-    .prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = 'holdfast_migration'")
-    .get()
-  if (table === undefined) return []
+  if (!hasTable(database, 'holdfast_migration')) return []
   return database
     .prepare<[], LedgerRecord>('SELECT version, name, checksum, breaking FROM holdfast_migration ORDER BY version')
     .all()
@@ -46,13 +49,18 @@ export interface MigrationTarget {
   readonly database: Database.Database
   readonly path: string
   readonly isReadonly: boolean
+  /** The user asked for the migration, so it may break running workers of an earlier release. */
+  readonly isExplicit: boolean
   readonly nowMs: number
+  /** Sleeps by blocking the thread. */
+  pause(durationMs: number): void
   /** Runs `run` in a write transaction. */
   write(run: () => void): void
 }
 
 /** Applies the missing migrations and returns the file's schema version. */
-export function migrate(target: MigrationTarget, migrations: readonly Migration[] = readMigrations()): number {
+export function migrate(target: MigrationTarget, files: SchemaFiles = readSchemaFiles()): number {
+  const { migrations } = files
   const { database, path } = target
   const ledger = readLedger(database)
   const missing = missingMigrations(migrations, ledger, storeLabel(path))
@@ -60,7 +68,8 @@ export function migrate(target: MigrationTarget, migrations: readonly Migration[
     const message = `the SQLite store ${path} needs a migration but is open read-only; run 'holdfast migrate'`
     throw new HoldfastError('STORE_READONLY', message, { details: { path, outcome: 'refused' } })
   }
-  if (missing.length > 0) target.write(() => apply(target, migrations))
+  if (!target.isExplicit && isBreakingUpgrade(files, missing)) checkEarlierWorkers(target, files)
+  if (missing.length > 0) target.write(() => apply(target, files))
   return lastVersion(migrations, ledger)
 }
 
@@ -68,17 +77,30 @@ export function migrate(target: MigrationTarget, migrations: readonly Migration[
 export function pendingMigrations(
   database: Database.Database,
   path: string,
-  migrations: readonly Migration[] = readMigrations(),
+  migrations: readonly Migration[] = readSchemaFiles().migrations,
 ): readonly Migration[] {
   return missingMigrations(migrations, readLedger(database), storeLabel(path))
 }
 
-function apply({ database, path, nowMs }: MigrationTarget, migrations: readonly Migration[]): void {
+function checkEarlierWorkers({ database, path, nowMs, pause }: MigrationTarget, { migrations }: SchemaFiles): void {
+  if (!hasTable(database, 'holdfast_worker')) return
+  const read = (): readonly HeartbeatRow[] =>
+    database.prepare<[number], HeartbeatRow>('SELECT *, ? AS now FROM holdfast_worker').all(nowMs)
+  const before = read()
+  const waitMs = heartbeatWaitMs(before)
+  if (waitMs === 0) return
+  pause(waitMs)
+  const after = read()
+  // If another process has migrated the file meanwhile, the heartbeats come from workers of this release.
+  if (pendingMigrations(database, path, migrations).length > 0) rejectRunningWorkers(before, after, storeLabel(path))
+}
+
+function apply({ database, path, nowMs }: MigrationTarget, files: SchemaFiles): void {
   database.exec(LEDGER)
-  const insertLedgerRow = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
   // Check again: another process may have migrated the file while this one waited for the lock.
-  for (const { version, name, text, checksum, isBreaking } of pendingMigrations(database, path, migrations)) {
-    database.exec(text)
+  const missing = pendingMigrations(database, path, files.migrations)
+  for (const script of scriptsFor(files, missing)) database.exec(script)
+  const insertLedgerRow = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
+  for (const { version, name, checksum, isBreaking } of missing)
     insertLedgerRow.run(version, name, checksum, isBreaking ? 1 : 0, nowMs)
-  }
 }

@@ -1,10 +1,10 @@
-/** A dry run of the migrations: returns the SQL that opening the file would execute, without changing the file. */
+/** The SQLite side of `migrate()`: a dry run that returns the SQL, and an upgrade that the user has asked for. */
 import { existsSync } from 'node:fs'
-import { lastVersion, type Migration } from '../sql/migration.ts'
-import { MEMORY_PATH } from './connection/connection.ts'
+import { isBreakingUpgrade, lastVersion, type Migration, scriptsFor } from '../sql/migration.ts'
+import { Connection, type Environment, MEMORY_PATH } from './connection/connection.ts'
 import { loadDriver } from './connection/driver.ts'
 import { storeError } from './connection/errors.ts'
-import { LEDGER, pendingMigrations, readMigrations } from './migrate.ts'
+import { LEDGER, pendingMigrations, readSchemaFiles } from './migrate.ts'
 
 export interface MigrationPlan {
   /** The schema version before the migrations. */
@@ -15,15 +15,30 @@ export interface MigrationPlan {
 
 /** A file that does not exist yet needs all migrations. Throws a HoldfastError if the file cannot be read. */
 export function planMigration(path: string): MigrationPlan {
-  const missing = path === MEMORY_PATH || !existsSync(path) ? readMigrations() : missingInFile(path)
+  const files = readSchemaFiles()
+  const missing = path === MEMORY_PATH || !existsSync(path) ? files.migrations : missingInFile(path)
   const isMissing = (version: number): boolean => missing.some((each) => each.version === version)
+  const scripts = scriptsFor(files, missing).map((script) => script.trim())
+  const steps = ['BEGIN IMMEDIATE;', `${LEDGER};`, ...scripts, missing.map(ledgerEntrySql).join('\n'), 'COMMIT;\n']
   return {
-    version: lastVersion(readMigrations().filter(({ version }) => !isMissing(version))),
+    version: lastVersion(files.migrations.filter(({ version }) => !isMissing(version))),
     missing,
-    sql:
-      missing.length === 0 ? '' : ['BEGIN IMMEDIATE;', `${LEDGER};`, ...missing.map(textOf), 'COMMIT;\n'].join('\n\n'),
+    sql: missing.length === 0 ? '' : steps.join('\n\n'),
   }
 }
+
+/**
+ * Applies a pending breaking upgrade, which opening the store would reject while earlier workers are running. It blocks
+ * the calling thread, and waits up to `timeoutMs` for the write lock.
+ */
+export function applyBreakingUpgrade(path: string, { clock, random, timeoutMs }: UpgradeOptions): void {
+  if (!isBreakingUpgrade(readSchemaFiles(), planMigration(path).missing)) return
+  const pause = (durationMs: number): void =>
+    void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, durationMs)
+  new Connection({ path, isExplicitMigration: true, busyDeadlineMs: timeoutMs }, { clock, random, pause }).close()
+}
+
+type UpgradeOptions = Omit<Environment, 'pause'> & { readonly timeoutMs: number }
 
 function missingInFile(path: string): readonly Migration[] {
   try {
@@ -38,7 +53,7 @@ function missingInFile(path: string): readonly Migration[] {
   }
 }
 
-function textOf({ version, name, text, checksum, isBreaking }: Migration): string {
+function ledgerEntrySql({ version, name, checksum, isBreaking }: Migration): string {
   const values = `${version}, '${name}', '${checksum}', ${isBreaking ? 1 : 0}, unixepoch() * 1000`
-  return `${text.trim()}\n\nINSERT INTO holdfast_migration VALUES (${values});`
+  return `INSERT INTO holdfast_migration VALUES (${values});`
 }

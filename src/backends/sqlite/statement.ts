@@ -78,7 +78,7 @@ export class Statements {
   private step(step: Step | AtomicStep, scope: Scope): StepResult {
     if (step.kind === 'atomic') return { value: this.run(step.plan(), scope) }
     const { kind, name, rows } = step
-    if (name === 'feed_set_all_changes') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
+    if (name === 'feed_set_all_changes') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_all_changes === 1))
     const writesFeed = FINISHING_STATEMENTS.has(name) && this.isFeedEnabled(scope)
     // Only `job_finish` writes feed events. Reporting nothing as written makes the caller fall back to it.
     if (writesFeed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }
@@ -97,7 +97,7 @@ export class Statements {
   private indexFairJobs(rows: readonly Row[], changes: readonly number[], scope: Scope): void {
     const fairQueues = select(this.prepare('fair_queues'), {}, scope)
     if (fairQueues.length === 0) return
-    const queues = new Set(fairQueues.map(({ lane }) => lane))
+    const queues = new Set(fairQueues.map(({ queue }) => queue))
     const added = rows.filter(({ queue }, index) => changes[index] !== 0 && queues.has(queue))
     countChanges(this.prepare('job_index'), added, scope)
   }

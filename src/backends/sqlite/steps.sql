@@ -9,22 +9,21 @@ SET name = NULL, value = NULL
 WHERE job_seq = (
   SELECT seq
   FROM holdfast_job
-  WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token
+  WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 )
   AND number = :takes;
 
 INSERT OR IGNORE INTO holdfast_job_step (seq, at, head, value)
 SELECT seq << 14 | :number, :now, :head, :value
 FROM holdfast_job
-WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token
+WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 
 -- name: step_add_in_transaction
 -- Writes a checkpoint at the end of the application's transaction, which holds the write lock from here on. A
--- checkpoint's key is the job's `seq << 14` plus the checkpoint number. `recorded` marks a job that has rows in other
--- tables.
+-- checkpoint's key is the job's `seq << 14` plus the checkpoint number.
 UPDATE holdfast_job
-SET recorded = 1
-WHERE ns = (SELECT ns FROM holdfast_namespace WHERE name = :namespace)
+SET has_history = 1
+WHERE namespace_id = (SELECT namespace_id FROM holdfast_namespace WHERE name = :namespace)
   AND id = :id
   AND state = 'running'
   AND token = :token
@@ -33,28 +32,28 @@ RETURNING 1 AS written;
 INSERT INTO holdfast_job_step (seq, at, head, value)
 SELECT seq << 14 | :number, :now + :duration_ms, :head, :value
 FROM holdfast_job
-WHERE ns = (SELECT ns FROM holdfast_namespace WHERE name = :namespace)
+WHERE namespace_id = (SELECT namespace_id FROM holdfast_namespace WHERE name = :namespace)
   AND id = :id
   AND token = :token
 RETURNING 1 AS written
 
 -- name: step_copy
--- Copies a checkpoint to a new job, and marks the job as having rows in other tables (`recorded`). A checkpoint's key
--- is the job's `seq << 14` plus the checkpoint number.
+-- Copies a checkpoint to a new job, and marks the job as having rows in other tables (`has_history`). A checkpoint's
+-- key is the job's `seq << 14` plus the checkpoint number.
 UPDATE holdfast_job
-SET recorded = 1
-WHERE ns = :ns AND id = :id AND recorded = 0;
+SET has_history = 1
+WHERE namespace_id = :ns AND id = :id AND has_history = 0;
 
 INSERT OR IGNORE INTO holdfast_job_step (seq, at, head, value)
 SELECT seq << 14 | :number, :now, :head, :value
 FROM holdfast_job
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: step_find_job
 -- Returns the sequence number and signal count of a live or archived job, before its checkpoints are read.
 SELECT id, seq, coalesce(signals, 0) AS signals, :now AS now
 FROM holdfast_job
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 UNION ALL
 SELECT
   id, seq,
@@ -65,7 +64,7 @@ SELECT
   ),
   :now
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 LIMIT 1
 
 -- name: step_list
@@ -85,15 +84,14 @@ ORDER BY seq
 LIMIT :limit
 
 -- name: signal_add
--- Stores a signal for a job. If `wakes` is set, the suspended job is also queued. `recorded` marks a job that has rows
--- in other tables.
+-- Stores a signal for a job. If `wakes` is set, the suspended job is also queued.
 INSERT INTO holdfast_job_signal (job_seq, number, at, key, name, value)
 VALUES (:seq, :number, :now, :key, :name, :value);
 
 UPDATE holdfast_job
 SET
   signals = :number,
-  recorded = 1,
+  has_history = 1,
   state = iif(:wakes, 'queued', state),
   run_at = iif(:wakes, :now, run_at),
   updated_at = iif(:wakes, :now, updated_at)
@@ -118,15 +116,15 @@ WHERE job_seq = :seq AND name IS NOT NULL
 -- already received it. Replays are stored as signal rows with negative numbers.
 SELECT key
 FROM holdfast_job_signal
-WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE ns = :ns AND id = :id)
+WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
   AND (number < 0 OR key = :key)
 ORDER BY number DESC
 
 -- name: signal_forward
 -- Records a replay under the finished job that it continues. Negative numbers keep these rows apart from real signals.
 UPDATE holdfast_archive
-SET recorded = 1
-WHERE ns = :ns AND id = :id AND recorded = 0;
+SET has_history = 1
+WHERE namespace_id = :ns AND id = :id AND has_history = 0;
 
 INSERT OR IGNORE INTO holdfast_job_signal (job_seq, number, at, key)
 SELECT
@@ -138,7 +136,7 @@ SELECT
   ),
   :now, :key
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: signal_list
 -- Lists a job's unconsumed signals in arrival order. A consumed signal keeps its row, with a NULL name.
@@ -152,4 +150,4 @@ ORDER BY number
 -- row lock, because it allows only one write transaction at a time.
 SELECT seq, id, state, awaits, coalesce(signals, 0) AS signals
 FROM holdfast_job
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id

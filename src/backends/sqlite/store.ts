@@ -84,7 +84,9 @@ export class SqliteStore {
     const { connection } = this
     const scope = { ns: -1, now: 0 }
     const find = (): number | undefined =>
-      connection.read(() => connection.sql.run(read<{ ns: number }>('namespace_find', [{ name }]), scope)[0]?.ns)
+      connection.read(
+        () => connection.sql.run(read<{ namespace_id: number }>('namespace_find', [{ name }]), scope)[0]?.namespace_id,
+      )
     const existing = find()
     if (existing !== undefined) return existing
     // The namespace has no data and this connection cannot create it, so use an id that matches no row.

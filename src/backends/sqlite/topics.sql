@@ -1,33 +1,35 @@
 -- Topics, which are queues with ordered partitions.
 
 -- name: topic_add
--- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter
--- (`gate`). A `rate_limit` of 0 means no limit.
-INSERT INTO holdfast_topic (ns, lane, partitions, first_line, rate_limit, rate_per_ms, rate_debt, rate_at)
+-- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
+-- `rate_limit` of 0 means no limit.
+INSERT INTO holdfast_topic (
+  namespace_id, queue, partitions, first_partition_queue, rate_limit, rate_per_ms, rate_debt, rate_at
+)
 SELECT
-  :ns, :queue, :partitions, 0, coalesce(gate.rate_limit, 0), coalesce(gate.rate_per_ms, 1), coalesce(gate.rate_debt, 0),
-  coalesce(gate.rate_at, 0)
+  :ns, :queue, :partitions, 0, coalesce(limiter.rate_limit, 0), coalesce(limiter.rate_per_ms, 1),
+  coalesce(limiter.rate_debt, 0), coalesce(limiter.rate_at, 0)
 FROM (SELECT 1)
-LEFT JOIN holdfast_gate AS gate ON gate.ns = :ns AND gate.lane = :queue
+LEFT JOIN holdfast_enqueue_limiter AS limiter ON limiter.namespace_id = :ns AND limiter.queue = :queue
 -- Without a WHERE clause, SQLite could parse the ON of ON CONFLICT as a join condition.
 WHERE true
 ON CONFLICT DO NOTHING
 
 -- name: topic_close
--- Gives the topic an enqueue rate limiter (`gate`) whose bucket never refills, which keeps plain jobs out. Its one
--- token per hour is spent at `rate_at` 8640000000000000, the largest possible date. Release 0.1.0 may have changed or
--- deleted this row, so maintenance restores it.
-INSERT INTO holdfast_gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
+-- Gives the topic an enqueue rate limiter whose bucket never refills, which keeps plain jobs out. Its one token per
+-- hour is spent at `rate_at` 8640000000000000, the largest possible date. Release 0.1.0 may have changed or deleted
+-- this row, so maintenance restores it.
+INSERT INTO holdfast_enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
 SELECT :ns, :queue, 1, 3600000, 3600000, 8640000000000000, 1
 WHERE NOT EXISTS (
   SELECT 1
-  FROM holdfast_gate
-  WHERE ns = :ns
-    AND lane = :queue
+  FROM holdfast_enqueue_limiter
+  WHERE namespace_id = :ns
+    AND queue = :queue
     AND topic = 1
     AND rate_at = 8640000000000000
 )
-ON CONFLICT (ns, lane) DO UPDATE SET
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_limit = excluded.rate_limit,
   rate_per_ms = excluded.rate_per_ms,
   rate_debt = excluded.rate_debt,
@@ -35,15 +37,16 @@ ON CONFLICT (ns, lane) DO UPDATE SET
   topic = excluded.topic
 
 -- name: topic_enqueue
--- Like `job_enqueue`, for a topic. `line` is the job's partition queue, and `place` is its position there.
+-- Like `job_enqueue`, for a topic.
 -- A replay passes the position of its source. After a repartition, a current partition waits for the old partitions
 -- with the same number modulo the greatest common divisor of the two counts. If one of those has a job with a greater
 -- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
 -- range of 256 lines.
 INSERT INTO holdfast_job (
-  seq, ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
-  max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, own_key, payload,
-  attempts, crashes, lease_epoch, cancel_requested, recorded, deduplication, linked, parked, key_hash, place, line
+  seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
+  timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
+  own_key, payload, attempts, crashes, lease_epoch, cancel_requested, has_history, deduplication, has_dependencies,
+  parked, key_hash, position, partition_queue
 )
 SELECT
   new_job.seq, :ns, :id, :queue, :key,
@@ -53,9 +56,9 @@ SELECT
   :deduplication,
   iif(:deduplication IS NULL, NULL, 1),
   1, :key_hash,
-  coalesce(:place, new_job.seq),
+  coalesce(:position, new_job.seq),
   CASE
-    WHEN :place IS NOT NULL
+    WHEN :position IS NOT NULL
       AND EXISTS (
         WITH RECURSIVE euclid (a, b) AS (
           SELECT topic.partitions, topic.partitions_before
@@ -66,13 +69,14 @@ SELECT
         FROM euclid
         CROSS JOIN holdfast_job AS other
         WHERE euclid.b = 0
-          AND other.ns = :ns AND other.lane = :queue
-          AND other.line >= topic.first_line - 256 AND other.line < topic.first_line
-          AND (other.line % 256 - :key_hash) % euclid.a = 0
-          AND other.place > :place
+          AND other.namespace_id = :ns AND other.queue = :queue
+          AND other.partition_queue >= topic.first_partition_queue - 256
+          AND other.partition_queue < topic.first_partition_queue
+          AND (other.partition_queue % 256 - :key_hash) % euclid.a = 0
+          AND other.position > :position
       )
-      THEN topic.first_line - 256 + :key_hash % topic.partitions_before
-    ELSE topic.first_line + :key_hash % topic.partitions
+      THEN topic.first_partition_queue - 256 + :key_hash % topic.partitions_before
+    ELSE topic.first_partition_queue + :key_hash % topic.partitions
   END
 FROM (
   SELECT
@@ -81,28 +85,28 @@ FROM (
       coalesce((SELECT max(seq) FROM holdfast_job), 0),
       coalesce((SELECT max(seq) FROM holdfast_archive), 0),
       -- The number of a deleted source could be used again, which would put later jobs ahead of its replay.
-      coalesce(:place, 0)
+      coalesce(:position, 0)
     ) + 1 AS seq
 ) AS new_job
-JOIN holdfast_topic AS topic ON topic.ns = :ns AND topic.lane = :queue
+JOIN holdfast_topic AS topic ON topic.namespace_id = :ns AND topic.queue = :queue
 WHERE (:admitted <> 0 OR topic.rate_limit = 0)
-  AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = :ns AND id = :id)
+  AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_archive
-    WHERE ns = :ns AND lane = :queue AND idempotency_key = :key
+    WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key
   )
 ON CONFLICT DO NOTHING
 
 -- name: topic_set
 -- Stores a topic's partition count, its previous count during a repartition, and the number of its first current
--- partition queue (`first_line`).
+-- partition queue.
 UPDATE holdfast_topic
 SET
   partitions = :partitions,
   partitions_before = :partitions_before,
-  first_line = :first_line
-WHERE ns = :ns AND lane = :queue
+  first_partition_queue = :first_partition_queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: topic_set_enqueue_rate
 -- Stores a topic's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
@@ -112,56 +116,57 @@ SET
   rate_per_ms = :rate_per_ms,
   rate_debt = :rate_debt,
   rate_at = :rate_at
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: partition_head_list
--- Returns the head of a partition queue (`line`): the job that has already started, or else the first by position
--- (`place`). Hot path, so parameters are bound by position.
---! bind: now, ns, ns, queue, line, ns, queue, line
+-- Returns the head of a partition queue: the job that has already started, or else the first by position. Hot path, so
+-- parameters are bound by position.
+--! bind: now, ns, ns, queue, partition_queue, ns, queue, partition_queue
 SELECT
-  line, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token, created_at,
+  partition_queue, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token,
+  created_at,
   updated_at, worker_id, lease_epoch, ? AS now
 FROM holdfast_job
-WHERE ns = ?
+WHERE namespace_id = ?
   AND seq = coalesce(
     (
       SELECT seq
       FROM holdfast_job INDEXED BY holdfast_job_started
       -- An epoch above 0 means that the job has been claimed before.
-      WHERE ns = ? AND lane = ? AND line = ? AND lease_epoch > 0
+      WHERE namespace_id = ? AND queue = ? AND partition_queue = ? AND lease_epoch > 0
     ),
     (
       SELECT seq
-      FROM holdfast_job INDEXED BY holdfast_job_line
-      WHERE ns = ? AND lane = ? AND line = ?
-      ORDER BY place, seq
+      FROM holdfast_job INDEXED BY holdfast_job_partition_queue
+      WHERE namespace_id = ? AND queue = ? AND partition_queue = ?
+      ORDER BY position, seq
       LIMIT 1
     )
   )
 
 -- name: partition_queue_count
--- Counts a topic's unfinished jobs in each partition queue (`line`).
-SELECT line, count(*) AS depth
-FROM holdfast_job INDEXED BY holdfast_job_line
-WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
-GROUP BY line
-ORDER BY line
+-- Counts a topic's unfinished jobs in each partition queue.
+SELECT partition_queue, count(*) AS depth
+FROM holdfast_job INDEXED BY holdfast_job_partition_queue
+WHERE namespace_id = :ns AND queue = :queue AND partition_queue IS NOT NULL
+GROUP BY partition_queue
+ORDER BY partition_queue
 
 -- name: partition_queue_list
--- Lists a topic's non-empty partition queues (`line`) with one index lookup each, however many jobs they have.
-WITH RECURSIVE partition_queues (line) AS (
-  SELECT min(line)
-  FROM holdfast_job INDEXED BY holdfast_job_line
-  WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
+-- Lists a topic's non-empty partition queues with one index lookup each, however many jobs they have.
+WITH RECURSIVE partition_queues (partition_queue) AS (
+  SELECT min(partition_queue)
+  FROM holdfast_job INDEXED BY holdfast_job_partition_queue
+  WHERE namespace_id = :ns AND queue = :queue AND partition_queue IS NOT NULL
   UNION ALL
   SELECT (
-    SELECT min(job.line)
-    FROM holdfast_job AS job INDEXED BY holdfast_job_line
-    WHERE job.ns = :ns AND job.lane = :queue AND job.line > partition_queues.line
+    SELECT min(job.partition_queue)
+    FROM holdfast_job AS job INDEXED BY holdfast_job_partition_queue
+    WHERE job.namespace_id = :ns AND job.queue = :queue AND job.partition_queue > partition_queues.partition_queue
   )
   FROM partition_queues
-  WHERE partition_queues.line IS NOT NULL
+  WHERE partition_queues.partition_queue IS NOT NULL
 )
-SELECT line
+SELECT partition_queue
 FROM partition_queues
-WHERE line IS NOT NULL
+WHERE partition_queue IS NOT NULL

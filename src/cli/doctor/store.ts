@@ -126,7 +126,7 @@ function checkDetails({
       return wrong(
         name,
         text,
-        "running jobs can be claimed again or deleted: run ALTER TABLE … ENABLE TRIGGER USER on Holdfast's tables job and lane",
+        "running jobs can be claimed again or deleted: run ALTER TABLE … ENABLE TRIGGER USER on Holdfast's tables job and queue_policy",
       )
     if (name === 'archiveKey' && lowerCase !== 'complete')
       return note(

@@ -170,7 +170,7 @@ describe('a batch', () => {
   it('completes its members after the table was rewritten', async () => {
     await store.add(7, () => ({ queue: 'removed' }))
     const members = await openBatch()
-    await store.server.query("DELETE FROM holdfast.job WHERE lane = 'removed'")
+    await store.server.query("DELETE FROM holdfast.job WHERE queue = 'removed'")
     await store.server.query('VACUUM FULL holdfast.job')
     const { ackResults } = await send(members.map((job) => complete(job)))
     expect(new Set(ackResults)).toEqual(new Set(['applied']))
@@ -197,7 +197,7 @@ it('shows the same in every read before and after a spill', async () => {
   const before = await reads()
   expect(before.counts).toMatchObject([{ queued: 11, running: members.length }])
   expect(before.duplicate).toMatchObject([{ state: 'running' }])
-  await server.query('SELECT holdfast.batch_lease_spill(ns, token, NULL) FROM holdfast.batch_lease')
+  await server.query('SELECT holdfast.batch_lease_spill(namespace_id, token, NULL) FROM holdfast.batch_lease')
   expect(await store.leases()).toEqual({ rows: 40, members: 0, batches: 0 })
   expect(await reads()).toEqual(before)
 })
@@ -220,7 +220,7 @@ describe('a statement that treats a member as a queued job', () => {
 
   it('and signals it changes the running job', async () => {
     const member = at(await openBatch(), 3)
-    expect(await change('UPDATE holdfast.job SET signals = 1, recorded = true', member.id)).toHaveLength(1)
+    expect(await change('UPDATE holdfast.job SET signals = 1, has_history = true', member.id)).toHaveLength(1)
     const rows = await store.server.query('SELECT state, token, signals FROM holdfast.job WHERE id = $1', [member.id])
     expect(rows).toEqual([{ state: 'running', token: member.token, signals: 1 }])
   })

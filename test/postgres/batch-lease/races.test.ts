@@ -48,7 +48,9 @@ it('adds no batch to a queue that becomes shared during the claim', async () => 
     await blocker.query('SELECT pg_advisory_lock(1)')
     const late = claim(paused, { limit: 40 })
     await store.untilWaiting(1)
-    await blocker.query("INSERT INTO holdfast.lane (ns, lane, paused, limited) VALUES (1, 'default', false, true)")
+    await blocker.query(
+      "INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited) VALUES (1, 'default', false, true)",
+    )
     await blocker.query('SELECT pg_advisory_unlock(1)')
     expect(await late).toHaveLength(40)
     expect(await store.leases()).toEqual({ rows: 40, members: 0, batches: 0 })

@@ -34,8 +34,8 @@ beforeAll(async () => {
   server = await PostgresServer.start()
   backend = await openBackend(server.url, namespace)
   client = await server.connect({ options: '-c jit=off' })
-  const { rows } = await client.query('SELECT ns, mark FROM holdfast.namespace WHERE name = $1', [namespace])
-  ns = rows[0].ns
+  const { rows } = await client.query('SELECT namespace_id, mark FROM holdfast.namespace WHERE name = $1', [namespace])
+  ns = rows[0].namespace_id
   mark = rows[0].mark
 })
 afterAll(async () => {
@@ -114,14 +114,14 @@ describe('PostgreSQL statements', () => {
       'replay_of',
       'admitted',
       'deduplication',
-      'linked',
+      'has_dependencies',
       'is_parent',
     ]
     // The bulk insert skips a fair queue, which parks new jobs.
     const isThere = (name: string): boolean => !none.includes(name) && name !== 'parked'
     expect(written('job_add').length).toBeGreaterThan(15)
     expect(written('job_add').toSorted()).toEqual(written('job_enqueue').filter(isThere).toSorted())
-    const { rows } = await client.query("SELECT prosrc FROM pg_proc WHERE proname = 'job_insert'")
+    const { rows } = await client.query("SELECT prosrc FROM pg_proc WHERE proname = 'job_enqueue_tx'")
     expect(insertedBy(rows[0].prosrc).toSorted()).toEqual(written('job_enqueue').toSorted())
     const names = (name: StatementName) => given(name).map((column) => `${column.name} ${column.type}`)
     expect(names('job_add').toSorted()).toEqual(

@@ -43,11 +43,11 @@ afterEach(async () => {
 /** Fills the partition. Keyed records have the ids `mail/k1`, `mail/k2` and so on, and the keys `k1`, `k2`. */
 async function fill(keyed: number, unkeyed: number): Promise<void> {
   await admin.query(`INSERT INTO holdfast.archive (seq, created_at, updated_at, run_at, lease_epoch, finished_at, keep_until, expiry_day,
-      ns, priority, attempts, max_attempts, crashes, max_crashes, max_attempts_fixed, cancel_requested, id, lane, state, type, idempotency_key)
+      namespace_id, priority, attempts, max_attempts, crashes, max_crashes, max_attempts_fixed, cancel_requested, id, queue, state, type, idempotency_key)
     SELECT n, 1, 1, 1, 1, 1, ${DAY * 86_400_000}, ${DAY}, 1, 0, 1, 1, 0, 1, true, false, 'mail/' || name, 'mail', 'completed', 'task',
       CASE WHEN n <= ${keyed} THEN name END
     FROM generate_series(1, ${keyed + unkeyed}) AS n, LATERAL (SELECT CASE WHEN n <= ${keyed} THEN 'k' ELSE 'u' END || n AS name) AS named;
-    INSERT INTO holdfast.key SELECT ns, lane, idempotency_key, id FROM ${TABLE} WHERE idempotency_key IS NOT NULL;
+    INSERT INTO holdfast.key SELECT namespace_id, queue, idempotency_key, id FROM ${TABLE} WHERE idempotency_key IS NOT NULL;
     INSERT INTO holdfast.counter VALUES (1, 'mail', 'completed', ${keyed + unkeyed})`)
 }
 

@@ -9,7 +9,7 @@ import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-po
 import type { OpenOptions } from '#dist/src/backends/postgres/connection/connect.js'
 import type { PostgresLocation } from '#dist/src/backends/postgres/connection/location.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
-import { type Migrated, migrate, planMigration, readMigrations } from '#dist/src/backends/postgres/migrate.js'
+import { type Migrated, migrate, planMigration, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { type Migration, migrationOf } from '#dist/src/backends/sql/migration.js'
 import { failureOf } from '../../support/failure-of.ts'
 import { lookFor } from '../../support/poll.ts'
@@ -67,7 +67,7 @@ describe('a schema', () => {
     await (await connect(url)).close()
     expect(await jobs()).toEqual([{ schemaname: 'holdfast' }])
     await query('DROP SCHEMA holdfast CASCADE')
-    await run({ ...parsePostgresUrl(url), schema: 'public' }, readMigrations())
+    await run({ ...parsePostgresUrl(url), schema: 'public' }, readSchemaFiles().migrations)
     await (await connect(url)).close()
     expect(await jobs()).toEqual([{ schemaname: 'public' }])
   })
@@ -257,7 +257,7 @@ describe('the dry run', () => {
 })
 
 it("this release's migrations have unique ascending versions and can be applied", async () => {
-  const migrations = readMigrations()
+  const migrations = readSchemaFiles().migrations
   const versions = migrations.map(({ version }) => version)
   expect(versions).toEqual([...new Set(versions)].sort((a, b) => a - b))
   expect(versionsOf(await run(urlOf({ schema: 'Other' }), migrations))).toEqual(

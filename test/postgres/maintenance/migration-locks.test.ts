@@ -3,7 +3,7 @@ import { defineJob, handle } from 'holdfast'
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
-import { migrate, planMigration, readMigrations } from '#dist/src/backends/postgres/migrate.js'
+import { migrate, planMigration, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { migrationOf } from '#dist/src/backends/sql/migration.js'
 import { failureOf } from '../../support/failure-of.ts'
 import { lookFor } from '../../support/poll.ts'
@@ -33,7 +33,7 @@ afterEach(() => stage.clear())
 const query = (text: string) => server.query(text, [], { database })
 
 function optionsWith(text: string, timeoutMs = 25_000) {
-  const migrations = [...readMigrations(), migrationOf(9_000, 'next', text)]
+  const migrations = [...readSchemaFiles().migrations, migrationOf(9_000, 'next', text)]
   return { ...optionsOf(), location: parsePostgresUrl(url), migrations, timeoutMs }
 }
 

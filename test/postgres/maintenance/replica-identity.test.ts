@@ -2,7 +2,7 @@
 import { defineJob, handle, migrate } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
-import { migrate as applyMigrations, readMigrations } from '#dist/src/backends/postgres/migrate.js'
+import { migrate as applyMigrations, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { MAIN, startNode } from '../../support/cli.ts'
 import { lookFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
@@ -45,7 +45,7 @@ const addPartition = (day: number) =>
 
 /** Creates the schema of the release, with `jobs` archived jobs of 1 kB in `archive_rest`. */
 async function createReleasedStore(jobs: number): Promise<void> {
-  const migrations = readMigrations().filter(({ version }) => version <= RELEASED)
+  const migrations = readSchemaFiles().migrations.filter(({ version }) => version <= RELEASED)
   await applyMigrations(await open(url), { ...optionsOf(), location: parsePostgresUrl(url), migrations })
   await addPartition(90_000)
   await query(`INSERT INTO holdfast.namespace (name) VALUES ('${stage.namespace}');

@@ -52,12 +52,14 @@ afterAll(async () => {
 
 async function claimedWithout(ways: readonly string[]): Promise<readonly unknown[]> {
   const statement = new Statements('holdfast').get('job_claim')
-  const { rows } = await client.query<{ ns: number }>("SELECT ns FROM holdfast.namespace WHERE name = 'hostile'")
+  const { rows } = await client.query<{ namespace_id: number }>(
+    "SELECT namespace_id FROM holdfast.namespace WHERE name = 'hostile'",
+  )
   const claim = { queues: ['mail', 'post'], limit: LIMIT, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 0 }
   await client.query('BEGIN')
   try {
     for (const way of ways) await client.query(`SET LOCAL enable_${way} = off`)
-    const values = valuesFor(statement, rows[0]?.ns ?? -1, { rows: [claim] })
+    const values = valuesFor(statement, rows[0]?.namespace_id ?? -1, { rows: [claim] })
     const answer = await client.query({ text: statement.text, values, rowMode: 'array' })
     const running = await client.query("SELECT id FROM holdfast.job WHERE state = 'running'")
     const granted = (answer.rows as unknown[][]).filter(([kind]) => Number(kind) === 1).map(([, , , id]) => id)

@@ -3,7 +3,7 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { sessionSettings } from '#dist/src/backends/postgres/connection/own-pool.js'
 import { LIMITS } from '#dist/src/backends/postgres/connection/wiring.js'
-import { readMigrations } from '#dist/src/backends/postgres/migrate.js'
+import { readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { inSchema, Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import type { StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
@@ -26,7 +26,8 @@ afterAll(async () => {
 })
 beforeEach(async () => {
   await admin.query('DROP SCHEMA IF EXISTS holdfast CASCADE; CREATE SCHEMA holdfast')
-  for (const { text } of readMigrations()) await admin.query(inSchema(text, 'holdfast'))
+  const { tables, routines } = readSchemaFiles()
+  await admin.query(inSchema(`${tables}${routines}`, 'holdfast'))
 })
 
 const statements = new Statements('holdfast')
@@ -131,14 +132,14 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['key_count', (index) => ({ key: `g${index + 1}` }), { queue: 'a', limit: BATCH }],
   ['hint_take', () => ({}), { queue: 'a', after: '', limit: BATCH }],
   ['hint_queues', () => ({}), {}],
-  ['partition_head_list', (index) => ({ queue: 'o', line: index }), undefined],
+  ['partition_head_list', (index) => ({ queue: 'o', partition_queue: index }), undefined],
   ['partition_head_claim', () => ({}), { ...claim, queue: 'o', partitions: numbers }],
-  ['topic_enqueue', (index) => ({ ...keyed(index), queue: 'o', key_hash: index, place: index + 1 }), undefined],
+  ['topic_enqueue', (index) => ({ ...keyed(index), queue: 'o', key_hash: index, position: index + 1 }), undefined],
   ['schedule_due', () => ({ limit: BATCH }), undefined],
   ['schedule_list', () => ({ after: 's/2', limit: BATCH }), undefined],
   ['schedule_find', (index) => ({ id: `s/${index + 1}` }), undefined],
   ['schedule_lock', (index) => ({ id: `s/${index + 1}` }), undefined],
-  ['schedule_set', (index) => ({ id: `s/${index + 1}`, revision: 'r', look_at: 2, body: '1' }), undefined],
+  ['schedule_set', (index) => ({ id: `s/${index + 1}`, revision: 'r', check_at: 2, body: '1' }), undefined],
   ['schedule_remove', (index) => ({ id: `s/${index + 1}` }), undefined],
   ['worker_heartbeat', (index) => ({ id: `w/${index}`, info: '{}', forget_ms: 1 }), undefined],
   [
@@ -155,10 +156,10 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['child_drop', waiting, undefined],
   ['child_poll', () => ({ limit: BATCH }), undefined],
   ['child_defer', (index) => ({ ...waiting(index), in_ms: 1 }), undefined],
-  ['dependency_add', (index) => ({ parent: 'c/1', child: `e/${index}`, told: 0 }), undefined],
+  ['dependency_add', (index) => ({ parent: 'c/1', child: `e/${index}`, notified_version: 0 }), undefined],
   ['dependency_count', over, undefined],
   ['dependency_list', (index) => ({ ...over(index), after: '', limit: 1 }), undefined],
-  ['dependency_pending', (index) => ({ ...over(index), news: 1, limit: 1 }), undefined],
+  ['dependency_pending', (index) => ({ ...over(index), outcome_version: 1, limit: 1 }), undefined],
   ['dependency_pending_trigger', over, undefined],
   ['dependency_notified', (index) => ({ parent: over(index).id, child: waiting(index).id }), undefined],
   ['dependency_due', () => ({}), undefined],
@@ -167,7 +168,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['parent_add', held, undefined],
   ['parent_mark', (index) => ({ ...held(index), waits: 0 }), undefined],
   ['parent_pin', (index) => ({ id: `c/${JOBS - index}` }), undefined],
-  ['parent_finish', (index) => ({ ...over(index), queue: 'c', state: 'dlq', keep_ms: 1, leave_ms: 1 }), undefined],
+  ['parent_finish', (index) => ({ ...over(index), queue: 'c', state: 'dlq', keep_ms: 1, check_in_ms: 1 }), undefined],
   ['parent_resolve', (index) => ({ ...over(index), by: 'a/1' }), undefined],
   ['parent_list_pending', () => ({ limit: BATCH }), undefined],
   ['parent_notified', over, undefined],
@@ -190,21 +191,21 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
     (index) => ({ partition: index, nth: 1, type: 't', key: null, payload: '1' }),
     { stream: 'wide', nonce: 'n', force: 0 },
   ],
-  ['event_place', (index) => ({ part: index + 1 }), undefined],
+  ['event_assign_offsets', (index) => ({ partition_id: index + 1 }), undefined],
   ['step_add_in_transaction', () => ({}), { id: 'a/7', token: 't7', number: 1, head: '{}', value: '1' }],
-  ['event_first_unexpired', (index) => ({ part: index + 1, first: 9, limit: BATCH, older_ms: 1 }), undefined],
-  ['event_drop', (index) => ({ part: index + 1, first: 9, until: 9 + BATCH }), undefined],
+  ['event_first_unexpired', (index) => ({ partition_id: index + 1, first: 9, limit: BATCH, older_ms: 1 }), undefined],
+  ['event_drop', (index) => ({ partition_id: index + 1, first: 9, until: 9 + BATCH }), undefined],
   ['partition_list', (index) => ({ stream_id: index + 1 }), undefined],
-  ['partition_set_first_offset', (index) => ({ part: index + 1, first: 9 }), undefined],
+  ['partition_set_first_offset', (index) => ({ partition_id: index + 1, first: 9 }), undefined],
   ['group_find', (index) => ({ stream: `s${index}`, name: 'g7' }), undefined],
   [
     'group_ack_and_renew',
-    (index) => ({ stream: `s${index}`, name: 'g7', partition: 0, place: 9, epoch: 1 }),
+    (index) => ({ stream: `s${index}`, name: 'g7', partition: 0, acked_offset: 9, epoch: 1 }),
     undefined,
   ],
   [
     'group_set',
-    (index) => ({ stream_id: index + 1, name: 'g7', partition: 1, place: 9, epoch: 1, held_until: 1 }),
+    (index) => ({ stream_id: index + 1, name: 'g7', partition: 1, acked_offset: 9, epoch: 1, lease_expires_at: 1 }),
     undefined,
   ],
   ['publish_receipt_find', (index) => ({ stream_id: 1, nonce: `n${index + 1}` }), undefined],
@@ -236,8 +237,8 @@ async function prepare(client: Client): Promise<void> {
  * One in a hundred queued jobs is parked under its concurrency key.
  */
 const fill = (jobs = JOBS, running = RUNNING) =>
-  admin.query(`INSERT INTO holdfast.job (created_at, updated_at, run_at, ns, priority, max_attempts, max_crashes,
-      max_attempts_fixed, id, lane, state, type, payload, token, lease_expires_at, started_at, worker_id, idempotency_key, recorded,
+  admin.query(`INSERT INTO holdfast.job (created_at, updated_at, run_at, namespace_id, priority, max_attempts, max_crashes,
+      max_attempts_fixed, id, queue, state, type, payload, token, lease_expires_at, started_at, worker_id, idempotency_key, has_history,
       parked, concurrency_key)
     SELECT 1, 1, CASE WHEN state = 'scheduled' THEN 9e15 ELSE 1 END, 1, 0, 7, 3, false, 'a/' || i, 'a', state, 't', '{}',
       CASE WHEN i <= ${running} THEN 't' || i END, CASE WHEN i <= ${running} THEN 1 END, 1, 'w', CASE WHEN i % 4 <> 1 THEN 'k' || i END, i % 4 = 0,
@@ -246,52 +247,52 @@ const fill = (jobs = JOBS, running = RUNNING) =>
       SELECT CASE WHEN i <= ${running} THEN 'running' WHEN i > ${jobs - 2 * BATCH} THEN 'scheduled' ELSE 'queued' END AS state
     ) AS chosen;
     INSERT INTO holdfast.attempt (job_seq, lease_epoch, started_at, finished_at, attempt, outcome, worker_id)
-    SELECT seq, -1, 1, 1, 1, 'failed', 'w' FROM holdfast.job WHERE lane = 'a';
-    INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line) SELECT seq, -1, 1, '{}' FROM holdfast.job WHERE lane = 'a';
-    INSERT INTO holdfast.key (ns, lane, key, id) SELECT 1, lane, idempotency_key, id FROM holdfast.job WHERE lane = 'a' AND idempotency_key IS NOT NULL`)
+    SELECT seq, -1, 1, 1, 1, 'failed', 'w' FROM holdfast.job WHERE queue = 'a';
+    INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line) SELECT seq, -1, 1, '{}' FROM holdfast.job WHERE queue = 'a';
+    INSERT INTO holdfast.key (namespace_id, queue, key, id) SELECT 1, queue, idempotency_key, id FROM holdfast.job WHERE queue = 'a' AND idempotency_key IS NOT NULL`)
 
 /** Inserts as many archived jobs as unfinished ones. Each has a key, and every third is dead-lettered. */
 const fillArchive = () =>
   admin.query(`INSERT INTO holdfast.archive (seq, created_at, updated_at, run_at, lease_epoch, finished_at, keep_until, output_until,
-      expiry_day, ns, priority, attempts, max_attempts, crashes, max_crashes, max_attempts_fixed, cancel_requested, id, lane, state,
+      expiry_day, namespace_id, priority, attempts, max_attempts, crashes, max_crashes, max_attempts_fixed, cancel_requested, id, queue, state,
       type, token, idempotency_key, output)
     SELECT -i, 1, 1, 1, 1, 1, i, i, 0, 1, 0, 1, 7, 0, 3, false, false, 'c/' || i, 'c', CASE WHEN i % 3 = 0 THEN 'dlq' ELSE 'completed' END,
       't', 't' || i, 'k' || i, '1'
     FROM generate_series(1, ${JOBS}) AS i;
-    INSERT INTO holdfast.key (ns, lane, key, id) SELECT 1, lane, idempotency_key, id FROM holdfast.archive;
-    INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT 1, lane, state, count(*) FROM holdfast.archive GROUP BY 2, 3`)
+    INSERT INTO holdfast.key (namespace_id, queue, key, id) SELECT 1, queue, idempotency_key, id FROM holdfast.archive;
+    INSERT INTO holdfast.counter (namespace_id, queue, state, jobs) SELECT 1, queue, state, count(*) FROM holdfast.archive GROUP BY 2, 3`)
 
 /** Inserts one chunk for many jobs, and more chunks than a good plan may read for the first one. */
 const fillChunks = () =>
-  admin.query(`INSERT INTO holdfast.job_emitter (job_seq, check_at, ns, id)
-    SELECT seq, 1, ns, id FROM holdfast.job WHERE split_part(id, '/', 2)::integer <= ${2 * BATCH * BATCH} AND lane = 'a'
-    UNION ALL SELECT seq, 2, ns, id FROM holdfast.archive WHERE seq >= ${-2 * BATCH};
+  admin.query(`INSERT INTO holdfast.job_emitter (job_seq, check_at, namespace_id, id)
+    SELECT seq, 1, namespace_id, id FROM holdfast.job WHERE split_part(id, '/', 2)::integer <= ${2 * BATCH * BATCH} AND queue = 'a'
+    UNION ALL SELECT seq, 2, namespace_id, id FROM holdfast.archive WHERE seq >= ${-2 * BATCH};
     INSERT INTO holdfast.job_chunk SELECT job_seq, 1, true, '1' FROM holdfast.job_emitter;
     INSERT INTO holdfast.job_chunk SELECT seq, i, true, '1' FROM holdfast.job, generate_series(2, ${2 * BATCH * BATCH}) AS i WHERE id = 'a/1'`)
 
 /** Inserts more topic jobs than a good plan may read. */
 const fillTopic = () =>
   admin.query(`INSERT INTO holdfast.topic VALUES (1, 'o', ${BATCH}, NULL, 0, 0, 1, 0, 0);
-    INSERT INTO holdfast.job (created_at, updated_at, run_at, ns, priority, max_attempts, max_crashes, max_attempts_fixed, id, lane, state,
-      type, payload, parked, line, key_hash)
+    INSERT INTO holdfast.job (created_at, updated_at, run_at, namespace_id, priority, max_attempts, max_crashes, max_attempts_fixed, id, queue, state,
+      type, payload, parked, partition_queue, key_hash)
     SELECT 1, 1, 1, 1, 0, 7, 3, false, 'o/' || i, 'o', 'queued', 't', '{}', true, i % ${BATCH}, i FROM generate_series(1, ${2 * BATCH * BATCH}) AS i`)
 
 /** Inserts many keys, half of them blocked, and a hint for each. */
 const fillKeys = () =>
-  admin.query(`INSERT INTO holdfast.key_state (ns, lane, key, rank_priority, rank_at, rank_seq, wake_at, limited_until)
+  admin.query(`INSERT INTO holdfast.key_state (namespace_id, queue, key, rank_priority, rank_at, rank_seq, wake_at, limited_until)
     SELECT 1, 'a', 'g' || i, 0, 0, i, CASE WHEN i % 2 = 0 THEN i END, i FROM generate_series(1, ${4 * BATCH * BATCH}) AS i;
-    INSERT INTO holdfast.key_hint (ns, lane, key, seq) SELECT ns, lane, key, rank_seq FROM holdfast.key_state`)
+    INSERT INTO holdfast.key_hint (namespace_id, queue, key, seq) SELECT namespace_id, queue, key, rank_seq FROM holdfast.key_state`)
 
 /** Inserts schedules, of which only the first few are due. */
 const fillSchedules = () =>
-  admin.query(`INSERT INTO holdfast.schedule (ns, id, revision, look_at, body)
+  admin.query(`INSERT INTO holdfast.schedule (namespace_id, id, revision, check_at, body)
     SELECT 1, 's/' || i, 'r', CASE WHEN i <= ${2 * BATCH} THEN i ELSE 9e15 END, '{}' FROM generate_series(1, ${2 * BATCH * BATCH}) AS i`)
 
 /** Inserts deduplication keys. Every second one is an expired throttle key, and all are deferred. */
 const fillDeduplication = () =>
-  admin.query(`INSERT INTO holdfast.deduplication (ns, name, owner_id, follow_up_id, debounced_id, expires_at)
+  admin.query(`INSERT INTO holdfast.deduplication (namespace_id, name, owner_id, follow_up_id, debounced_id, expires_at)
     SELECT 1, 'n' || i, 'a/' || i, 'd/' || i, 'd/' || i, CASE WHEN i % 2 = 0 THEN i END FROM generate_series(1, ${2 * BATCH * BATCH}) AS i;
-    INSERT INTO holdfast.deduplication_deferred (ns, name) SELECT ns, name FROM holdfast.deduplication`)
+    INSERT INTO holdfast.deduplication_deferred (namespace_id, name) SELECT namespace_id, name FROM holdfast.deduplication`)
 
 /** Inserts a batch lease for some queued jobs. */
 const fillBatch = () =>
@@ -301,40 +302,40 @@ const fillBatch = () =>
 
 /** Inserts metric buckets. */
 const fillSeries = () =>
-  admin.query(`INSERT INTO holdfast.series (ns, every_ms, at, lane, type, numbers)
+  admin.query(`INSERT INTO holdfast.series (namespace_id, every_ms, at, queue, type, numbers)
     SELECT 1, 1, i, 'a', 't', '{1}' FROM generate_series(1, ${JOBS}) AS i`)
 
 /** Inserts children of the first archived jobs, and many parents whose records no longer exist. */
 const fillLinks = () =>
-  admin.query(`INSERT INTO holdfast.job (created_at, updated_at, run_at, ns, priority, max_attempts, max_crashes, max_attempts_fixed, id, lane, state,
-      type, payload, linked)
+  admin.query(`INSERT INTO holdfast.job (created_at, updated_at, run_at, namespace_id, priority, max_attempts, max_crashes, max_attempts_fixed, id, queue, state,
+      type, payload, has_dependencies)
     SELECT 1, 1, 1, 1, 0, 7, 3, false, 'd/' || i, 'd', 'waiting', 't', '{}', true FROM generate_series(1, ${2 * BATCH * BATCH}) AS i;
-    INSERT INTO holdfast.child (ns, id, lane, ask_at, asked, waits)
+    INSERT INTO holdfast.child (namespace_id, id, queue, poll_at, polls, waits)
     SELECT 1, 'd/' || i, 'd', CASE WHEN i <= ${2 * BATCH} THEN i ELSE 9e15 END, 0, '{}' FROM generate_series(1, ${2 * BATCH * BATCH}) AS i;
-    INSERT INTO holdfast.link (ns, parent, child, told)
+    INSERT INTO holdfast.dependency (namespace_id, parent, child, notified_version)
     SELECT 1, 'c/' || 1 + (i - 1) % ${4 * BATCH}, 'd/' || i, 0 FROM generate_series(1, ${2 * BATCH * BATCH}) AS i;
-    INSERT INTO holdfast.parent (ns, id, lane, state, seq, news, telling, look_at)
+    INSERT INTO holdfast.parent (namespace_id, id, queue, state, seq, outcome_version, is_notifying, check_at)
     SELECT 1, 'c/' || i, 'c', CASE WHEN i % 3 = 0 THEN 'dlq' ELSE 'completed' END, -i, 1, true, i FROM generate_series(1, ${2 * BATCH}) AS i;
-    INSERT INTO holdfast.parent (ns, id, lane, state, news, look_at) SELECT 1, 'x/' || i, 'x', 'dlq', 1, 9e15 FROM generate_series(1, ${JOBS}) AS i`)
+    INSERT INTO holdfast.parent (namespace_id, id, queue, state, outcome_version, check_at) SELECT 1, 'x/' || i, 'x', 'dlq', 1, 9e15 FROM generate_series(1, ${JOBS}) AS i`)
 
 /**
  * Inserts single-partition streams with many events, some still without offsets, one stream with many partitions, and
  * consumer groups for each.
  */
 const fillStreams = () =>
-  admin.query(`INSERT INTO holdfast.stream (ns, stream, partitions) SELECT 1, 's' || i, 1 FROM generate_series(0, ${BATCH - 1}) AS i;
-    INSERT INTO holdfast.stream (ns, stream, partitions) VALUES (1, 'wide', ${BATCH});
-    INSERT INTO holdfast.part (ns, stream_id, partition, last)
+  admin.query(`INSERT INTO holdfast.stream (namespace_id, stream, partitions) SELECT 1, 's' || i, 1 FROM generate_series(0, ${BATCH - 1}) AS i;
+    INSERT INTO holdfast.stream (namespace_id, stream, partitions) VALUES (1, 'wide', ${BATCH});
+    INSERT INTO holdfast.stream_partition (namespace_id, stream_id, partition, last)
     SELECT 1, stream_id, partition, ${JOBS} FROM holdfast.stream, generate_series(0, partitions - 1) AS partition ORDER BY stream_id;
-    INSERT INTO holdfast.event (part, place, at, type, payload)
-    SELECT part, place, 1, 't', '1' FROM generate_series(1, ${BATCH}) AS part, generate_series(1, ${2 * BATCH}) AS place;
-    INSERT INTO holdfast.event (part, place, at, type, payload)
-    SELECT 1, place, 1, 't', '1' FROM generate_series(${2 * BATCH + 1}, ${JOBS}) AS place;
-    INSERT INTO holdfast.event_waiting (part, at, type, payload)
-    SELECT part, 1, 't', '1' FROM generate_series(1, ${BATCH}) AS part, generate_series(1, ${BATCH / 2}) AS place;
-    INSERT INTO holdfast.stream_group (ns, stream_id, name, partition, place, epoch, held_until)
+    INSERT INTO holdfast.event (partition_id, event_offset, at, type, payload)
+    SELECT partition_id, event_offset, 1, 't', '1' FROM generate_series(1, ${BATCH}) AS partition_id, generate_series(1, ${2 * BATCH}) AS event_offset;
+    INSERT INTO holdfast.event (partition_id, event_offset, at, type, payload)
+    SELECT 1, event_offset, 1, 't', '1' FROM generate_series(${2 * BATCH + 1}, ${JOBS}) AS event_offset;
+    INSERT INTO holdfast.event_waiting (partition_id, at, type, payload)
+    SELECT partition_id, 1, 't', '1' FROM generate_series(1, ${BATCH}) AS partition_id, generate_series(1, ${BATCH / 2}) AS event_offset;
+    INSERT INTO holdfast.stream_group (namespace_id, stream_id, name, partition, acked_offset, epoch, lease_expires_at)
     SELECT 1, stream_id, 'g' || i, 0, 1, 1, 1 FROM holdfast.stream, generate_series(1, ${2 * BATCH}) AS i;
-    INSERT INTO holdfast.sent (at, ns, stream_id, nonce, firsts) SELECT i, 1, 1, 'n' || i, '[]' FROM generate_series(1, ${JOBS}) AS i`)
+    INSERT INTO holdfast.publish_receipt (at, namespace_id, stream_id, nonce, first_offsets) SELECT i, 1, 1, 'n' || i, '[]' FROM generate_series(1, ${JOBS}) AS i`)
 
 interface PlanNode {
   readonly 'Node Type': string

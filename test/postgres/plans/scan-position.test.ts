@@ -38,7 +38,7 @@ afterEach(() => {
 
 /** Inserts ready jobs that are older than all enqueued jobs. */
 const insert = (name: string, count: number): string =>
-  `INSERT INTO holdfast.job (created_at, updated_at, run_at, ns, priority, max_attempts, max_crashes, max_attempts_fixed, id, lane, state, type, payload)
+  `INSERT INTO holdfast.job (created_at, updated_at, run_at, namespace_id, priority, max_attempts, max_crashes, max_attempts_fixed, id, queue, state, type, payload)
   SELECT 1, 1, 1, 1, 0, 7, 3, false, 'default/${name}' || i, 'default', 'queued', 'task', '{}' FROM generate_series(1, ${count}) AS i`
 
 async function add(count: number, overrides: Partial<JobDefinition> = {}): Promise<string[]> {

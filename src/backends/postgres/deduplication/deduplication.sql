@@ -41,7 +41,7 @@ skipped AS MATERIALIZED (
   SELECT name
   FROM locked
 )
-INSERT INTO holdfast.deduplication_deferred (ns, name)
+INSERT INTO holdfast.deduplication_deferred (namespace_id, name)
 SELECT :ns, name
 FROM skipped
 RETURNING name
@@ -57,29 +57,29 @@ SELECT
   (
     SELECT job.state
     FROM holdfast.job AS job
-    WHERE job.ns = key.ns AND job.id = key.owner_id
+    WHERE job.namespace_id = key.namespace_id AND job.id = key.owner_id
   ) AS owner_state,
   (
     SELECT job.state
     FROM holdfast.job AS job
-    WHERE job.ns = key.ns AND job.id = key.follow_up_id
+    WHERE job.namespace_id = key.namespace_id AND job.id = key.follow_up_id
   ) AS follow_up_state,
   (
     SELECT CASE WHEN job.lease_epoch = 0 THEN job.created_at END
     FROM holdfast.job AS job
-    WHERE job.ns = key.ns AND job.id = key.debounced_id
+    WHERE job.namespace_id = key.namespace_id AND job.id = key.debounced_id
   ) AS unclaimed_since,
   (
     SELECT job.run_at
     FROM holdfast.job AS job
-    WHERE job.ns = key.ns AND job.id = key.debounced_id
+    WHERE job.namespace_id = key.namespace_id AND job.id = key.debounced_id
   ) AS debounced_run_at,
   EXISTS (
-    SELECT FROM holdfast.gate AS gate
-    WHERE gate.ns = :ns AND gate.lane = input.lane AND gate.topic
+    SELECT FROM holdfast.enqueue_limiter AS limiter
+    WHERE limiter.namespace_id = :ns AND limiter.queue = input.queue AND limiter.topic
   )::integer AS is_topic
 FROM clock
-CROSS JOIN unnest(:rows) AS input (name, lane)
+CROSS JOIN unnest(:rows) AS input (name, queue)
 LEFT JOIN LATERAL (
   SELECT key.*
   FROM holdfast.deduplication AS key
@@ -115,7 +115,7 @@ WHERE true
 -- update.
 SELECT seq
 FROM holdfast.deduplication_deferred
-WHERE ns = :ns
+WHERE namespace_id = :ns
 ORDER BY seq
 LIMIT 1
 
@@ -126,7 +126,7 @@ WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) *
 input AS MATERIALIZED (
   SELECT key.name
   FROM holdfast.deduplication AS key
-  WHERE key.ns = :ns
+  WHERE key.namespace_id = :ns
     AND key.expires_at <= (SELECT now FROM clock)
   ORDER BY key.expires_at
   LIMIT :limit
@@ -152,7 +152,7 @@ WITH available AS MATERIALIZED (
     LIMIT 1
     FOR UPDATE SKIP LOCKED
   ) AS locked ON true
-  WHERE input.ns = :ns
+  WHERE input.namespace_id = :ns
     AND (
       locked.name IS NOT NULL
       OR (
@@ -239,8 +239,8 @@ SET
     ELSE 'queued'
   END,
   updated_at = input.now,
-  parked = job.line IS NOT NULL,
-  own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
+  parked = job.partition_queue IS NOT NULL,
+  own_key = CASE WHEN job.partition_queue IS NOT NULL THEN job.own_key END,
   concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
 -- OFFSET keeps the planner from evaluating both casts of the payload in advance.
 FROM (
@@ -254,7 +254,7 @@ RETURNING job.state
 
 -- fragment: key_by_name
 -- Forces one index lookup per deduplication key (see record_by_id).
-AND key.ns + 0 = :ns AND key.name = ANY (ARRAY[input.name])
+AND key.namespace_id + 0 = :ns AND key.name = ANY (ARRAY[input.name])
 
 -- fragment: skip_replaced
 -- Skips a debounced job that an open transaction is replacing, so that the claim does not wait for it. Otherwise it

@@ -2,24 +2,24 @@
 
 -- name: child_block
 -- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.
--- `ask_at` is the time at which the child first polls its parents, and `linked` marks a job with dependencies.
+-- `poll_at` is the time at which the child first polls its parents.
 --! rows: id text, queue text, in_ms bigint, waits json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 blocked AS (
-  INSERT INTO holdfast.child (ns, id, lane, ask_at, asked, waits)
-  SELECT :ns, id, lane, clock.now + in_ms, 0, waits::json
-  FROM clock, unnest(:rows) AS input (id, lane, in_ms, waits)
-  ON CONFLICT (id, ns) DO UPDATE SET
-    ask_at = excluded.ask_at,
-    asked = 0,
+  INSERT INTO holdfast.child (namespace_id, id, queue, poll_at, polls, waits)
+  SELECT :ns, id, queue, clock.now + in_ms, 0, waits::json
+  FROM clock, unnest(:rows) AS input (id, queue, in_ms, waits)
+  ON CONFLICT (id, namespace_id) DO UPDATE SET
+    poll_at = excluded.poll_at,
+    polls = 0,
     waits = excluded.waits
 )
 -- A fair queue has parked the job. It must be released into the ready index, where a claim finds it without a hint.
 UPDATE holdfast.job AS job
 SET
   state = 'waiting',
-  linked = true,
-  parked = job.line IS NOT NULL,
+  has_dependencies = true,
+  parked = job.partition_queue IS NOT NULL,
   -- Character 1 is the label under which a fair queue parks jobs that have no key.
   concurrency_key = nullif(job.concurrency_key, E'\x01')
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
@@ -53,8 +53,8 @@ WHERE true
 RETURNING 1
 
 -- name: child_release
--- Releases waiting children. `linked` is cleared so that the job can finish on the fast path, unless it is also a
--- parent or has a deduplication key.
+-- Releases waiting children. `has_dependencies` is cleared so that the job can finish on the fast path, unless it is
+-- also a parent or has a deduplication key.
 --! rows: id text, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 deleted_children AS (
@@ -68,7 +68,7 @@ SET
   state = CASE WHEN coalesce(clock.now + input.delay_ms, job.run_at) > clock.now THEN 'scheduled' ELSE 'queued' END,
   run_at = coalesce(clock.now + input.delay_ms, job.run_at),
   updated_at = clock.now,
-  linked = CASE
+  has_dependencies = CASE
     WHEN job.deduplication IS NOT NULL THEN true
     ELSE (
       SELECT true
@@ -84,20 +84,20 @@ RETURNING input.i, clock.now
 
 -- name: child_poll
 -- Locks the children that are due to poll their parents. `is_waiting` is 0 for a stale row, which 0.1.0 left behind if
--- it finished the job. `ask_at` is the time of the next poll, and `asked` counts the polls so far.
+-- it finished the job.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
-  SELECT child.id, child.waits, child.asked, 1 AS i
+  SELECT child.id, child.waits, child.polls, 1 AS i
   FROM holdfast.child AS child
-  WHERE child.ns = :ns
-    AND child.ask_at <= (SELECT now FROM clock)
-  ORDER BY child.ask_at
+  WHERE child.namespace_id = :ns
+    AND child.poll_at <= (SELECT now FROM clock)
+  ORDER BY child.poll_at
   LIMIT :limit
   FOR UPDATE SKIP LOCKED
 )
 SELECT
-  id, waits::text, asked,
+  id, waits::text, polls,
   EXISTS (
     SELECT FROM holdfast.job AS job
     WHERE job.state || '' = 'waiting'
@@ -106,11 +106,11 @@ SELECT
 FROM input
 
 -- name: child_defer
--- Postpones a child's next poll of its parents (`ask_at`), and increments the poll count (`asked`).
+-- Postpones a child's next poll of its parents, and increments the poll count.
 --! rows: id text, in_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.child AS child
-SET ask_at = clock.now + input.in_ms, asked = child.asked + 1
+SET poll_at = clock.now + input.in_ms, polls = child.polls + 1
 FROM clock, unnest(:rows) AS input (id, in_ms)
 WHERE true
   --@include child_by_id
@@ -126,107 +126,107 @@ WHERE true
 RETURNING 1
 
 -- name: dependency_add
--- Adds a dependency (`link`) between a parent and a child. `told` is the version of the parent's outcome that the child
--- has been notified of, or 0 for none.
---! rows: parent text, child text, told integer
-INSERT INTO holdfast.link (ns, parent, child, told)
+-- Adds a dependency between a parent and a child. `notified_version` is the version of the parent's outcome that the
+-- child has been notified of, or 0 for none.
+--! rows: parent text, child text, notified_version integer
+INSERT INTO holdfast.dependency (namespace_id, parent, child, notified_version)
 SELECT :ns, input.*
 FROM unnest(:rows) AS input
 ON CONFLICT DO NOTHING
 RETURNING 1
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers. Each `link` row is one dependency. The id of a
--- trigger starts with `~`, which sorts after all job ids.
+-- Counts the children of a parent, and how many of them are triggers. The id of a trigger starts with `~`, which sorts
+-- after all job ids.
 --! rows: id text
 SELECT counts.*
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 CROSS JOIN LATERAL (
-  SELECT count(*)::integer AS children, (count(*) FILTER (WHERE link.child >= '~'))::integer AS triggers
-  FROM holdfast.link AS link
+  SELECT count(*)::integer AS children, (count(*) FILTER (WHERE dependency.child >= '~'))::integer AS triggers
+  FROM holdfast.dependency AS dependency
   WHERE true
     --@include dependencies_of
 ) AS counts
 ORDER BY input.i
 
 -- name: dependency_due
--- Returns a row if a notification is pending (`telling`), a child is due to poll its parents (`ask_at`), or a pinned
--- parent is due for a retention check (`look_at`).
+-- Returns a row if a notification is pending (`is_notifying`), a child is due to poll its parents, or a pinned parent
+-- is due for a retention check.
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT 1 AS due
 FROM clock
-WHERE EXISTS (SELECT FROM holdfast.parent WHERE ns = :ns AND telling)
+WHERE EXISTS (SELECT FROM holdfast.parent WHERE namespace_id = :ns AND is_notifying)
   OR EXISTS (
     SELECT FROM holdfast.child
-    WHERE ns = :ns AND ask_at <= clock.now
+    WHERE namespace_id = :ns AND poll_at <= clock.now
   )
   OR EXISTS (
     SELECT FROM holdfast.parent
-    WHERE ns = :ns AND look_at <= clock.now
+    WHERE namespace_id = :ns AND check_at <= clock.now
   )
 
 -- name: dependency_list
--- Lists one page of a parent's dependencies (`link` rows), ordered by child id.
+-- Lists one page of a parent's dependencies, ordered by child id.
 --! rows: id text, after text, limit bigint
 SELECT page.*
 FROM unnest(:rows) AS input (id, after, "limit")
 CROSS JOIN LATERAL (
-  SELECT link.parent, link.child
-  FROM holdfast.link AS link
-  WHERE link.child > input.after
+  SELECT dependency.parent, dependency.child
+  FROM holdfast.dependency AS dependency
+  WHERE dependency.child > input.after
     --@include dependencies_of
-  ORDER BY link.child
+  ORDER BY dependency.child
   LIMIT input."limit"
 ) AS page
 
 -- name: dependency_notified
--- Records that a child has been notified, by copying the version of the parent's outcome (`news`) to the dependency
--- (`link.told`).
+-- Records that a child has been notified, by copying the version of the parent's outcome to the dependency
+-- (`dependency.notified_version`).
 --! rows: parent text, child text
-UPDATE holdfast.link AS link
-SET told = parent.news
+UPDATE holdfast.dependency AS dependency
+SET notified_version = parent.outcome_version
 FROM unnest(:rows) AS input (id, child)
 JOIN holdfast.parent AS parent ON true
   --@include parent_by_id
-WHERE link.child = input.child
+WHERE dependency.child = input.child
   --@include dependencies_of
 RETURNING 1
 
 -- name: dependency_pending
--- Lists the children that have not been notified of a parent's latest outcome. `news` is the version of that outcome,
--- and `told` is the last version that the child was notified of.
---! rows: id text, news integer, limit bigint
+-- Lists the children that have not been notified of a parent's latest outcome. `outcome_version` is the version of that
+-- outcome, and `notified_version` is the last version that the child was notified of.
+--! rows: id text, outcome_version integer, limit bigint
 SELECT page.*
-FROM unnest(:rows) AS input (id, news, "limit")
+FROM unnest(:rows) AS input (id, outcome_version, "limit")
 CROSS JOIN LATERAL (
-  SELECT link.parent, link.child
-  FROM holdfast.link AS link
-  WHERE link.told < input.news
+  SELECT dependency.parent, dependency.child
+  FROM holdfast.dependency AS dependency
+  WHERE dependency.notified_version < input.outcome_version
     --@include dependencies_of
-  ORDER BY link.child
+  ORDER BY dependency.child
   LIMIT input."limit"
 ) AS page
 
 -- name: dependency_pending_trigger
--- Returns a row for a parent with a hook or caller trigger that has not been confirmed (`told` is 0). Such a trigger
--- needs the parent's record. The id of a trigger starts with `~`, which sorts after all job ids.
+-- Returns a row for a parent with a hook or caller trigger that has not been confirmed (`notified_version` is 0). Such
+-- a trigger needs the parent's record. The id of a trigger starts with `~`, which sorts after all job ids.
 --! rows: id text
 SELECT pending.*
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 CROSS JOIN LATERAL (
-  SELECT link.parent
-  FROM holdfast.link AS link
-  WHERE link.child >= '~'
-    AND link.told = 0
-    AND (link.child LIKE '~hook/%' OR link.child LIKE '~caller/%')
+  SELECT dependency.parent
+  FROM holdfast.dependency AS dependency
+  WHERE dependency.child >= '~'
+    AND dependency.notified_version = 0
+    AND (dependency.child LIKE '~hook/%' OR dependency.child LIKE '~caller/%')
     --@include dependencies_of
   LIMIT 1
 ) AS pending
 
 -- fragment: child_by_id
 -- Forces one index lookup per child id (see record_by_id).
-AND child.ns + 0 = :ns AND child.id = ANY (ARRAY[input.id])
+AND child.namespace_id + 0 = :ns AND child.id = ANY (ARRAY[input.id])
 
 -- fragment: dependencies_of
 -- Matches a parent's dependency rows by index (see record_by_id).
-AND link.ns + 0 = :ns AND link.parent = ANY (ARRAY[input.id])
+AND dependency.namespace_id + 0 = :ns AND dependency.parent = ANY (ARRAY[input.id])

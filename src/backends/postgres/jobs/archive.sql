@@ -8,7 +8,7 @@ FROM unnest(:id) AS input (id)
 CROSS JOIN LATERAL (
   SELECT archive.id, archive.state
   FROM holdfast.archive AS archive
-  WHERE archive.ns + 0 = :ns AND archive.id = input.id
+  WHERE archive.namespace_id + 0 = :ns AND archive.id = input.id
   LIMIT 1
 ) AS archived
 
@@ -24,8 +24,8 @@ CROSS JOIN LATERAL (
   --@include select_archived,
     E'\\x' AS payload, NULL::text AS output
   FROM holdfast.archive AS archive
-  WHERE archive.ns = :ns
-    AND archive.lane = queues.lane
+  WHERE archive.namespace_id = :ns
+    AND archive.queue = queues.queue
     AND archive.seq < :before
     AND archive.seq >= :floor
     AND (:type IS NULL OR archive.type = :type)
@@ -33,7 +33,7 @@ CROSS JOIN LATERAL (
   ORDER BY archive.seq DESC
   LIMIT :limit
 ) AS page
-WHERE queues.lane IS NOT NULL
+WHERE queues.queue IS NOT NULL
 ORDER BY page.seq DESC
 LIMIT :limit
 
@@ -43,13 +43,13 @@ LIMIT :limit
 --! reversible
 --! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint
 WITH totals AS MATERIALIZED (
-  SELECT lane, state, sum(jobs) AS jobs
+  SELECT queue, state, sum(jobs) AS jobs
   FROM holdfast.counter
-  WHERE ns = :ns
-  GROUP BY lane, state
+  WHERE namespace_id = :ns
+  GROUP BY queue, state
 )
 SELECT page.*
-FROM unnest(:rows) AS input (before, type, "limit", lane, state, floor)
+FROM unnest(:rows) AS input (before, type, "limit", queue, state, floor)
 CROSS JOIN LATERAL (
   SELECT input.state <> 'completed' AND (
     SELECT coalesce(sum(jobs), 0)
@@ -58,7 +58,7 @@ CROSS JOIN LATERAL (
   ) < (
     SELECT coalesce(sum(jobs), 0)
     FROM totals
-    WHERE totals.lane = input.lane
+    WHERE totals.queue = input.queue
   ) AS is_by_state
   OFFSET 0
 ) AS strategy
@@ -70,8 +70,8 @@ CROSS JOIN LATERAL (
       SELECT *
       FROM holdfast.archive AS archive
       WHERE NOT strategy.is_by_state
-        AND archive.ns = :ns
-        AND archive.lane = input.lane
+        AND archive.namespace_id = :ns
+        AND archive.queue = input.queue
         AND archive.state = input.state
         AND archive.seq < input.before
         AND archive.seq >= input.floor
@@ -84,8 +84,8 @@ CROSS JOIN LATERAL (
       SELECT *
       FROM holdfast.archive AS archive
       WHERE strategy.is_by_state
-        AND archive.ns = :ns
-        AND archive.lane || '' = input.lane
+        AND archive.namespace_id = :ns
+        AND archive.queue || '' = input.queue
         AND archive.state = input.state
         AND archive.state <> 'completed'
         AND archive.seq < input.before
@@ -108,7 +108,7 @@ CROSS JOIN LATERAL (
   --@include select_archived,
     E'\\x' AS payload, NULL::text AS output
   FROM holdfast.archive AS archive
-  WHERE archive.ns = :ns
+  WHERE archive.namespace_id = :ns
     AND archive.state = input.state
     AND archive.state <> 'completed'
     AND archive.seq < input.before
@@ -125,18 +125,18 @@ CROSS JOIN LATERAL (
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 scanned AS (
   (
-    SELECT seq, id, lane, state, token, finished_at, created_at
+    SELECT seq, id, queue, state, token, finished_at, created_at
     FROM holdfast.archive
-    WHERE :state = 'completed' AND ns = :ns AND lane = :queue AND seq > :after
+    WHERE :state = 'completed' AND namespace_id = :ns AND queue = :queue AND seq > :after
     ORDER BY seq
     LIMIT :limit
   )
   UNION ALL
   (
-    SELECT seq, id, lane, state, token, finished_at, created_at
+    SELECT seq, id, queue, state, token, finished_at, created_at
     FROM holdfast.archive
     WHERE :state <> 'completed'
-      AND ns = :ns
+      AND namespace_id = :ns
       AND state = :state
       AND state <> 'completed'
       AND seq > :after
@@ -144,18 +144,18 @@ scanned AS (
     LIMIT :limit
   )
 )
-SELECT seq, id, lane, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueued_ms
+SELECT seq, id, queue, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueued_ms
 FROM scanned, clock
 ORDER BY seq
 
 -- name: archive_queues
 -- Lists the queues that have archived jobs, using the small counter table.
-SELECT lane
+SELECT queue
 FROM holdfast.counter
-WHERE ns = :ns
-GROUP BY lane
+WHERE namespace_id = :ns
+GROUP BY queue
 HAVING sum(jobs) > 0
-ORDER BY lane
+ORDER BY queue
 
 -- name: archive_clear_token
 -- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.
@@ -174,7 +174,8 @@ WITH deleted AS (
   USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE archive.state <> ''
     --@include record_by_id
-  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key, input.i
+  RETURNING
+    archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key, input.i
 ),
 --@include orphan_chunks,
 --@include delete_chunks,
@@ -196,26 +197,26 @@ deleted_undated AS (
       FROM holdfast.archive AS expired
       WHERE to_regclass('holdfast.archive_undated') IS NOT NULL
         AND expired.expiry_day = -1
-        AND expired.ns = :ns
+        AND expired.namespace_id = :ns
         AND expired.keep_until <= (SELECT now FROM clock)
       ORDER BY expired.keep_until
       LIMIT :limit
       FOR UPDATE SKIP LOCKED
     ))
-  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+  RETURNING archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
 ),
 deleted_rest AS (
   DELETE FROM holdfast.archive_rest AS archive
   WHERE archive.ctid = ANY (ARRAY(
     SELECT expired.ctid
     FROM holdfast.archive_rest AS expired
-    WHERE expired.ns = :ns
+    WHERE expired.namespace_id = :ns
       AND expired.keep_until <= (SELECT now FROM clock)
     ORDER BY expired.keep_until
     LIMIT :limit - (SELECT count(*) FROM deleted_undated)
     FOR UPDATE SKIP LOCKED
   ))
-  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+  RETURNING archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
 ),
 deleted AS (
   SELECT *
@@ -236,13 +237,13 @@ FROM deleted
 --! args: queue text, state text, count bigint
 SELECT archived.seq
 FROM holdfast.archive AS archived
-WHERE archived.ns = :ns
-  AND archived.lane = :queue
+WHERE archived.namespace_id = :ns
+  AND archived.queue = :queue
   AND archived.state = :state
   AND (
     SELECT sum(jobs)
     FROM holdfast.counter
-    WHERE ns = :ns AND lane = :queue AND state = :state
+    WHERE namespace_id = :ns AND queue = :queue AND state = :state
   ) > :count
 ORDER BY archived.seq DESC
 LIMIT 1 OFFSET :count
@@ -251,17 +252,17 @@ LIMIT 1 OFFSET :count
 -- Deletes the archived jobs that are over the retention count, up to sequence number `last`. Concurrent runs are safe,
 -- because each deletes only jobs older than all retained ones.
 --! args: queue text, state text, last bigint, limit bigint, after bigint
--- A pinned parent is a job that is retained for its children. It is not deleted here, but its next retention check
--- (`look_at`) is made due.
+-- A pinned parent is a job that is retained for its children. It is not deleted here, but its next retention check is
+-- made due.
 WITH expired_parents AS (
   UPDATE holdfast.parent AS parent
-  SET keep_until = clock.now, look_at = clock.now
+  SET keep_until = clock.now, check_at = clock.now
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS clock
   CROSS JOIN LATERAL (
     SELECT pinned.id
     FROM holdfast.parent AS pinned
-    WHERE pinned.ns = :ns
-      AND pinned.lane = :queue
+    WHERE pinned.namespace_id = :ns
+      AND pinned.queue = :queue
       AND pinned.state = :state
       AND pinned.seq <= :last
       AND (pinned.keep_until IS NULL OR pinned.keep_until > clock.now)
@@ -272,18 +273,18 @@ WITH expired_parents AS (
     --@include parent_by_id
 ),
 picked AS MATERIALIZED (
-  SELECT surplus.ns, surplus.lane, surplus.seq
+  SELECT surplus.namespace_id, surplus.queue, surplus.seq
   FROM holdfast.archive AS surplus
-  WHERE surplus.ns = :ns
-    AND surplus.lane = :queue
+  WHERE surplus.namespace_id = :ns
+    AND surplus.queue = :queue
     AND surplus.state = :state
     AND surplus.seq > :after
     AND surplus.seq <= :last
     AND (
       SELECT parent.seq
       FROM holdfast.parent AS parent
-      WHERE parent.ns = :ns
-        AND parent.lane = :queue
+      WHERE parent.namespace_id = :ns
+        AND parent.queue = :queue
         AND parent.state = :state
         AND parent.seq = surplus.seq
       LIMIT 1
@@ -295,8 +296,9 @@ picked AS MATERIALIZED (
 deleted AS (
   DELETE FROM holdfast.archive AS archive
   USING picked
-  WHERE archive.ns = ANY (ARRAY[picked.ns]) AND archive.lane = picked.lane AND archive.seq = picked.seq
-  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+  WHERE archive.namespace_id = ANY (ARRAY[picked.namespace_id]) AND archive.queue = picked.queue
+    AND archive.seq = picked.seq
+  RETURNING archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
 ),
 --@include orphan_chunks,
 --@include delete_chunks,
@@ -316,7 +318,7 @@ SET
 FROM (
   SELECT expired.id
   FROM holdfast.archive AS expired
-  WHERE expired.ns = :ns
+  WHERE expired.namespace_id = :ns
     AND expired.output_until <= (SELECT now FROM clock)
   ORDER BY expired.output_until
   LIMIT :limit
@@ -329,37 +331,37 @@ RETURNING 1
 -- The queues that have archived jobs, followed by a NULL row. It skips from queue to queue, with one index lookup each.
 WITH RECURSIVE queues AS (
   (
-    SELECT lane
+    SELECT queue
     FROM holdfast.archive
-    WHERE ns = :ns
-    ORDER BY lane
+    WHERE namespace_id = :ns
+    ORDER BY queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT archive.lane
+    SELECT archive.queue
     FROM holdfast.archive AS archive
-    WHERE archive.ns = :ns AND archive.lane > queues.lane
-    ORDER BY archive.lane
+    WHERE archive.namespace_id = :ns AND archive.queue > queues.queue
+    ORDER BY archive.queue
     LIMIT 1
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
 
 -- fragment: uncount_archived
 -- Decrements the counters and frees the idempotency keys of the archive records in `deleted`.
 counter_changes AS (
-  INSERT INTO holdfast.counter (ns, lane, state, jobs)
-  SELECT ns, lane, state, -count(*)
+  INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
+  SELECT namespace_id, queue, state, -count(*)
   FROM deleted
   GROUP BY 1, 2, 3
 ),
 freed_keys AS (
   DELETE FROM holdfast.key AS key
   USING deleted
-  WHERE key.ns = ANY (ARRAY[deleted.ns])
-    AND key.lane = deleted.lane
+  WHERE key.namespace_id = ANY (ARRAY[deleted.namespace_id])
+    AND key.queue = deleted.queue
     AND key.key = deleted.idempotency_key
     AND key.id = deleted.id
 )

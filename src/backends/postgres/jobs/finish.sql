@@ -1,12 +1,13 @@
 -- Ending an attempt: the job finishes, or returns to its queue.
 
 -- name: job_finish
--- Deletes jobs from the `job` table and archives them with their attempts, unless their retention is zero. `linked` = 1
--- means that the caller notifies the job's children, or those of the job it replays. A job is skipped unless it is in
--- the state `from` and has the given token. `JobFinish` in sql/jobs/finish.ts describes the other parameters.
+-- Deletes jobs from the `job` table and archives them with their attempts, unless their retention is zero.
+-- `has_dependencies` = 1 means that the caller notifies the job's children, or those of the job it replays. A job is
+-- skipped unless it is in the state `from` and has the given token. `JobFinish` in sql/jobs/finish.ts describes the
+-- other parameters.
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float
 --! rows: failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint
---! rows: keeps_token integer, if_expired integer, linked integer
+--! rows: keeps_token integer, if_expired integer, has_dependencies integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 --@include fence,
 --@include feed,
@@ -14,27 +15,30 @@ finished AS (
   DELETE FROM holdfast.job AS job
   USING clock, unnest(:rows) WITH ORDINALITY AS input (
     id, "from", token, "to", keep_ms, outcome, attempt_failure, duration_ms, failure, failure_if_none, crashes,
-    dlq_code, output, keep_output_ms, keeps_token, if_expired, linked, i
+    dlq_code, output, keep_output_ms, keeps_token, if_expired, has_dependencies, i
   )
   WHERE job.state = input."from"
     -- @guard postgres-finish-checks-token
     AND job.token IS NOT DISTINCT FROM input.token
     AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
-    AND (input.linked = 1 OR job.linked IS NULL AND (job.replay_of IS NULL OR input."to" <> 'completed'))
+    AND (
+      input.has_dependencies = 1
+      OR job.has_dependencies IS NULL AND (job.replay_of IS NULL OR input."to" <> 'completed')
+    )
     --@include by_id
   RETURNING
     job.*, clock.now, input.i, input."to", input.keep_ms, input.outcome, input.attempt_failure, input.duration_ms,
     input.failure, input.failure_if_none, input.crashes AS new_crashes, input.dlq_code, input.output,
     input.keep_output_ms, input.keeps_token,
     CASE
-      WHEN job.recorded OR job.signals IS NOT NULL
+      WHEN job.has_history OR job.signals IS NOT NULL
         THEN holdfast.step_take(job.seq, job.signals IS NOT NULL, input.keep_ms IS NULL OR input.keep_ms > 0)
     END AS steps
 ),
 deleted AS (
   SELECT seq
   FROM finished
-  WHERE recorded AND keep_ms <= 0
+  WHERE has_history AND keep_ms <= 0
 ),
 --@include orphan_chunks,
 --@include delete_chunks,
@@ -56,9 +60,9 @@ USING unnest(:rows) WITH ORDINALITY AS input (id, "from", token, i)
 WHERE job.state = input."from"
   -- @guard postgres-delete-checks-token
   AND job.token IS NOT DISTINCT FROM input.token
-  AND NOT job.recorded
+  AND NOT job.has_history
   AND job.idempotency_key IS NULL
-  AND job.linked IS NULL
+  AND job.has_dependencies IS NULL
   AND job.replay_of IS NULL
   AND NOT EXISTS (SELECT FROM feed)
   --@include by_id
@@ -81,7 +85,7 @@ retried AS (
     retry = input.retry::json,
     max_attempts = input.max_attempts,
     lease_expires_at = NULL,
-    recorded = true
+    has_history = true
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
     id, token, outcome, delay_ms, duration_ms, failure, crashes, retry, max_attempts, if_expired, i
   )
@@ -106,7 +110,7 @@ FROM retried
 -- name: job_requeue
 -- Returns crashed jobs to the queue and records the attempt. Skips a job if its token has changed or its cancellation
 -- was requested. The reaper sets `if_expired`, so that a lease that was renewed in the meantime is left alone.
--- Returns the input position (`i`) of each requeued job. `recorded` marks a job that has rows in `attempt`.
+-- Returns the input position (`i`) of each requeued job. `has_history` marks a job that has rows in `attempt`.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, failure json, crashes integer, if_expired integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
@@ -118,7 +122,7 @@ requeued AS (
     last_failure = input.failure::json,
     crashes = input.crashes,
     lease_expires_at = NULL,
-    recorded = true
+    has_history = true
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, failure, crashes, if_expired, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-requeue-checks-token
@@ -153,7 +157,7 @@ released AS (
     attempts = job.attempts - 1,
     updated_at = clock.now,
     lease_expires_at = NULL,
-    recorded = job.recorded OR input.started <> 0
+    has_history = job.has_history OR input.started <> 0
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, started, duration_ms, if_expired, delay_ms, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-release-checks-token
@@ -192,7 +196,7 @@ SET
   crashes = 0,
   updated_at = clock.now,
   lease_expires_at = NULL,
-  recorded = true
+  has_history = true
 FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, delay_ms, awaits, is_awaiting, seen, i)
 WHERE job.state || '' = 'running'
   AND job.token = input.token
@@ -235,17 +239,18 @@ RETURNING input.i, 0 AS now
 
 -- fragment: archive_finished
 -- Archives the jobs in `finished` (the deleted job rows with their outcomes), updates the counters and frees unretained
--- keys. It copies the attempts and logs of `recorded` jobs by index. delete_history.sql deletes those rows in the same
--- statement, but they are still visible here.
+-- keys. It copies the attempts and logs of `has_history` jobs by index. delete_history.sql deletes those rows in the
+-- same statement, but they are still visible here.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 archived AS (
   INSERT INTO holdfast.archive (
     seq, created_at, updated_at, run_at, lease_epoch, finished_at, deadline_at, timeout_ms, keep_result_ms, started_at,
-    keep_until, output_until, duration_ms, expiry_day, ns, priority, attempts, max_attempts, crashes, max_crashes,
-    max_attempts_fixed, cancel_requested, id, lane, state, type, token, worker_id, idempotency_key, trace_id, replay_of,
-    dlq_code, retry, metadata, last_failure, history, log, payload, payload_bytes, progress, progress_bytes, output,
-    output_bytes, left_out, line, place, key_hash, concurrency_key, steps, deduplication
+    keep_until, output_until, duration_ms, expiry_day, namespace_id, priority, attempts, max_attempts, crashes,
+    max_crashes, max_attempts_fixed, cancel_requested, id, queue, state, type, token, worker_id, idempotency_key,
+    trace_id, replay_of, dlq_code, retry, metadata, last_failure, history, log, payload, payload_bytes, progress,
+    progress_bytes, output, output_bytes, trimmed_attempts, partition_queue, position, key_hash, concurrency_key, steps,
+    deduplication
   )
   SELECT
     seq, created_at, now, run_at, lease_epoch, now, deadline_at, timeout_ms, keep_result_ms, started_at, now + keep_ms,
@@ -257,13 +262,13 @@ archived AS (
       WHEN keep_ms >= 172800000 THEN (now + keep_ms) / 86400000
       ELSE (SELECT CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END)
     END,
-    ns, priority, attempts, max_attempts, coalesce(new_crashes, crashes), max_crashes, max_attempts_fixed,
-    cancel_requested, id, lane, "to", type,
+    namespace_id, priority, attempts, max_attempts, coalesce(new_crashes, crashes), max_crashes, max_attempts_fixed,
+    cancel_requested, id, queue, "to", type,
     CASE WHEN keeps_token <> 0 THEN token END,
     worker_id, idempotency_key, trace_id, replay_of, dlq_code, retry, metadata,
     coalesce(failure::json, last_failure, failure_if_none::json),
     CASE
-      WHEN recorded OR outcome IS NOT NULL THEN (
+      WHEN has_history OR outcome IS NOT NULL THEN (
         SELECT json_agg(history_entry ORDER BY history_entry.lease_epoch)
         FROM (
           SELECT *
@@ -276,7 +281,7 @@ archived AS (
       )
     END,
     CASE
-      WHEN recorded THEN (
+      WHEN has_history THEN (
         SELECT json_agg(
           json_build_object(
             'lease_epoch', log.lease_epoch, 'number', log.number, 'line', log.line
@@ -291,15 +296,15 @@ archived AS (
     -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(output, 2) <> E'\\x' THEN output::json END,
     CASE WHEN left(output, 2) = E'\\x' THEN decode(substr(output, 3), 'hex') END,
-    left_out, line, place, key_hash,
+    trimmed_attempts, partition_queue, position, key_hash,
     CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END,
     steps, deduplication
   FROM finished
   WHERE keep_ms IS NULL OR keep_ms > 0
 ),
 counter_changes AS (
-  INSERT INTO holdfast.counter (ns, lane, state, jobs)
-  SELECT ns, lane, "to", count(*)
+  INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
+  SELECT namespace_id, queue, "to", count(*)
   FROM finished
   WHERE keep_ms IS NULL OR keep_ms > 0
   GROUP BY 1, 2, 3
@@ -311,12 +316,12 @@ counter_changes AS (
 deleted_attempts AS (
   DELETE FROM holdfast.attempt AS attempt
   USING finished
-  WHERE finished.recorded AND attempt.job_seq = ANY (ARRAY[finished.seq])
+  WHERE finished.has_history AND attempt.job_seq = ANY (ARRAY[finished.seq])
 ),
 deleted_logs AS (
   DELETE FROM holdfast.job_log AS log
   USING finished
-  WHERE finished.recorded AND log.job_seq = ANY (ARRAY[finished.seq])
+  WHERE finished.has_history AND log.job_seq = ANY (ARRAY[finished.seq])
 )
 
 -- fragment: free_keys
@@ -326,8 +331,8 @@ freed_keys AS (
   USING finished
   WHERE finished.idempotency_key IS NOT NULL
     AND finished.keep_ms <= 0
-    AND key.ns = ANY (ARRAY[finished.ns])
-    AND key.lane = finished.lane
+    AND key.namespace_id = ANY (ARRAY[finished.namespace_id])
+    AND key.queue = finished.queue
     AND key.key = finished.idempotency_key
     AND key.id = finished.id
 )

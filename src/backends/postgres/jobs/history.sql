@@ -16,7 +16,7 @@ WITH updated AS (
       WHEN input.progress IS NULL THEN job.progress_bytes
       WHEN left(input.progress, 2) = E'\\x' THEN decode(substr(input.progress, 3), 'hex')
     END,
-    recorded = job.recorded OR input.has_lines <> 0
+    has_history = job.has_history OR input.has_lines <> 0
   FROM unnest(:rows) WITH ORDINALITY AS input (id, token, progress, has_lines, first_number, room, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-job-update-checks-token
@@ -65,7 +65,7 @@ FROM unnest(:id) AS input (id)
 CROSS JOIN LATERAL (
   SELECT archive.id, archive.progress, archive.progress_bytes
   FROM holdfast.archive AS archive
-  WHERE archive.ns + 0 = :ns AND archive.id = input.id
+  WHERE archive.namespace_id + 0 = :ns AND archive.id = input.id
   LIMIT 1
 ) AS archived
 WHERE archived.progress IS NOT NULL OR archived.progress_bytes IS NOT NULL
@@ -98,12 +98,12 @@ FROM (
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.job AS job
   JOIN holdfast.job_log AS log ON log.job_seq = ANY (ARRAY[job.seq])
-  WHERE job.ns = :ns AND job.id = :id
+  WHERE job.namespace_id = :ns AND job.id = :id
   UNION ALL
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.log) AS log (lease_epoch bigint, number integer, line text)
-  WHERE archive.ns + 0 = :ns AND archive.id = :id AND archive.log IS NOT NULL
+  WHERE archive.namespace_id + 0 = :ns AND archive.id = :id AND archive.log IS NOT NULL
 ) AS log
 WHERE (lease_epoch + 0, number) > (:lease_epoch, :number)
 ORDER BY lease_epoch, number
@@ -132,30 +132,30 @@ CROSS JOIN LATERAL json_to_recordset(
   attempt integer, outcome text, worker_id text, lease_epoch bigint, started_at bigint, finished_at bigint,
   duration_ms float8, failure json
 )
-WHERE archive.ns + 0 = :ns AND archive.id = ANY (:id)
+WHERE archive.namespace_id + 0 = :ns AND archive.id = ANY (:id)
 ORDER BY 1, 5
 
 -- name: attempt_last
--- Reads the running or completing attempt, which is stored in the job's own row. `left_out` counts the attempts that
--- `attempt_trim` deleted.
+-- Reads the running or completing attempt, which is stored in the job's own row. `trimmed_attempts` counts the attempts
+-- that `attempt_trim` deleted.
 --! rows: id text
 SELECT
   id, coalesce(batch_state, state) AS state, coalesce(batch_attempts, attempts) AS attempt,
   coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
   coalesce(batch_started_at, started_at) AS started_at, coalesce(batch_started_at, updated_at) AS updated_at,
-  NULL::bigint AS finished_at, NULL::float8 AS duration_ms, left_out
+  NULL::bigint AS finished_at, NULL::float8 AS duration_ms, trimmed_attempts
 FROM
   --@include jobs_by_id
 --@include batch_lease_of_job
 UNION ALL
-SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, left_out
+SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, trimmed_attempts
 FROM holdfast.archive
-WHERE ns + 0 = :ns AND id = ANY (:id)
+WHERE namespace_id + 0 = :ns AND id = ANY (:id)
 
 -- name: attempt_trim
 -- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
--- `left_out`. That is usually one row, but an earlier release may have stored more. A locked job is skipped until its
--- next attempt.
+-- `trimmed_attempts`. That is usually one row, but an earlier release may have stored more. A locked job is skipped
+-- until its next attempt.
 --! args: first bigint, newest bigint
 --! rows: id text
 WITH locked AS MATERIALIZED (
@@ -176,7 +176,7 @@ WITH locked AS MATERIALIZED (
       LIMIT 1 OFFSET :newest - 1
     ) AS newest_epoch
   FROM holdfast.job AS job, unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE job.recorded
+  WHERE job.has_history
     --@include by_id
   FOR UPDATE OF job SKIP LOCKED
 ),
@@ -189,11 +189,11 @@ deleted AS (
   RETURNING attempt.job_seq
 )
 UPDATE holdfast.job AS job
-SET left_out = coalesce(job.left_out, 0) + input.count
+SET trimmed_attempts = coalesce(job.trimmed_attempts, 0) + input.count
 FROM (
   SELECT job_seq AS seq, count(*)::integer AS count
   FROM deleted
   GROUP BY job_seq
 ) AS input
-WHERE job.recorded
+WHERE job.has_history
   --@include by_seq

@@ -9,11 +9,11 @@
   (
     SELECT child.waits::text
     FROM holdfast.child AS child
-    WHERE child.ns + 0 = :ns AND child.id = ANY (ARRAY[job.id])
+    WHERE child.namespace_id + 0 = :ns AND child.id = ANY (ARRAY[job.id])
   ) AS waits,
   EXISTS (
     SELECT FROM holdfast.parent AS parent
-    WHERE parent.ns + 0 = :ns AND parent.id = ANY (ARRAY[job.id])
+    WHERE parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[job.id])
   )::integer AS is_parent
 FROM
   --@include jobs_by_id
@@ -25,10 +25,10 @@ UNION ALL
   NULL::text AS waits,
   EXISTS (
     SELECT FROM holdfast.parent AS parent
-    WHERE parent.ns + 0 = :ns AND parent.id = ANY (ARRAY[archive.id])
+    WHERE parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[archive.id])
   )::integer AS is_parent
 FROM holdfast.archive AS archive
-WHERE ns + 0 = :ns AND id = ANY (:id)
+WHERE namespace_id + 0 = :ns AND id = ANY (:id)
 
 -- name: job_find
 -- Returns the state, lease token and cancellation flag of a live or archived job.
@@ -46,7 +46,7 @@ FROM unnest(:id) AS input (id)
 CROSS JOIN LATERAL (
   SELECT archive.id, archive.state, archive.token, archive.cancel_requested::integer
   FROM holdfast.archive AS archive
-  WHERE archive.ns + 0 = :ns AND archive.id = input.id
+  WHERE archive.namespace_id + 0 = :ns AND archive.id = input.id
   LIMIT 1
 ) AS archived
 
@@ -60,9 +60,9 @@ FROM holdfast.job AS job
 --@include batch_lease_of_job
 WHERE seq < :before
   AND seq >= :floor
-  AND ns = :ns
+  AND namespace_id = :ns
   AND (:type IS NULL OR type = :type)
-  AND (:queue IS NULL OR lane = :queue)
+  AND (:queue IS NULL OR queue = :queue)
   AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
 ORDER BY seq DESC
 LIMIT :limit
@@ -79,11 +79,11 @@ candidates AS MATERIALIZED (
     SELECT seq
     FROM holdfast.job
     WHERE :states::jsonb @> '"queued"'
-      AND ns = :ns
-      AND lane BETWEEN :first AND :last
+      AND namespace_id = :ns
+      AND queue BETWEEN :first AND :last
       AND state = 'queued'
       AND NOT parked
-    ORDER BY lane, priority DESC
+    ORDER BY queue, priority DESC
     LIMIT :limit
   )
   UNION ALL
@@ -91,11 +91,11 @@ candidates AS MATERIALIZED (
     SELECT seq
     FROM holdfast.job
     WHERE :states::jsonb @> '"queued"'
-      AND ns = :ns
-      AND lane BETWEEN :first AND :last
+      AND namespace_id = :ns
+      AND queue BETWEEN :first AND :last
       AND state = 'queued'
       AND parked
-    ORDER BY lane, concurrency_key
+    ORDER BY queue, concurrency_key
     LIMIT :limit
   )
   UNION ALL
@@ -104,11 +104,11 @@ candidates AS MATERIALIZED (
   CROSS JOIN LATERAL (
     SELECT job.seq
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
+    WHERE job.namespace_id = :ns
       AND job.state = listed.state
-      AND job.lane BETWEEN :first AND :last
+      AND job.queue BETWEEN :first AND :last
       AND job.state IN ('scheduled', 'retry_wait')
-    ORDER BY job.lane
+    ORDER BY job.queue
     LIMIT :limit
   ) AS delayed
   WHERE listed.state IN ('scheduled', 'retry_wait')
@@ -117,11 +117,11 @@ candidates AS MATERIALIZED (
     SELECT (
       SELECT job.seq
       FROM holdfast.job AS job
-      WHERE job.ns = :ns AND job.id = child.id
+      WHERE job.namespace_id = :ns AND job.id = child.id
     )
     FROM holdfast.child AS child
-    WHERE :states::jsonb @> '"waiting"' AND child.ns = :ns AND child.lane BETWEEN :first AND :last
-    ORDER BY child.lane
+    WHERE :states::jsonb @> '"waiting"' AND child.namespace_id = :ns AND child.queue BETWEEN :first AND :last
+    ORDER BY child.queue
     LIMIT :limit
   )
   LIMIT :limit
@@ -134,7 +134,7 @@ SELECT CASE
     UNION ALL
     SELECT seq
     FROM holdfast.job
-    WHERE :states::jsonb @> '"running"' AND ns = :ns AND state = 'running'
+    WHERE :states::jsonb @> '"running"' AND namespace_id = :ns AND state = 'running'
     UNION ALL
     SELECT seq
     FROM batch_leased
@@ -151,9 +151,9 @@ END AS seqs
 FROM holdfast.job AS job
 --@include batch_lease_of_job
 WHERE seq = ANY (ARRAY(SELECT json_array_elements_text(:seqs::json)::bigint))
-  AND ns + 0 = :ns
+  AND namespace_id + 0 = :ns
   AND (:type IS NULL OR type = :type)
-  AND (:queue IS NULL OR lane = :queue)
+  AND (:queue IS NULL OR queue = :queue)
   AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
 ORDER BY seq DESC
 LIMIT :limit
@@ -168,26 +168,26 @@ SELECT
   (
     SELECT count(*)
     FROM holdfast.job
-    WHERE :live = 1 AND seq < :before AND seq >= :floor AND ns + 0 = :ns
+    WHERE :live = 1 AND seq < :before AND seq >= :floor AND namespace_id + 0 = :ns
   ) + (
     SELECT coalesce(sum(totals.jobs), 0)::bigint
     FROM queues
     CROSS JOIN LATERAL (
       SELECT count(*) AS jobs
       FROM holdfast.archive AS archive
-      WHERE archive.ns = :ns
-        AND archive.lane = queues.lane
+      WHERE archive.namespace_id = :ns
+        AND archive.queue = queues.queue
         AND archive.seq < :before
         AND archive.seq >= :floor
     ) AS totals
-    WHERE :every = 1 OR queues.lane = :queue
+    WHERE :every = 1 OR queues.queue = :queue
   ) + (
     SELECT coalesce(sum(totals.jobs), 0)::bigint
     FROM json_array_elements_text(:states::json) AS listed (state)
     CROSS JOIN LATERAL (
       SELECT count(*) AS jobs
       FROM holdfast.archive AS archive
-      WHERE archive.ns = :ns
+      WHERE archive.namespace_id = :ns
         AND archive.state = listed.state
         AND archive.state <> 'completed'
         AND archive.seq < :before
@@ -201,19 +201,19 @@ SELECT
 --! args: after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 scanned AS (
-  SELECT seq, id, lane, state, token, created_at
+  SELECT seq, id, queue, state, token, created_at
   FROM holdfast.job
-  WHERE seq > :after AND ns = :ns
+  WHERE seq > :after AND namespace_id = :ns
   ORDER BY seq
   LIMIT :limit
 )
-SELECT seq, id, lane, state, token, clock.now - created_at AS age_ms, clock.now - created_at AS enqueued_ms
+SELECT seq, id, queue, state, token, clock.now - created_at AS age_ms, clock.now - created_at AS enqueued_ms
 FROM scanned, clock
 ORDER BY seq
 
 -- name: job_position
--- Counts the jobs ahead of each given job in its queue, up to the limit. A job with a concurrency key or in a topic
--- (`line`) has no fixed position, and gets no row.
+-- Counts the jobs ahead of each given job in its queue, up to the limit. A job with a concurrency key or in a topic has
+-- no fixed position, and gets no row.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, limit bigint
 WITH
@@ -225,8 +225,8 @@ SELECT
     FROM (
       SELECT other.priority, other.run_at, other.seq
       FROM holdfast.job AS other
-      WHERE other.ns = :ns
-        AND other.lane = job.lane
+      WHERE other.namespace_id = :ns
+        AND other.queue = job.queue
         AND other.state = 'queued'
         AND NOT other.parked
         AND other.seq NOT IN (SELECT seq FROM batch_leased)
@@ -239,7 +239,7 @@ SELECT
 FROM unnest(:rows) WITH ORDINALITY AS input (id, "limit", i)
 JOIN holdfast.job AS job ON job.state || '' = 'queued'
   AND job.concurrency_key IS NULL
-  AND job.line IS NULL
+  AND job.partition_queue IS NULL
   AND job.seq NOT IN (SELECT seq FROM batch_leased)
   --@include by_id
 
@@ -248,23 +248,23 @@ JOIN holdfast.job AS job ON job.state || '' = 'queued'
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
-  seq, id, lane, coalesce(batch_state, state) AS state, type, priority, created_at,
+  seq, id, queue, coalesce(batch_state, state) AS state, type, priority, created_at,
   coalesce(batch_started_at, updated_at) AS updated_at, run_at, deadline_at, timeout_ms,
   coalesce(batch_attempts, attempts) AS attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes,
   retry::text, idempotency_key,
   CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata::text, trace_id, replay_of, keep_result_ms, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
   coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_started_at, started_at) AS started_at,
-  cancel_requested::integer, last_failure::text, line, place, key_hash, deduplication,
+  cancel_requested::integer, last_failure::text, partition_queue, position, key_hash, deduplication,
   CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
   coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
 
 -- fragment: select_archived
 -- Selects the columns of an archived job, without its payload and output.
 SELECT
-  seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
-  max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, concurrency_key, metadata::text,
-  trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer,
-  last_failure::text, line, place, key_hash, deduplication,
+  seq, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
+  max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, concurrency_key,
+  metadata::text, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer,
+  last_failure::text, partition_queue, position, key_hash, deduplication,
   CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
   NULL::bigint AS lease_expires_at, finished_at, dlq_code

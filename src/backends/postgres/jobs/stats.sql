@@ -7,88 +7,90 @@
 --! args: wanted text, limit bigint
 WITH RECURSIVE clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 requested_queue AS MATERIALIZED (
-  SELECT value COLLATE "C" AS lane
+  SELECT value COLLATE "C" AS queue
   FROM json_array_elements_text(:wanted::json) AS queue_name (value)
 ),
-delayed_queue (lane) AS (
+delayed_queue (queue) AS (
   (
-    SELECT lane
+    SELECT queue
     FROM requested_queue
     UNION ALL
     (
-      SELECT lane
+      SELECT queue
       FROM holdfast.job
-      WHERE :wanted IS NULL AND ns = :ns AND state IN ('scheduled', 'retry_wait')
-      ORDER BY lane
+      WHERE :wanted IS NULL AND namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
+      ORDER BY queue
       LIMIT 1
     )
   )
   UNION ALL
   SELECT (
-    SELECT job.lane
+    SELECT job.queue
     FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane > delayed_queue.lane AND job.state IN ('scheduled', 'retry_wait')
-    ORDER BY job.lane
+    WHERE job.namespace_id = :ns AND job.queue > delayed_queue.queue AND job.state IN ('scheduled', 'retry_wait')
+    ORDER BY job.queue
     LIMIT 1
   )
   FROM delayed_queue
-  WHERE :wanted IS NULL AND delayed_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND delayed_queue.queue IS NOT NULL
 ),
-waiting_queue (lane) AS (
+waiting_queue (queue) AS (
   (
-    SELECT lane
+    SELECT queue
     FROM requested_queue
     UNION ALL
     (
-      SELECT lane
+      SELECT queue
       FROM holdfast.child
-      WHERE :wanted IS NULL AND ns = :ns
-      ORDER BY lane
+      WHERE :wanted IS NULL AND namespace_id = :ns
+      ORDER BY queue
       LIMIT 1
     )
   )
   UNION ALL
   SELECT (
-    SELECT child.lane
+    SELECT child.queue
     FROM holdfast.child AS child
-    WHERE child.ns = :ns AND child.lane > waiting_queue.lane
-    ORDER BY child.lane
+    WHERE child.namespace_id = :ns AND child.queue > waiting_queue.queue
+    ORDER BY child.queue
     LIMIT 1
   )
   FROM waiting_queue
-  WHERE :wanted IS NULL AND waiting_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND waiting_queue.queue IS NOT NULL
 ),
 --@include batch_leased_jobs,
 --@include queued_jobs
-SELECT lane, 'queued' AS state, jobs, oldest_ms, 0::bigint AS due
+SELECT queue, 'queued' AS state, jobs, oldest_ms, 0::bigint AS due
 FROM queued
 UNION ALL
-SELECT delayed_queue.lane, listed.state, totals.jobs, NULL, 0
+SELECT delayed_queue.queue, listed.state, totals.jobs, NULL, 0
 FROM delayed_queue
 CROSS JOIN unnest(ARRAY['scheduled', 'retry_wait']) AS listed (state)
 CROSS JOIN LATERAL (
   SELECT count(*) AS jobs
   FROM (
     SELECT FROM holdfast.job AS job
-    WHERE job.ns = :ns
+    WHERE job.namespace_id = :ns
       AND job.state = listed.state
-      AND job.lane = delayed_queue.lane
+      AND job.queue = delayed_queue.queue
       AND job.state IN ('scheduled', 'retry_wait')
     LIMIT :limit
   ) AS capped
 ) AS totals
-WHERE delayed_queue.lane IS NOT NULL
+WHERE delayed_queue.queue IS NOT NULL
 UNION ALL
-SELECT delayed_queue.lane, totals.state, 0, totals.oldest_ms, totals.due
+SELECT delayed_queue.queue, totals.state, 0, totals.oldest_ms, totals.due
 FROM clock
 CROSS JOIN delayed_queue
 CROSS JOIN LATERAL (
-  SELECT capped.state, count(*) AS due, clock.now - min(capped.run_at) FILTER (WHERE capped.line IS NULL) AS oldest_ms
+  SELECT
+    capped.state, count(*) AS due,
+    clock.now - min(capped.run_at) FILTER (WHERE capped.partition_queue IS NULL) AS oldest_ms
   FROM (
-    SELECT job.state, job.run_at, job.line
+    SELECT job.state, job.run_at, job.partition_queue
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane = delayed_queue.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue = delayed_queue.queue
       AND job.state IN ('scheduled', 'retry_wait')
       AND job.run_at <= clock.now
     ORDER BY job.run_at
@@ -96,38 +98,38 @@ CROSS JOIN LATERAL (
   ) AS capped
   GROUP BY capped.state
 ) AS totals
-WHERE delayed_queue.lane IS NOT NULL
+WHERE delayed_queue.queue IS NOT NULL
 UNION ALL
-SELECT waiting_queue.lane, 'waiting', totals.jobs, NULL, 0
+SELECT waiting_queue.queue, 'waiting', totals.jobs, NULL, 0
 FROM waiting_queue
 CROSS JOIN LATERAL (
   SELECT count(*) AS jobs
   FROM (
     SELECT FROM holdfast.child AS child
-    WHERE child.ns = :ns AND child.lane = waiting_queue.lane
+    WHERE child.namespace_id = :ns AND child.queue = waiting_queue.queue
     LIMIT :limit
   ) AS capped
 ) AS totals
-WHERE waiting_queue.lane IS NOT NULL
+WHERE waiting_queue.queue IS NOT NULL
 UNION ALL
-SELECT lane, state, count(*), NULL, 0
+SELECT queue, state, count(*), NULL, 0
 FROM holdfast.job
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND state = 'running'
-  AND (:wanted IS NULL OR lane IN (SELECT lane FROM requested_queue))
-GROUP BY lane, state
+  AND (:wanted IS NULL OR queue IN (SELECT queue FROM requested_queue))
+GROUP BY queue, state
 UNION ALL
 -- The rows of batch members say `queued`, and were counted as such.
-SELECT lane, moved.state, moved.sign * count(*), NULL, 0
+SELECT queue, moved.state, moved.sign * count(*), NULL, 0
 FROM batch_leased, (VALUES ('running', 1), ('queued', -1)) AS moved (state, sign)
-WHERE :wanted IS NULL OR lane IN (SELECT lane FROM requested_queue)
-GROUP BY lane, moved.state, moved.sign
+WHERE :wanted IS NULL OR queue IN (SELECT queue FROM requested_queue)
+GROUP BY queue, moved.state, moved.sign
 UNION ALL
-SELECT lane, state, sum(jobs)::bigint, NULL, 0
+SELECT queue, state, sum(jobs)::bigint, NULL, 0
 FROM holdfast.counter
-WHERE ns = :ns
-  AND (:wanted IS NULL OR lane IN (SELECT lane FROM requested_queue))
-GROUP BY lane, state
+WHERE namespace_id = :ns
+  AND (:wanted IS NULL OR queue IN (SELECT queue FROM requested_queue))
+GROUP BY queue, state
 HAVING sum(jobs) <> 0
 
 -- fragment: queued_jobs
@@ -137,81 +139,81 @@ HAVING sum(jobs) <> 0
 -- - The counts include the jobs in `batch_leased`, which the caller subtracts. The ages do not.
 -- - Each count has an ORDER BY so that the planner picks the intended index.
 -- - The oldest job is the first job of some priority. After 100 priorities, the remaining jobs are scanned instead.
-ready_queue (lane) AS (
+ready_queue (queue) AS (
   (
-    SELECT lane
+    SELECT queue
     FROM requested_queue
     UNION ALL
     (
-      SELECT lane
+      SELECT queue
       FROM holdfast.job
-      WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND NOT parked
-      ORDER BY lane
+      WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND NOT parked
+      ORDER BY queue
       LIMIT 1
     )
   )
   UNION ALL
   SELECT (
-    SELECT job.lane
+    SELECT job.queue
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane > ready_queue.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue > ready_queue.queue
       AND job.state = 'queued'
       AND NOT job.parked
-    ORDER BY job.lane
+    ORDER BY job.queue
     LIMIT 1
   )
   FROM ready_queue
-  WHERE :wanted IS NULL AND ready_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND ready_queue.queue IS NOT NULL
 ),
-parked_queue (lane) AS (
+parked_queue (queue) AS (
   (
-    SELECT lane
+    SELECT queue
     FROM requested_queue
     UNION ALL
     (
-      SELECT lane
+      SELECT queue
       FROM holdfast.job
-      WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND parked
-      ORDER BY lane
+      WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND parked
+      ORDER BY queue
       LIMIT 1
     )
   )
   UNION ALL
   SELECT (
-    SELECT job.lane
+    SELECT job.queue
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane > parked_queue.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue > parked_queue.queue
       AND job.state = 'queued'
       AND job.parked
-    ORDER BY job.lane
+    ORDER BY job.queue
     LIMIT 1
   )
   FROM parked_queue
-  WHERE :wanted IS NULL AND parked_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND parked_queue.queue IS NOT NULL
 ),
-priority_level (lane, priority, number) AS (
-  SELECT ready_queue.lane, highest.priority, 1
+priority_level (queue, priority, number) AS (
+  SELECT ready_queue.queue, highest.priority, 1
   FROM ready_queue
   CROSS JOIN LATERAL (
     SELECT job.priority
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane = ready_queue.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue = ready_queue.queue
       AND job.state = 'queued'
       AND NOT job.parked
     ORDER BY job.priority DESC
     LIMIT 1
   ) AS highest
   UNION ALL
-  SELECT priority_level.lane, next_lower.priority, priority_level.number + 1
+  SELECT priority_level.queue, next_lower.priority, priority_level.number + 1
   FROM priority_level
   CROSS JOIN LATERAL (
     SELECT job.priority
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane = priority_level.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue = priority_level.queue
       AND job.state = 'queued'
       AND NOT job.parked
       AND job.priority < priority_level.priority
@@ -223,7 +225,7 @@ priority_level (lane, priority, number) AS (
 -- Counting per queue reads an unvacuumed page once for each queue with a job on it. If the combined limits reach ten
 -- jobs per page, all queues are counted in one unordered pass (`|| ''`) instead.
 strategy AS MATERIALIZED (
-  SELECT :wanted IS NULL AND count(lane) * :limit::numeric >= greatest(
+  SELECT :wanted IS NULL AND count(queue) * :limit::numeric >= greatest(
     100000,
     10 * pg_relation_size('holdfast.job'::regclass) / 8192
   ) AS is_one_pass
@@ -231,44 +233,44 @@ strategy AS MATERIALIZED (
 ),
 -- A separate CTE, so that the server starts no parallel workers for it when it is unused.
 one_pass AS MATERIALIZED (
-  SELECT job.lane || '' AS lane, count(*) AS jobs
+  SELECT job.queue || '' AS queue, count(*) AS jobs
   FROM holdfast.job AS job
   WHERE :wanted IS NULL
-    AND job.ns = :ns
+    AND job.namespace_id = :ns
     AND job.state = 'queued'
     AND NOT job.parked
   GROUP BY 1
 ),
 queued AS (
-  SELECT ready_queue.lane, totals.jobs, NULL::bigint AS oldest_ms
+  SELECT ready_queue.queue, totals.jobs, NULL::bigint AS oldest_ms
   FROM ready_queue
   CROSS JOIN LATERAL (
     SELECT count(*) AS jobs
     FROM (
       SELECT FROM holdfast.job AS job
-      WHERE job.ns = :ns
-        AND job.lane = ready_queue.lane
+      WHERE job.namespace_id = :ns
+        AND job.queue = ready_queue.queue
         AND job.state = 'queued'
         AND NOT job.parked
       ORDER BY job.priority DESC, job.run_at, job.seq
       LIMIT :limit + (SELECT count(*) FROM batch_leased)
     ) AS capped
   ) AS totals
-  WHERE ready_queue.lane IS NOT NULL
+  WHERE ready_queue.queue IS NOT NULL
     AND NOT (SELECT is_one_pass FROM strategy)
   UNION ALL
-  SELECT lane, jobs, NULL
+  SELECT queue, jobs, NULL
   FROM one_pass
   WHERE (SELECT is_one_pass FROM strategy)
   UNION ALL
   SELECT
-    priority_level.lane, 0,
+    priority_level.queue, 0,
     clock.now - CASE
       WHEN priority_level.number <= 100 THEN (
         SELECT job.run_at
         FROM holdfast.job AS job
-        WHERE job.ns = :ns
-          AND job.lane = priority_level.lane
+        WHERE job.namespace_id = :ns
+          AND job.queue = priority_level.queue
           AND job.state = 'queued'
           AND NOT job.parked
           AND job.priority = priority_level.priority
@@ -281,8 +283,8 @@ queued AS (
         FROM (
           SELECT job.run_at
           FROM holdfast.job AS job
-          WHERE job.ns = :ns
-            AND job.lane = priority_level.lane
+          WHERE job.namespace_id = :ns
+            AND job.queue = priority_level.queue
             AND job.state = 'queued'
             AND NOT job.parked
             AND job.priority <= priority_level.priority
@@ -294,20 +296,20 @@ queued AS (
     END
   FROM clock, priority_level
   UNION ALL
-  SELECT parked_queue.lane, totals.jobs, clock.now - totals.run_at
+  SELECT parked_queue.queue, totals.jobs, clock.now - totals.run_at
   FROM clock, parked_queue
   CROSS JOIN LATERAL (
     SELECT count(*) AS jobs, min(capped.run_at) FILTER (WHERE capped.concurrency_key IS NOT NULL) AS run_at
     FROM (
       SELECT job.run_at, job.concurrency_key
       FROM holdfast.job AS job
-      WHERE job.ns = :ns
-        AND job.lane = parked_queue.lane
+      WHERE job.namespace_id = :ns
+        AND job.queue = parked_queue.queue
         AND job.state = 'queued'
         AND job.parked
       ORDER BY job.concurrency_key, job.priority DESC, job.run_at, job.seq
       LIMIT :limit
     ) AS capped
   ) AS totals
-  WHERE parked_queue.lane IS NOT NULL
+  WHERE parked_queue.queue IS NOT NULL
 )

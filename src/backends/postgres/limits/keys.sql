@@ -9,7 +9,7 @@ FROM unnest(:rows) AS input (key_name)
 CROSS JOIN LATERAL (
   SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
   FROM holdfast.key_state
-  WHERE ns = :ns AND lane = :queue AND key = input.key_name
+  WHERE namespace_id = :ns AND queue = :queue AND key = input.key_name
   LIMIT 1
 ) AS stored
 
@@ -24,8 +24,8 @@ FROM unnest(:rows) AS input (job_type)
 CROSS JOIN LATERAL (
   SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
   FROM holdfast.key_state
-  WHERE ns = :ns
-    AND lane = :queue
+  WHERE namespace_id = :ns
+    AND queue = :queue
     AND type = input.job_type
     AND rank_seq IS NOT NULL
     AND wake_at IS NULL
@@ -39,12 +39,12 @@ CROSS JOIN LATERAL (
 --! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint
 --! rows: limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text, type text
 INSERT INTO holdfast.key_state (
-  ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of,
-  settings, type
+  namespace_id, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at,
+  rate_of, settings, type
 )
 SELECT :ns, :queue, input.*
 FROM unnest(:rows) AS input
-ON CONFLICT (ns, lane, key) DO UPDATE SET
+ON CONFLICT (namespace_id, queue, key) DO UPDATE SET
   rank_priority = excluded.rank_priority,
   rank_at = excluded.rank_at,
   rank_seq = excluded.rank_seq,
@@ -70,8 +70,8 @@ WHERE ctid = ANY (ARRAY(
   CROSS JOIN LATERAL (
     SELECT ctid
     FROM holdfast.key_state
-    WHERE ns = :ns
-      AND lane = :queue
+    WHERE namespace_id = :ns
+      AND queue = :queue
       -- An empty type selects the main rotation, as opposed to the rotations of deferred job types.
       AND type = ''
       AND rank_priority = :rank_priority
@@ -94,7 +94,7 @@ WHERE ctid = ANY (ARRAY(
   CROSS JOIN LATERAL (
     SELECT ctid
     FROM holdfast.key_state
-    WHERE ns = :ns AND lane = :queue AND key = input.key_name
+    WHERE namespace_id = :ns AND queue = :queue AND key = input.key_name
     LIMIT 1
   ) AS stored
 ))
@@ -109,8 +109,8 @@ SELECT
     SELECT count(*)
     FROM (
       SELECT FROM holdfast.job AS job
-      WHERE job.ns = :ns
-        AND job.lane = :queue
+      WHERE job.namespace_id = :ns
+        AND job.queue = :queue
         AND job.concurrency_key = input.key
         AND job.state = 'queued'
         AND job.parked
@@ -125,7 +125,7 @@ FROM unnest(:rows) AS input (key)
 --! args: queue text, until bigint, limit bigint
 SELECT key
 FROM holdfast.key_state
-WHERE ns = :ns AND lane = :queue AND wake_at <= :until
+WHERE namespace_id = :ns AND queue = :queue AND wake_at <= :until
 ORDER BY wake_at
 LIMIT :limit
 
@@ -134,7 +134,7 @@ LIMIT :limit
 --! args: queue text, until bigint, limit bigint
 SELECT key
 FROM holdfast.key_state
-WHERE ns = :ns AND lane = :queue AND limited_until <= :until
+WHERE namespace_id = :ns AND queue = :queue AND limited_until <= :until
 ORDER BY limited_until
 LIMIT :limit
 
@@ -143,8 +143,8 @@ LIMIT :limit
 --! args: queue text, after text, with_settings integer, limit bigint
 SELECT key
 FROM holdfast.key_state
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND key > :after
   AND (:with_settings = 0 OR settings IS NOT NULL)
 ORDER BY key
@@ -159,7 +159,7 @@ SELECT
     (
       SELECT seq
       FROM holdfast.job
-      WHERE ns = :ns AND lane = :queue AND state = 'queued' AND NOT parked
+      WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND NOT parked
       ORDER BY priority DESC, run_at, seq
       LIMIT 1
     ) IS NOT NULL
@@ -168,7 +168,7 @@ SELECT
     (
       SELECT key
       FROM holdfast.key_hint
-      WHERE ns = :ns AND lane = :queue
+      WHERE namespace_id = :ns AND queue = :queue
       ORDER BY key
       LIMIT 1
     ) IS NOT NULL
@@ -178,7 +178,7 @@ SELECT
       SELECT key
       FROM holdfast.key_state
       -- This range holds the labels of deferred jobs, which start with character 1 (see `deferred-types.ts`).
-      WHERE ns = :ns AND lane = :queue AND key > E'\x01' AND key < E'\x02'
+      WHERE namespace_id = :ns AND queue = :queue AND key > E'\x01' AND key < E'\x02'
       ORDER BY key
       LIMIT 1
     ) IS NOT NULL
@@ -186,14 +186,14 @@ SELECT
   (
     SELECT wake_at
     FROM holdfast.key_state
-    WHERE ns = :ns AND lane = :queue AND wake_at IS NOT NULL
+    WHERE namespace_id = :ns AND queue = :queue AND wake_at IS NOT NULL
     ORDER BY wake_at
     LIMIT 1
   ) AS wake_at,
   (
     SELECT limited_until
     FROM holdfast.key_state
-    WHERE ns = :ns AND lane = :queue AND limited_until IS NOT NULL
+    WHERE namespace_id = :ns AND queue = :queue AND limited_until IS NOT NULL
     ORDER BY limited_until DESC
     LIMIT 1
   ) AS limited_until,
@@ -204,26 +204,26 @@ SELECT
 -- has parked jobs under a concurrency key.
 WITH RECURSIVE queues AS (
   (
-    SELECT lane
+    SELECT queue
     FROM holdfast.key_hint
-    WHERE ns = :ns
-    ORDER BY lane
+    WHERE namespace_id = :ns
+    ORDER BY queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT hint.lane
+    SELECT hint.queue
     FROM holdfast.key_hint AS hint
-    WHERE hint.ns = :ns AND hint.lane > queues.lane
-    ORDER BY hint.lane
+    WHERE hint.namespace_id = :ns AND hint.queue > queues.queue
+    ORDER BY hint.queue
     LIMIT 1
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM queues
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 
 -- name: hint_take
 -- Deletes the hints of the first `limit` keys after `after`, and returns each key with the `seq` of its oldest hint.
@@ -234,7 +234,7 @@ WITH RECURSIVE keys AS (
   (
     SELECT key, 1 AS key_count
     FROM holdfast.key_hint
-    WHERE ns = :ns AND lane = :queue AND key > :after
+    WHERE namespace_id = :ns AND queue = :queue AND key > :after
     ORDER BY key
     LIMIT 1
   )
@@ -243,7 +243,7 @@ WITH RECURSIVE keys AS (
     (
       SELECT hint.key
       FROM holdfast.key_hint AS hint
-      WHERE hint.ns = :ns AND hint.lane = :queue AND hint.key > keys.key
+      WHERE hint.namespace_id = :ns AND hint.queue = :queue AND hint.key > keys.key
       ORDER BY hint.key
       LIMIT 1
     ),
@@ -257,7 +257,7 @@ taken AS MATERIALIZED (
   CROSS JOIN LATERAL (
     SELECT hint.ctid AS address, hint.key, hint.seq
     FROM holdfast.key_hint AS hint
-    WHERE hint.ns = :ns AND hint.lane = :queue AND hint.key = keys.key
+    WHERE hint.namespace_id = :ns AND hint.queue = :queue AND hint.key = keys.key
     ORDER BY hint.seq
     LIMIT (SELECT 1 + 5000 / greatest(1, count(key)) FROM keys)
   ) AS oldest
@@ -274,7 +274,7 @@ GROUP BY key
 -- Saves the token bucket, the turn counter and the cursors of a queue that is served by key.
 --! args: queue text, rate_debt bigint, rate_at bigint, last_turn bigint, parked_after text, scan_after text
 --! args: is_rescanning integer, by_key integer
-UPDATE holdfast.lane
+UPDATE holdfast.queue_policy
 SET
   rate_debt = :rate_debt,
   rate_at = :rate_at,
@@ -283,23 +283,23 @@ SET
   scan_after = :scan_after,
   is_rescanning = :is_rescanning <> 0,
   by_key = :by_key <> 0
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: queue_rescan
 -- Makes claims serve a queue by key, and restarts the scan that brings the state of every key up to date.
 --! rows: queue text
-INSERT INTO holdfast.lane (ns, lane, paused, limited, by_key, is_rescanning)
-SELECT :ns, lane, false, true, true, true
-FROM unnest(:rows) AS input (lane)
-ON CONFLICT (ns, lane) DO UPDATE SET
+INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited, by_key, is_rescanning)
+SELECT :ns, queue, false, true, true, true
+FROM unnest(:rows) AS input (queue)
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   limited = true,
   by_key = true,
   is_rescanning = true,
   scan_after = ''
 
--- name: gate_fair
+-- name: enqueue_limiter_fair
 -- Sets whether enqueues park the jobs of a queue by key.
 --! args: queue text, fair integer
-UPDATE holdfast.gate
+UPDATE holdfast.enqueue_limiter
 SET fair = :fair <> 0
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue

@@ -9,9 +9,9 @@ FROM (
   SELECT *, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
   FROM (
     SELECT *
-    FROM holdfast.lane
-    WHERE ns = :ns AND lane = ANY (:queue)
-    ORDER BY lane
+    FROM holdfast.queue_policy
+    WHERE namespace_id = :ns AND queue = ANY (:queue)
+    ORDER BY queue
     -- @guard postgres-limited-claim-locks-queue
     FOR NO KEY UPDATE
   ) AS locked
@@ -21,13 +21,13 @@ FROM (
 -- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
 -- the next claim continues through the parked jobs (`parked_after`).
 --! rows: queue text, rate_debt bigint, rate_at bigint, parked_after text
-UPDATE holdfast.lane AS lane
+UPDATE holdfast.queue_policy AS queue
 SET
   rate_debt = input.rate_debt,
   rate_at = input.rate_at,
   parked_after = input.parked_after
-FROM unnest(:rows) AS input (lane, rate_debt, rate_at, parked_after)
-WHERE lane.ns = :ns AND lane.lane = input.lane
+FROM unnest(:rows) AS input (queue, rate_debt, rate_at, parked_after)
+WHERE queue.namespace_id = :ns AND queue.queue = input.queue
 
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. It leaves out parked jobs,
@@ -41,8 +41,8 @@ SELECT
   priority, run_at,
   coalesce(pg_column_size(payload), pg_column_size(payload_bytes)) AS bytes
 FROM holdfast.job AS job
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND state = 'queued'
   AND NOT parked
   --@include skip_replaced
@@ -78,8 +78,8 @@ WHERE EXISTS (SELECT FROM batch_checked)
 --! args: queue text
 SELECT count(*) AS jobs
 FROM holdfast.job
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND state = 'queued'
   AND parked
   AND concurrency_key IS NOT NULL
@@ -100,8 +100,8 @@ CROSS JOIN LATERAL (
     job.concurrency_key AS parked_under, job.priority, job.run_at,
     coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
   FROM holdfast.job AS job
-  WHERE job.ns = :ns
-    AND job.lane = :queue
+  WHERE job.namespace_id = :ns
+    AND job.queue = :queue
     AND job.concurrency_key = input.key
     AND job.state = 'queued'
     AND job.parked
@@ -117,8 +117,8 @@ WITH RECURSIVE keys AS (
   (
     SELECT concurrency_key AS key, 1 AS key_count
     FROM holdfast.job
-    WHERE ns = :ns
-      AND lane = :queue
+    WHERE namespace_id = :ns
+      AND queue = :queue
       AND state = 'queued'
       AND parked
       AND concurrency_key > :after
@@ -130,8 +130,8 @@ WITH RECURSIVE keys AS (
     (
       SELECT job.concurrency_key
       FROM holdfast.job AS job
-      WHERE job.ns = :ns
-        AND job.lane = :queue
+      WHERE job.namespace_id = :ns
+        AND job.queue = :queue
         AND job.state = 'queued'
         AND job.parked
         AND job.concurrency_key > keys.key
@@ -151,8 +151,8 @@ WHERE key IS NOT NULL
 --! args: queue text, key text, before bigint, limit bigint
 SELECT id, token
 FROM holdfast.job
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   -- The range covers the type's own label, and its labels that also name a key (see `deferred-types.ts`).
   AND concurrency_key >= :key
   AND concurrency_key < :key || E'\x02'

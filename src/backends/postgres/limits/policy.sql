@@ -6,14 +6,14 @@ WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) *
 SELECT
   0 AS is_topic,
   --@include policy_columns
-FROM holdfast.lane, clock
-WHERE ns = :ns
+FROM holdfast.queue_policy, clock
+WHERE namespace_id = :ns
 UNION ALL
 SELECT
-  1, lane, 0, NULL, NULL, NULL, NULL, 0, 0, NULL, 0, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, '', 0, 0, 0, now
+  1, queue, 0, NULL, NULL, NULL, NULL, 0, 0, NULL, 0, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, '', 0, 0, 0, now
 FROM holdfast.topic, clock
-WHERE ns = :ns
-ORDER BY is_topic, lane
+WHERE namespace_id = :ns
+ORDER BY is_topic, queue
 
 -- name: queue_set
 -- Stores queue policies.
@@ -21,20 +21,20 @@ ORDER BY is_topic, lane
 --! rows: rate_debt bigint, rate_at bigint, max_per_key bigint, limited integer, pause_since bigint, pause_by text
 --! rows: pause_reason text, pause_until bigint, key_rate_limit bigint, key_rate_per_ms bigint, key_rate_burst bigint
 --! rows: fair integer
-INSERT INTO holdfast.lane (
-  ns, lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
-  pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
+INSERT INTO holdfast.queue_policy (
+  namespace_id, queue, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key,
+  limited, pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
 )
 SELECT
-  :ns, lane, paused <> 0, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key,
+  :ns, queue, paused <> 0, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key,
   limited <> 0, pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst,
   fair <> 0
 FROM unnest(:rows) AS input (
-  lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
+  queue, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
   pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
 )
-ORDER BY lane
-ON CONFLICT (ns, lane) DO UPDATE SET
+ORDER BY queue
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   paused = excluded.paused,
   max_in_flight = excluded.max_in_flight,
   rate_limit = excluded.rate_limit,
@@ -58,14 +58,14 @@ ON CONFLICT (ns, lane) DO UPDATE SET
 --! rows: queue text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 dropped AS (
-  DELETE FROM holdfast.lane
+  DELETE FROM holdfast.queue_policy
   USING clock
-  WHERE ns = :ns
-    AND lane = ANY (:queue)
+  WHERE namespace_id = :ns
+    AND queue = ANY (:queue)
     AND pause_until <= clock.now
     AND NOT limited
 )
-UPDATE holdfast.lane
+UPDATE holdfast.queue_policy
 SET
   paused = false,
   pause_since = NULL,
@@ -73,39 +73,39 @@ SET
   pause_by = NULL,
   pause_reason = NULL
 FROM clock
-WHERE ns = :ns
-  AND lane = ANY (:queue)
+WHERE namespace_id = :ns
+  AND queue = ANY (:queue)
   AND pause_until <= clock.now
   AND limited
 
 -- name: queue_drop
--- Deletes a queue's policy, which is its row in the `lane` table.
+-- Deletes a queue's policy.
 --! rows: queue text
-DELETE FROM holdfast.lane
-WHERE ns = :ns AND lane = ANY (:queue)
+DELETE FROM holdfast.queue_policy
+WHERE namespace_id = :ns AND queue = ANY (:queue)
 
 -- name: queue_fence (PostgreSQL only)
 -- Waits for claims in flight and blocks new ones until commit, so that every later claim sees the new policy.
-LOCK TABLE holdfast.lane IN EXCLUSIVE MODE
+LOCK TABLE holdfast.queue_policy IN EXCLUSIVE MODE
 
 -- name: queue_mix
 -- Flags queues so that claims check their parked jobs. The row lock keeps the flag set until the jobs have been parked.
 --! rows: queue text
-INSERT INTO holdfast.lane (ns, lane, paused, limited)
-SELECT :ns, lane, false, true
-FROM unnest(:rows) AS input (lane)
-ORDER BY lane
-ON CONFLICT (ns, lane) DO UPDATE SET limited = true
+INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited)
+SELECT :ns, queue, false, true
+FROM unnest(:rows) AS input (queue)
+ORDER BY queue
+ON CONFLICT (namespace_id, queue) DO UPDATE SET limited = true
 
 -- name: throttle_add
 -- Adds to the count of how often a limit (`reason`) has throttled a queue.
 --! rows: queue text, reason text, count bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-INSERT INTO holdfast.throttle AS throttle (ns, lane, reason, count, first_at, last_at)
-SELECT :ns, lane, reason, count, clock.now, clock.now
-FROM clock, unnest(:rows) AS input (lane, reason, count)
-ORDER BY lane, reason
-ON CONFLICT (ns, lane, reason) DO UPDATE SET
+INSERT INTO holdfast.throttle AS throttle (namespace_id, queue, reason, count, first_at, last_at)
+SELECT :ns, queue, reason, count, clock.now, clock.now
+FROM clock, unnest(:rows) AS input (queue, reason, count)
+ORDER BY queue, reason
+ON CONFLICT (namespace_id, queue, reason) DO UPDATE SET
   count = throttle.count + excluded.count,
   last_at = excluded.last_at
 
@@ -113,80 +113,80 @@ ON CONFLICT (ns, lane, reason) DO UPDATE SET
 -- Deletes a queue's throttle counters.
 --! rows: queue text
 DELETE FROM holdfast.throttle
-WHERE ns = :ns AND lane = ANY (:queue)
+WHERE namespace_id = :ns AND queue = ANY (:queue)
 
 -- name: throttle_list
 -- Lists how often each limit (`reason`) has throttled a queue, and when it first and last did.
 --! rows: queue text
 SELECT reason, count, first_at, last_at
 FROM holdfast.throttle
-WHERE ns = :ns AND lane = ANY (:queue)
+WHERE namespace_id = :ns AND queue = ANY (:queue)
 ORDER BY reason
 
--- name: gate_list
--- Lists the enqueue rate limiters (`gate`) and the topics. A topic stores its rate limiter in its own row.
+-- name: enqueue_limiter_list
+-- Lists the enqueue rate limiters and the topics. A topic stores its rate limiter in its own row.
 SELECT
-  lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line,
+  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM (
-  SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line
+  SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
   FROM holdfast.topic
-  WHERE ns = :ns
+  WHERE namespace_id = :ns
   UNION ALL
-  SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL
-  FROM holdfast.gate
-  WHERE ns = :ns AND topic IS NULL
-) AS gate
-ORDER BY lane
+  SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL
+  FROM holdfast.enqueue_limiter
+  WHERE namespace_id = :ns AND topic IS NULL
+) AS limiter
+ORDER BY queue
 
--- name: gate_lock
+-- name: enqueue_limiter_lock
 -- Locks the enqueue rate limiters, which serializes enqueues until commit. The time is read after the lock is acquired.
 --! rows: queue text
 SELECT
-  lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line,
+  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM (
   SELECT *
   FROM (
-    SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line
+    SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
     FROM holdfast.topic
-    WHERE ns = :ns AND lane = ANY (:queue)
-    ORDER BY lane
+    WHERE namespace_id = :ns AND queue = ANY (:queue)
+    ORDER BY queue
     FOR NO KEY UPDATE
   ) AS topic
   UNION ALL
   SELECT *
   FROM (
-    SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, NULL::integer, NULL::integer, NULL::integer
-    FROM holdfast.gate
-    WHERE ns = :ns AND lane = ANY (:queue) AND topic IS NULL
-    ORDER BY lane
+    SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL::integer, NULL::integer, NULL::integer
+    FROM holdfast.enqueue_limiter
+    WHERE namespace_id = :ns AND queue = ANY (:queue) AND topic IS NULL
+    ORDER BY queue
     FOR NO KEY UPDATE
-  ) AS gate
+  ) AS limiter
 ) AS locked
 
--- name: gate_set
--- Stores a queue's enqueue rate limiter (`gate`). `rate_debt` and `rate_at` are the state of its token bucket.
+-- name: enqueue_limiter_set
+-- Stores a queue's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
 --! rows: queue text, rate_limit bigint, rate_per_ms bigint, rate_debt bigint, rate_at bigint
-INSERT INTO holdfast.gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at)
-SELECT :ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at
-FROM unnest(:rows) AS input (lane, rate_limit, rate_per_ms, rate_debt, rate_at)
-ORDER BY lane
-ON CONFLICT (ns, lane) DO UPDATE SET
+INSERT INTO holdfast.enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at)
+SELECT :ns, queue, rate_limit, rate_per_ms, rate_debt, rate_at
+FROM unnest(:rows) AS input (queue, rate_limit, rate_per_ms, rate_debt, rate_at)
+ORDER BY queue
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_limit = excluded.rate_limit,
   rate_per_ms = excluded.rate_per_ms,
   rate_debt = excluded.rate_debt,
   rate_at = excluded.rate_at
 
--- name: gate_drop
--- Deletes a queue's enqueue rate limiter (`gate`).
+-- name: enqueue_limiter_drop
+-- Deletes a queue's enqueue rate limiter.
 --! rows: queue text
-DELETE FROM holdfast.gate
-WHERE ns = :ns AND lane = ANY (:queue)
+DELETE FROM holdfast.enqueue_limiter
+WHERE namespace_id = :ns AND queue = ANY (:queue)
 
 -- fragment: policy_columns
 -- The columns of a queue's policy, given `now`. A timed pause that has run out is reported as not paused.
-lane,
+queue,
 (paused AND (pause_until > now) IS NOT FALSE)::integer AS paused,
 max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited::integer, parked_after,
 pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, last_turn,

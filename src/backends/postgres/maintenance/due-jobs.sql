@@ -4,26 +4,26 @@
 -- Lists the queues that have delayed jobs, with one index lookup per queue.
 WITH RECURSIVE queues AS (
   (
-    SELECT lane
+    SELECT queue
     FROM holdfast.job
-    WHERE ns = :ns AND state IN ('scheduled', 'retry_wait')
-    ORDER BY lane
+    WHERE namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
+    ORDER BY queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT job.lane
+    SELECT job.queue
     FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane > queues.lane AND state IN ('scheduled', 'retry_wait')
-    ORDER BY job.lane
+    WHERE job.namespace_id = :ns AND job.queue > queues.queue AND state IN ('scheduled', 'retry_wait')
+    ORDER BY job.queue
     LIMIT 1
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM queues
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 
 -- name: due_promote
 -- Promotes due jobs to `queued`, and returns the queue of each. As in a claim, the update goes by primary key.
@@ -31,12 +31,12 @@ WHERE lane IS NOT NULL
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 due AS MATERIALIZED (
   SELECT earliest.seq
-  FROM clock, unnest(:rows) AS input (lane, "limit")
+  FROM clock, unnest(:rows) AS input (queue, "limit")
   CROSS JOIN LATERAL (
     SELECT job.seq
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane = input.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue = input.queue
       AND job.state IN ('scheduled', 'retry_wait')
       AND job.run_at <= clock.now
     ORDER BY job.run_at
@@ -48,49 +48,49 @@ UPDATE holdfast.job AS job
 SET state = 'queued', updated_at = clock.now
 FROM clock
 WHERE job.seq = ANY (ARRAY(SELECT seq FROM due))
-  AND job.ns + 0 = :ns
+  AND job.namespace_id + 0 = :ns
   AND job.state || '' IN ('scheduled', 'retry_wait')
-RETURNING job.lane
+RETURNING job.queue
 
 -- name: deadline_queues
 -- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.
 WITH RECURSIVE queues AS (
   (
-    SELECT lane
+    SELECT queue
     FROM holdfast.job
-    WHERE ns = :ns AND deadline_at IS NOT NULL AND state <> 'running'
-    ORDER BY lane
+    WHERE namespace_id = :ns AND deadline_at IS NOT NULL AND state <> 'running'
+    ORDER BY queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT job.lane
+    SELECT job.queue
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane > queues.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue > queues.queue
       AND deadline_at IS NOT NULL
       AND state <> 'running'
-    ORDER BY job.lane
+    ORDER BY job.queue
     LIMIT 1
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM queues
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 
 -- name: deadline_passed
 -- Locks a queue's jobs that are past their deadline and not running, earliest deadline first. Skips locked jobs.
 --! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT overdue.*
-FROM clock, unnest(:rows) AS input (lane, "limit")
+FROM clock, unnest(:rows) AS input (queue, "limit")
 CROSS JOIN LATERAL (
   SELECT job.id, job.state, job.token
   FROM holdfast.job AS job
-  WHERE job.ns = :ns
-    AND job.lane = input.lane
+  WHERE job.namespace_id = :ns
+    AND job.queue = input.queue
     AND job.deadline_at IS NOT NULL
     AND job.state <> 'running'
     AND job.deadline_at <= clock.now
@@ -103,23 +103,23 @@ CROSS JOIN LATERAL (
 -- Deletes the record that a queue has jobs of a type unknown to its workers.
 --! rows: queue text, type text
 DELETE FROM holdfast.unknown_type AS report
-USING unnest(:rows) AS input (lane, type)
-WHERE report.ns = :ns AND report.lane = input.lane AND report.type = input.type
+USING unnest(:rows) AS input (queue, type)
+WHERE report.namespace_id = :ns AND report.queue = input.queue AND report.type = input.type
 
 -- name: unknown_type_list
--- Lists the job types that workers have reported as unknown. `since` is the first report and `said_at` the latest.
-SELECT lane, type, since, said_at
+-- Lists the job types that workers have reported as unknown. `since` is the first report and `reported_at` the latest.
+SELECT queue, type, since, reported_at
 FROM holdfast.unknown_type
-WHERE ns = :ns
-ORDER BY lane, type
+WHERE namespace_id = :ns
+ORDER BY queue, type
 
 -- name: unknown_type_set
--- Records that a worker reported a job type as unknown. `since` is the first report and `said_at` the latest.
---! rows: queue text, type text, since bigint, said_at bigint
-INSERT INTO holdfast.unknown_type (ns, lane, type, since, said_at)
-SELECT :ns, lane, type, since, said_at
-FROM unnest(:rows) AS input (lane, type, since, said_at)
-ORDER BY lane, type
-ON CONFLICT (ns, lane, type) DO UPDATE SET
+-- Records that a worker reported a job type as unknown. `since` is the first report and `reported_at` the latest.
+--! rows: queue text, type text, since bigint, reported_at bigint
+INSERT INTO holdfast.unknown_type (namespace_id, queue, type, since, reported_at)
+SELECT :ns, queue, type, since, reported_at
+FROM unnest(:rows) AS input (queue, type, since, reported_at)
+ORDER BY queue, type
+ON CONFLICT (namespace_id, queue, type) DO UPDATE SET
   since = excluded.since,
-  said_at = excluded.said_at
+  reported_at = excluded.reported_at

@@ -160,13 +160,15 @@ export class ExpiredPartitions {
         SELECT stored.ctid FROM holdfast.archive AS stored WHERE stored.expiry_day = ${day}
           AND stored.ctid = ANY (ARRAY(SELECT row_id FROM batch)) FOR UPDATE SKIP LOCKED
       ))
-      RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+      RETURNING archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
     ),
     counter_changes AS (
-      INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT ns, lane, state, -count(*) FROM deleted GROUP BY 1, 2, 3
+      INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
+      SELECT namespace_id, queue, state, -count(*) FROM deleted GROUP BY 1, 2, 3
     ),
     freed_keys AS (
-      DELETE FROM holdfast.key AS key USING deleted WHERE key.ns = ANY (ARRAY[deleted.ns]) AND key.lane = deleted.lane
+      DELETE FROM holdfast.key AS key USING deleted WHERE key.namespace_id = ANY (ARRAY[deleted.namespace_id])
+      AND key.queue = deleted.queue
         AND key.key = deleted.idempotency_key AND key.id = deleted.id
     )
     SELECT (SELECT count(*) FROM deleted) AS deleted, CASE WHEN (SELECT count(*) FROM batch) = $2::bigint THEN (SELECT max(id) FROM batch)
@@ -192,11 +194,13 @@ export class ExpiredPartitions {
     // dead.
     const [plan, where] = deletesAll ? [USE_INDEXES, "WHERE id > ''"] : ['SET LOCAL enable_seqscan = on', '']
     const count = `WITH totals AS MATERIALIZED (
-      SELECT ns, lane, state, count(*) AS jobs, count(idempotency_key) AS keyed FROM ${table} ${where} GROUP BY ns, lane, state
+      SELECT namespace_id, queue, state, count(*) AS jobs, count(idempotency_key) AS keyed FROM ${table} ${where}
+      GROUP BY namespace_id, queue, state
     ),
     counter_changes AS (
-      INSERT INTO holdfast.counter (ns, lane, state, jobs)
-      SELECT ns, lane, state, -jobs FROM totals WHERE NOT EXISTS (SELECT FROM totals AS queue_totals WHERE queue_totals.keyed > 0)
+      INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
+      SELECT namespace_id, queue, state, -jobs FROM totals
+      WHERE NOT EXISTS (SELECT FROM totals AS queue_totals WHERE queue_totals.keyed > 0)
     )
     SELECT coalesce(sum(jobs), 0)::bigint AS jobs, coalesce(sum(keyed), 0)::bigint AS keyed FROM totals`
     return this.transaction(async (query) => {

@@ -29,14 +29,15 @@ const INSPECT = `SELECT floor(extract(epoch FROM clock_timestamp()) / 86400)::in
     WHERE part.inhparent = archive.oid AND day.relname ~ '^archive_d[0-9]+$')::text AS days,
   (SELECT (max(latest.keep_until) / 86400000)::integer FROM holdfast.namespace
     CROSS JOIN LATERAL (SELECT rest.keep_until FROM holdfast.archive_rest AS rest
-      WHERE rest.ns = namespace.ns AND rest.keep_until IS NOT NULL ORDER BY rest.keep_until DESC LIMIT 1) AS latest
+      WHERE rest.namespace_id = namespace.namespace_id AND rest.keep_until IS NOT NULL
+      ORDER BY rest.keep_until DESC LIMIT 1) AS latest
   ) AS last_rest,
   ${REST_STATE}
 FROM pg_catalog.pg_class AS archive WHERE archive.oid = $1::text::regclass`
 
-const COMPACT_COUNTERS = `WITH stored AS (DELETE FROM holdfast.counter RETURNING ns, lane, state, jobs)
-INSERT INTO holdfast.counter (ns, lane, state, jobs)
-SELECT ns, lane, state, sum(jobs) FROM stored GROUP BY ns, lane, state HAVING sum(jobs) <> 0`
+const COMPACT_COUNTERS = `WITH stored AS (DELETE FROM holdfast.counter RETURNING namespace_id, queue, state, jobs)
+INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
+SELECT namespace_id, queue, state, sum(jobs) FROM stored GROUP BY namespace_id, queue, state HAVING sum(jobs) <> 0`
 
 /**
  * Deletes log lines that were inserted just as their job finished. The scan is cheap, because unfinished jobs have few

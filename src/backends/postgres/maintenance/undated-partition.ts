@@ -64,7 +64,7 @@ export class Undated {
   private createPartition(): Promise<void> {
     return this.alter([
       'CREATE TABLE IF NOT EXISTS holdfast.archive_undated PARTITION OF holdfast.archive FOR VALUES FROM (-1) TO (0)',
-      'CREATE INDEX IF NOT EXISTS archive_undated_keep ON holdfast.archive_undated (ns, keep_until) WHERE keep_until IS NOT NULL',
+      'CREATE INDEX IF NOT EXISTS archive_undated_keep ON holdfast.archive_undated (namespace_id, keep_until) WHERE keep_until IS NOT NULL',
       'ALTER TABLE holdfast.archive_rest DROP CONSTRAINT IF EXISTS archive_rest_dated',
     ])
   }

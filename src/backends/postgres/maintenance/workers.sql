@@ -10,19 +10,19 @@ deleted_workers AS (
   WHERE worker.ctid = ANY (ARRAY(
     SELECT expired.ctid
     FROM holdfast.worker AS expired
-    WHERE expired.ns = :ns
-      AND abs((SELECT now FROM clock) - expired.beat_at) > (SELECT min(forget_ms) FROM input)
+    WHERE expired.namespace_id = :ns
+      AND abs((SELECT now FROM clock) - expired.heartbeat_at) > (SELECT min(forget_ms) FROM input)
       AND expired.id NOT IN (SELECT id FROM input)
     FOR UPDATE SKIP LOCKED
   ))
 ),
 inserted AS (
-  INSERT INTO holdfast.worker AS worker (ns, id, beat_at, info)
+  INSERT INTO holdfast.worker AS worker (namespace_id, id, heartbeat_at, info)
   SELECT :ns, input.id, (SELECT now FROM clock), input.info::json
   FROM input
   ORDER BY input.id
-  ON CONFLICT (ns, id) DO UPDATE SET
-    beat_at = excluded.beat_at,
+  ON CONFLICT (namespace_id, id) DO UPDATE SET
+    heartbeat_at = excluded.heartbeat_at,
     info = excluded.info
 )
 SELECT
@@ -31,17 +31,17 @@ SELECT
 FROM clock
 
 -- name: worker_list
--- Lists the workers with a recent heartbeat (`beat_at`), latest first. If there are none, it returns one row with only
--- the store's time.
+-- Lists the workers with a recent heartbeat, latest first. If there are none, it returns one row with only the store's
+-- time.
 --! args: forget_ms bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT recent.id, recent.info, recent.beat_at, clock.now
+SELECT recent.id, recent.info, recent.heartbeat_at, clock.now
 FROM clock
 LEFT JOIN LATERAL (
-  SELECT worker.id, worker.info::text AS info, worker.beat_at
+  SELECT worker.id, worker.info::text AS info, worker.heartbeat_at
   FROM holdfast.worker AS worker
-  WHERE worker.ns = :ns AND worker.beat_at >= clock.now - :forget_ms
-  ORDER BY worker.beat_at DESC
+  WHERE worker.namespace_id = :ns AND worker.heartbeat_at >= clock.now - :forget_ms
+  ORDER BY worker.heartbeat_at DESC
   LIMIT :limit
 ) AS recent ON true
 
@@ -49,7 +49,7 @@ LEFT JOIN LATERAL (
 -- Deletes the heartbeat row of a worker that has stopped.
 --! rows: id text
 DELETE FROM holdfast.worker AS worker
-WHERE worker.ns = :ns AND worker.id = ANY (:id)
+WHERE worker.namespace_id = :ns AND worker.id = ANY (:id)
 
 -- name: series_add
 -- Adds metrics to their time buckets. The first row of each bucket size sets `keep_ms` and deletes expired buckets. It
@@ -58,7 +58,7 @@ WHERE worker.ns = :ns AND worker.id = ANY (:id)
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT *
-  FROM unnest(:rows) AS row (every_ms, keep_ms, lane, type, numbers)
+  FROM unnest(:rows) AS row (every_ms, keep_ms, queue, type, numbers)
 ),
 deleted_buckets AS (
   DELETE FROM holdfast.series AS series
@@ -68,7 +68,7 @@ deleted_buckets AS (
     CROSS JOIN LATERAL (
       SELECT bucket.ctid
       FROM holdfast.series AS bucket
-      WHERE bucket.ns = :ns
+      WHERE bucket.namespace_id = :ns
         AND bucket.every_ms = input.every_ms
         AND bucket.at < (SELECT now FROM clock) - input.keep_ms
       ORDER BY bucket.at
@@ -78,11 +78,11 @@ deleted_buckets AS (
     WHERE input.keep_ms IS NOT NULL
   ))
 )
-INSERT INTO holdfast.series AS series (ns, every_ms, at, lane, type, numbers)
-SELECT :ns, every_ms, clock.now - clock.now % every_ms, lane, type, translate(numbers, '[]', '{}')::bigint[]
+INSERT INTO holdfast.series AS series (namespace_id, every_ms, at, queue, type, numbers)
+SELECT :ns, every_ms, clock.now - clock.now % every_ms, queue, type, translate(numbers, '[]', '{}')::bigint[]
 FROM clock, input
-ORDER BY every_ms, lane, type
-ON CONFLICT (ns, every_ms, at, lane, type) DO UPDATE SET numbers = ARRAY(
+ORDER BY every_ms, queue, type
+ON CONFLICT (namespace_id, every_ms, at, queue, type) DO UPDATE SET numbers = ARRAY(
   SELECT coalesce(pair.stored, 0) + coalesce(pair.added, 0)
   FROM unnest(series.numbers, excluded.numbers) WITH ORDINALITY AS pair (stored, added, i)
   ORDER BY pair.i
@@ -92,7 +92,7 @@ ON CONFLICT (ns, every_ms, at, lane, type) DO UPDATE SET numbers = ARRAY(
 -- Lists metric buckets. If there are none, it returns one row with only the store's time.
 --! args: every_ms bigint, since bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT bucket.at, bucket.lane, bucket.type, array_to_json(bucket.numbers)::text AS numbers, clock.now
+SELECT bucket.at, bucket.queue, bucket.type, array_to_json(bucket.numbers)::text AS numbers, clock.now
 FROM clock
-LEFT JOIN holdfast.series AS bucket ON bucket.ns = :ns AND bucket.every_ms = :every_ms AND bucket.at >= :since
-ORDER BY bucket.at, bucket.lane, bucket.type
+LEFT JOIN holdfast.series AS bucket ON bucket.namespace_id = :ns AND bucket.every_ms = :every_ms AND bucket.at >= :since
+ORDER BY bucket.at, bucket.queue, bucket.type

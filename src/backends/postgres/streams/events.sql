@@ -3,8 +3,8 @@
 -- name: event_publish (PostgreSQL only)
 -- Publishes events and returns each partition's previous last offset. It writes nothing if a partition does not exist.
 -- Unless forced, it also writes nothing if earlier committed events still need offsets. Counters are locked in a fixed
--- order, and the time is read afterwards. `part` is a partition's id, and `nth` numbers the events of each partition
--- from 1. The row in `sent` is the receipt that makes a resend idempotent.
+-- order, and the time is read afterwards. `partition_id` is a partition's id, and `nth` numbers the events of each
+-- partition from 1. The row in `publish_receipt` is the receipt that makes a resend idempotent.
 --! args: stream text, nonce text, force integer
 --! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (
@@ -13,11 +13,11 @@ WITH input AS MATERIALIZED (
 ),
 target AS MATERIALIZED (
   SELECT
-    part.part, part.partition, part.stream_id, batch.events,
+    part.partition_id, part.partition, part.stream_id, batch.events,
     :force = 0
       AND EXISTS (
         SELECT FROM holdfast.event_waiting AS waiting
-        WHERE waiting.part = part.part
+        WHERE waiting.partition_id = part.partition_id
       ) AS is_waiting
   FROM holdfast.stream AS stream
   CROSS JOIN (
@@ -28,38 +28,38 @@ target AS MATERIALIZED (
   ) AS batch
   CROSS JOIN LATERAL (
     SELECT stored.*
-    FROM holdfast.part AS stored
+    FROM holdfast.stream_partition AS stored
     WHERE stored.stream_id = stream.stream_id AND stored.partition = batch.partition
     LIMIT 1
   ) AS part
-  WHERE stream.ns = :ns
+  WHERE stream.namespace_id = :ns
     AND stream.stream = :stream
     AND stream.partitions > (SELECT max(partition) FROM input)
 ),
 locked AS MATERIALIZED (
-  SELECT part.part, target.events
-  FROM (SELECT * FROM target ORDER BY part) AS target
+  SELECT part.partition_id, target.events
+  FROM (SELECT * FROM target ORDER BY partition_id) AS target
   CROSS JOIN LATERAL (
-    SELECT stored.part
-    FROM holdfast.part AS stored
-    WHERE stored.part = target.part
+    SELECT stored.partition_id
+    FROM holdfast.stream_partition AS stored
+    WHERE stored.partition_id = target.partition_id
     FOR NO KEY UPDATE
   ) AS part
   WHERE NOT EXISTS (SELECT FROM target WHERE is_waiting)
 ),
 reserved AS (
-  UPDATE holdfast.part AS part
+  UPDATE holdfast.stream_partition AS part
   SET last = part.last + locked.events
   FROM locked
-  WHERE part.part = ANY (ARRAY[locked.part])
+  WHERE part.partition_id = ANY (ARRAY[locked.partition_id])
   RETURNING
-    part.part, part.partition, part.stream_id, part.last - locked.events AS before,
+    part.partition_id, part.partition, part.stream_id, part.last - locked.events AS before,
     floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS at
 ),
 inserted_events AS (
-  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes, trace)
+  INSERT INTO holdfast.event (event_offset, at, partition_id, type, key, payload, payload_bytes, trace)
   SELECT
-    reserved.before + input.nth, reserved.at, reserved.part, input.type, input.key,
+    reserved.before + input.nth, reserved.at, reserved.partition_id, input.type, input.key,
     -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload END,
     CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END,
@@ -68,28 +68,27 @@ inserted_events AS (
   JOIN reserved ON reserved.partition = input.partition
 ),
 inserted_receipt AS (
-  INSERT INTO holdfast.sent (at, ns, stream_id, nonce, firsts)
+  INSERT INTO holdfast.publish_receipt (at, namespace_id, stream_id, nonce, first_offsets)
   SELECT max(at), :ns, stream_id, :nonce, json_agg(json_build_array(partition, before + 1))::text
   FROM reserved
   GROUP BY stream_id
 )
-SELECT target.part, target.partition, target.is_waiting, reserved.before
+SELECT target.partition_id, target.partition, target.is_waiting, reserved.before
 FROM target
-LEFT JOIN reserved ON reserved.part = target.part
+LEFT JOIN reserved ON reserved.partition_id = target.partition_id
 
--- name: event_place (PostgreSQL only)
+-- name: event_assign_offsets (PostgreSQL only)
 -- Assigns offsets to events published in application transactions, and returns the partitions that may have more.
--- Such events wait in `event_waiting`. Each call moves up to 5,000 per partition to `event`, with their offset
--- (`place`).
+-- Such events wait in `event_waiting`. Each call moves up to 5,000 per partition to `event`, with their offset.
 -- Concurrent calls wait for the partition lock, and then see only the remaining events and the updated counter.
---! rows: part integer
+--! rows: partition_id integer
 WITH locked AS MATERIALIZED (
-  SELECT part.part, part.last
-  FROM (SELECT * FROM unnest(:part) AS input (part) ORDER BY part) AS input
+  SELECT part.partition_id, part.last
+  FROM (SELECT * FROM unnest(:partition_id) AS input (partition_id) ORDER BY partition_id) AS input
   CROSS JOIN LATERAL (
-    SELECT stored.part, stored.last
-    FROM holdfast.part AS stored
-    WHERE stored.part = input.part AND stored.ns = :ns
+    SELECT stored.partition_id, stored.last
+    FROM holdfast.stream_partition AS stored
+    WHERE stored.partition_id = input.partition_id AND stored.namespace_id = :ns
     FOR NO KEY UPDATE
   ) AS part
 ),
@@ -99,42 +98,42 @@ waiting AS MATERIALIZED (
   CROSS JOIN LATERAL (
     SELECT waiting.*
     FROM holdfast.event_waiting AS waiting
-    WHERE waiting.part = locked.part
+    WHERE waiting.partition_id = locked.partition_id
     ORDER BY waiting.seq
     LIMIT 5000
     FOR UPDATE
   ) AS pending
 ),
 numbered AS MATERIALIZED (
-  SELECT waiting.*, row_number() OVER (PARTITION BY part ORDER BY seq) AS nth
+  SELECT waiting.*, row_number() OVER (PARTITION BY partition_id ORDER BY seq) AS nth
   FROM waiting
 ),
-counts AS MATERIALIZED (SELECT part, max(nth) AS events FROM numbered GROUP BY part),
+counts AS MATERIALIZED (SELECT partition_id, max(nth) AS events FROM numbered GROUP BY partition_id),
 deleted AS (
   DELETE FROM holdfast.event_waiting AS waiting
   USING numbered
-  WHERE waiting.part = ANY (ARRAY[numbered.part]) AND waiting.seq = numbered.seq
+  WHERE waiting.partition_id = ANY (ARRAY[numbered.partition_id]) AND waiting.seq = numbered.seq
 ),
 added AS (
-  INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes, trace)
-  SELECT last + nth, at, part, type, key, payload, payload_bytes, trace
+  INSERT INTO holdfast.event (event_offset, at, partition_id, type, key, payload, payload_bytes, trace)
+  SELECT last + nth, at, partition_id, type, key, payload, payload_bytes, trace
   FROM numbered
 ),
 advanced_counters AS (
-  UPDATE holdfast.part AS part
+  UPDATE holdfast.stream_partition AS part
   SET last = part.last + counts.events
   FROM counts
-  WHERE part.part = ANY (ARRAY[counts.part])
+  WHERE part.partition_id = ANY (ARRAY[counts.partition_id])
 )
-SELECT part
+SELECT partition_id
 FROM counts
 WHERE events = 5000
 
 -- name: event_write
--- Publishes inside the application's transaction without locking the stream. event_place assigns the offsets later.
+-- Publishes inside the application's transaction without locking the stream. The events get their offsets later.
 --! args: stream text
 --! rows: hash bigint, type text, key text, payload value, trace text
-SELECT holdfast.event_write(:ns, :stream, :hash, :type, :key, :payload, :trace) AS placed
+SELECT holdfast.event_publish_tx(:ns, :stream, :hash, :type, :key, :payload, :trace) AS placed
 
 -- name: event_list
 -- Reads events. Each read starts with a header row that has the partition's first and last offsets, and its id if any
@@ -143,14 +142,14 @@ SELECT holdfast.event_write(:ns, :stream, :hash, :type, :key, :payload, :trace) 
 --! rows: i integer, stream text, partition integer, after bigint, limit bigint, bytes bigint
 WITH part AS MATERIALIZED (
   SELECT
-    input.i, input.max_events, input.bytes, part.part, part.first, part.last,
+    input.i, input.max_events, input.bytes, part.partition_id, part.first, part.last,
     greatest(input.after, part.first - 1) AS after,
     CASE
       WHEN EXISTS (
         SELECT FROM holdfast.event_waiting AS waiting
-        WHERE waiting.part = part.part
+        WHERE waiting.partition_id = part.partition_id
       )
-        THEN part.part
+        THEN part.partition_id
       ELSE 0
     END AS waiting
   FROM unnest(:rows) AS input (i, stream, partition, after, max_events, bytes)
@@ -158,91 +157,92 @@ WITH part AS MATERIALIZED (
   --@include part_of_stream
 )
 SELECT
-  i, NULL::bigint AS place, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload, first,
-  last, waiting, NULL::text AS trace
+  i, NULL::bigint AS event_offset, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload,
+  first, last, waiting, NULL::text AS trace
 FROM part
 UNION ALL
 SELECT
-  part.i, event.place, event.at, event.type, event.key,
+  part.i, event.event_offset, event.at, event.type, event.key,
   CASE WHEN event.payload_bytes IS NULL THEN event.payload ELSE E'\\x' || encode(event.payload_bytes, 'hex') END,
   NULL::bigint, NULL::bigint, NULL::integer, event.trace
 FROM part
 CROSS JOIN LATERAL (
-  SELECT page.*, sum(page.size) OVER (ORDER BY page.place ROWS UNBOUNDED PRECEDING) AS bytes_so_far
+  SELECT page.*, sum(page.size) OVER (ORDER BY page.event_offset ROWS UNBOUNDED PRECEDING) AS bytes_so_far
   FROM (
     SELECT event.*, coalesce(octet_length(event.payload), octet_length(event.payload_bytes)) AS size
     FROM holdfast.event AS event
-    WHERE event.part = part.part AND event.place > part.after
-    ORDER BY event.place
+    WHERE event.partition_id = part.partition_id AND event.event_offset > part.after
+    ORDER BY event.event_offset
     LIMIT part.max_events
   ) AS page
 ) AS event
 WHERE part.bytes IS NULL OR event.bytes_so_far - event.size < part.bytes
 
 -- name: event_first_unexpired
--- For each partition (`part`), returns the offset (`place`) of the oldest event that is newer than `older_ms`. The scan
--- starts at the offset `first` and reads at most `limit` events. A partition has no row if all of them have expired.
---! rows: part integer, first bigint, limit bigint, older_ms bigint
+-- For each partition, returns the offset of the oldest event that is newer than `older_ms`. The scan starts at the
+-- offset `first` and reads at most `limit` events. A partition has no row if all of them have expired.
+--! rows: partition_id integer, first bigint, limit bigint, older_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT part.part, first_recent.place
+SELECT part.partition_id, first_recent.event_offset
 FROM clock
-CROSS JOIN unnest(:rows) AS input (part, first, max_events, older_ms)
+CROSS JOIN unnest(:rows) AS input (partition_id, first, max_events, older_ms)
 --@include part_by_id
 CROSS JOIN LATERAL (
-  SELECT scanned.place
+  SELECT scanned.event_offset
   FROM (
-    SELECT event.place, event.at
+    SELECT event.event_offset, event.at
     FROM holdfast.event AS event
-    WHERE event.part = input.part AND event.place >= input.first
-    ORDER BY event.place
+    WHERE event.partition_id = input.partition_id AND event.event_offset >= input.first
+    ORDER BY event.event_offset
     LIMIT input.max_events
   ) AS scanned
   WHERE scanned.at > clock.now - input.older_ms
-  ORDER BY scanned.place
+  ORDER BY scanned.event_offset
   LIMIT 1
 ) AS first_recent
 
 -- name: event_drop
--- Deletes a partition's events from offset `first` up to, but not including, `until`. `place` is an event's offset.
---! rows: part integer, first bigint, until bigint
+-- Deletes a partition's events from offset `first` up to, but not including, `until`.
+--! rows: partition_id integer, first bigint, until bigint
 DELETE FROM holdfast.event AS event
-USING unnest(:rows) AS input (part, first, until)
+USING unnest(:rows) AS input (partition_id, first, until)
 --@include part_by_id
-WHERE event.part = ANY (ARRAY[input.part]) AND event.place >= input.first AND event.place < input.until
+WHERE event.partition_id = ANY (ARRAY[input.partition_id]) AND event.event_offset >= input.first
+  AND event.event_offset < input.until
 
 -- name: publish_receipt_drop
 -- Deletes up to `limit` deduplication records of a stream.
 --! args: stream_id integer, limit bigint
-DELETE FROM holdfast.sent AS sent
-WHERE sent.ctid = ANY (ARRAY(
+DELETE FROM holdfast.publish_receipt AS receipt
+WHERE receipt.ctid = ANY (ARRAY(
   SELECT stored.ctid
-  FROM holdfast.sent AS stored
-  WHERE stored.ns = :ns AND stored.stream_id = :stream_id
+  FROM holdfast.publish_receipt AS stored
+  WHERE stored.namespace_id = :ns AND stored.stream_id = :stream_id
   LIMIT :limit
 ))
 
 -- name: publish_receipt_find
--- Finds the deduplication record (`sent`) of an earlier publish with the same nonce. `firsts` holds the first offset
--- that the publish used in each partition.
+-- Finds the deduplication record (`publish_receipt`) of an earlier publish with the same nonce. `first_offsets` holds
+-- the first offset that the publish used in each partition.
 --! rows: stream_id integer, nonce text
-SELECT sent.firsts
+SELECT receipt.first_offsets
 FROM unnest(:rows) AS input (stream_id, nonce)
 CROSS JOIN LATERAL (
-  SELECT stored.firsts
-  FROM holdfast.sent AS stored
-  WHERE stored.ns = :ns AND stored.stream_id = input.stream_id AND stored.nonce = input.nonce
+  SELECT stored.first_offsets
+  FROM holdfast.publish_receipt AS stored
+  WHERE stored.namespace_id = :ns AND stored.stream_id = input.stream_id AND stored.nonce = input.nonce
   LIMIT 1
-) AS sent
+) AS receipt
 
 -- name: publish_receipt_trim (PostgreSQL only)
 -- Deletes expired deduplication records, skipping those that another session has locked.
 --! args: keep_ms bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-DELETE FROM holdfast.sent AS sent
-WHERE sent.ctid = ANY (ARRAY(
+DELETE FROM holdfast.publish_receipt AS receipt
+WHERE receipt.ctid = ANY (ARRAY(
   SELECT expired.ctid
-  FROM holdfast.sent AS expired
-  WHERE expired.ns = :ns
+  FROM holdfast.publish_receipt AS expired
+  WHERE expired.namespace_id = :ns
     AND expired.at < (SELECT now FROM clock) - :keep_ms
   ORDER BY expired.at
   LIMIT :limit

@@ -33,14 +33,16 @@ function* publishResend(request: Publish): Plan<Published> {
   const rows = [...new Set(events.map(({ partition }) => partition))].map((partition) => ({ partition }))
   const [locked] = yield* read<{ stream_id: number }>('partition_lock', rows, { stream })
   if (locked === undefined) return { offsets: null }
-  const [receipt] = yield* read<{ firsts: string }>('publish_receipt_find', [{ stream_id: locked.stream_id, nonce }])
+  const [receipt] = yield* read<{ first_offsets: string }>('publish_receipt_find', [
+    { stream_id: locked.stream_id, nonce },
+  ])
   return receipt === undefined
     ? yield* publishNow(request)
-    : { offsets: offsetsFrom(parseFirstOffsets(receipt.firsts, stream), events) }
+    : { offsets: offsetsFrom(parseFirstOffsets(receipt.first_offsets, stream), events) }
 }
 
 interface ReservationRow {
-  readonly part: number
+  readonly partition_id: number
   readonly partition: number
   readonly is_waiting: boolean
   /** The partition's last offset before this publish, or null if nothing was written. */
@@ -50,7 +52,7 @@ interface ReservationRow {
 function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
   const rows = eventRows(events)
   let reservations = yield* read<ReservationRow>('event_publish', rows, { stream, nonce, force: 0 })
-  const partsNeedingOffsets = reservations.flatMap(({ part, is_waiting }) => (is_waiting ? [part] : []))
+  const partsNeedingOffsets = reservations.flatMap(({ partition_id, is_waiting }) => (is_waiting ? [partition_id] : []))
   if (partsNeedingOffsets.length > 0) {
     yield* assignOffsets(partsNeedingOffsets)
     // Force the write. Any events that became pending since are concurrent with this call, so they can follow it.

@@ -4,17 +4,17 @@
 -- Creates streams. It checks for an existing stream first, because a conflicting insert would use up a sequence value.
 --! rows: stream text, partitions integer, keep_ms bigint, keep_events bigint
 WITH added AS (
-  INSERT INTO holdfast.stream (ns, stream, partitions, keep_ms, keep_events)
+  INSERT INTO holdfast.stream (namespace_id, stream, partitions, keep_ms, keep_events)
   SELECT :ns, input.stream, input.partitions, input.keep_ms, input.keep_events
   FROM unnest(:rows) AS input (stream, partitions, keep_ms, keep_events)
   WHERE NOT EXISTS (
     SELECT FROM holdfast.stream AS existing
-    WHERE existing.ns = :ns AND existing.stream = input.stream
+    WHERE existing.namespace_id = :ns AND existing.stream = input.stream
   )
   ON CONFLICT DO NOTHING
   RETURNING stream_id, partitions
 )
-INSERT INTO holdfast.part (ns, stream_id, partition)
+INSERT INTO holdfast.stream_partition (namespace_id, stream_id, partition)
 SELECT :ns, added.stream_id, number
 FROM added
 CROSS JOIN LATERAL generate_series(0, added.partitions - 1) AS number
@@ -26,7 +26,7 @@ SELECT
   stream.stream_id, stream.stream, stream.partitions, stream.keep_ms, stream.keep_events,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM unnest(:stream) AS input (stream)
-JOIN holdfast.stream AS stream ON stream.ns = :ns AND stream.stream = input.stream
+JOIN holdfast.stream AS stream ON stream.namespace_id = :ns AND stream.stream = input.stream
 
 -- name: stream_list
 -- Lists the streams by name, with their partition counts and retention limits (`keep_ms`, `keep_events`).
@@ -34,7 +34,7 @@ SELECT
   stream_id, stream, partitions, keep_ms, keep_events,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM holdfast.stream
-WHERE ns = :ns
+WHERE namespace_id = :ns
 ORDER BY stream
 
 -- name: stream_lock
@@ -46,7 +46,7 @@ SELECT
 FROM (
   SELECT *
   FROM holdfast.stream
-  WHERE ns = :ns AND stream = ANY (:stream)
+  WHERE namespace_id = :ns AND stream = ANY (:stream)
   ORDER BY stream
   FOR NO KEY UPDATE
 ) AS locked
@@ -57,46 +57,46 @@ FROM (
 UPDATE holdfast.stream AS stream
 SET keep_ms = input.keep_ms, keep_events = input.keep_events
 FROM unnest(:rows) AS input (stream, keep_ms, keep_events)
-WHERE stream.ns = :ns AND stream.stream = input.stream
+WHERE stream.namespace_id = :ns AND stream.stream = input.stream
 
 -- name: stream_drop
 -- Deletes streams with their partitions, groups and remaining events. The caller must have locked the partitions, so
 -- that this statement sees the events of every publish that came before it.
 --! rows: stream_id integer
 WITH dropped_parts AS (
-  DELETE FROM holdfast.part
-  WHERE stream_id = ANY (:stream_id) AND ns = :ns
-  RETURNING part
+  DELETE FROM holdfast.stream_partition
+  WHERE stream_id = ANY (:stream_id) AND namespace_id = :ns
+  RETURNING partition_id
 ),
 dropped_events AS (
   DELETE FROM holdfast.event
-  WHERE part = ANY (ARRAY(SELECT part FROM dropped_parts))
+  WHERE partition_id = ANY (ARRAY(SELECT partition_id FROM dropped_parts))
 ),
 dropped_waiting_events AS (
   DELETE FROM holdfast.event_waiting
-  WHERE part = ANY (ARRAY(SELECT part FROM dropped_parts))
+  WHERE partition_id = ANY (ARRAY(SELECT partition_id FROM dropped_parts))
 ),
 dropped_groups AS (
   DELETE FROM holdfast.stream_group
-  WHERE stream_id = ANY (:stream_id) AND ns = :ns
+  WHERE stream_id = ANY (:stream_id) AND namespace_id = :ns
 )
 DELETE FROM holdfast.stream
-WHERE ns = :ns AND stream_id = ANY (:stream_id)
+WHERE namespace_id = :ns AND stream_id = ANY (:stream_id)
 
 -- name: partition_list
 -- Lists a stream's partitions with their first and last offsets. `waiting` is 1 if events still need offsets.
 --! rows: stream_id integer
 SELECT
-  part.stream_id, part.part, part.partition, part.first, part.last,
+  part.stream_id, part.partition_id, part.partition, part.first, part.last,
   EXISTS (
     SELECT FROM holdfast.event_waiting AS waiting
-    WHERE waiting.part = part.part
+    WHERE waiting.partition_id = part.partition_id
   )::integer AS waiting
 FROM unnest(:stream_id) AS input (stream_id)
 CROSS JOIN LATERAL (
   SELECT stored.*
-  FROM holdfast.part AS stored
-  WHERE stored.stream_id = input.stream_id AND stored.ns = :ns
+  FROM holdfast.stream_partition AS stored
+  WHERE stored.stream_id = input.stream_id AND stored.namespace_id = :ns
   ORDER BY stored.partition
 ) AS part
 
@@ -113,42 +113,42 @@ CROSS JOIN (
 ) AS input
 CROSS JOIN LATERAL (
   SELECT part.*
-  FROM holdfast.part AS part
+  FROM holdfast.stream_partition AS part
   WHERE part.stream_id = stream.stream_id AND part.partition = input.partition
   -- @guard postgres-publish-locks-partition
   FOR NO KEY UPDATE
 ) AS part
-WHERE stream.ns = :ns AND stream.stream = :stream
+WHERE stream.namespace_id = :ns AND stream.stream = :stream
 
 -- name: partition_set_first_offset
 -- Sets the offset of each partition's oldest retained event.
---! rows: part integer, first bigint
-UPDATE holdfast.part AS part
+--! rows: partition_id integer, first bigint
+UPDATE holdfast.stream_partition AS part
 SET first = input.first
-FROM unnest(:rows) AS input (part, first)
-WHERE part.part = ANY (ARRAY[input.part]) AND part.ns + 0 = :ns
+FROM unnest(:rows) AS input (partition_id, first)
+WHERE part.partition_id = ANY (ARRAY[input.partition_id]) AND part.namespace_id + 0 = :ns
 
 -- name: feed_find
--- Returns a row if the job event feed is enabled (`is_fed`). `has_moves` is 1 if the feed reports every state change,
--- and not only finished jobs.
-SELECT (has_moves IS TRUE)::integer AS has_moves
+-- Returns a row if the job event feed is enabled. `has_all_changes` is 1 if the feed reports every state change, and
+-- not only finished jobs.
+SELECT (has_all_changes IS TRUE)::integer AS has_all_changes
 FROM holdfast.stream
-WHERE ns = :ns AND stream = '$jobs' AND is_fed
+WHERE namespace_id = :ns AND stream = '$jobs' AND is_feed_enabled
 
 -- name: feed_set_all_changes
 -- Sets whether the feed reports every state change. `feed_watch` creates or drops the triggers accordingly.
---! args: stream text, has_moves integer
+--! args: stream text, has_all_changes integer
 UPDATE holdfast.stream
-SET has_moves = :has_moves <> 0
-WHERE ns = :ns AND stream = :stream
+SET has_all_changes = :has_all_changes <> 0
+WHERE namespace_id = :ns AND stream = :stream
 
 -- name: feed_set_enabled
--- Enables or disables the job event feed (`is_fed`).
---! rows: stream text, is_fed integer
+-- Enables or disables the job event feed.
+--! rows: stream text, is_feed_enabled integer
 UPDATE holdfast.stream AS stream
-SET is_fed = input.is_fed <> 0
-FROM unnest(:rows) AS input (stream, is_fed)
-WHERE stream.ns = :ns AND stream.stream = input.stream
+SET is_feed_enabled = input.is_feed_enabled <> 0
+FROM unnest(:rows) AS input (stream, is_feed_enabled)
+WHERE stream.namespace_id = :ns AND stream.stream = input.stream
 
 -- name: feed_withdraw (PostgreSQL only)
 -- Deletes the feed events that this transaction wrote for jobs that will never become visible.
@@ -156,30 +156,30 @@ WHERE stream.ns = :ns AND stream.stream = input.stream
 DELETE FROM holdfast.event_waiting AS waiting
 WHERE waiting.key = ANY (:id)
   AND waiting.xmin = pg_current_xact_id()::xid
-  AND waiting.part = ANY (ARRAY(
-    SELECT part.part
+  AND waiting.partition_id = ANY (ARRAY(
+    SELECT part.partition_id
     FROM holdfast.stream AS stream
-    JOIN holdfast.part AS part ON part.stream_id = stream.stream_id
-    WHERE stream.ns = :ns AND stream.stream = '$jobs'
+    JOIN holdfast.stream_partition AS part ON part.stream_id = stream.stream_id
+    WHERE stream.namespace_id = :ns AND stream.stream = '$jobs'
   ))
 
 -- fragment: feed_events
 -- Writes a feed event for each finished job. No partition counter is locked: the next reader assigns the offsets.
 feed_events AS (
-  INSERT INTO holdfast.event_waiting (at, part, type, key, payload)
+  INSERT INTO holdfast.event_waiting (at, partition_id, type, key, payload)
   SELECT
-    finished.now, part.part, finished."to", finished.id,
+    finished.now, part.partition_id, finished."to", finished.id,
     json_strip_nulls(
       json_build_object(
-        'id', finished.id, 'lane', finished.lane, 'type', finished.type, 'state', finished."to", 'attempt',
+        'id', finished.id, 'lane', finished.queue, 'type', finished.type, 'state', finished."to", 'attempt',
         finished.attempts, 'code', finished.dlq_code, 'at', finished.now
       )
     )::text
   FROM feed
   CROSS JOIN finished
   CROSS JOIN LATERAL (
-    SELECT stored.part
-    FROM holdfast.part AS stored
+    SELECT stored.partition_id
+    FROM holdfast.stream_partition AS stored
     WHERE stored.stream_id = feed.stream_id AND stored.partition = finished.seq % feed.partitions
     LIMIT 1
   ) AS part
@@ -190,9 +190,9 @@ feed_events AS (
 feed AS MATERIALIZED (
   SELECT stream.stream_id, stream.partitions
   FROM holdfast.stream AS stream
-  WHERE stream.ns = :ns
+  WHERE stream.namespace_id = :ns
     AND stream.stream = '$jobs'
-    AND stream.is_fed
+    AND stream.is_feed_enabled
     AND NOT EXISTS (SELECT FROM fence)
 )
 
@@ -201,7 +201,7 @@ feed AS MATERIALIZED (
 CROSS JOIN LATERAL (
   SELECT stored.*
   FROM holdfast.stream AS stored
-  WHERE stored.ns = :ns AND stored.stream = input.stream
+  WHERE stored.namespace_id = :ns AND stored.stream = input.stream
   LIMIT 1
 ) AS stream
 
@@ -209,8 +209,8 @@ CROSS JOIN LATERAL (
 -- Forces one index lookup per partition. The planner can join a lateral subquery with LIMIT only by nested loop.
 CROSS JOIN LATERAL (
   SELECT part.*
-  FROM holdfast.part AS part
-  WHERE part.part = input.part AND part.ns = :ns
+  FROM holdfast.stream_partition AS part
+  WHERE part.partition_id = input.partition_id AND part.namespace_id = :ns
   LIMIT 1
 ) AS part
 
@@ -218,7 +218,7 @@ CROSS JOIN LATERAL (
 -- Forces one index lookup per partition of a stream (see part_by_id).
 CROSS JOIN LATERAL (
   SELECT part.*
-  FROM holdfast.part AS part
+  FROM holdfast.stream_partition AS part
   WHERE part.stream_id = stream.stream_id AND part.partition = input.partition
   LIMIT 1
 ) AS part

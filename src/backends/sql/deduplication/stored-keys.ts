@@ -1,5 +1,5 @@
 /**
- * Reads, writes and frees deduplication keys. A job with a key is marked `linked`, so it always finishes in a
+ * Reads, writes and frees deduplication keys. A job with a key is marked `has_dependencies`, so it always finishes in a
  * transaction that calls `freeKeys`. That releases the key's follow-up, a debounced job that waits for it (`key.ts`).
  *
  * Finishing a job never waits for a key, because the application's transaction may hold its lock. On PostgreSQL such a
@@ -53,10 +53,10 @@ export interface FreedKeys {
   readonly hasDeferred: boolean
 }
 
-export type KeyedJobRow = Pick<JobRow, 'id' | 'lane' | 'type' | 'deduplication'>
+export type KeyedJobRow = Pick<JobRow, 'id' | 'queue' | 'type' | 'deduplication'>
 
 /** A throttle key outlives its job. A corrupt column must not keep a job from finishing, so it counts as no key. */
-function keysHeldBy({ id, lane: queue, type, deduplication }: KeyedJobRow): readonly string[] {
+function keysHeldBy({ id, queue, type, deduplication }: KeyedJobRow): readonly string[] {
   try {
     const rule = readObject<StoredDeduplication>(deduplication, id, 'deduplication')
     return rule === null || rule.kind === 'throttle' ? [] : [keyName({ queue, type, key: rule.key }, rule.kind)]

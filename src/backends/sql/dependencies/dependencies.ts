@@ -15,9 +15,9 @@ interface ParentStatusRow {
   readonly id: JobId
   readonly state: string
   /** 1 if the job is already registered as a parent. */
-  readonly is_noted: number
+  readonly is_registered: number
   /** The replay that resolved this failed job. */
-  readonly made_good_by: JobId | null
+  readonly resolved_by: JobId | null
 }
 
 const checkParents = (ids: readonly JobId[]): Plan<readonly ParentStatusRow[]> =>
@@ -44,7 +44,7 @@ interface Registration {
 
 function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): Plan<Registration> {
   const statuses = yield* checkParents(ids)
-  const unregistered = statuses.filter(({ is_noted }) => is_noted === 0)
+  const unregistered = statuses.filter(({ is_registered }) => is_registered === 0)
   const liveIds = unregistered.filter(isLive).map(({ id }) => id)
   const unmarkedIds = unwrittenItems(liveIds, yield* write('parent_mark', liveIds.map(parentMarkRow)))
   const recheckedStatuses = yield* checkParents(unmarkedIds)
@@ -68,8 +68,8 @@ const parentMarkRow = (id: JobId): Row => ({ id, waits: 0 })
 /** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
 function dependencyRows({ parent, child }: Dependency, row: ParentStatusRow | undefined): readonly Row[] {
   if (row === undefined) return []
-  const outcomeVersion = row.made_good_by === null ? FINISHED : RESOLVED
-  return [{ parent, child, told: isLive(row) ? 0 : outcomeVersion }]
+  const outcomeVersion = row.resolved_by === null ? FINISHED : RESOLVED
+  return [{ parent, child, notified_version: isLive(row) ? 0 : outcomeVersion }]
 }
 
 const toParentStatus = (row: ParentStatusRow | undefined): ParentStatus | null =>
@@ -77,8 +77,8 @@ const toParentStatus = (row: ParentStatusRow | undefined): ParentStatus | null =
     ? null
     : {
         state: readState(row.state, row.id),
-        isResolvedByReplay: row.made_good_by !== null,
-        ...(row.made_good_by !== null && { resolvedBy: row.made_good_by }),
+        isResolvedByReplay: row.resolved_by !== null,
+        ...(row.resolved_by !== null && { resolvedBy: row.resolved_by }),
       }
 
 export const dueDependencyWork = ({
@@ -125,7 +125,7 @@ interface PollingChildRow {
   readonly id: JobId
   readonly waits: string
   /** The number of polls so far. */
-  readonly asked: number
+  readonly polls: number
   readonly is_waiting: number
 }
 
@@ -133,7 +133,7 @@ function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
   const rows = yield* read<PollingChildRow>('child_poll', [{ limit }])
   const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
-  const nextPolls = waiting.map(({ id, asked }) => ({ id, in_ms: pollBackoff(asked + 1) }))
+  const nextPolls = waiting.map(({ id, polls }) => ({ id, in_ms: pollBackoff(polls + 1) }))
   yield* change('child_defer', nextPolls)
   return waiting.map(({ id, waits }) => ({ child: id, parents: parseBlockingParents(waits, id) }))
 }
@@ -141,20 +141,20 @@ function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
 interface ExpiringParentRow {
   readonly id: JobId
   /** The number of retention checks so far. */
-  readonly looks: number
-  readonly ended_ago_ms: number
+  readonly checks: number
+  readonly finished_ago_ms: number
 }
 
 function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['expiring']> {
   const rows = yield* read<ExpiringParentRow>('parent_expiring', [{ limit }])
   const pages = rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX }))
   const dependencies = yield* read<Dependency>('dependency_list', pages)
-  const nextChecks = rows.map(({ id, looks }) => ({ id, in_ms: pollBackoff(looks) }))
+  const nextChecks = rows.map(({ id, checks }) => ({ id, in_ms: pollBackoff(checks) }))
   yield* change('parent_defer', nextChecks)
   const children = childrenByParent(dependencies)
-  return rows.map(({ id, ended_ago_ms }) => ({
+  return rows.map(({ id, finished_ago_ms }) => ({
     parent: id,
-    finishedAgoMs: ended_ago_ms,
+    finishedAgoMs: finished_ago_ms,
     children: children.get(id) ?? [],
   }))
 }

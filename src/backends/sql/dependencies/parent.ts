@@ -31,7 +31,8 @@ import { markNotified, removeCompletedParents } from './release.ts'
 
 /**
  * The versions of a parent's outcome: it has finished, or it failed and a replay has since resolved it. The column
- * `news` holds the parent's current version, and `told` holds the last version that a child was notified of.
+ * `outcome_version` holds the parent's current version, and `notified_version` holds the last version that a child was
+ * notified of.
  */
 export const FINISHED = 1
 export const RESOLVED = 2
@@ -39,7 +40,7 @@ export const RESOLVED = 2
 export interface ParentRow {
   readonly id: JobId
   readonly state: TerminalState
-  readonly news: number
+  readonly outcome_version: number
 }
 
 export interface FinishResult extends Written {
@@ -51,7 +52,7 @@ export function* registerChildren(jobs: readonly JobDefinition[]): Plan<void> {
   const parents = jobs.filter(({ children = [] }) => children.length > 0)
   yield* change('parent_add', byId(parents.map(({ id }) => id)))
   const dependencies = parents.flatMap(({ id, children = [] }) =>
-    children.map((child) => ({ parent: id, child, told: 0 })),
+    children.map((child) => ({ parent: id, child, notified_version: 0 })),
   )
   yield* change('dependency_add', dependencies)
 }
@@ -134,7 +135,9 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
   const { remainingByParent, released } = yield* notifyChildrenInline(
     parents.filter(({ to }) => to === 'completed').map(({ id }) => id),
   )
-  const unread = parents.flatMap(({ id, to }) => (remainingByParent.has(id) ? [] : [{ id, state: to, news: FINISHED }]))
+  const unread = parents.flatMap(({ id, to }) =>
+    remainingByParent.has(id) ? [] : [{ id, state: to, outcome_version: FINISHED }],
+  )
   const remaining = [...remainingByParent].flatMap(([parent, children]): FinishedParent[] =>
     children.length === 0 ? [] : [{ parent, state: 'completed', isResolvedByReplay: false, children }],
   )
@@ -160,7 +163,7 @@ interface InlineNotifications {
 function* notifyChildrenInline(parents: readonly JobId[]): Plan<InlineNotifications> {
   // A limit of at least 2 shows that a parent with a single child or trigger has no others.
   const limit = Math.max(2, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
-  const pages = parents.map((id) => ({ id, news: FINISHED, limit }))
+  const pages = parents.map((id) => ({ id, outcome_version: FINISHED, limit }))
   const pending = yield* read<Dependency>('dependency_pending', pages)
   const { notifiedIds, releasedIds } = yield* removeCompletedParents(pending.filter(({ child }) => !isTrigger(child)))
   const notified = pending.filter(({ child }) => notifiedIds.has(child))
@@ -201,7 +204,7 @@ function parentRow({ id, to, isRemoval, output, ...jobFinish }: JobFinish): Row 
     state: to,
     keep_ms: retentionMs,
     keep_output_ms: outputRetentionMs,
-    leave_ms: willExpire ? firstExpiryMs : null,
+    check_in_ms: willExpire ? firstExpiryMs : null,
   }
 }
 
@@ -215,7 +218,7 @@ function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
     const [sourceRow] = yield* read<SourceRow>('parent_states', [{ id: source }])
     if (sourceRow?.state !== 'dlq' && sourceRow?.state !== 'cancelled') break
     yield* change('parent_resolve', [{ id: source, by: replay.id }])
-    resolved.push({ id: source, state: sourceRow.state, news: RESOLVED })
+    resolved.push({ id: source, state: sourceRow.state, outcome_version: RESOLVED })
     current = sourceRow
   }
   return resolved
@@ -223,19 +226,19 @@ function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
 
 /** Returns the parents that have pending notifications, each with the children to notify. */
 export function* withChildren(parents: readonly ParentRow[]): Plan<readonly FinishedParent[]> {
-  const pages = parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX }))
+  const pages = parents.map(({ id, outcome_version }) => ({ id, outcome_version, limit: CHILDREN_MAX }))
   const dependencies = yield* read<Dependency>('dependency_pending', pages)
   const children = childrenByParent(dependencies)
-  return parents.flatMap(({ id, state, news }) => {
+  return parents.flatMap(({ id, state, outcome_version }) => {
     const pending = children.get(id)
     if (pending === undefined) return []
-    return [{ parent: id, state, isResolvedByReplay: news === RESOLVED, children: pending }]
+    return [{ parent: id, state, isResolvedByReplay: outcome_version === RESOLVED, children: pending }]
   })
 }
 
 /** Adds the parents among jobs that were just dead-lettered to a reply. */
 export function* withDeadParents<T extends WithFinishedParents>(reply: T, deadIds: readonly JobId[]): Plan<T> {
-  const parents = yield* withChildren(deadIds.map((id) => ({ id, state: 'dlq', news: FINISHED })))
+  const parents = yield* withChildren(deadIds.map((id) => ({ id, state: 'dlq', outcome_version: FINISHED })))
   return parents.length === 0 ? reply : { ...reply, finishedParents: [...(reply.finishedParents ?? []), ...parents] }
 }
 

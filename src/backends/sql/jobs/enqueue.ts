@@ -122,7 +122,7 @@ function* insertWith(
 
 /** Returns the parameters of `topic_enqueue`. */
 function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
-  return { ...enqueueRow(job, isAdmitted), key_hash: job.keyHash, place: job.position ?? null }
+  return { ...enqueueRow(job, isAdmitted), key_hash: job.keyHash, position: job.position ?? null }
 }
 
 /** Finds the jobs that an earlier send of this request created and that have finished since. */
@@ -157,7 +157,7 @@ function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
 }
 
 interface KeyRow {
-  readonly lane: string
+  readonly queue: string
   readonly key: string
   readonly id: string
   /** Null if the job was deleted manually. */
@@ -182,11 +182,9 @@ function* findExisting(jobs: readonly JobDefinition[]): Plan<Results> {
   const keyRows = yield* read<KeyRow>('idempotency_key_find', requestedKeys)
   const takenKeys = keyRows.filter((row): row is TakenKeyRow => row.state !== null)
   // Free the keys of deleted jobs, so that the retry can use them. On SQLite the key is deleted with the job's row.
-  const orphanedKeys = keyRows
-    .filter(({ state }) => state === null)
-    .map(({ lane, key, id }) => ({ queue: lane, key, id }))
+  const orphanedKeys = keyRows.filter(({ state }) => state === null).map(({ queue, key, id }) => ({ queue, key, id }))
   yield* change('idempotency_key_free', orphanedKeys)
-  const holders = new Map(takenKeys.map((row) => [scopedKey(row.lane, row.key), row]))
+  const holders = new Map(takenKeys.map((row) => [scopedKey(row.queue, row.key), row]))
   for (const job of keyedJobs) {
     const holder = holders.get(scopedKey(job.queue, job.idempotencyKey))
     // A misplaced job is reported as misplaced, even if its key is taken.

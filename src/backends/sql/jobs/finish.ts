@@ -77,6 +77,6 @@ export function finishRow({ attempt, ...jobFinish }: JobFinish, { hasDependents 
     keep_output_ms: jobFinish.outputRetentionMs,
     keeps_token: jobFinish.keepsToken ? 1 : 0,
     if_expired: jobFinish.ifExpired ? 1 : 0,
-    linked: hasDependents ? 1 : 0,
+    has_dependencies: hasDependents ? 1 : 0,
   }
 }

@@ -88,7 +88,7 @@ interface LastAttemptRow
   extends Omit<AttemptRow, 'outcome' | 'failure' | 'started_at' | 'finished_at' | 'worker_id'>,
     Pick<JobRow, 'id' | 'state' | 'worker_id' | 'started_at' | 'updated_at' | 'finished_at'> {
   /** How many attempts were trimmed from the history. Null if none. */
-  readonly left_out: number | null
+  readonly trimmed_attempts: number | null
 }
 
 export function* history({ ids }: Request<'job.history'>): Plan<Reply<'job.history'>> {
@@ -105,7 +105,7 @@ function buildHistory(
 ): readonly AttemptRecord[] {
   if (row === undefined) return []
   const stored = attemptRows.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
-  const pastAttempts = trimHistory(stored, row.left_out ?? 0)
+  const pastAttempts = trimHistory(stored, row.trimmed_attempts ?? 0)
   if (row.state !== 'running' && row.state !== 'completed') return pastAttempts
   const lastAttempt: AttemptRecord = {
     attempt: row.attempt,

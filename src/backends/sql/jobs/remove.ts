@@ -76,7 +76,7 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<Removal> {
 
 interface ScannedRow extends RemovableRow {
   readonly seq: number
-  readonly lane: string
+  readonly queue: string
   /** The time since the job finished or, for a live job, since it was enqueued. */
   readonly age_ms: number
   readonly enqueued_ms: number
@@ -101,7 +101,7 @@ export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge
     ? read<ScannedRow>('archive_scan', [{ queue, state, after, limit }])
     : read<ScannedRow>('job_scan', [{ after, limit }])
   const expiredRows = rows.filter(
-    (row) => row.lane === queue && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
+    (row) => row.queue === queue && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
   )
   const { ids, keptIds, finishedParents } = yield* removeUnchanged(expiredRows)
   const last = rows.at(-1)

@@ -7,7 +7,7 @@ import { HoldfastError } from '../../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, JobState, Payload, RetryPolicy } from '../../../core/job.ts'
 import { JOB_STATES } from '../../../core/job.ts'
 import type { ClaimedJob, StoredJob } from '../../protocol/index.ts'
-import { partitionOfLine } from '../topics/partition-queue.ts'
+import { partitionOfQueue } from '../topics/partition-queue.ts'
 import { isLabel } from './deferred-types.ts'
 
 /**
@@ -34,7 +34,7 @@ export type ClaimRow = readonly [
   token: string | null,
   runAt: number,
   /** 1 if the job has rows in other tables, such as attempts, logs or checkpoints. */
-  recorded: number,
+  has_history: number,
   concurrencyKey: string | null,
 ]
 
@@ -50,7 +50,7 @@ export const CLAIM_COLUMN = {
   keepResultMs: 15,
   token: 17,
   runAt: 18,
-  recorded: 19,
+  has_history: 19,
   concurrencyKey: 20,
   now: 21,
 } as const
@@ -59,7 +59,7 @@ export interface JobRow {
   readonly seq: number
   readonly id: string
   readonly type: string
-  readonly lane: string
+  readonly queue: string
   readonly payload: unknown
   readonly attempts: number
   readonly max_attempts: number
@@ -91,9 +91,9 @@ export interface JobRow {
   readonly progress: unknown
   readonly output: unknown
   /** The job's partition queue. Null unless the job belongs to a topic. */
-  readonly line: number | null
+  readonly partition_queue: number | null
   /** The job's position in its partition queue. Null means that the position is `seq`. */
-  readonly place: number | null
+  readonly position: number | null
   readonly key_hash: number | null
   readonly deduplication: string | null
 }
@@ -179,7 +179,7 @@ export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: C
   }
   const concurrencyKey = row[CLAIM_COLUMN.concurrencyKey]
   if (concurrencyKey !== null) job.concurrencyKey = concurrencyKey
-  return row[CLAIM_COLUMN.recorded] === 1 ? { ...job, resumed: true } : job
+  return row[CLAIM_COLUMN.has_history] === 1 ? { ...job, resumed: true } : job
 }
 
 /** Decodes a row whose lease is already written. Throws if the row is corrupt. */
@@ -193,7 +193,7 @@ export function readJob(row: JobRow): StoredJob {
   return {
     id,
     type: row.type,
-    queue: row.lane,
+    queue: row.queue,
     state: readState(row.state, id),
     priority: row.priority,
     createdAt: row.created_at,
@@ -213,8 +213,8 @@ export function readJob(row: JobRow): StoredJob {
     metadata: readObject<Record<string, unknown>>(row.metadata, id, 'metadata'),
     traceId: row.trace_id,
     replayOf: row.replay_of,
-    partition: row.line === null ? null : partitionOfLine(row.line),
-    ...(row.key_hash !== null && { keyHash: row.key_hash, position: row.place ?? row.seq }),
+    partition: row.partition_queue === null ? null : partitionOfQueue(row.partition_queue),
+    ...(row.key_hash !== null && { keyHash: row.key_hash, position: row.position ?? row.seq }),
     ...(row.deduplication !== null && readDeduplication(row)),
     workerId: row.worker_id,
     leaseEpoch: row.lease_epoch === 0 ? null : row.lease_epoch,

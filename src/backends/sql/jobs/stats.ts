@@ -14,13 +14,13 @@ const canStart = ({ state, run_at, now }: HeadRow): boolean =>
   state === 'queued' || ((state === 'scheduled' || state === 'retry_wait') && run_at <= now)
 
 export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'queue.stats'>> {
-  const policies = yield* read<{ lane: string; paused: number }>('queue_list', [{}])
-  const paused = new Set(policies.filter((policy) => policy.paused === 1).map(({ lane }) => lane))
-  const countsByQueue = new Map((queues ?? policies.map(({ lane }) => lane)).map((queue) => [queue, noJobs()]))
+  const policies = yield* read<{ queue: string; paused: number }>('queue_list', [{}])
+  const paused = new Set(policies.filter((policy) => policy.paused === 1).map(({ queue }) => queue))
+  const countsByQueue = new Map((queues ?? policies.map(({ queue }) => queue)).map((queue) => [queue, noJobs()]))
   const maxCount = atMost === undefined ? Number.MAX_SAFE_INTEGER : atMost + 1
   const oldestAgeByQueue = new Map<string, number>()
   const dueByQueue = new Map<string, DueCounts>()
-  for (const { lane: queue, state, jobs, oldest_ms, due } of yield* countRows(queues, maxCount)) {
+  for (const { queue, state, jobs, oldest_ms, due } of yield* countRows(queues, maxCount)) {
     const stateCounts = countsByQueue.get(queue) ?? noJobs()
     countsByQueue.set(queue, stateCounts)
     stateCounts[readState(state, queue)] += jobs
@@ -43,7 +43,7 @@ export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'
 }
 
 interface CountRow {
-  readonly lane: string
+  readonly queue: string
   readonly state: string
   readonly jobs: number
   readonly oldest_ms: number | null

@@ -1,7 +1,7 @@
 /**
  * Stores updates from running jobs and reads their logs. Progress is stored in the job's row. Log lines have their own
- * table, which keeps the hot row small. The job's `recorded` column is set once it has rows in other tables. Log lines
- * are numbered, so resending an update is idempotent.
+ * table, which keeps the hot row small. The job's `has_history` column is set once it has rows in other tables. Log
+ * lines are numbered, so resending an update is idempotent.
  */
 import type { Ack, AckResult, JobUpdate, LeaseRef, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import { addChunks } from '../live-output/chunks.ts'

@@ -28,10 +28,10 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
   return atomically(function* () {
     const results = new Map<JobDefinition, EnqueueResult>()
     const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
-    const enqueueRates = yield* read<EnqueueRateRow>('gate_lock', byQueue(queues))
+    const enqueueRates = yield* read<EnqueueRateRow>('enqueue_limiter_lock', byQueue(queues))
     for (const queue of queues) {
       const queueJobs = jobs.filter((job) => job.queue === queue)
-      const enqueueRate = enqueueRates.find((row) => row.lane === queue)
+      const enqueueRate = enqueueRates.find((row) => row.queue === queue)
       for (const [job, result] of yield* admitToQueue(enqueueRate, queueJobs, steps)) results.set(job, result)
     }
     return results
@@ -74,13 +74,13 @@ function* admitToQueue(
   if (rate === null) return results
   if (created.size > 0) {
     bucket = takeTokens(rate, bucket, enqueueRate.now, created.size)
-    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'gate_set', [
-      { ...enqueueRate, queue: enqueueRate.lane, rate_debt: bucket.debt, rate_at: bucket.at },
+    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [
+      { ...enqueueRate, rate_debt: bucket.debt, rate_at: bucket.at },
     ])
   }
   const refused = jobs.filter((job) => !results.has(job))
   if (refused.length === 0) return results
-  yield* change('throttle_add', [{ queue: enqueueRate.lane, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
+  yield* change('throttle_add', [{ queue: enqueueRate.queue, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
   const retryAfterMs = Math.max(1, nextTokenInMs(rate, bucket, enqueueRate.now))
   for (const job of refused) results.set(job, { outcome: 'refused', id: job.id, retryAfterMs })
   return results

@@ -1,6 +1,7 @@
 /**
  * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. An
- * `EnqueueRateRow` (table `gate` or `topic`) holds the enqueue rate limit and, for a topic, the partition count.
+ * `EnqueueRateRow` (table `enqueue_limiter` or `topic`) holds the enqueue rate limit and, for a topic, the partition
+ * count.
  */
 
 import type { QueueLimits, QueuePolicy, RateLimit } from '../../protocol/index.ts'
@@ -8,7 +9,7 @@ import { type Bucket, NO_LIMITS } from '../../shared/limits.ts'
 import type { Row } from '../plan.ts'
 
 export interface QueueRow {
-  readonly lane: string
+  readonly queue: string
   readonly paused: number
   readonly max_in_flight: number | null
   readonly rate_limit: number | null
@@ -46,7 +47,7 @@ export interface QueueRow {
 }
 
 export interface EnqueueRateRow {
-  readonly lane: string
+  readonly queue: string
   readonly rate_limit: number
   readonly rate_per_ms: number
   readonly rate_debt: number
@@ -55,7 +56,7 @@ export interface EnqueueRateRow {
   readonly partitions: number | null
   /** The previous partition count. Null once the old partitions have drained. */
   readonly partitions_before: number | null
-  readonly first_line: number | null
+  readonly first_partition_queue: number | null
   readonly now: number
 }
 
@@ -68,7 +69,7 @@ export const storedBucket = (row: Pick<EnqueueRateRow, 'rate_debt' | 'rate_at'>)
 export const storedEnqueueRate = ({ rate_limit: limit, rate_per_ms: perMs }: EnqueueRateRow): RateLimit | null =>
   limit === 0 ? null : { limit, perMs, burst: limit }
 
-/** Returns the parameters of `gate_set`, or of `topic_set_enqueue_rate` for a topic. */
+/** Returns the parameters of `enqueue_limiter_set`, or of `topic_set_enqueue_rate` for a topic. */
 export function enqueueRateRow(queue: string, rate: RateLimit | null, bucket: Bucket): Row {
   const { limit, perMs } = rate ?? { limit: 0, perMs: 1 }
   return { queue, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }

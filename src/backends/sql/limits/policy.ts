@@ -47,18 +47,18 @@ export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence:
     isIndexing ||= hasMore
   }
   const rows = yield* read<QueueRow>('queue_list', [{}])
-  const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
+  const enqueueRates = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
   const queueUsage: QueueUsage[] = []
   for (const queue of usage)
     queueUsage.push(yield* readUsage(queue, findQueue(rows, queue), findQueue(enqueueRates, queue)))
   return { policies: policiesOf(rows, enqueueRates), usage: queueUsage, ...(isIndexing && { isIndexing }) }
 }
 
-const findQueue = <Row extends { readonly lane: string }>(rows: readonly Row[], queue: string): Row | undefined =>
-  rows.find(({ lane }) => lane === queue)
+const findQueue = <Row extends { readonly queue: string }>(rows: readonly Row[], queue: string): Row | undefined =>
+  rows.find((row) => row.queue === queue)
 
 function policiesOf(rows: readonly QueueRow[], enqueueRates: readonly EnqueueRateRow[]): readonly QueuePolicy[] {
-  const queues = [...new Set([...rows, ...enqueueRates].map(({ lane }) => lane))]
+  const queues = [...new Set([...rows, ...enqueueRates].map(({ queue }) => queue))]
   return queues.flatMap((queue) => {
     const row = findQueue(rows, queue)
     const limits = storedLimits(row, findQueue(enqueueRates, queue))
@@ -86,21 +86,21 @@ function* pauseStateAfter(
 /** Clears the timed pauses that have run out. Until then, reads of the policy already report them as ended. */
 export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
   const expired = rows.filter(({ paused, pause_until }) => paused === 0 && pause_until !== null)
-  yield* change('queue_resume', byQueue(expired.map(({ lane }) => lane)))
+  yield* change('queue_resume', byQueue(expired.map(({ queue }) => queue)))
 }
 
 /** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
 export function* dropUnusedRows(queue: string): Plan<void> {
   yield* change('queue_drop', [{ queue }])
-  const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
-  if (!enqueueRates.some((enqueueRate) => enqueueRate.lane === queue && storedEnqueueRate(enqueueRate) !== null))
+  const enqueueRates = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
+  if (!enqueueRates.some((enqueueRate) => enqueueRate.queue === queue && storedEnqueueRate(enqueueRate) !== null))
     yield* change('throttle_drop', [{ queue }])
 }
 
 function* changeQueue(requested: PolicyChange): Plan<void> {
   const { queue } = requested
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
-  const [rateRow] = yield* read<EnqueueRateRow>('gate_lock', [{ queue }])
+  const [rateRow] = yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }])
   const before = storedLimits(row, rateRow)
   const after = applyLimitChange(before, requested)
   const pauseState = yield* pauseStateAfter(row, requested)
@@ -121,9 +121,9 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   if (after.enqueueRate !== null || isTopic || isFair) {
     const rate = after.enqueueRate
     const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, storedBucket(rateRow))
-    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'gate_set', [enqueueRateRow(queue, rate, bucket)])
-    if (mustRescan) yield* change('gate_fair', [{ queue, fair: Number(isFair) }])
-  } else if (rateRow !== undefined) yield* change('gate_drop', [{ queue }])
+    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [enqueueRateRow(queue, rate, bucket)])
+    if (mustRescan) yield* change('enqueue_limiter_fair', [{ queue, fair: Number(isFair) }])
+  } else if (rateRow !== undefined) yield* change('enqueue_limiter_drop', [{ queue }])
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }
 

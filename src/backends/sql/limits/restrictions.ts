@@ -6,7 +6,7 @@ import { KeyTable } from './keys/key-table.ts'
 import { type QueueRow, storedLimits } from './policy-row.ts'
 
 export function* restrictions({ queue, keys }: Request<'queue.restrictions'>): Plan<Reply<'queue.restrictions'>> {
-  const row = (yield* read<QueueRow>('queue_list', [{}])).find(({ lane }) => lane === queue)
+  const row = (yield* read<QueueRow>('queue_list', [{}])).find((row) => row.queue === queue)
   const limits = storedLimits(row, undefined)
   const ofQueue = { isPaused: row?.paused === 1, hasRateLimit: limits.rate !== null }
   if (keys.length === 0) return { queue: ofQueue, keys: [] }

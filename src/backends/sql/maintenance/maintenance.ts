@@ -16,7 +16,7 @@ import type { QueueRow } from '../limits/policy-row.ts'
 import { pruneChunks } from '../live-output/chunks.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
-import type { TopicLines } from '../topics/partition-queue.ts'
+import type { TopicLayout } from '../topics/partition-queue.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
 import type { Trim } from './retention-by-count.ts'
 
@@ -29,11 +29,11 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const remaining = limit - pruned - outputsDropped
   if (retentionCounts !== undefined && remaining > 0) pruned += yield* trim.run(retentionCounts, remaining)
   let promoted = 0
-  for (const { lane: queue } of yield* read<{ lane: string }>('due_queues', [{}])) {
+  for (const { queue } of yield* read<{ queue: string }>('due_queues', [{}])) {
     if (promoted < limit) promoted += yield* promoteDue([queue], limit - promoted)
   }
   const deadlinedIds: JobId[] = []
-  for (const { lane: queue } of yield* read<{ lane: string }>('deadline_queues', [{}])) {
+  for (const { queue } of yield* read<{ queue: string }>('deadline_queues', [{}])) {
     if (deadlinedIds.length < limit)
       deadlinedIds.push(
         ...(yield* deadLetterExpired({ queues: [queue], limit: limit - deadlinedIds.length, keepDead: request })),
@@ -75,7 +75,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
 /** Lists the types that have deferred jobs. Only queues that are marked `limited` can have any. */
 function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
   const deferred: QueueType[] = []
-  for (const { lane: queue, limited } of queues) {
+  for (const { queue, limited } of queues) {
     const limit = DEFERRED_TYPES_MAX - deferred.length
     if (limited === 0 || limit === 0) continue
     for (const type of yield* listDeferredTypes(queue, limit)) deferred.push({ queue, type })
@@ -89,7 +89,7 @@ function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]>
  */
 const HEAD_WAITS_MS = 10_000
 
-function* typesOfWaitingHeads(topics: readonly TopicLines[]): Plan<readonly QueueType[]> {
+function* typesOfWaitingHeads(topics: readonly TopicLayout[]): Plan<readonly QueueType[]> {
   const types: QueueType[] = []
   for (const { queue } of topics) {
     const waitingHeads = (yield* readyHeads(queue)).filter(({ now, updated_at }) => now - updated_at >= HEAD_WAITS_MS)
@@ -99,11 +99,11 @@ function* typesOfWaitingHeads(topics: readonly TopicLines[]): Plan<readonly Queu
 }
 
 interface UnknownTypeRow {
-  readonly lane: string
+  readonly queue: string
   readonly type: string
   /** The times of the first and the latest report that no worker handles the type. */
   readonly since: number
-  readonly said_at: number
+  readonly reported_at: number
 }
 
 /**
@@ -120,9 +120,10 @@ function* deadLetterUnknown(
   if (report.unknown.length === 0) return []
   const storedReports = yield* read<UnknownTypeRow>('unknown_type_list', [{}])
   const rows = report.unknown.map(({ queue, type }) => {
-    const lastReport = storedReports.find((row) => row.lane === queue && row.type === type)
-    const since = lastReport === undefined || now - lastReport.said_at > report.maxReportGapMs ? now : lastReport.since
-    return { queue, type, since, said_at: now }
+    const lastReport = storedReports.find((row) => row.queue === queue && row.type === type)
+    const since =
+      lastReport === undefined || now - lastReport.reported_at > report.maxReportGapMs ? now : lastReport.since
+    return { queue, type, since, reported_at: now }
   })
   yield* change('unknown_type_set', rows)
   const deadLetteredIds: JobId[] = []

@@ -26,7 +26,7 @@ export class Trim {
   /** Deletes the oldest surplus jobs of each queue and state, up to `limit` in total. */
   *run(counts: RetentionCounts, limit: number): Plan<number> {
     let trimmed = 0
-    for (const { lane: queue } of yield* read<{ lane: string }>('archive_queues', [{}])) {
+    for (const { queue } of yield* read<{ queue: string }>('archive_queues', [{}])) {
       const maxCounts = countsIn(counts, queue)
       for (const state of TERMINAL_STATES) {
         const count = maxCounts?.[state] ?? null

@@ -27,15 +27,15 @@ interface WorkerRow {
   /** Null if there are no workers. The row then only carries the store's time. */
   readonly id: string | null
   readonly info: string | null
-  readonly beat_at: number
+  readonly heartbeat_at: number
   readonly now: number
 }
 
 export function* workers({ forgetAfterMs, limit }: Request<'worker.list'>): Plan<Reply<'worker.list'>> {
   const rows = yield* read<WorkerRow>('worker_list', [{ forget_ms: forgetAfterMs, limit }])
   return {
-    workers: rows.flatMap(({ id, info, beat_at, now }) =>
-      id === null || info === null ? [] : readWorker(id, info, now - beat_at),
+    workers: rows.flatMap(({ id, info, heartbeat_at, now }) =>
+      id === null || info === null ? [] : readWorker(id, info, now - heartbeat_at),
     ),
     nowMs: rows[0]?.now ?? 0,
   }
@@ -74,7 +74,7 @@ function sumPoints(points: readonly SeriesPoint[]): readonly SeriesPoint[] {
 interface SeriesRow {
   /** Null if there are no buckets. The row then only carries the store's time. */
   readonly at: number | null
-  readonly lane: string
+  readonly queue: string
   readonly type: string
   readonly numbers: string
   readonly now: number
@@ -83,7 +83,7 @@ interface SeriesRow {
 export function* listSeries({ everyMs, since }: Request<'store.series'>): Plan<Reply<'store.series'>> {
   const rows = yield* read<SeriesRow>('series_list', [{ every_ms: everyMs, since }])
   const buckets: (SeriesBucket & { readonly points: SeriesPoint[] })[] = []
-  for (const { at, lane: queue, type, numbers } of rows) {
+  for (const { at, queue, type, numbers } of rows) {
     if (at === null) continue
     const lastBucket = buckets.at(-1)
     const bucket = lastBucket?.at === at ? lastBucket : { at, points: [] }

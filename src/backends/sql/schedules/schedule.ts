@@ -70,7 +70,7 @@ function* writeAll(changes: readonly ScheduleChange[]): Plan<readonly ScheduleCh
 const scheduleRow = (id: string, { revision, checkAt, body }: ScheduleRecord): Row => ({
   id,
   revision,
-  look_at: checkAt,
+  check_at: checkAt,
   body,
 })
 
@@ -83,7 +83,7 @@ function* enqueueAll(jobs: readonly JobDefinition[]): Plan<boolean> {
 interface PageRow extends NextCheckRow {
   readonly id: string | null
   readonly revision: string
-  readonly look_at: number | null
+  readonly check_at: number | null
   readonly body: unknown
 }
 
@@ -100,7 +100,7 @@ export const msUntilNextCheck = (row: NextCheckRow | undefined): number | null =
 export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'schedule.list'>> {
   const rows = yield* readPage(query)
   const nowMs = rows[0]?.now ?? 0
-  const stored = rows.flatMap(({ id, revision, look_at: checkAt, body }) =>
+  const stored = rows.flatMap(({ id, revision, check_at: checkAt, body }) =>
     id === null ? [] : [{ id, revision, checkAt, body: readPayload(body, id, 'body') }],
   )
   const schedules = query.ids === undefined ? stored : filterSchedules(stored, query, nowMs)

@@ -11,16 +11,16 @@ interface GroupRow {
   readonly name: string
   readonly partition: number
   /** The last acknowledged offset. */
-  readonly place: number
+  readonly acked_offset: number
   readonly epoch: number
-  /** The consumer that leases the partition, until `held_until`. */
+  /** The consumer that leases the partition, until `lease_expires_at`. */
   readonly holder: string | null
-  readonly held_until: number
+  readonly lease_expires_at: number
   readonly crash_record: string | null
 }
 
-function toStoredPosition({ place, epoch, holder, held_until, crash_record }: GroupRow): StoredPosition {
-  return { offset: place, epoch, holder, until: held_until, crashRecord: crash_record }
+function toStoredPosition({ acked_offset, epoch, holder, lease_expires_at, crash_record }: GroupRow): StoredPosition {
+  return { offset: acked_offset, epoch, holder, until: lease_expires_at, crashRecord: crash_record }
 }
 
 interface StoredGroup {
@@ -83,7 +83,7 @@ interface FastPathRow {
   readonly partition: number
   readonly epoch: number | null
   /** The offset to acknowledge, or null. */
-  readonly place: number | null
+  readonly acked_offset: number | null
   /** The consumer whose lease to renew, or null. */
   readonly holder: string | null
   readonly lease_ms: number | null
@@ -98,11 +98,11 @@ function fastPathRows(changes: readonly GroupChange[]): readonly FastPathRow[] |
   for (const change of changes) {
     if (change.kind !== 'ack' && (change.kind !== 'hold' || change.epoch === null)) return undefined
     const { partition, epoch } = change
-    const row = rows.get(partition) ?? { partition, epoch, place: null, holder: null, lease_ms: null }
+    const row = rows.get(partition) ?? { partition, epoch, acked_offset: null, holder: null, lease_ms: null }
     if (row.epoch !== epoch) return undefined
     if (change.kind === 'ack') {
       if (change.offset < 0) return undefined
-      rows.set(partition, { ...row, place: Math.max(row.place ?? 0, change.offset) })
+      rows.set(partition, { ...row, acked_offset: Math.max(row.acked_offset ?? 0, change.offset) })
     } else {
       if (row.holder !== null && row.holder !== change.holder) return undefined
       rows.set(partition, { ...row, holder: change.holder, lease_ms: change.leaseMs })
@@ -134,7 +134,7 @@ function* changeLocked({ stream, group: name, changes }: GroupRequest): Plan<Gro
 }
 
 function positionRow({ offset, epoch, holder, until, crashRecord }: StoredPosition, key: Row): Row {
-  return { ...key, place: offset, epoch, holder, held_until: until, crash_record: crashRecord }
+  return { ...key, acked_offset: offset, epoch, holder, lease_expires_at: until, crash_record: crashRecord }
 }
 
 export function* prune(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
@@ -159,14 +159,14 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
   const groups = yield* readGroups([locked.stream_id])
   const parts = yield* listParts([locked.stream_id])
   const retainedFrom = yield* firstRecentOffsets(parts, request)
-  const expired = parts.flatMap(({ part, partition, first, last }) => {
+  const expired = parts.flatMap(({ partition_id, partition, first, last }) => {
     const offsets = groups.map(({ name, positions }) => ({ group: name, offset: positions[partition]?.offset ?? 0 }))
-    const bounds = { partition, first, end: last, firstYoung: retainedFrom.get(part) ?? first }
+    const bounds = { partition, first, end: last, firstYoung: retainedFrom.get(partition_id) ?? first }
     const count = pruning.take({ ...bounds, groups: offsets })
-    return count === 0 ? [] : [{ part, first, until: first + count }]
+    return count === 0 ? [] : [{ partition_id, first, until: first + count }]
   })
   yield* change('event_drop', expired)
-  const newFirstOffsets = expired.map(({ part, until }) => ({ part, first: until }))
+  const newFirstOffsets = expired.map(({ partition_id, until }) => ({ partition_id, first: until }))
   yield* change('partition_set_first_offset', newFirstOffsets)
   return pruning.reply
 }
@@ -180,8 +180,18 @@ function* firstRecentOffsets(
   { olderThanMs, limit }: Request<'stream.prune'>,
 ): Plan<ReadonlyMap<number, number>> {
   if (olderThanMs === null) return new Map()
-  const parameters = parts.map(({ part, first }) => ({ part, first, limit: limit + 1, older_ms: olderThanMs }))
-  const recentEvents = yield* read<{ part: number; place: number }>('event_first_unexpired', parameters)
-  const scanEnds = parts.map(({ part, first, last }) => [part, Math.min(last + 1, first + limit + 1)] as const)
-  return new Map([...scanEnds, ...recentEvents.map(({ part, place }) => [part, place] as const)])
+  const parameters = parts.map(({ partition_id, first }) => ({
+    partition_id,
+    first,
+    limit: limit + 1,
+    older_ms: olderThanMs,
+  }))
+  const recentEvents = yield* read<{ partition_id: number; event_offset: number }>('event_first_unexpired', parameters)
+  const scanEnds = parts.map(
+    ({ partition_id, first, last }) => [partition_id, Math.min(last + 1, first + limit + 1)] as const,
+  )
+  return new Map([
+    ...scanEnds,
+    ...recentEvents.map(({ partition_id, event_offset }) => [partition_id, event_offset] as const),
+  ])
 }

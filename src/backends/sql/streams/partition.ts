@@ -13,7 +13,7 @@ export interface StreamRow {
 export interface PartRow {
   readonly stream_id: number
   /** The partition's id, unique across all streams. */
-  readonly part: number
+  readonly partition_id: number
   readonly partition: number
   readonly first: number
   readonly last: number
@@ -34,7 +34,7 @@ export const listParts = (streamIds: readonly number[]): Plan<readonly PartRow[]
  */
 export function* listPartsWithOffsets(streamIds: readonly number[]): Plan<readonly PartRow[]> {
   const parts = yield* listParts(streamIds)
-  const waiting = parts.flatMap(({ part, waiting }) => (waiting === 0 ? [] : [part]))
+  const waiting = parts.flatMap(({ partition_id, waiting }) => (waiting === 0 ? [] : [partition_id]))
   if (waiting.length === 0) return parts
   yield* assignOffsets(waiting)
   return yield* listParts(streamIds)
@@ -46,8 +46,8 @@ export function* listPartsWithOffsets(streamIds: readonly number[]): Plan<readon
 export function* assignOffsets(parts: readonly number[]): Plan<void> {
   let remainingParts = parts
   while (remainingParts.length > 0) {
-    const partRows = remainingParts.map((part) => ({ part }))
-    const rows = yield* read<{ part: number }>('event_place', partRows)
-    remainingParts = rows.map(({ part }) => part)
+    const partRows = remainingParts.map((partition_id) => ({ partition_id }))
+    const rows = yield* read<{ partition_id: number }>('event_assign_offsets', partRows)
+    remainingParts = rows.map(({ partition_id }) => partition_id)
   }
 }

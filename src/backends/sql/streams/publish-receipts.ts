@@ -12,7 +12,7 @@ export function parseFirstOffsets(text: string, stream: string): FirstOffsets {
   try {
     return new Map(JSON.parse(text) as readonly (readonly [number, number])[])
   } catch (cause) {
-    throw corrupt('publish receipt', { stream, column: 'firsts' }, cause)
+    throw corrupt('publish receipt', { stream, column: 'first_offsets' }, cause)
   }
 }
 

@@ -11,7 +11,7 @@ function* deleteLocked({ stream, limit }: Request<'stream.delete'>): Plan<Reply<
   if (locked === undefined) return { more: false }
   const { stream_id } = locked
   // The offsets do not change. The write locks the partitions, which waits for running publishes and blocks new ones.
-  const firstOffsets = (yield* listParts([stream_id])).map(({ part, first }) => ({ part, first }))
+  const firstOffsets = (yield* listParts([stream_id])).map(({ partition_id, first }) => ({ partition_id, first }))
   yield* change('partition_set_first_offset', firstOffsets)
   if ((yield* change('publish_receipt_drop', [{ stream_id, limit }])) === limit) return { more: true }
   yield* change('stream_drop', [{ stream_id }])

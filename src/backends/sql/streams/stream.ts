@@ -50,16 +50,16 @@ function* createOrUpdate({ stream, partitions, keep }: StreamChange): Plan<void>
  * without the fence.
  */
 function* configureFeed({ stream, isFeedEnabled = false, reportsAllChanges }: StreamChange, fence: Fence): Plan<void> {
-  const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
-  const reportedAllChanges = stored?.has_moves === 1
+  const [stored] = yield* read<{ has_all_changes: number }>('feed_find', [{}])
+  const reportedAllChanges = stored?.has_all_changes === 1
   const wantsAllChanges = isFeedEnabled && (reportsAllChanges ?? reportedAllChanges)
-  if (reportedAllChanges && !wantsAllChanges) yield* change('feed_set_all_changes', [{ stream, has_moves: 0 }])
+  if (reportedAllChanges && !wantsAllChanges) yield* change('feed_set_all_changes', [{ stream, has_all_changes: 0 }])
   if ((stored !== undefined) !== isFeedEnabled)
     yield* atomically(function* () {
       if (fence !== null) yield* fence()
-      return yield* change('feed_set_enabled', [{ stream, is_fed: isFeedEnabled ? 1 : 0 }])
+      return yield* change('feed_set_enabled', [{ stream, is_feed_enabled: isFeedEnabled ? 1 : 0 }])
     })
-  if (wantsAllChanges && !reportedAllChanges) yield* change('feed_set_all_changes', [{ stream, has_moves: 1 }])
+  if (wantsAllChanges && !reportedAllChanges) yield* change('feed_set_all_changes', [{ stream, has_all_changes: 1 }])
 }
 
 /** The columns of `event_list`. The first row of each read has no event and carries the partition's bounds. */

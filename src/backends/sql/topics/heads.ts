@@ -1,7 +1,6 @@
 /**
  * Claims jobs from a topic, in a transaction that locks the topic's row and its queue policy. Only the head (the
- * first job) of each partition can start, so a limit that blocks the head blocks the whole partition. The tables call a
- * partition's queue a line (see `partition-queue.ts`).
+ * first job) of each partition can start, so a limit that blocks the head blocks the whole partition.
  */
 
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
@@ -21,19 +20,19 @@ import { runningCounts } from '../limits/policy.ts'
 import { type EnqueueRateRow, type QueueRow, storedBucket, storedLimits } from '../limits/policy-row.ts'
 import { change, type Plan, read } from '../plan.ts'
 import {
-  allLines,
-  currentLines,
+  allPartitionQueues,
+  currentPartitionQueues,
   isOld,
   openHeads,
-  partitionOfLine,
-  type TopicLines,
-  toTopicLines,
+  partitionOfQueue,
+  type TopicLayout,
+  toTopicLayout,
 } from './partition-queue.ts'
 
 export interface HeadRow
   extends Candidate,
     Pick<JobRow, 'id' | 'state' | 'created_at' | 'updated_at' | 'worker_id' | 'lease_epoch'> {
-  readonly line: number
+  readonly partition_queue: number
   readonly token: string | null
   readonly now: number
 }
@@ -48,10 +47,10 @@ export interface HeadClaimResult {
 export const requestedPartitions = ({ partitions }: Claim, queue: string): readonly number[] | null =>
   partitions !== undefined && Object.hasOwn(partitions, queue) ? (partitions[queue] ?? null) : null
 
-export const readHeads = (queue: string, lines: readonly number[]): Plan<readonly HeadRow[]> =>
+export const readHeads = (queue: string, partitionQueues: readonly number[]): Plan<readonly HeadRow[]> =>
   read<HeadRow>(
     'partition_head_list',
-    lines.map((line) => ({ queue, line })),
+    partitionQueues.map((partition_queue) => ({ queue, partition_queue })),
   )
 
 const NOTHING_CLAIMED: HeadClaimResult = { jobs: [], more: false, throttle: null }
@@ -64,7 +63,7 @@ export function* claimHeads(
 ): Plan<HeadClaimResult> {
   const { claim, queue, requested, load } = queueClaim
   const [policy] = yield* read<QueueRow>('limit_lock', [{ queue }])
-  const topic = toTopicLines((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
+  const topic = toTopicLayout((yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }]))[0])
   if (topic === null || policy?.paused === 1) return NOTHING_CLAIMED
   const types = typesIn(claim, queue)
   const ready = (yield* eligibleHeads(topic, requestedPartitions(claim, queue) ?? []))
@@ -109,11 +108,13 @@ export function* claimHeads(
 }
 
 /** Returns the heads of these partitions that may start. Completes a repartition if the old partitions have drained. */
-function* eligibleHeads(topic: TopicLines, requested: readonly number[]): Plan<readonly HeadRow[]> {
-  const { queue, partitions, before, firstLine } = topic
-  if (before === null) return yield* readHeads(queue, currentLines(topic, requested))
-  const heads = yield* readHeads(queue, allLines(topic))
-  if (!heads.some(({ line }) => isOld(topic, line)))
-    yield* change('topic_set', [{ queue, partitions, partitions_before: null, first_line: firstLine }])
-  return openHeads(topic, heads).filter(({ line }) => requested.includes(partitionOfLine(line)))
+function* eligibleHeads(topic: TopicLayout, requested: readonly number[]): Plan<readonly HeadRow[]> {
+  const { queue, partitions, before, firstPartitionQueue } = topic
+  if (before === null) return yield* readHeads(queue, currentPartitionQueues(topic, requested))
+  const heads = yield* readHeads(queue, allPartitionQueues(topic))
+  if (!heads.some(({ partition_queue }) => isOld(topic, partition_queue)))
+    yield* change('topic_set', [
+      { queue, partitions, partitions_before: null, first_partition_queue: firstPartitionQueue },
+    ])
+  return openHeads(topic, heads).filter(({ partition_queue }) => requested.includes(partitionOfQueue(partition_queue)))
 }

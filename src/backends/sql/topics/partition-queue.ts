@@ -1,57 +1,61 @@
 /**
- * Pure functions for numbering partition queues, which the tables call lines (column `line`). Each partition has one
- * line. A repartition starts a new range of lines, so existing jobs do not have to move.
+ * Pure functions for numbering partition queues. Each partition has one such queue.
+ * A repartition starts a new range of partition queues, so existing jobs do not have to move.
  */
 import { PARTITIONS_MAX, partitionsBefore } from '../../../partitions/partition.ts'
 import type { EnqueueRateRow } from '../limits/policy-row.ts'
 
-export interface TopicLines {
+export interface TopicLayout {
   readonly queue: string
   readonly partitions: number
   /** The previous partition count, while the old partitions may still have jobs. */
   readonly before: number | null
-  readonly firstLine: number
+  readonly firstPartitionQueue: number
   /** The store's time. */
   readonly now: number
 }
 
 /** Returns null if the queue is not a topic. */
-export function toTopicLines(enqueueRate: EnqueueRateRow | undefined): TopicLines | null {
+export function toTopicLayout(enqueueRate: EnqueueRateRow | undefined): TopicLayout | null {
   if (enqueueRate === undefined || enqueueRate.partitions === null) return null
-  const { lane: queue, partitions, partitions_before: before, first_line, now } = enqueueRate
-  return { queue, partitions, before, firstLine: first_line ?? 0, now }
+  const { queue, partitions, partitions_before: before, first_partition_queue, now } = enqueueRate
+  return { queue, partitions, before, firstPartitionQueue: first_partition_queue ?? 0, now }
 }
 
-export const partitionOfLine = (line: number): number => line % PARTITIONS_MAX
+export const partitionOfQueue = (partitionQueue: number): number => partitionQueue % PARTITIONS_MAX
 
-/** Returns the first line that the next repartition will use. */
-export const nextFirstLine = ({ firstLine }: TopicLines): number => firstLine + PARTITIONS_MAX
+/** Returns the first partition queue that the next repartition will use. */
+export const nextFirstPartitionQueue = ({ firstPartitionQueue }: TopicLayout): number =>
+  firstPartitionQueue + PARTITIONS_MAX
 
-export const isOld = ({ firstLine }: TopicLines, line: number): boolean => line < firstLine
+export const isOld = ({ firstPartitionQueue }: TopicLayout, partitionQueue: number): boolean =>
+  partitionQueue < firstPartitionQueue
 
 /**
- * Returns true for a line that has already been retired. A job lands there only if the transaction that enqueued it
- * stayed open while the old partitions drained.
+ * Returns true for a partition queue that has already been retired. A job lands there only if the transaction that
+ * enqueued it stayed open while the old partitions drained.
  */
-export const isLate = ({ firstLine, before }: TopicLines, line: number): boolean =>
-  line < (before === null ? firstLine : firstLine - PARTITIONS_MAX)
+export const isLate = ({ firstPartitionQueue, before }: TopicLayout, partitionQueue: number): boolean =>
+  partitionQueue < (before === null ? firstPartitionQueue : firstPartitionQueue - PARTITIONS_MAX)
 
-export const currentLines = (
-  { partitions, firstLine }: TopicLines,
+export const currentPartitionQueues = (
+  { partitions, firstPartitionQueue }: TopicLayout,
   partitionNumbers: readonly number[],
 ): readonly number[] =>
-  partitionNumbers.filter((partition) => partition < partitions).map((partition) => firstLine + partition)
+  partitionNumbers.filter((partition) => partition < partitions).map((partition) => firstPartitionQueue + partition)
 
-/** Returns the lines of the previous partition count, followed by the current ones. */
-export function allLines(topic: TopicLines): readonly number[] {
-  const oldPartitions = countTo(topic.before ?? 0).map((partition) => topic.firstLine - PARTITIONS_MAX + partition)
-  return [...oldPartitions, ...currentLines(topic, countTo(topic.partitions))]
+/** Returns the partition queues of the previous partition count, followed by the current ones. */
+export function allPartitionQueues(topic: TopicLayout): readonly number[] {
+  const oldPartitions = countTo(topic.before ?? 0).map(
+    (partition) => topic.firstPartitionQueue - PARTITIONS_MAX + partition,
+  )
+  return [...oldPartitions, ...currentPartitionQueues(topic, countTo(topic.partitions))]
 }
 
 const countTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index)
 
 interface Head {
-  readonly line: number
+  readonly partition_queue: number
   readonly lease_epoch: number
 }
 
@@ -60,19 +64,23 @@ interface Head {
  * contain its keys is empty. A job that a transaction commits late into an old partition waits for the jobs that have
  * already started in the new ones.
  */
-export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]): readonly H[] {
+export function openHeads<H extends Head>(topic: TopicLayout, heads: readonly H[]): readonly H[] {
   const { partitions: count, before } = topic
   if (before === null) return heads
-  const oldPartitions = new Set(heads.filter(({ line }) => isOld(topic, line)).map(({ line }) => partitionOfLine(line)))
+  const oldPartitions = new Set(
+    heads
+      .filter(({ partition_queue }) => isOld(topic, partition_queue))
+      .map(({ partition_queue }) => partitionOfQueue(partition_queue)),
+  )
   const blockedOldPartitions = new Set(
     heads
-      .filter((head) => !isOld(topic, head.line) && head.lease_epoch > 0)
-      .flatMap(({ line }) => partitionsBefore(partitionOfLine(line), { before, count })),
+      .filter((head) => !isOld(topic, head.partition_queue) && head.lease_epoch > 0)
+      .flatMap(({ partition_queue }) => partitionsBefore(partitionOfQueue(partition_queue), { before, count })),
   )
-  return heads.filter(({ line, lease_epoch }) => {
+  return heads.filter(({ partition_queue, lease_epoch }) => {
     if (lease_epoch > 0) return true
-    const partition = partitionOfLine(line)
-    if (isOld(topic, line)) {
+    const partition = partitionOfQueue(partition_queue)
+    if (isOld(topic, partition_queue)) {
       // @guard sql-new-partition-waits-for-old-jobs
       return !blockedOldPartitions.has(partition)
     }

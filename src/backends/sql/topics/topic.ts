@@ -1,7 +1,6 @@
 /**
  * Registers, repartitions and describes topics, and provides the topic queries that maintenance and statistics use.
- * Each partition has a queue of jobs, which the tables call a line. Its first job is the head (see
- * `partition-queue.ts`).
+ * Each partition has a queue of jobs. Its first job is the head (see `partition-queue.ts`).
  */
 import { isTerminal } from '../../../core/job.ts'
 import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
@@ -9,7 +8,14 @@ import { readState } from '../jobs/row.ts'
 import type { EnqueueRateRow } from '../limits/policy-row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
 import { type HeadRow, readHeads } from './heads.ts'
-import { isLate, isOld, nextFirstLine, partitionOfLine, type TopicLines, toTopicLines } from './partition-queue.ts'
+import {
+  isLate,
+  isOld,
+  nextFirstPartitionQueue,
+  partitionOfQueue,
+  type TopicLayout,
+  toTopicLayout,
+} from './partition-queue.ts'
 
 export function* describeTopics({ changes, backlogs }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
   for (const topicChange of changes)
@@ -20,12 +26,14 @@ export function* describeTopics({ changes, backlogs }: Request<'topic.describe'>
   return { topics }
 }
 
-export function* listTopics(): Plan<readonly TopicLines[]> {
-  return (yield* read<EnqueueRateRow>('gate_list', [{}])).flatMap((enqueueRate) => toTopicLines(enqueueRate) ?? [])
+export function* listTopics(): Plan<readonly TopicLayout[]> {
+  return (yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])).flatMap(
+    (enqueueRate) => toTopicLayout(enqueueRate) ?? [],
+  )
 }
 
-function* lockTopic(queue: string): Plan<TopicLines | null> {
-  return toTopicLines((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
+function* lockTopic(queue: string): Plan<TopicLayout | null> {
+  return toTopicLayout((yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }]))[0])
 }
 
 function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
@@ -41,40 +49,45 @@ function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
 function* repartition({ topic: queue, partitions }: TopicChange): Plan<void> {
   const topic = yield* lockTopic(queue)
   if (topic === null || topic.partitions === partitions) return
-  if ((yield* nonEmptyLines(queue)).some(({ line }) => isOld(topic, line))) return
-  const newLayout = { partitions_before: topic.partitions, first_line: nextFirstLine(topic) }
+  if ((yield* nonEmptyPartitionQueues(queue)).some(({ partition_queue }) => isOld(topic, partition_queue))) return
+  const newLayout = { partitions_before: topic.partitions, first_partition_queue: nextFirstPartitionQueue(topic) }
   yield* change('topic_set', [{ queue, partitions, ...newLayout }])
 }
 
-interface LineRow {
-  readonly line: number
+interface PartitionQueueRow {
+  readonly partition_queue: number
   readonly depth: number
 }
 
-const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('partition_queue_count', [{ queue }])
+const countPartitionQueues = (queue: string): Plan<readonly PartitionQueueRow[]> =>
+  read<PartitionQueueRow>('partition_queue_count', [{ queue }])
 /** Returns the partition queues that contain at least one job. */
-const nonEmptyLines = (queue: string) => read<Pick<LineRow, 'line'>>('partition_queue_list', [{ queue }])
+const nonEmptyPartitionQueues = (queue: string) =>
+  read<Pick<PartitionQueueRow, 'partition_queue'>>('partition_queue_list', [{ queue }])
 
-function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
+function* describe(topic: TopicLayout, isRequested: boolean): Plan<Topic> {
   const { queue, partitions, before } = topic
-  const counts = isRequested ? yield* countLines(queue) : []
-  const occupied = isRequested || before === null ? counts : yield* nonEmptyLines(queue)
-  const isDraining = occupied.some(({ line }) => isOld(topic, line))
+  const counts = isRequested ? yield* countPartitionQueues(queue) : []
+  const occupied = isRequested || before === null ? counts : yield* nonEmptyPartitionQueues(queue)
+  const isDraining = occupied.some(({ partition_queue }) => isOld(topic, partition_queue))
   const summary = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
   if (!isRequested) return summary
-  const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
+  const depths = new Map(counts.map(({ partition_queue, depth }) => [partition_queue, depth]))
   const heads = yield* readHeads(queue, [...depths.keys()])
   const backlogs = heads.map((head) =>
-    toPartitionBacklog(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }),
+    toPartitionBacklog(head, {
+      isOld: isOld(topic, head.partition_queue),
+      depth: depths.get(head.partition_queue) ?? 1,
+    }),
   )
   return { ...summary, backlogs }
 }
 
-function toPartitionBacklog(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' | 'depth'>): PartitionBacklog {
+function toPartitionBacklog(head: HeadRow, backlog: Pick<PartitionBacklog, 'isOld' | 'depth'>): PartitionBacklog {
   const { id, lease_epoch, worker_id: workerId, now, created_at } = head
   return {
-    ...line,
-    partition: partitionOfLine(head.line),
+    ...backlog,
+    partition: partitionOfQueue(head.partition_queue),
     head: {
       id,
       state: readState(head.state, id),
@@ -87,8 +100,8 @@ function toPartitionBacklog(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' 
 
 /** Returns the head of each non-empty partition of a topic. */
 export function* allHeads(queue: string): Plan<readonly HeadRow[]> {
-  const lines = (yield* nonEmptyLines(queue)).map(({ line }) => line)
-  return yield* readHeads(queue, lines)
+  const partitionQueues = (yield* nonEmptyPartitionQueues(queue)).map(({ partition_queue }) => partition_queue)
+  return yield* readHeads(queue, partitionQueues)
 }
 
 /** Returns the partition heads of a topic that are ready to run. */
@@ -100,8 +113,10 @@ export function* readyHeads(queue: string): Plan<readonly HeadRow[]> {
  * Moves jobs that a long transaction committed into retired partition queues to the current ones. This cannot happen on
  * SQLite, which has a single writer.
  */
-export function* moveLate(topic: TopicLines): Plan<void> {
-  const late = (yield* nonEmptyLines(topic.queue)).filter(({ line }) => isLate(topic, line))
-  const moves = late.map(({ line }) => ({ queue: topic.queue, line }))
+export function* moveLate(topic: TopicLayout): Plan<void> {
+  const late = (yield* nonEmptyPartitionQueues(topic.queue)).filter(({ partition_queue }) =>
+    isLate(topic, partition_queue),
+  )
+  const moves = late.map(({ partition_queue }) => ({ queue: topic.queue, partition_queue }))
   yield* change('partition_queue_move', moves)
 }

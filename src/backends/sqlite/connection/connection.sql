@@ -1,8 +1,8 @@
 -- Namespaces and savepoints.
 
 -- name: namespace_find
--- Returns `ns`, the number that identifies a namespace in the other tables.
-SELECT ns
+-- Returns `namespace_id`, the number that identifies a namespace in the other tables.
+SELECT namespace_id
 FROM holdfast_namespace
 WHERE name = :name
 

@@ -22,6 +22,8 @@ export interface ConnectionOptions {
   readonly readonly?: boolean
   /** If false, the file must already exist. */
   readonly create?: boolean
+  /** The user asked to migrate the file, even if workers of an earlier release are running. */
+  readonly isExplicitMigration?: boolean
   /** How long opening the file, and each try of a call, waits for the lock before it fails with STORE_BUSY. */
   readonly busyDeadlineMs?: number
 }
@@ -94,7 +96,7 @@ export class Connection {
       this.sql = new Statements(this.database)
       this.begin = { read: this.database.prepare('BEGIN'), write: this.database.prepare('BEGIN IMMEDIATE') }
       this.end = { commit: this.database.prepare('COMMIT'), rollback: this.database.prepare('ROLLBACK') }
-      this.versions = { sqlite, schema: this.migrate() }
+      this.versions = { sqlite, schema: this.migrate(options.isExplicitMigration === true) }
       this.identity = this.isMemory ? null : identityOf(this.path)
     } catch (error) {
       this.database.close()
@@ -126,11 +128,19 @@ export class Connection {
     database.pragma(`journal_size_limit = ${LOG_BYTES_MAX}`)
   }
 
-  private migrate(): number {
+  private migrate(isExplicit: boolean): number {
     const { database, path, isReadonly, environment } = this
     const write = (run: () => void): void => this.write(run)
     return this.retryWhileBusy('open', () =>
-      migrate({ database, path, isReadonly, nowMs: environment.clock.now(), write }),
+      migrate({
+        database,
+        path,
+        isReadonly,
+        isExplicit,
+        nowMs: environment.clock.now(),
+        pause: environment.pause,
+        write,
+      }),
     )
   }
 

@@ -2,157 +2,156 @@
 
 -- name: child_block
 -- Makes a newly inserted job wait for its parents. Release 0.1.0 may have finished a job with the same id and left its
--- row, so the insert overwrites on conflict. `ask_at` is the time at which the child first polls its parents, and
--- `linked` marks a job with dependencies.
-INSERT INTO holdfast_child (ns, id, lane, ask_at, asked, waits)
+-- row, so the insert overwrites on conflict. `poll_at` is the time at which the child first polls its parents.
+INSERT INTO holdfast_child (namespace_id, id, queue, poll_at, polls, waits)
 VALUES (:ns, :id, :queue, :now + :in_ms, 0, :waits)
-ON CONFLICT (ns, id) DO UPDATE SET
-  ask_at = excluded.ask_at,
-  asked = 0,
+ON CONFLICT (namespace_id, id) DO UPDATE SET
+  poll_at = excluded.poll_at,
+  polls = 0,
   waits = excluded.waits;
 
 -- A fair queue has set the job aside by key (`parked`), with character 1 standing for no key. Undo that, so that the
--- job is released into the ready index, where a claim finds it without a hint. Topic jobs (`line`) are always parked.
+-- job is released into the ready index, where a claim finds it without a hint. Topic jobs are always parked.
 UPDATE holdfast_job
 SET
   state = 'waiting',
-  linked = 1,
-  parked = line IS NOT NULL,
+  has_dependencies = 1,
+  parked = partition_queue IS NOT NULL,
   concurrency_key = nullif(concurrency_key, char(1))
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: child_find
 -- Returns a child job's state and `waits`, the JSON that describes the parents it waits for.
 SELECT job.id, job.state, job.token, child.waits, :now AS now
 FROM holdfast_job AS job
-JOIN holdfast_child AS child ON child.ns = :ns AND child.id = :id
-WHERE job.ns = :ns AND job.id = :id
+JOIN holdfast_child AS child ON child.namespace_id = :ns AND child.id = :id
+WHERE job.namespace_id = :ns AND job.id = :id
 
 -- name: child_set
 -- Replaces a child's `waits`, the JSON that describes the parents it waits for.
 UPDATE holdfast_child
 SET waits = :waits
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: child_release
--- Releases a child. Unless it is also a parent or has a deduplication key, `linked` is cleared, so that it finishes
--- like any other job.
+-- Releases a child. Unless it is also a parent or has a deduplication key, `has_dependencies` is cleared, so that it
+-- finishes like any other job.
 DELETE FROM holdfast_child
-WHERE ns = :ns AND id = :id;
+WHERE namespace_id = :ns AND id = :id;
 
 UPDATE holdfast_job
 SET
   state = CASE WHEN coalesce(:now + :delay_ms, run_at) > :now THEN 'scheduled' ELSE 'queued' END,
   run_at = coalesce(:now + :delay_ms, run_at),
   updated_at = :now,
-  linked = iif(
+  has_dependencies = iif(
     deduplication IS NOT NULL, 1,
     (
       SELECT 1
       FROM holdfast_parent AS parent
-      WHERE parent.ns = :ns AND parent.id = :id
+      WHERE parent.namespace_id = :ns AND parent.id = :id
     )
   )
-WHERE ns = :ns AND id = :id AND state = 'waiting'
+WHERE namespace_id = :ns AND id = :id AND state = 'waiting'
 
 -- name: child_poll
--- Lists the children that are due to poll their parents. `ask_at` is the time of the next poll, `asked` counts the
+-- Lists the children that are due to poll their parents. `poll_at` is the time of the next poll, `polls` counts the
 -- polls so far, and `waits` holds the child's dependencies as JSON.
 -- Release 0.1.0 could finish a child and leave its row behind. `is_waiting` lets the caller detect such a row.
 SELECT
-  id, waits, asked,
+  id, waits, polls,
   EXISTS (
     SELECT 1
     FROM holdfast_job AS job
-    WHERE job.ns = :ns AND job.id = child.id AND job.state = 'waiting'
+    WHERE job.namespace_id = :ns AND job.id = child.id AND job.state = 'waiting'
   ) AS is_waiting
-FROM holdfast_child AS child INDEXED BY holdfast_child_ask
-WHERE ns = :ns AND ask_at <= :now
-ORDER BY ask_at
+FROM holdfast_child AS child INDEXED BY holdfast_child_poll
+WHERE namespace_id = :ns AND poll_at <= :now
+ORDER BY poll_at
 LIMIT :limit
 
 -- name: child_defer
--- Postpones a child's next poll of its parents (`ask_at`), and increments the poll count (`asked`).
+-- Postpones a child's next poll of its parents, and increments the poll count.
 UPDATE holdfast_child
-SET ask_at = :now + :in_ms, asked = asked + 1
-WHERE ns = :ns AND id = :id
+SET poll_at = :now + :in_ms, polls = polls + 1
+WHERE namespace_id = :ns AND id = :id
 
 -- name: child_drop
 -- Deletes a job's `child` row, which lists the parents that it waits for.
 DELETE FROM holdfast_child
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: dependency_add
--- Adds a dependency (`link`) between a parent and a child. `told` is the version of the parent's outcome that the child
--- has been notified of, or 0 for none.
-INSERT INTO holdfast_link (ns, parent, child, told)
-VALUES (:ns, :parent, :child, :told)
+-- Adds a dependency between a parent and a child. `notified_version` is the version of the parent's outcome that the
+-- child has been notified of, or 0 for none.
+INSERT INTO holdfast_dependency (namespace_id, parent, child, notified_version)
+VALUES (:ns, :parent, :child, :notified_version)
 ON CONFLICT DO NOTHING
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers. Each `link` row is one dependency. The id of a
--- trigger starts with `~`, which sorts after all job ids.
+-- Counts the children of a parent, and how many of them are triggers. The id of a trigger starts with `~`, which sorts
+-- after all job ids.
 SELECT count(*) AS children, count(*) FILTER (WHERE child >= '~') AS triggers
-FROM holdfast_link
-WHERE ns = :ns AND parent = :id
+FROM holdfast_dependency
+WHERE namespace_id = :ns AND parent = :id
 
 -- name: dependency_due
--- Returns a row if a notification is pending (`telling`), a child is due to poll its parents (`ask_at`), or a pinned
--- parent is due for a retention check (`look_at`).
+-- Returns a row if a notification is pending (`is_notifying`), a child is due to poll its parents, or a pinned parent
+-- is due for a retention check.
 SELECT 1 AS due
 WHERE EXISTS (
   SELECT 1
-  FROM holdfast_parent INDEXED BY holdfast_parent_telling
-  WHERE ns = :ns AND telling = 1
+  FROM holdfast_parent INDEXED BY holdfast_parent_notifying
+  WHERE namespace_id = :ns AND is_notifying = 1
 )
   OR EXISTS (
     SELECT 1
-    FROM holdfast_child INDEXED BY holdfast_child_ask
-    WHERE ns = :ns AND ask_at <= :now
+    FROM holdfast_child INDEXED BY holdfast_child_poll
+    WHERE namespace_id = :ns AND poll_at <= :now
   )
   OR EXISTS (
     SELECT 1
-    FROM holdfast_parent INDEXED BY holdfast_parent_leaving
-    WHERE ns = :ns AND look_at <= :now
+    FROM holdfast_parent INDEXED BY holdfast_parent_check
+    WHERE namespace_id = :ns AND check_at <= :now
   )
 
 -- name: dependency_list
--- Lists one page of a parent's dependencies (`link` rows), ordered by child id.
+-- Lists one page of a parent's dependencies, ordered by child id.
 SELECT parent, child
-FROM holdfast_link
-WHERE ns = :ns AND parent = :id AND child > :after
+FROM holdfast_dependency
+WHERE namespace_id = :ns AND parent = :id AND child > :after
 ORDER BY child
 LIMIT :limit
 
 -- name: dependency_notified
--- Records that a child has been notified, by copying the version of the parent's outcome (`news`) to the dependency
--- (`link.told`).
-UPDATE holdfast_link
-SET told = parent.news
+-- Records that a child has been notified, by copying the version of the parent's outcome to the dependency
+-- (`dependency.notified_version`).
+UPDATE holdfast_dependency
+SET notified_version = parent.outcome_version
 FROM holdfast_parent AS parent
-WHERE parent.ns = :ns
+WHERE parent.namespace_id = :ns
   AND parent.id = :parent
-  AND holdfast_link.ns = :ns
-  AND holdfast_link.parent = :parent
-  AND holdfast_link.child = :child
+  AND holdfast_dependency.namespace_id = :ns
+  AND holdfast_dependency.parent = :parent
+  AND holdfast_dependency.child = :child
 
 -- name: dependency_pending
--- Lists the children that have not been notified of a parent's latest outcome. `news` is the version of that outcome,
--- and `told` is the last version that the child was notified of.
+-- Lists the children that have not been notified of a parent's latest outcome. `outcome_version` is the version of that
+-- outcome, and `notified_version` is the last version that the child was notified of.
 SELECT parent, child
-FROM holdfast_link
-WHERE ns = :ns AND parent = :id AND told < :news
+FROM holdfast_dependency
+WHERE namespace_id = :ns AND parent = :id AND notified_version < :outcome_version
 ORDER BY child
 LIMIT :limit
 
 -- name: dependency_pending_trigger
--- Returns a row for a parent with a hook or caller trigger that has not been confirmed (`told` is 0). Such a trigger
--- needs the parent's record. The id of a trigger starts with `~`, which sorts after all job ids.
+-- Returns a row for a parent with a hook or caller trigger that has not been confirmed (`notified_version` is 0). Such
+-- a trigger needs the parent's record. The id of a trigger starts with `~`, which sorts after all job ids.
 SELECT parent
-FROM holdfast_link
-WHERE ns = :ns
+FROM holdfast_dependency
+WHERE namespace_id = :ns
   AND parent = :id
   AND child >= '~'
-  AND told = 0
+  AND notified_version = 0
   AND (child LIKE '~hook/%' OR child LIKE '~caller/%')
 LIMIT 1

@@ -2,170 +2,176 @@
 
 -- name: parent_mark
 -- Marks a live job as a parent, so that finishing it also notifies its children.
-INSERT INTO holdfast_parent (ns, id)
-SELECT ns, id
+INSERT INTO holdfast_parent (namespace_id, id)
+SELECT namespace_id, id
 FROM holdfast_job
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 ON CONFLICT DO NOTHING;
 
 UPDATE holdfast_job
-SET linked = 1
-WHERE ns = :ns AND id = :id
+SET has_dependencies = 1
+WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_add
 -- Registers a job as a parent in the transaction that enqueues it.
-INSERT INTO holdfast_parent (ns, id)
+INSERT INTO holdfast_parent (namespace_id, id)
 VALUES (:ns, :id)
 ON CONFLICT DO NOTHING;
 
 UPDATE holdfast_job
-SET linked = 1
-WHERE ns = :ns AND id = :id
+SET has_dependencies = 1
+WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_find
 -- Finds a live job whose outcome affects other jobs: a job with dependencies or a deduplication key, or a replay.
 SELECT
-  id, replay_of, lane, type, deduplication,
+  id, replay_of, queue, type, deduplication,
   EXISTS (
     SELECT 1
     FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns AND parent.id = :id
+    WHERE parent.namespace_id = :ns AND parent.id = :id
   ) AS is_parent
 FROM holdfast_job
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND id = :id
-  AND (linked = 1 OR replay_of IS NOT NULL)
+  AND (has_dependencies = 1 OR replay_of IS NOT NULL)
 
 -- name: parent_states
--- Returns the status of a parent. `is_noted` is 1 if the live job or its archived record is registered as a parent.
--- `made_good_by` is the replay that resolved a failed job.
-SELECT job.id, job.state, job.replay_of, parent.id IS NOT NULL AS is_noted, NULL AS made_good_by
+-- Returns the status of a parent. `is_registered` is 1 if the live job or its archived record is registered as a
+-- parent.
+-- `resolved_by` is the replay that resolved a failed job.
+SELECT job.id, job.state, job.replay_of, parent.id IS NOT NULL AS is_registered, NULL AS resolved_by
 FROM holdfast_job AS job
-LEFT JOIN holdfast_parent AS parent ON parent.ns = :ns AND parent.id = :id
-WHERE job.ns = :ns AND job.id = :id
+LEFT JOIN holdfast_parent AS parent ON parent.namespace_id = :ns AND parent.id = :id
+WHERE job.namespace_id = :ns AND job.id = :id
 UNION ALL
-SELECT archive.id, archive.state, archive.replay_of, parent.state IS NOT NULL, archive.made_good_by
+SELECT archive.id, archive.state, archive.replay_of, parent.state IS NOT NULL, archive.resolved_by
 FROM holdfast_archive AS archive
-LEFT JOIN holdfast_parent AS parent ON parent.ns = :ns AND parent.id = :id
-WHERE archive.ns = :ns AND archive.id = :id
+LEFT JOIN holdfast_parent AS parent ON parent.namespace_id = :ns AND parent.id = :id
+WHERE archive.namespace_id = :ns AND archive.id = :id
 LIMIT 1
 
 -- name: parent_finish
--- Records a finished parent's outcome as version 1 (`news`), and whether it has children to notify (`telling`). It also
--- stores when the job and its output would expire, and the time of the first retention check (`look_at`).
-INSERT INTO holdfast_parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)
+-- Records a finished parent's outcome as version 1, and whether it has children to notify (`is_notifying`). It also
+-- stores when the job and its output would expire, and the time of the first retention check.
+INSERT INTO holdfast_parent (
+  namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at
+)
 SELECT
   :ns, :id, :queue, :state,
   (
     SELECT seq
     FROM holdfast_archive AS archive
-    WHERE archive.ns = :ns AND archive.id = :id
+    WHERE archive.namespace_id = :ns AND archive.id = :id
   ),
   1,
   EXISTS (
     SELECT 1
-    FROM holdfast_link AS link
-    WHERE link.ns = :ns AND link.parent = :id
+    FROM holdfast_dependency AS dependency
+    WHERE dependency.namespace_id = :ns AND dependency.parent = :id
   ),
-  :now, :now + :keep_ms, :now + :keep_output_ms, :now + :leave_ms
+  :now, :now + :keep_ms, :now + :keep_output_ms, :now + :check_in_ms
 -- Without a WHERE clause, SQLite could parse the ON of ON CONFLICT as a join condition.
 WHERE true
-ON CONFLICT (ns, id) DO UPDATE SET
-  lane = excluded.lane,
+ON CONFLICT (namespace_id, id) DO UPDATE SET
+  queue = excluded.queue,
   state = excluded.state,
   seq = excluded.seq,
-  news = excluded.news,
-  telling = excluded.telling,
-  ended_at = excluded.ended_at,
+  outcome_version = excluded.outcome_version,
+  is_notifying = excluded.is_notifying,
+  finished_at = excluded.finished_at,
   keep_until = excluded.keep_until,
   output_until = excluded.output_until,
-  look_at = excluded.look_at
+  check_at = excluded.check_at
 
 -- name: parent_resolve
--- Records the completed replay that resolved a failed parent (`made_good_by`). The version of the parent's outcome
--- (`news`) becomes 2 and its pending flag (`telling`) is set, so that its children are notified again.
+-- Records the completed replay that resolved a failed parent. The version of the parent's outcome becomes 2 and its
+-- pending flag (`is_notifying`) is set, so that its children are notified again.
 UPDATE holdfast_archive
-SET made_good_by = :by
-WHERE ns = :ns AND id = :id AND state <> 'completed';
+SET resolved_by = :by
+WHERE namespace_id = :ns AND id = :id AND state <> 'completed';
 
 UPDATE holdfast_parent
 SET
-  news = 2,
-  telling = EXISTS (
+  outcome_version = 2,
+  is_notifying = EXISTS (
     SELECT 1
-    FROM holdfast_link AS link
-    WHERE link.ns = :ns AND link.parent = :id
+    FROM holdfast_dependency AS dependency
+    WHERE dependency.namespace_id = :ns AND dependency.parent = :id
   )
-WHERE ns = :ns AND id = :id AND state <> 'completed' AND news = 1
+WHERE namespace_id = :ns AND id = :id AND state <> 'completed' AND outcome_version = 1
 
 -- name: parent_list_pending
--- Lists the finished parents that still have children to notify (`telling`). `news` is the version of the outcome: 1
--- when the parent finished, and 2 after a replay resolved it.
-SELECT id, state, news
-FROM holdfast_parent INDEXED BY holdfast_parent_telling
-WHERE ns = :ns AND telling = 1
+-- Lists the finished parents that still have children to notify (`is_notifying`). `outcome_version` is the version of
+-- the outcome: 1 when the parent finished, and 2 after a replay resolved it.
+SELECT id, state, outcome_version
+FROM holdfast_parent INDEXED BY holdfast_parent_notifying
+WHERE namespace_id = :ns AND is_notifying = 1
 ORDER BY id
 LIMIT :limit
 
 -- name: parent_notified
--- Clears a parent's pending flag (`telling`) if every child has been notified of its latest outcome, that is, if no
--- dependency's `told` is below the parent's `news`.
+-- Clears a parent's pending flag (`is_notifying`) if every child has been notified of its latest outcome, that is, if
+-- no dependency's `notified_version` is below the parent's `outcome_version`.
 UPDATE holdfast_parent
-SET telling = 0
-WHERE ns = :ns
+SET is_notifying = 0
+WHERE namespace_id = :ns
   AND id = :id
-  AND telling = 1
+  AND is_notifying = 1
   AND NOT EXISTS (
     SELECT 1
-    FROM holdfast_link AS link
-    WHERE link.ns = :ns AND link.parent = :id AND link.told < holdfast_parent.news
+    FROM holdfast_dependency AS dependency
+    WHERE dependency.namespace_id = :ns AND dependency.parent = :id
+      AND dependency.notified_version < holdfast_parent.outcome_version
   )
 
 -- name: parent_pin
 -- Pins the record of a parent that has already finished, so that retention skips it. If release 0.1.0 finished the
--- parent, its children were not notified, and their notifications become pending. `news` is the version of the outcome
--- (2 if a replay resolved it), and `telling` marks pending notifications.
-INSERT INTO holdfast_parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)
+-- parent, its children were not notified, and their notifications become pending. `outcome_version` is the version of
+-- the outcome (2 if a replay resolved it), and `is_notifying` marks pending notifications.
+INSERT INTO holdfast_parent (
+  namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at
+)
 SELECT
-  ns, id, lane, state, seq, 1 + (made_good_by IS NOT NULL),
+  namespace_id, id, queue, state, seq, 1 + (resolved_by IS NOT NULL),
   EXISTS (
     SELECT 1
-    FROM holdfast_link AS link
-    WHERE link.ns = :ns AND link.parent = :id AND told = 0
+    FROM holdfast_dependency AS dependency
+    WHERE dependency.namespace_id = :ns AND dependency.parent = :id AND notified_version = 0
   ),
   finished_at, keep_until, output_until,
   min(coalesce(keep_until, output_until), coalesce(output_until, keep_until))
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id
-ON CONFLICT (ns, id) DO UPDATE SET
-  lane = excluded.lane,
+WHERE namespace_id = :ns AND id = :id
+ON CONFLICT (namespace_id, id) DO UPDATE SET
+  queue = excluded.queue,
   state = excluded.state,
   seq = excluded.seq,
-  news = excluded.news,
-  telling = excluded.telling,
-  ended_at = excluded.ended_at,
+  outcome_version = excluded.outcome_version,
+  is_notifying = excluded.is_notifying,
+  finished_at = excluded.finished_at,
   keep_until = excluded.keep_until,
   output_until = excluded.output_until,
-  look_at = excluded.look_at
+  check_at = excluded.check_at
 WHERE holdfast_parent.state IS NULL;
 
 UPDATE holdfast_archive
 SET keep_until = NULL, output_until = NULL
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_expiring
--- Lists the pinned parents that are due for a retention check (`look_at`). `looks` counts the checks so far.
-SELECT id, looks, :now - ended_at AS ended_ago_ms
-FROM holdfast_parent INDEXED BY holdfast_parent_leaving
-WHERE ns = :ns AND look_at <= :now
-ORDER BY look_at
+-- Lists the pinned parents that are due for a retention check.
+SELECT id, checks, :now - finished_at AS finished_ago_ms
+FROM holdfast_parent INDEXED BY holdfast_parent_check
+WHERE namespace_id = :ns AND check_at <= :now
+ORDER BY check_at
 LIMIT :limit
 
 -- name: parent_defer
--- Postpones the next retention check of a pinned parent (`look_at`), and increments the check count (`looks`).
+-- Postpones the next retention check of a pinned parent, and increments the check count.
 UPDATE holdfast_parent
-SET look_at = :now + :in_ms, looks = looks + 1
-WHERE ns = :ns AND id = :id
+SET check_at = :now + :in_ms, checks = checks + 1
+WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_forget
 -- Unpins a parent: restores its retention times and deletes its dependency rows.
@@ -174,51 +180,51 @@ SET
   keep_until = parent.keep_until,
   output_until = parent.output_until
 FROM holdfast_parent AS parent
-WHERE parent.ns = :ns
+WHERE parent.namespace_id = :ns
   AND parent.id = :id
   AND parent.state IS NOT NULL
-  AND holdfast_archive.ns = :ns
+  AND holdfast_archive.namespace_id = :ns
   AND holdfast_archive.id = :id;
 
-DELETE FROM holdfast_link
-WHERE ns = :ns AND parent = :id;
+DELETE FROM holdfast_dependency
+WHERE namespace_id = :ns AND parent = :id;
 
 DELETE FROM holdfast_parent
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_drop
 -- Deletes the dependency rows of a parent whose record is gone, once all of its children have been notified.
-DELETE FROM holdfast_link
-WHERE ns = :ns
+DELETE FROM holdfast_dependency
+WHERE namespace_id = :ns
   AND parent = (
     SELECT id
     FROM holdfast_parent
-    WHERE ns = :ns
+    WHERE namespace_id = :ns
       AND id = :id
-      AND telling = 0
+      AND is_notifying = 0
       AND NOT EXISTS (
         SELECT 1
         FROM holdfast_job AS job
-        WHERE job.ns = :ns AND job.id = :id
+        WHERE job.namespace_id = :ns AND job.id = :id
       )
       AND NOT EXISTS (
         SELECT 1
         FROM holdfast_archive AS archive
-        WHERE archive.ns = :ns AND archive.id = :id
+        WHERE archive.namespace_id = :ns AND archive.id = :id
       )
   );
 
 DELETE FROM holdfast_parent
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND id = :id
-  AND telling = 0
+  AND is_notifying = 0
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_job AS job
-    WHERE job.ns = :ns AND job.id = :id
+    WHERE job.namespace_id = :ns AND job.id = :id
   )
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_archive AS archive
-    WHERE archive.ns = :ns AND archive.id = :id
+    WHERE archive.namespace_id = :ns AND archive.id = :id
   )

@@ -4,7 +4,7 @@
 -- Returns the state of an archived job.
 SELECT id, state
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: archive_list
 -- Lists one page of archived jobs from all queues, newest first, without payloads or outputs.
@@ -15,7 +15,7 @@ WHERE ns = :ns AND id = :id
 FROM holdfast_archive NOT INDEXED
 WHERE seq < :before
   AND seq >= :floor
-  AND ns = :ns
+  AND namespace_id = :ns
   AND (:type IS NULL OR type = :type)
   AND (:state IS NULL OR state = :state)
 ORDER BY seq DESC
@@ -26,9 +26,9 @@ LIMIT :limit
 --! reversible
 --@include select_archived,
   NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
-FROM holdfast_archive INDEXED BY holdfast_archive_lane
-WHERE ns = :ns
-  AND lane = :queue
+FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND state = :state
   AND seq < :before
   AND seq >= :floor
@@ -43,7 +43,7 @@ LIMIT :limit
 --@include select_archived,
   NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
 FROM holdfast_archive INDEXED BY holdfast_archive_unsuccessful
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND state = :state
   AND state <> 'completed'
   AND seq < :before
@@ -55,59 +55,60 @@ LIMIT :limit
 -- name: archive_scan
 -- Reads one page of a queue's archived jobs in one state, oldest first, with the time since each job finished and since
 -- it was enqueued.
-SELECT seq, id, lane, state, token, :now - finished_at AS age_ms, :now - created_at AS enqueued_ms
-FROM holdfast_archive INDEXED BY holdfast_archive_lane
-WHERE ns = :ns AND lane = :queue AND state = :state AND seq > :after
+SELECT seq, id, queue, state, token, :now - finished_at AS age_ms, :now - created_at AS enqueued_ms
+FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+WHERE namespace_id = :ns AND queue = :queue AND state = :state AND seq > :after
 ORDER BY seq
 LIMIT :limit
 
 -- name: archive_queues
 -- Lists the queues in the archive with one index lookup per queue, however many jobs it has.
-WITH RECURSIVE queues (lane) AS (
+WITH RECURSIVE queues (queue) AS (
   SELECT *
   FROM (
-    SELECT lane
-    FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns
-    ORDER BY lane
+    SELECT queue
+    FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+    WHERE namespace_id = :ns
+    ORDER BY queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT lane
-    FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns AND lane > queues.lane
-    ORDER BY lane
+    SELECT queue
+    FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+    WHERE namespace_id = :ns AND queue > queues.queue
+    ORDER BY queue
     LIMIT 1
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM queues
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 
 -- name: archive_clear_token
 -- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.
 UPDATE holdfast_archive
 SET token = NULL
-WHERE ns = :ns AND id = :id AND token = :token
+WHERE namespace_id = :ns AND id = :id AND token = :token
 
 -- name: archive_remove
--- Deletes an archived job with its attempts, logs, checkpoints and signals. Only jobs marked `recorded` have such rows.
+-- Deletes an archived job with its attempts, logs, checkpoints and signals. Only jobs marked `has_history` have such
+-- rows.
 -- A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
 DELETE FROM holdfast_attempt
 WHERE job_seq = (
   SELECT seq
   FROM holdfast_archive
-  WHERE ns = :ns AND id = :id AND recorded = 1
+  WHERE namespace_id = :ns AND id = :id AND has_history = 1
 );
 
 DELETE FROM holdfast_job_log
 WHERE job_seq = (
   SELECT seq
   FROM holdfast_archive
-  WHERE ns = :ns AND id = :id AND recorded = 1
+  WHERE namespace_id = :ns AND id = :id AND has_history = 1
 );
 
 DELETE FROM holdfast_job_step
@@ -115,46 +116,46 @@ WHERE seq IN (
   SELECT step.seq
   FROM holdfast_archive AS archived
   CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
-  WHERE archived.ns = :ns AND archived.id = :id AND archived.recorded = 1
+  WHERE archived.namespace_id = :ns AND archived.id = :id AND archived.has_history = 1
 );
 
 DELETE FROM holdfast_job_signal
 WHERE job_seq = (
   SELECT seq
   FROM holdfast_archive
-  WHERE ns = :ns AND id = :id AND recorded = 1
+  WHERE namespace_id = :ns AND id = :id AND has_history = 1
 );
 
 DELETE FROM holdfast_archive
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: archive_prune
 -- Deletes the archived jobs whose retention has expired, with their attempts, logs, checkpoints and signals. Only jobs
--- marked `recorded` have such rows. A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
+-- marked `has_history` have such rows. A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
 DELETE FROM holdfast_attempt
 WHERE job_seq IN (
   SELECT seq
   FROM (
-    SELECT seq, recorded
+    SELECT seq, has_history
     FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE ns = :ns AND keep_until <= :now
+    WHERE namespace_id = :ns AND keep_until <= :now
     ORDER BY keep_until
     LIMIT :limit
   )
-  WHERE recorded = 1
+  WHERE has_history = 1
 );
 
 DELETE FROM holdfast_job_log
 WHERE job_seq IN (
   SELECT seq
   FROM (
-    SELECT seq, recorded
+    SELECT seq, has_history
     FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE ns = :ns AND keep_until <= :now
+    WHERE namespace_id = :ns AND keep_until <= :now
     ORDER BY keep_until
     LIMIT :limit
   )
-  WHERE recorded = 1
+  WHERE has_history = 1
 );
 
 -- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
@@ -162,34 +163,34 @@ DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
   FROM (
-    SELECT seq, recorded
+    SELECT seq, has_history
     FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE ns = :ns AND keep_until <= :now
+    WHERE namespace_id = :ns AND keep_until <= :now
     ORDER BY keep_until
     LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
   ) AS archived
   CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
-  WHERE archived.recorded = 1
+  WHERE archived.has_history = 1
 );
 
 DELETE FROM holdfast_job_signal
 WHERE job_seq IN (
   SELECT seq
   FROM (
-    SELECT seq, recorded
+    SELECT seq, has_history
     FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE ns = :ns AND keep_until <= :now
+    WHERE namespace_id = :ns AND keep_until <= :now
     ORDER BY keep_until
     LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
   )
-  WHERE recorded = 1
+  WHERE has_history = 1
 );
 
 DELETE FROM holdfast_archive
 WHERE seq IN (
   SELECT seq
   FROM holdfast_archive INDEXED BY holdfast_archive_keep
-  WHERE ns = :ns AND keep_until <= :now
+  WHERE namespace_id = :ns AND keep_until <= :now
   ORDER BY keep_until
   LIMIT :limit
 )
@@ -197,23 +198,23 @@ WHERE seq IN (
 -- name: archive_surplus
 -- Returns the sequence number of the newest archived job that is over the retention count of its queue and state.
 SELECT seq
-FROM holdfast_archive INDEXED BY holdfast_archive_lane
-WHERE ns = :ns AND lane = :queue AND state = :state
+FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+WHERE namespace_id = :ns AND queue = :queue AND state = :state
 ORDER BY seq DESC
 LIMIT 1 OFFSET :count
 
 -- name: archive_trim
 -- Deletes the archived jobs that are over the retention count, up to sequence number `last`, with their attempts, logs,
 -- checkpoints and signals. A checkpoint's key is the job's `seq << 14` plus the checkpoint number. Pinned parents are
--- not deleted. They are marked as expired and become due for a retention check (`look_at`).
+-- not deleted. They are marked as expired and become due for a retention check.
 UPDATE holdfast_parent
-SET keep_until = :now, look_at = :now
-WHERE ns = :ns
+SET keep_until = :now, check_at = :now
+WHERE namespace_id = :ns
   AND id IN (
     SELECT id
     FROM holdfast_parent INDEXED BY holdfast_parent_record
-    WHERE ns = :ns
-      AND lane = :queue
+    WHERE namespace_id = :ns
+      AND queue = :queue
       AND state = :state
       AND (keep_until IS NULL OR keep_until > :now)
       AND seq <= :last
@@ -269,7 +270,7 @@ SET output = NULL, output_until = NULL
 WHERE seq IN (
   SELECT seq
   FROM holdfast_archive INDEXED BY holdfast_archive_output
-  WHERE ns = :ns AND output_until <= :now
+  WHERE namespace_id = :ns AND output_until <= :now
   ORDER BY output_until
   LIMIT :limit
 )
@@ -277,15 +278,15 @@ WHERE seq IN (
 -- fragment: surplus_jobs
 -- Selects the archived jobs of a queue and state up to sequence number `last`, except pinned parents.
 SELECT seq
-FROM holdfast_archive INDEXED BY holdfast_archive_lane
-WHERE ns = :ns
-  AND lane = :queue
+FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND state = :state
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns
-      AND parent.lane = :queue
+    WHERE parent.namespace_id = :ns
+      AND parent.queue = :queue
       AND parent.state = :state
       AND parent.seq = holdfast_archive.seq
   )

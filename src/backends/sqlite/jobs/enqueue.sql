@@ -1,17 +1,18 @@
 -- Inserting jobs, and their idempotency keys.
 
 -- name: job_enqueue
--- Inserts a job. The `gate` table holds the enqueue rate limiters and marks the topics. Hot path, so parameters are
--- bound by position. The new `seq` is higher than that of every live or archived job. Nothing is inserted if a live or
--- archived job has the same id or idempotency key, if the queue is a topic, or if the queue has an enqueue rate limit
--- and the job was not `admitted`.
+-- Inserts a job. The `enqueue_limiter` table holds the enqueue rate limiters and marks the topics. Hot path, so
+-- parameters are bound by position. The new `seq` is higher than that of every live or archived job. Nothing is
+-- inserted if a live or archived job has the same id or idempotency key, if the queue is a topic, or if the queue has
+-- an enqueue rate limit and the job was not `admitted`.
 --! bind: ns, id, queue, key, type, priority, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes
 --! bind: retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload, run_at, delay_ms, now
 --! bind: deduplication, ns, id, ns, queue, key, ns, queue, admitted
 INSERT INTO holdfast_job (
-  seq, ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
-  max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key,
-  payload, attempts, crashes, lease_epoch, cancel_requested, recorded, deduplication, linked
+  seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
+  timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
+  concurrency_key, payload, attempts, crashes, lease_epoch, cancel_requested, has_history, deduplication,
+  has_dependencies
 )
 SELECT
   max(coalesce((SELECT max(seq) FROM holdfast_job), 0), coalesce((SELECT max(seq) FROM holdfast_archive), 0)) + 1,
@@ -24,37 +25,37 @@ FROM (
   SELECT now, coalesce(?, now + ?) AS run_at, deduplication
   FROM (SELECT ? AS now, ? AS deduplication)
 ) AS new_job
-WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = ? AND id = ?)
+WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = ? AND id = ?)
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_archive
-    WHERE ns = ? AND lane = ? AND idempotency_key = ?
+    WHERE namespace_id = ? AND queue = ? AND idempotency_key = ?
   )
   AND NOT EXISTS (
     SELECT 1
-    FROM holdfast_gate
-    WHERE ns = ?
-      AND lane = ?
+    FROM holdfast_enqueue_limiter
+    WHERE namespace_id = ?
+      AND queue = ?
       AND (topic = 1 OR ? = 0 AND rate_limit > 0)
   )
 ON CONFLICT DO NOTHING
 
 -- name: idempotency_key_find
 -- Finds the live or archived job that owns an idempotency key, and reports whether its queue is a topic.
-SELECT lane, idempotency_key AS key, id, state, is_topic
+SELECT queue, idempotency_key AS key, id, state, is_topic
 FROM (
-  SELECT lane, idempotency_key, id, state
+  SELECT queue, idempotency_key, id, state
   FROM holdfast_job
-  WHERE ns = :ns AND lane = :queue AND idempotency_key = :key
+  WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key
   UNION ALL
-  SELECT lane, idempotency_key, id, state
+  SELECT queue, idempotency_key, id, state
   FROM holdfast_archive
-  WHERE ns = :ns AND lane = :queue AND idempotency_key = :key
+  WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key
   LIMIT 1
 ), (
   SELECT EXISTS (
     SELECT 1
-    FROM holdfast_gate
-    WHERE ns = :ns AND lane = :queue AND topic = 1
+    FROM holdfast_enqueue_limiter
+    WHERE namespace_id = :ns AND queue = :queue AND topic = 1
   ) AS is_topic
 )

@@ -2,10 +2,10 @@
 
 -- name: job_finish
 -- Finishes a job. A retained job (`kept`) moves to the archive. Any other job (`dropped`) is deleted with its attempts,
--- logs, live output, checkpoints and signals. Only jobs marked `recorded` have such rows, and a checkpoint's key is the
--- job's `seq << 14` plus the checkpoint number.
--- The `linked` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise jobs with
--- dependencies and completed replays are skipped.
+-- logs, live output, checkpoints and signals. Only jobs marked `has_history` have such rows, and a checkpoint's key is
+-- the job's `seq << 14` plus the checkpoint number.
+-- The `has_dependencies` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise
+-- jobs with dependencies and completed replays are skipped.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! when: outcome, kept
@@ -17,14 +17,15 @@ FROM holdfast_job
 
 --! when: kept
 INSERT INTO holdfast_archive (
-  seq, ns, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
-  max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, metadata, trace_id, replay_of,
-  keep_result_ms, token, lease_epoch, worker_id, started_at, finished_at, duration_ms, cancel_requested, last_failure,
-  dlq_code, recorded, keep_until, output_until, payload, progress, output, left_out, line, place, key_hash,
-  deduplication, concurrency_key
+  seq, namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
+  attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, metadata, trace_id,
+  replay_of, keep_result_ms, token, lease_epoch, worker_id, started_at, finished_at, duration_ms, cancel_requested,
+  last_failure, dlq_code, has_history, keep_until, output_until, payload, progress, output, trimmed_attempts,
+  partition_queue, position, key_hash, deduplication, concurrency_key
 )
 SELECT
-  seq, ns, id, lane, :to, type, priority, created_at, :now, run_at, deadline_at, timeout_ms, attempts, max_attempts,
+  seq, namespace_id, id, queue, :to, type, priority, created_at, :now, run_at, deadline_at, timeout_ms, attempts,
+  max_attempts,
   max_attempts_fixed, coalesce(:crashes, crashes), max_crashes, retry, idempotency_key, metadata, trace_id, replay_of,
   keep_result_ms,
   CASE WHEN :keeps_token THEN token END,
@@ -33,19 +34,19 @@ SELECT
   cancel_requested,
   coalesce(:failure, last_failure, :failure_if_none),
   :dlq_code,
-  CASE WHEN :outcome IS NULL THEN recorded ELSE 1 END,
+  CASE WHEN :outcome IS NULL THEN has_history ELSE 1 END,
   :now + :keep_ms,
   CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END,
-  payload, progress, :output, left_out, line, place, key_hash, deduplication,
+  payload, progress, :output, trimmed_attempts, partition_queue, position, key_hash, deduplication,
   CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END
 FROM holdfast_job
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND id = :id
   AND state = :from
   -- @guard sqlite-finish-checks-token
   AND token IS :token
   AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')));
+  AND (:has_dependencies = 1 OR (has_dependencies IS NULL AND (replay_of IS NULL OR :to <> 'completed')));
 
 --! when: dropped
 DELETE FROM holdfast_attempt
@@ -53,7 +54,7 @@ WHERE job_seq = (
   SELECT seq
   FROM holdfast_job
   --@include where_job_may_finish
-    AND recorded = 1
+    AND has_history = 1
 );
 
 --! when: dropped
@@ -62,7 +63,7 @@ WHERE job_seq = (
   SELECT seq
   FROM holdfast_job
   --@include where_job_may_finish
-    AND recorded = 1
+    AND has_history = 1
 );
 
 --! when: dropped
@@ -71,7 +72,7 @@ WHERE job_seq = (
   SELECT seq
   FROM holdfast_job
   --@include where_job_may_finish
-    AND recorded = 1
+    AND has_history = 1
 );
 
 --! when: dropped
@@ -81,7 +82,7 @@ WHERE seq IN (
   FROM holdfast_job AS job
   CROSS JOIN holdfast_job_step AS step ON step.seq > job.seq << 14 AND step.seq < (job.seq + 1) << 14
   --@include where_job_may_finish
-    AND job.recorded = 1
+    AND job.has_history = 1
 );
 
 --! when: dropped
@@ -101,16 +102,16 @@ DELETE FROM holdfast_job
 -- RETURNING would double the cost.
 --! bind: ns, id, from, token
 DELETE FROM holdfast_job
-WHERE ns = ?
+WHERE namespace_id = ?
   AND id = ?
   AND state = ?
   AND token IS ?
-  AND recorded = 0
-  AND linked IS NULL
+  AND has_history = 0
+  AND has_dependencies IS NULL
   AND replay_of IS NULL
 
 -- name: job_retry
--- Schedules a retry and stores the failed attempt. `recorded` marks a job that has rows in other tables.
+-- Schedules a retry and stores the failed attempt.
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :failure
 FROM holdfast_job
@@ -127,11 +128,11 @@ SET
   retry = :retry,
   max_attempts = :max_attempts,
   lease_expires_at = NULL,
-  recorded = 1
+  has_history = 1
 --@include where_lease_held
 
 -- name: job_requeue
--- Returns a crashed job to the queue and stores the attempt. `recorded` marks a job that has rows in other tables.
+-- Returns a crashed job to the queue and stores the attempt.
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'crashed', worker_id, started_at, :now, NULL, :failure
 FROM holdfast_job
@@ -145,13 +146,13 @@ SET
   last_failure = :failure,
   crashes = :crashes,
   lease_expires_at = NULL,
-  recorded = 1
+  has_history = 1
 --@include where_lease_held
 
 -- name: job_release
 -- Returns a running job to the queue without using an attempt. If the handler had started, the release is added to the
--- attempt history. `recorded` is then set, so that finishing the job also deals with its history rows. The reaper sets
--- `if_expired`, which releases the job only if its lease has expired.
+-- attempt history. `has_history` is then set, so that finishing the job also deals with its history rows. The reaper
+-- sets `if_expired`, which releases the job only if its lease has expired.
 -- A job with a delay is scheduled instead, and stops awaiting the signals of an earlier suspension.
 --! when: started
 --@include insert_attempt
@@ -169,8 +170,8 @@ SET
   attempts = attempts - 1,
   updated_at = :now,
   lease_expires_at = NULL,
-  recorded = max(recorded, :started)
-WHERE ns = :ns
+  has_history = max(has_history, :started)
+WHERE namespace_id = :ns
   AND id = :id
   AND state = 'running'
   -- @guard sqlite-release-checks-token
@@ -190,8 +191,8 @@ SET
   crashes = 0,
   updated_at = :now,
   lease_expires_at = NULL,
-  recorded = 1
-WHERE ns = :ns
+  has_history = 1
+WHERE namespace_id = :ns
   AND id = :id
   AND state = 'running'
   AND token = :token
@@ -204,23 +205,24 @@ SET
   state = 'queued',
   run_at = :now,
   updated_at = :now
-WHERE ns = :ns AND id = :id AND state IN ('scheduled', 'retry_wait')
+WHERE namespace_id = :ns AND id = :id AND state IN ('scheduled', 'retry_wait')
 
 -- name: cancel_request
 -- Requests the cancellation of a running job. Its worker sees the request when it next renews the lease.
 UPDATE holdfast_job
 SET cancel_requested = 1
-WHERE ns = :ns AND id = :id AND state = 'running'
+WHERE namespace_id = :ns AND id = :id AND state = 'running'
 
 -- fragment: where_job_may_finish
 -- Matches the job if it still has the expected state (`from`) and token. The reaper sets `if_expired`, so that a
--- renewed lease does not match. A job with dependencies, or a replay that completes, matches only if `linked` is 1.
-WHERE ns = :ns
+-- renewed lease does not match. A job with dependencies, or a replay that completes, matches only if `has_dependencies`
+-- is 1.
+WHERE namespace_id = :ns
   AND id = :id
   AND state = :from
   AND token IS :token
   AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
+  AND (:has_dependencies = 1 OR (has_dependencies IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
 
 -- fragment: insert_attempt
 -- Starts the statement that adds an attempt to the history. The query that supplies the values follows.

@@ -2,19 +2,19 @@
 
 -- name: job_update
 -- Stores a running job's progress, and deletes its oldest log lines to make room for new ones. Resent lines are not
--- counted twice. `room` is the number of old lines that may stay. `recorded` marks a job that has rows in other tables.
+-- counted twice. `room` is the number of old lines that may stay.
 --! when: has_lines
 DELETE FROM holdfast_job_log
 WHERE job_seq = (
   SELECT seq
   FROM holdfast_job
-  WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token
+  WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 )
   AND (lease_epoch, number) <= (
     SELECT log.lease_epoch, log.number
     FROM holdfast_job AS job
     JOIN holdfast_job_log AS log ON log.job_seq = job.seq
-    WHERE job.ns = :ns
+    WHERE job.namespace_id = :ns
       AND job.id = :id
       AND NOT (log.lease_epoch = job.lease_epoch AND log.number >= :first_number)
     ORDER BY log.lease_epoch DESC, log.number DESC
@@ -24,18 +24,18 @@ WHERE job_seq = (
 UPDATE holdfast_job
 SET
   progress = coalesce(:progress, progress),
-  recorded = max(recorded, :has_lines)
-WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token
+  has_history = max(has_history, :has_lines)
+WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 
 -- name: job_progress
 -- Returns the progress of a live or archived job, or no row if it has reported none.
 SELECT id, progress
 FROM holdfast_job
-WHERE ns = :ns AND id = :id AND progress IS NOT NULL
+WHERE namespace_id = :ns AND id = :id AND progress IS NOT NULL
 UNION ALL
 SELECT id, progress
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id AND progress IS NOT NULL
+WHERE namespace_id = :ns AND id = :id AND progress IS NOT NULL
 LIMIT 1
 
 -- name: log_add
@@ -44,7 +44,7 @@ LIMIT 1
 INSERT OR IGNORE INTO holdfast_job_log (job_seq, lease_epoch, number, line)
 SELECT job.seq, job.lease_epoch, :number, :line
 FROM holdfast_job AS job
-WHERE job.ns = :ns
+WHERE job.namespace_id = :ns
   AND job.id = :id
   AND job.state = 'running'
   AND job.token = :token
@@ -59,8 +59,8 @@ WHERE job.ns = :ns
 SELECT :id AS id, lease_epoch, number, line
 FROM holdfast_job_log
 WHERE job_seq = coalesce(
-  (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id),
-  (SELECT seq FROM holdfast_archive WHERE ns = :ns AND id = :id)
+  (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id),
+  (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
 )
   AND (lease_epoch, number) > (:lease_epoch, :number)
 ORDER BY lease_epoch, number
@@ -71,46 +71,46 @@ LIMIT :limit
 SELECT :id AS id, attempt, outcome, worker_id, lease_epoch, started_at, finished_at, duration_ms, failure
 FROM holdfast_attempt
 WHERE job_seq = coalesce(
-  (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id),
-  (SELECT seq FROM holdfast_archive WHERE ns = :ns AND id = :id)
+  (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id),
+  (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
 )
 ORDER BY lease_epoch
 
 -- name: attempt_last
 -- Reads the running attempt, or the attempt that completed the job. That attempt is stored in the job's own row.
--- `left_out` counts the attempts that `attempt_trim` deleted.
+-- `trimmed_attempts` counts the attempts that `attempt_trim` deleted.
 SELECT
   id, state, attempts AS attempt, worker_id, lease_epoch, started_at, updated_at, NULL AS finished_at,
-  NULL AS duration_ms, left_out
+  NULL AS duration_ms, trimmed_attempts
 FROM holdfast_job
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 UNION ALL
-SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, left_out
+SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, trimmed_attempts
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 LIMIT 1
 
 -- name: attempt_trim
 -- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
--- `left_out`. That is usually one row, but release 0.1.0 may have stored many.
+-- `trimmed_attempts`. That is usually one row, but release 0.1.0 may have stored many.
 DELETE FROM holdfast_attempt
-WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
+WHERE job_seq = (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id)
   AND lease_epoch > (
     SELECT lease_epoch
     FROM holdfast_attempt
-    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
+    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id)
     ORDER BY lease_epoch
     LIMIT 1 OFFSET :first - 1
   )
   AND lease_epoch < (
     SELECT lease_epoch
     FROM holdfast_attempt
-    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
+    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id)
     ORDER BY lease_epoch DESC
     LIMIT 1 OFFSET :newest - 1
   );
 
 -- `changes()` is the number of rows that the DELETE above has removed.
 UPDATE holdfast_job
-SET left_out = coalesce(left_out, 0) + changes()
-WHERE ns = :ns AND id = :id AND changes() > 0
+SET trimmed_attempts = coalesce(trimmed_attempts, 0) + changes()
+WHERE namespace_id = :ns AND id = :id AND changes() > 0

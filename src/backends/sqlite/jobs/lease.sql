@@ -19,7 +19,7 @@ WHERE seq = ? AND state = 'queued'
 -- Extends a job's lease if the token still matches, and returns whether cancellation was requested.
 UPDATE holdfast_job
 SET lease_expires_at = :now + :lease_ms
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND id = :id
   AND state = 'running'
   -- @guard sqlite-renew-checks-token
@@ -33,12 +33,13 @@ RETURNING id, token, cancel_requested
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! arrays
 SELECT
-  seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
-  deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at + :now - started_at AS run_at, recorded,
+  seq, id, type, queue, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
+  deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at + :now - started_at AS run_at,
+  has_history,
   CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS key,
   :now AS now
 FROM holdfast_job INDEXED BY holdfast_job_lease
-WHERE ns = :ns AND state = 'running' AND worker_id = :worker_id
+WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id
 
 -- name: lease_expired
 -- Lists the running jobs whose leases have expired, for the reaper.
@@ -46,7 +47,7 @@ SELECT
   id, token, worker_id, attempts, max_attempts, crashes, max_crashes, cancel_requested, started_at, lease_expires_at,
   :now AS now
 FROM holdfast_job INDEXED BY holdfast_job_lease
-WHERE ns = :ns AND state = 'running' AND lease_expires_at <= :now
+WHERE namespace_id = :ns AND state = 'running' AND lease_expires_at <= :now
 ORDER BY lease_expires_at
 LIMIT :limit
 
@@ -54,12 +55,12 @@ LIMIT :limit
 -- Clears the token of a reaped lease, so that a late ack is not mistaken for a resend.
 UPDATE holdfast_job
 SET token = NULL
-WHERE ns = :ns AND id = :id AND token = :token AND state <> 'running'
+WHERE namespace_id = :ns AND id = :id AND token = :token AND state <> 'running'
 
 -- fragment: where_lease_held
 -- Matches the job if it is running under this token and no cancellation was requested. The reaper sets `if_expired`, so
 -- that a renewed lease does not match.
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND id = :id
   AND state = 'running'
   AND token = :token

@@ -7,36 +7,36 @@
   (
     SELECT waits
     FROM holdfast_child AS child
-    WHERE child.ns = :ns AND child.id = :id
+    WHERE child.namespace_id = :ns AND child.id = :id
   ) AS waits,
   EXISTS (
     SELECT 1
     FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns AND parent.id = :id
+    WHERE parent.namespace_id = :ns AND parent.id = :id
   ) AS is_parent
 FROM holdfast_job
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 UNION ALL
 --@include select_archived,
   NULL, finished_at, dlq_code, payload, output, NULL,
   EXISTS (
     SELECT 1
     FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns AND parent.id = :id
+    WHERE parent.namespace_id = :ns AND parent.id = :id
   )
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 LIMIT 1
 
 -- name: job_find
 -- Returns the state, lease token and cancellation flag of a live or archived job.
 SELECT id, state, token, cancel_requested
 FROM holdfast_job
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 UNION ALL
 SELECT id, state, token, cancel_requested
 FROM holdfast_archive
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 LIMIT 1
 
 -- name: job_list
@@ -48,8 +48,8 @@ LIMIT 1
 FROM holdfast_job NOT INDEXED
 WHERE seq < :before
   AND seq >= :floor
-  AND ns = :ns
-  AND (:queue IS NULL OR lane = :queue)
+  AND namespace_id = :ns
+  AND (:queue IS NULL OR queue = :queue)
   AND (:type IS NULL OR type = :type)
   AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
 ORDER BY seq DESC
@@ -65,8 +65,8 @@ matching (seq) AS MATERIALIZED (
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_ready
   WHERE requested.state = 'queued'
-    AND ns = :ns
-    AND lane BETWEEN :first AND :last
+    AND namespace_id = :ns
+    AND queue BETWEEN :first AND :last
     AND job.state = 'queued'
     AND parked = 0
   UNION ALL
@@ -74,27 +74,27 @@ matching (seq) AS MATERIALIZED (
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_parked
   WHERE requested.state = 'queued'
-    AND ns = :ns
-    AND lane BETWEEN :first AND :last
+    AND namespace_id = :ns
+    AND queue BETWEEN :first AND :last
     AND job.state = 'queued'
     AND parked = 1
   UNION ALL
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_timed
-  WHERE ns = :ns
-    AND lane BETWEEN :first AND :last
+  WHERE namespace_id = :ns
+    AND queue BETWEEN :first AND :last
     AND job.state = requested.state
     AND job.state IN ('scheduled', 'retry_wait')
   UNION ALL
   SELECT seq
   FROM requested
-  CROSS JOIN holdfast_child AS child INDEXED BY holdfast_child_lane
+  CROSS JOIN holdfast_child AS child INDEXED BY holdfast_child_queue
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_id
   WHERE requested.state = 'waiting'
-    AND child.ns = :ns
-    AND child.lane BETWEEN :first AND :last
-    AND job.ns = :ns
+    AND child.namespace_id = :ns
+    AND child.queue BETWEEN :first AND :last
+    AND job.namespace_id = :ns
     AND job.id = child.id
   LIMIT :limit
 )
@@ -108,7 +108,7 @@ SELECT CASE
       SELECT seq
       FROM requested
       CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_lease
-      WHERE requested.state = 'running' AND ns = :ns AND job.state = 'running'
+      WHERE requested.state = 'running' AND namespace_id = :ns AND job.state = 'running'
     )
   )
 END AS seqs
@@ -120,8 +120,8 @@ END AS seqs
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
 FROM holdfast_job NOT INDEXED
 WHERE seq IN (SELECT value FROM json_each(:seqs))
-  AND ns = :ns
-  AND (:queue IS NULL OR lane = :queue)
+  AND namespace_id = :ns
+  AND (:queue IS NULL OR queue = :queue)
   AND (:type IS NULL OR type = :type)
   AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
 ORDER BY seq DESC
@@ -135,18 +135,18 @@ SELECT
   (
     SELECT count(*)
     FROM holdfast_job NOT INDEXED
-    WHERE :live = 1 AND seq < :before AND seq >= :floor AND ns = :ns
+    WHERE :live = 1 AND seq < :before AND seq >= :floor AND namespace_id = :ns
   ) + (
     SELECT count(*)
     FROM holdfast_archive NOT INDEXED
-    WHERE :every = 1 AND seq < :before AND seq >= :floor AND ns = :ns
+    WHERE :every = 1 AND seq < :before AND seq >= :floor AND namespace_id = :ns
   ) + (
     SELECT count(*)
     FROM json_each(:states) AS each_state
-    CROSS JOIN holdfast_archive AS archive INDEXED BY holdfast_archive_lane
+    CROSS JOIN holdfast_archive AS archive INDEXED BY holdfast_archive_by_queue
     WHERE :queue IS NOT NULL
-      AND archive.ns = :ns
-      AND archive.lane = :queue
+      AND archive.namespace_id = :ns
+      AND archive.queue = :queue
       AND archive.state = each_state.value
       AND archive.seq < :before
       AND archive.seq >= :floor
@@ -155,7 +155,7 @@ SELECT
     FROM json_each(:states) AS each_state
     CROSS JOIN holdfast_archive AS archive INDEXED BY holdfast_archive_unsuccessful
     WHERE :queue IS NULL
-      AND archive.ns = :ns
+      AND archive.namespace_id = :ns
       AND archive.state = each_state.value
       AND archive.state <> 'completed'
       AND archive.seq < :before
@@ -165,15 +165,15 @@ SELECT
 -- name: job_scan
 -- Reads one page of unfinished jobs, oldest first, with their ages.
 -- NOT INDEXED makes SQLite scan by `seq` across all queues, so that the limit bounds the work of each call.
-SELECT seq, id, lane, state, token, :now - created_at AS age_ms, :now - created_at AS enqueued_ms
+SELECT seq, id, queue, state, token, :now - created_at AS age_ms, :now - created_at AS enqueued_ms
 FROM holdfast_job NOT INDEXED
-WHERE seq > :after AND ns = :ns
+WHERE seq > :after AND namespace_id = :ns
 ORDER BY seq
 LIMIT :limit
 
 -- name: job_position
 -- Counts the ready jobs that would be claimed before a job, up to `limit`. Returns no row for a job that is not queued,
--- has a concurrency key or belongs to a topic (`line` is its partition queue).
+-- has a concurrency key or belongs to a topic.
 SELECT
   job.id,
   (
@@ -181,7 +181,7 @@ SELECT
     FROM (
       SELECT priority, run_at, seq
       FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE ns = :ns AND lane = job.lane AND state = 'queued' AND parked = 0
+      WHERE namespace_id = :ns AND queue = job.queue AND state = 'queued' AND parked = 0
       ORDER BY priority DESC, run_at
       LIMIT :limit
     ) AS other
@@ -189,27 +189,27 @@ SELECT
       OR (other.priority = job.priority AND (other.run_at, other.seq) < (job.run_at, job.seq))
   ) AS ahead
 FROM holdfast_job AS job
-WHERE job.ns = :ns
+WHERE job.namespace_id = :ns
   AND job.id = :id
   AND job.state = 'queued'
   AND job.concurrency_key IS NULL
-  AND job.line IS NULL
+  AND job.partition_queue IS NULL
 
 -- fragment: select_unfinished
 -- Selects the columns that an unfinished job shares with an archived job.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
-  seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
-  max_attempts_fixed, crashes, max_crashes, retry, idempotency_key,
+  seq, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
+  max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key,
   CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure,
-  progress, line, place, key_hash, deduplication
+  progress, partition_queue, position, key_hash, deduplication
 
 -- fragment: select_archived
 -- Selects the columns that an archived job shares with an unfinished job.
 SELECT
-  seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
-  max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, concurrency_key, metadata, trace_id, replay_of,
-  keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress, line, place,
-  key_hash, deduplication
+  seq, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
+  max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, concurrency_key, metadata, trace_id,
+  replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress,
+  partition_queue, position, key_hash, deduplication

@@ -12,52 +12,52 @@
 -- topic they have no age here, because only the first job of a partition can start.
 --
 -- `wanted` is NULL for all queues, and a `limit` of 9007199254740991 (2^53 - 1) means no limit.
-WITH RECURSIVE ready_queue (lane) AS (
+WITH RECURSIVE ready_queue (queue) AS (
   SELECT value
   FROM json_each(:wanted)
   UNION ALL
-  SELECT min(lane)
+  SELECT min(queue)
   FROM holdfast_job INDEXED BY holdfast_job_ready
-  WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND parked = 0
+  WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND parked = 0
   UNION ALL
   SELECT (
-    SELECT min(job.lane)
+    SELECT min(job.queue)
     FROM holdfast_job AS job INDEXED BY holdfast_job_ready
-    WHERE job.ns = :ns
-      AND job.lane > ready_queue.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue > ready_queue.queue
       AND job.state = 'queued'
       AND job.parked = 0
   )
   FROM ready_queue
-  WHERE :wanted IS NULL AND ready_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND ready_queue.queue IS NOT NULL
 ),
-parked_queue (lane) AS (
+parked_queue (queue) AS (
   SELECT value
   FROM json_each(:wanted)
   UNION ALL
-  SELECT min(lane)
+  SELECT min(queue)
   FROM holdfast_job INDEXED BY holdfast_job_parked
-  WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND parked = 1
+  WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND parked = 1
   UNION ALL
   SELECT (
-    SELECT min(job.lane)
+    SELECT min(job.queue)
     FROM holdfast_job AS job INDEXED BY holdfast_job_parked
-    WHERE job.ns = :ns
-      AND job.lane > parked_queue.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue > parked_queue.queue
       AND job.state = 'queued'
       AND job.parked = 1
   )
   FROM parked_queue
-  WHERE :wanted IS NULL AND parked_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND parked_queue.queue IS NOT NULL
 ),
-priority_level (lane, priority, level_number) AS (
+priority_level (queue, priority, level_number) AS (
   SELECT
-    lane,
+    queue,
     (
       SELECT max(priority)
       FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE ns = :ns
-        AND lane = ready_queue.lane
+      WHERE namespace_id = :ns
+        AND queue = ready_queue.queue
         AND state = 'queued'
         AND parked = 0
     ),
@@ -65,12 +65,12 @@ priority_level (lane, priority, level_number) AS (
   FROM ready_queue
   UNION ALL
   SELECT
-    lane,
+    queue,
     (
       SELECT max(job.priority)
       FROM holdfast_job AS job INDEXED BY holdfast_job_ready
-      WHERE job.ns = :ns
-        AND job.lane = priority_level.lane
+      WHERE job.namespace_id = :ns
+        AND job.queue = priority_level.queue
         AND job.state = 'queued'
         AND job.parked = 0
         AND job.priority < priority_level.priority
@@ -79,62 +79,62 @@ priority_level (lane, priority, level_number) AS (
   FROM priority_level
   WHERE priority IS NOT NULL AND level_number <= 100
 ),
-delayed_queue (lane) AS (
+delayed_queue (queue) AS (
   SELECT value
   FROM json_each(:wanted)
   UNION ALL
-  SELECT min(lane)
+  SELECT min(queue)
   FROM holdfast_job INDEXED BY holdfast_job_due
-  WHERE :wanted IS NULL AND ns = :ns AND state IN ('scheduled', 'retry_wait')
+  WHERE :wanted IS NULL AND namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
   UNION ALL
   SELECT (
-    SELECT min(job.lane)
+    SELECT min(job.queue)
     FROM holdfast_job AS job INDEXED BY holdfast_job_due
-    WHERE job.ns = :ns AND job.lane > delayed_queue.lane AND job.state IN ('scheduled', 'retry_wait')
+    WHERE job.namespace_id = :ns AND job.queue > delayed_queue.queue AND job.state IN ('scheduled', 'retry_wait')
   )
   FROM delayed_queue
-  WHERE :wanted IS NULL AND delayed_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND delayed_queue.queue IS NOT NULL
 ),
-blocked_queue (lane) AS (
+blocked_queue (queue) AS (
   SELECT value
   FROM json_each(:wanted)
   UNION ALL
-  SELECT min(lane)
-  FROM holdfast_child INDEXED BY holdfast_child_lane
-  WHERE :wanted IS NULL AND ns = :ns
+  SELECT min(queue)
+  FROM holdfast_child INDEXED BY holdfast_child_queue
+  WHERE :wanted IS NULL AND namespace_id = :ns
   UNION ALL
   SELECT (
-    SELECT min(child.lane)
-    FROM holdfast_child AS child INDEXED BY holdfast_child_lane
-    WHERE child.ns = :ns AND child.lane > blocked_queue.lane
+    SELECT min(child.queue)
+    FROM holdfast_child AS child INDEXED BY holdfast_child_queue
+    WHERE child.namespace_id = :ns AND child.queue > blocked_queue.queue
   )
   FROM blocked_queue
-  WHERE :wanted IS NULL AND blocked_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND blocked_queue.queue IS NOT NULL
 ),
-archive_queue (lane) AS (
+archive_queue (queue) AS (
   SELECT value
   FROM json_each(:wanted)
   UNION ALL
-  SELECT min(lane)
-  FROM holdfast_archive INDEXED BY holdfast_archive_lane
-  WHERE :wanted IS NULL AND ns = :ns
+  SELECT min(queue)
+  FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+  WHERE :wanted IS NULL AND namespace_id = :ns
   UNION ALL
   SELECT (
-    SELECT min(archive.lane)
-    FROM holdfast_archive AS archive INDEXED BY holdfast_archive_lane
-    WHERE archive.ns = :ns AND archive.lane > archive_queue.lane
+    SELECT min(archive.queue)
+    FROM holdfast_archive AS archive INDEXED BY holdfast_archive_by_queue
+    WHERE archive.namespace_id = :ns AND archive.queue > archive_queue.queue
   )
   FROM archive_queue
-  WHERE :wanted IS NULL AND archive_queue.lane IS NOT NULL
+  WHERE :wanted IS NULL AND archive_queue.queue IS NOT NULL
 )
 SELECT
-  lane, 'queued' AS state,
+  queue, 'queued' AS state,
   CASE
     WHEN :limit >= 9007199254740991 THEN (
       SELECT count(*)
       FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE ns = :ns
-        AND lane = ready_queue.lane
+      WHERE namespace_id = :ns
+        AND queue = ready_queue.queue
         AND state = 'queued'
         AND parked = 0
     )
@@ -143,8 +143,8 @@ SELECT
       FROM (
         SELECT 1
         FROM holdfast_job INDEXED BY holdfast_job_ready
-        WHERE ns = :ns
-          AND lane = ready_queue.lane
+        WHERE namespace_id = :ns
+          AND queue = ready_queue.queue
           AND state = 'queued'
           AND parked = 0
         LIMIT :limit
@@ -153,16 +153,16 @@ SELECT
   END AS jobs,
   NULL AS oldest_ms, 0 AS due
 FROM ready_queue
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 UNION ALL
 SELECT
-  lane, 'queued', 0,
+  queue, 'queued', 0,
   :now - CASE
     WHEN level_number <= 100 THEN (
       SELECT min(run_at)
       FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE ns = :ns
-        AND lane = priority_level.lane
+      WHERE namespace_id = :ns
+        AND queue = priority_level.queue
         AND state = 'queued'
         AND parked = 0
         AND priority = priority_level.priority
@@ -172,8 +172,8 @@ SELECT
       FROM (
         SELECT run_at
         FROM holdfast_job INDEXED BY holdfast_job_ready
-        WHERE ns = :ns
-          AND lane = priority_level.lane
+        WHERE namespace_id = :ns
+          AND queue = priority_level.queue
           AND state = 'queued'
           AND parked = 0
           AND priority <= priority_level.priority
@@ -186,14 +186,14 @@ FROM priority_level
 WHERE priority IS NOT NULL
 UNION ALL
 SELECT
-  lane, 'queued',
+  queue, 'queued',
   (
     SELECT count(*)
     FROM (
       SELECT 1
       FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE ns = :ns
-        AND lane = parked_queue.lane
+      WHERE namespace_id = :ns
+        AND queue = parked_queue.queue
         AND state = 'queued'
         AND parked = 1
       LIMIT :limit
@@ -204,8 +204,8 @@ SELECT
     FROM (
       SELECT run_at
       FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE ns = :ns
-        AND lane = parked_queue.lane
+      WHERE namespace_id = :ns
+        AND queue = parked_queue.queue
         AND state = 'queued'
         AND parked = 1
         -- This excludes NULL, and therefore topic jobs.
@@ -215,27 +215,27 @@ SELECT
   ),
   0
 FROM parked_queue
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 UNION ALL
 SELECT
-  lane, each_state.value,
+  queue, each_state.value,
   (
     SELECT count(*)
     FROM (
       SELECT 1
       FROM holdfast_job INDEXED BY holdfast_job_timed
-      WHERE ns = :ns
-        AND lane = delayed_queue.lane
+      WHERE namespace_id = :ns
+        AND queue = delayed_queue.queue
         AND state IN ('scheduled', 'retry_wait')
         AND state = each_state.value
       LIMIT :limit
     )
   ),
   (
-    SELECT CASE WHEN line IS NULL THEN :now - run_at END
+    SELECT CASE WHEN partition_queue IS NULL THEN :now - run_at END
     FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE ns = :ns
-      AND lane = delayed_queue.lane
+    WHERE namespace_id = :ns
+      AND queue = delayed_queue.queue
       AND state IN ('scheduled', 'retry_wait')
       AND run_at <= :now
     ORDER BY run_at
@@ -246,8 +246,8 @@ SELECT
     FROM (
       SELECT state
       FROM holdfast_job INDEXED BY holdfast_job_due
-      WHERE ns = :ns
-        AND lane = delayed_queue.lane
+      WHERE namespace_id = :ns
+        AND queue = delayed_queue.queue
         AND state IN ('scheduled', 'retry_wait')
         AND run_at <= :now
       ORDER BY run_at
@@ -257,37 +257,37 @@ SELECT
   )
 FROM delayed_queue
 CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 UNION ALL
 SELECT
-  lane, 'waiting',
+  queue, 'waiting',
   (
     SELECT count(*)
     FROM (
       SELECT 1
-      FROM holdfast_child INDEXED BY holdfast_child_lane
-      WHERE ns = :ns AND lane = blocked_queue.lane
+      FROM holdfast_child INDEXED BY holdfast_child_queue
+      WHERE namespace_id = :ns AND queue = blocked_queue.queue
       LIMIT :limit
     )
   ),
   NULL, 0
 FROM blocked_queue
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 UNION ALL
 SELECT
-  lane, each_state.value,
+  queue, each_state.value,
   CASE
     WHEN :limit >= 9007199254740991 THEN (
       SELECT count(*)
-      FROM holdfast_archive INDEXED BY holdfast_archive_lane
-      WHERE ns = :ns AND lane = archive_queue.lane AND state = each_state.value
+      FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+      WHERE namespace_id = :ns AND queue = archive_queue.queue AND state = each_state.value
     )
     ELSE (
       SELECT count(*)
       FROM (
         SELECT 1
-        FROM holdfast_archive INDEXED BY holdfast_archive_lane
-        WHERE ns = :ns AND lane = archive_queue.lane AND state = each_state.value
+        FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+        WHERE namespace_id = :ns AND queue = archive_queue.queue AND state = each_state.value
         LIMIT :limit
       )
     )
@@ -295,11 +295,11 @@ SELECT
   NULL, 0
 FROM archive_queue
 CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS each_state
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 UNION ALL
-SELECT lane, state, count(*), NULL, 0
+SELECT queue, state, count(*), NULL, 0
 FROM holdfast_job INDEXED BY holdfast_job_lease
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND state = 'running'
-  AND (:wanted IS NULL OR lane IN (SELECT value FROM json_each(:wanted)))
-GROUP BY lane, state
+  AND (:wanted IS NULL OR queue IN (SELECT value FROM json_each(:wanted)))
+GROUP BY queue, state

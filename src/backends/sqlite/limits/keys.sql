@@ -5,7 +5,7 @@
 --! bind: ns, queue, key
 SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 FROM holdfast_key_state
-WHERE ns = ? AND lane = ? AND key = ?
+WHERE namespace_id = ? AND queue = ? AND key = ?
 
 -- name: key_next
 -- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
@@ -13,8 +13,8 @@ WHERE ns = ? AND lane = ? AND key = ?
 -- `type` is empty, or selects the jobs that were deferred for workers with that handler.
 SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 FROM holdfast_key_state INDEXED BY holdfast_key_state_next
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND type = :type
   AND rank_seq IS NOT NULL
   AND wake_at IS NULL
@@ -26,11 +26,11 @@ LIMIT :limit
 --! bind: ns, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of
 --! bind: settings, type
 INSERT INTO holdfast_key_state (
-  ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of,
-  settings, type
+  namespace_id, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at,
+  rate_of, settings, type
 )
 VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-ON CONFLICT (ns, lane, key) DO UPDATE SET
+ON CONFLICT (namespace_id, queue, key) DO UPDATE SET
   rank_priority = excluded.rank_priority,
   rank_at = excluded.rank_at,
   rank_seq = excluded.rank_seq,
@@ -46,8 +46,8 @@ ON CONFLICT (ns, lane, key) DO UPDATE SET
 -- Moves keys to the end of a fair queue's rotation, by adding `shift` to each turn from `first_turn` to `last_turn`.
 UPDATE holdfast_key_state INDEXED BY holdfast_key_state_next
 SET rank_seq = rank_seq + :shift
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   -- An empty type selects the main rotation, as opposed to the rotations of deferred job types.
   AND type = ''
   AND rank_priority = :rank_priority
@@ -58,7 +58,7 @@ WHERE ns = :ns
 -- name: key_drop
 -- Deletes the state of idle concurrency keys.
 DELETE FROM holdfast_key_state
-WHERE ns = :ns AND lane = :queue AND key = :key
+WHERE namespace_id = :ns AND queue = :queue AND key = :key
 
 -- name: key_count
 -- Counts the jobs parked under each concurrency key, up to the limit.
@@ -66,8 +66,8 @@ SELECT :key AS key, count(*) AS jobs
 FROM (
   SELECT 1
   FROM holdfast_job INDEXED BY holdfast_job_parked
-  WHERE ns = :ns
-    AND lane = :queue
+  WHERE namespace_id = :ns
+    AND queue = :queue
     AND concurrency_key = :key
     AND state = 'queued'
     AND parked = 1
@@ -78,7 +78,7 @@ FROM (
 -- Lists the concurrency keys with parked jobs whose pause or rate limit has ended.
 SELECT key
 FROM holdfast_key_state INDEXED BY holdfast_key_state_wake
-WHERE ns = :ns AND lane = :queue AND wake_at <= :until
+WHERE namespace_id = :ns AND queue = :queue AND wake_at <= :until
 ORDER BY wake_at
 LIMIT :limit
 
@@ -86,7 +86,7 @@ LIMIT :limit
 -- Lists the concurrency keys whose pause has ended and whose token bucket is full again.
 SELECT key
 FROM holdfast_key_state INDEXED BY holdfast_key_state_limited
-WHERE ns = :ns AND lane = :queue AND limited_until <= :until
+WHERE namespace_id = :ns AND queue = :queue AND limited_until <= :until
 ORDER BY limited_until
 LIMIT :limit
 
@@ -94,8 +94,8 @@ LIMIT :limit
 -- Lists the concurrency keys that have state, in order. `with_settings` keeps only those with an override or a pause.
 SELECT key
 FROM holdfast_key_state
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND key > :after
   AND (:with_settings = 0 OR settings IS NOT NULL)
 ORDER BY key
@@ -108,60 +108,60 @@ SELECT
   EXISTS (
     SELECT 1
     FROM holdfast_job INDEXED BY holdfast_job_ready
-    WHERE ns = :ns AND lane = :queue AND state = 'queued' AND parked = 0
+    WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
   ) AS has_ready,
   EXISTS (
     SELECT 1
     FROM holdfast_key_hint
-    WHERE ns = :ns AND lane = :queue
+    WHERE namespace_id = :ns AND queue = :queue
   ) AS has_hints,
   EXISTS (
     SELECT 1
     FROM holdfast_key_state
     -- This range holds the labels of deferred jobs, which start with character 1 (see `deferred-types.ts`).
-    WHERE ns = :ns AND lane = :queue AND key > char(1) AND key < char(2)
+    WHERE namespace_id = :ns AND queue = :queue AND key > char(1) AND key < char(2)
   ) AS has_deferred,
   (
     SELECT min(wake_at)
     FROM holdfast_key_state INDEXED BY holdfast_key_state_wake
-    WHERE ns = :ns AND lane = :queue AND wake_at IS NOT NULL
+    WHERE namespace_id = :ns AND queue = :queue AND wake_at IS NOT NULL
   ) AS wake_at,
   (
     SELECT max(limited_until)
     FROM holdfast_key_state INDEXED BY holdfast_key_state_limited
-    WHERE ns = :ns AND lane = :queue AND limited_until IS NOT NULL
+    WHERE namespace_id = :ns AND queue = :queue AND limited_until IS NOT NULL
   ) AS limited_until,
   :now AS now
 
 -- name: hint_queues
 -- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue
 -- has parked jobs under a concurrency key.
-WITH RECURSIVE queues (lane) AS (
-  SELECT min(lane)
+WITH RECURSIVE queues (queue) AS (
+  SELECT min(queue)
   FROM holdfast_key_hint
-  WHERE ns = :ns
+  WHERE namespace_id = :ns
   UNION ALL
   SELECT (
-    SELECT min(hint.lane)
+    SELECT min(hint.queue)
     FROM holdfast_key_hint AS hint
-    WHERE hint.ns = :ns AND hint.lane > queues.lane
+    WHERE hint.namespace_id = :ns AND hint.queue > queues.queue
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM queues
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 
 -- name: hint_take
 -- Deletes and returns the hints of the first keys after `after`. A hint says that an enqueue parked jobs under a key.
 DELETE FROM holdfast_key_hint
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND key IN (
     SELECT key
     FROM holdfast_key_hint
-    WHERE ns = :ns AND lane = :queue AND key > :after
+    WHERE namespace_id = :ns AND queue = :queue AND key > :after
     ORDER BY key
     LIMIT :limit
   )
@@ -169,7 +169,7 @@ RETURNING key, seq
 
 -- name: queue_advance
 -- Saves the token bucket, the turn counter and the cursors of a queue that is served by key.
-UPDATE holdfast_lane
+UPDATE holdfast_queue_policy
 SET
   rate_debt = :rate_debt,
   rate_at = :rate_at,
@@ -178,30 +178,30 @@ SET
   scan_after = :scan_after,
   is_rescanning = :is_rescanning,
   by_key = :by_key
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: queue_rescan
 -- Makes claims serve a queue by key, and restarts the scan that brings the state of every key up to date.
-INSERT INTO holdfast_lane (ns, lane, paused, limited, by_key, is_rescanning)
+INSERT INTO holdfast_queue_policy (namespace_id, queue, paused, limited, by_key, is_rescanning)
 VALUES (:ns, :queue, 0, 1, 1, 1)
-ON CONFLICT (ns, lane) DO UPDATE SET
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   limited = 1,
   by_key = 1,
   is_rescanning = 1,
   scan_after = ''
 
--- name: gate_fair
+-- name: enqueue_limiter_fair
 -- Sets whether enqueues park the jobs of a queue by key.
-UPDATE holdfast_gate
+UPDATE holdfast_enqueue_limiter
 SET fair = :fair
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: fair_queues (SQLite only)
 -- Lists the fair queues. It runs once per enqueue step.
 --! bind: ns
-SELECT lane
-FROM holdfast_gate INDEXED BY holdfast_gate_fair
-WHERE ns = ? AND fair = 1
+SELECT queue
+FROM holdfast_enqueue_limiter INDEXED BY holdfast_enqueue_limiter_fair
+WHERE namespace_id = ? AND fair = 1
 
 -- name: job_index (SQLite only)
 -- Parks a new job of a fair queue under its key, and announces the key. Character 1 is the label for jobs without a
@@ -210,11 +210,11 @@ WHERE ns = ? AND fair = 1
 UPDATE holdfast_job
 SET parked = 1, concurrency_key = coalesce(concurrency_key, char(1))
 -- `|| ''` here and `+ 0` below hide the column from the planner, so that it looks the job up by id.
-WHERE ns = ? AND id = ? AND state || '' = 'queued';
+WHERE namespace_id = ? AND id = ? AND state || '' = 'queued';
 
 --! bind: ns, id
-INSERT INTO holdfast_key_hint (ns, lane, key, seq)
-SELECT ns, lane, concurrency_key, seq
+INSERT INTO holdfast_key_hint (namespace_id, queue, key, seq)
+SELECT namespace_id, queue, concurrency_key, seq
 FROM holdfast_job
-WHERE ns = ? AND id = ? AND parked + 0 = 1
+WHERE namespace_id = ? AND id = ? AND parked + 0 = 1
 ON CONFLICT DO NOTHING

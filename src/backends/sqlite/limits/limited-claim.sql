@@ -1,22 +1,22 @@
 -- Claiming from a queue that has limits. A job whose key is at its limit is parked, so that claims skip it.
 
 -- name: limit_lock
--- Reads a queue's policy (the `lane` table) and the state of its limits. SQLite needs no row lock, because it allows
--- only one write transaction at a time.
+-- Reads a queue's policy and the state of its limits. SQLite needs no row lock, because it allows only one write
+-- transaction at a time.
 SELECT
   --@include policy_columns
-FROM holdfast_lane
-WHERE ns = :ns AND lane = :queue
+FROM holdfast_queue_policy
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: limit_use
 -- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
 -- the next claim continues through the parked jobs (`parked_after`).
-UPDATE holdfast_lane
+UPDATE holdfast_queue_policy
 SET
   rate_debt = :rate_debt,
   rate_at = :rate_at,
   parked_after = :parked_after
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
@@ -28,7 +28,7 @@ SELECT
   priority, run_at, octet_length(payload) AS bytes
 -- This partial index is already in claim order. Naming it rules out a plan that sorts the queue.
 FROM holdfast_job INDEXED BY holdfast_job_ready
-WHERE ns = :ns AND lane = :queue AND state = 'queued' AND parked = 0
+WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit OFFSET :offset
 
@@ -61,8 +61,8 @@ WHERE seq = :seq
 -- they are not counted.
 SELECT count(*) AS jobs
 FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND state = 'queued'
   AND parked = 1
   AND concurrency_key IS NOT NULL
@@ -77,8 +77,8 @@ SELECT
   CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
   concurrency_key AS parked_under, priority, run_at, octet_length(payload) AS bytes
 FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND concurrency_key = :key
   AND state = 'queued'
   AND parked = 1
@@ -92,8 +92,8 @@ WITH RECURSIVE keys (key, key_count) AS (
   FROM (
     SELECT concurrency_key, 1
     FROM holdfast_job INDEXED BY holdfast_job_parked
-    WHERE ns = :ns
-      AND lane = :queue
+    WHERE namespace_id = :ns
+      AND queue = :queue
       AND state = 'queued'
       AND parked = 1
       AND concurrency_key > :after
@@ -105,8 +105,8 @@ WITH RECURSIVE keys (key, key_count) AS (
     (
       SELECT concurrency_key
       FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE ns = :ns
-        AND lane = :queue
+      WHERE namespace_id = :ns
+        AND queue = :queue
         AND state = 'queued'
         AND parked = 1
         AND concurrency_key > keys.key
@@ -125,8 +125,8 @@ WHERE key IS NOT NULL
 -- Lists the jobs parked under the labels of a type that have been ready since `before` or earlier.
 SELECT id, token
 FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   -- The range covers the type's own label, and its labels that also name a key (see `deferred-types.ts`).
   AND concurrency_key >= :key
   AND concurrency_key < :key || char(2)

@@ -4,34 +4,34 @@
 -- Returns whether a queue is paused and until when, and whether its claims must check limits and parked jobs
 -- (`limited`).
 SELECT paused, pause_until, limited
-FROM holdfast_lane
-WHERE ns = :ns AND lane = :queue
+FROM holdfast_queue_policy
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: queue_list
 -- Lists the queue policies, plus a placeholder row per topic. This saves callers a query to see if there are topics.
 SELECT
   0 AS is_topic,
   --@include policy_columns
-FROM holdfast_lane
-WHERE ns = :ns
+FROM holdfast_queue_policy
+WHERE namespace_id = :ns
 UNION ALL
 SELECT
-  1, lane, 0, NULL, NULL, NULL, NULL, 0, 0, NULL, 0, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, '', 0, 0, 0, :now
+  1, queue, 0, NULL, NULL, NULL, NULL, 0, 0, NULL, 0, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, '', 0, 0, 0, :now
 FROM holdfast_topic
-WHERE ns = :ns
+WHERE namespace_id = :ns
 
 -- name: queue_set
--- Stores a queue's policy in the `lane` table.
-INSERT INTO holdfast_lane (
-  ns, lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
-  pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
+-- Stores a queue's policy.
+INSERT INTO holdfast_queue_policy (
+  namespace_id, queue, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key,
+  limited, pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
 )
 VALUES (
   :ns, :queue, :paused, :max_in_flight, :rate_limit, :rate_per_ms, :rate_burst, :rate_debt, :rate_at, :max_per_key,
   :limited, :pause_since, :pause_by, :pause_reason, :pause_until, :key_rate_limit, :key_rate_per_ms, :key_rate_burst,
   :fair
 )
-ON CONFLICT (ns, lane) DO UPDATE SET
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   paused = excluded.paused,
   max_in_flight = excluded.max_in_flight,
   rate_limit = excluded.rate_limit,
@@ -52,89 +52,91 @@ ON CONFLICT (ns, lane) DO UPDATE SET
 
 -- name: queue_resume
 -- Ends the timed pauses that have run out. A policy that then holds nothing is deleted.
-DELETE FROM holdfast_lane
-WHERE ns = :ns AND lane = :queue AND pause_until <= :now AND limited = 0;
+DELETE FROM holdfast_queue_policy
+WHERE namespace_id = :ns AND queue = :queue AND pause_until <= :now AND limited = 0;
 
-UPDATE holdfast_lane
+UPDATE holdfast_queue_policy
 SET
   paused = 0,
   pause_since = NULL,
   pause_until = NULL,
   pause_by = NULL,
   pause_reason = NULL
-WHERE ns = :ns AND lane = :queue AND pause_until <= :now
+WHERE namespace_id = :ns AND queue = :queue AND pause_until <= :now
 
 -- name: queue_drop
--- Deletes a queue's policy, which is its row in the `lane` table.
-DELETE FROM holdfast_lane
-WHERE ns = :ns AND lane = :queue
+-- Deletes a queue's policy.
+DELETE FROM holdfast_queue_policy
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: queue_mix
 -- Marks the queue as `limited`, so that claims also check its parked jobs.
-INSERT INTO holdfast_lane (ns, lane, paused, limited)
+INSERT INTO holdfast_queue_policy (namespace_id, queue, paused, limited)
 VALUES (:ns, :queue, 0, 1)
-ON CONFLICT (ns, lane) DO UPDATE SET limited = 1
+ON CONFLICT (namespace_id, queue) DO UPDATE SET limited = 1
 
 -- name: throttle_add
 -- Adds to the count of how often a limit (`reason`) has throttled a queue.
-INSERT INTO holdfast_throttle (ns, lane, reason, count, first_at, last_at)
+INSERT INTO holdfast_throttle (namespace_id, queue, reason, count, first_at, last_at)
 VALUES (:ns, :queue, :reason, :count, :now, :now)
-ON CONFLICT (ns, lane, reason) DO UPDATE SET
+ON CONFLICT (namespace_id, queue, reason) DO UPDATE SET
   count = count + excluded.count,
   last_at = excluded.last_at
 
 -- name: throttle_drop
 -- Deletes a queue's throttle counters.
 DELETE FROM holdfast_throttle
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 
 -- name: throttle_list
 -- Lists how often each limit (`reason`) has throttled a queue, and when it first and last did.
 SELECT reason, count, first_at, last_at
 FROM holdfast_throttle
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 ORDER BY reason
 
--- name: gate_list
--- Lists the enqueue rate limiters (`gate`) and the topics. A topic stores its rate limiter in its own row.
-SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line, :now AS now
+-- name: enqueue_limiter_list
+-- Lists the enqueue rate limiters and the topics. A topic stores its rate limiter in its own row.
+SELECT
+  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue, :now AS now
 FROM holdfast_topic
-WHERE ns = :ns
+WHERE namespace_id = :ns
 UNION ALL
-SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL, :now
-FROM holdfast_gate
-WHERE ns = :ns AND topic IS NULL
+SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL, :now
+FROM holdfast_enqueue_limiter
+WHERE namespace_id = :ns AND topic IS NULL
 
--- name: gate_lock
--- Reads a queue's enqueue rate limiter (`gate`), or its topic row if the queue is a topic. SQLite needs no row lock,
--- because it allows only one write transaction at a time.
-SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line, :now AS now
+-- name: enqueue_limiter_lock
+-- Reads a queue's enqueue rate limiter, or its topic row if the queue is a topic. SQLite needs no row lock, because it
+-- allows only one write transaction at a time.
+SELECT
+  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue, :now AS now
 FROM holdfast_topic
-WHERE ns = :ns AND lane = :queue
+WHERE namespace_id = :ns AND queue = :queue
 UNION ALL
-SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL, :now
-FROM holdfast_gate
-WHERE ns = :ns AND lane = :queue AND topic IS NULL
+SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL, :now
+FROM holdfast_enqueue_limiter
+WHERE namespace_id = :ns AND queue = :queue AND topic IS NULL
 LIMIT 1
 
--- name: gate_set
--- Stores a queue's enqueue rate limiter (`gate`). `rate_debt` and `rate_at` are the state of its token bucket.
-INSERT INTO holdfast_gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at)
+-- name: enqueue_limiter_set
+-- Stores a queue's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
+INSERT INTO holdfast_enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at)
 VALUES (:ns, :queue, :rate_limit, :rate_per_ms, :rate_debt, :rate_at)
-ON CONFLICT (ns, lane) DO UPDATE SET
+ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_limit = excluded.rate_limit,
   rate_per_ms = excluded.rate_per_ms,
   rate_debt = excluded.rate_debt,
   rate_at = excluded.rate_at
 
--- name: gate_drop
--- Deletes a queue's enqueue rate limiter (`gate`).
-DELETE FROM holdfast_gate
-WHERE ns = :ns AND lane = :queue
+-- name: enqueue_limiter_drop
+-- Deletes a queue's enqueue rate limiter.
+DELETE FROM holdfast_enqueue_limiter
+WHERE namespace_id = :ns AND queue = :queue
 
 -- fragment: policy_columns
 -- The columns of a queue's policy. A timed pause that has run out is reported as not paused.
-lane,
+queue,
 paused AND coalesce(pause_until > :now, 1) AS paused,
 max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited, parked_after, pause_since,
 pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, last_turn, scan_after, fair,

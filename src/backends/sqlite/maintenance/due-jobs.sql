@@ -2,29 +2,29 @@
 
 -- name: due_queues
 -- Lists the queues that have delayed jobs, with one index lookup per queue.
-WITH RECURSIVE queues (lane) AS (
+WITH RECURSIVE queues (queue) AS (
   SELECT *
   FROM (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE ns = :ns AND state IN ('scheduled', 'retry_wait')
-    ORDER BY lane
+    WHERE namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
+    ORDER BY queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE ns = :ns AND lane > queues.lane AND state IN ('scheduled', 'retry_wait')
-    ORDER BY lane
+    WHERE namespace_id = :ns AND queue > queues.queue AND state IN ('scheduled', 'retry_wait')
+    ORDER BY queue
     LIMIT 1
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM queues
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 
 -- name: due_promote
 -- Promotes a queue's due jobs and retries to `queued`, earliest first.
@@ -33,8 +33,8 @@ SET state = 'queued', updated_at = :now
 WHERE seq IN (
   SELECT seq
   FROM holdfast_job INDEXED BY holdfast_job_due
-  WHERE ns = :ns
-    AND lane = :queue
+  WHERE namespace_id = :ns
+    AND queue = :queue
     AND state IN ('scheduled', 'retry_wait')
     AND run_at <= :now
   ORDER BY run_at
@@ -43,39 +43,39 @@ WHERE seq IN (
 
 -- name: deadline_queues
 -- Lists the queues that have waiting jobs with a deadline, with one index lookup per queue.
-WITH RECURSIVE queues (lane) AS (
+WITH RECURSIVE queues (queue) AS (
   SELECT *
   FROM (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_deadline
-    WHERE ns = :ns AND deadline_at IS NOT NULL AND state <> 'running'
-    ORDER BY lane
+    WHERE namespace_id = :ns AND deadline_at IS NOT NULL AND state <> 'running'
+    ORDER BY queue
     LIMIT 1
   )
   UNION ALL
   SELECT (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_deadline
-    WHERE ns = :ns
-      AND lane > queues.lane
+    WHERE namespace_id = :ns
+      AND queue > queues.queue
       AND deadline_at IS NOT NULL
       AND state <> 'running'
-    ORDER BY lane
+    ORDER BY queue
     LIMIT 1
   )
   FROM queues
-  WHERE queues.lane IS NOT NULL
+  WHERE queues.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM queues
-WHERE lane IS NOT NULL
+WHERE queue IS NOT NULL
 
 -- name: deadline_passed
 -- Lists a queue's jobs that are past their deadline and not running, earliest deadline first.
 SELECT id, state, token
 FROM holdfast_job INDEXED BY holdfast_job_deadline
-WHERE ns = :ns
-  AND lane = :queue
+WHERE namespace_id = :ns
+  AND queue = :queue
   AND deadline_at <= :now
   AND state <> 'running'
 ORDER BY deadline_at
@@ -84,19 +84,19 @@ LIMIT :limit
 -- name: unknown_type_drop
 -- Deletes the record that a queue has jobs of a type unknown to its workers.
 DELETE FROM holdfast_unknown_type
-WHERE ns = :ns AND lane = :queue AND type = :type
+WHERE namespace_id = :ns AND queue = :queue AND type = :type
 
 -- name: unknown_type_list
--- Lists the job types that workers have reported as unknown. `since` is the first report and `said_at` the latest.
-SELECT lane, type, since, said_at
+-- Lists the job types that workers have reported as unknown. `since` is the first report and `reported_at` the latest.
+SELECT queue, type, since, reported_at
 FROM holdfast_unknown_type
-WHERE ns = :ns
-ORDER BY lane, type
+WHERE namespace_id = :ns
+ORDER BY queue, type
 
 -- name: unknown_type_set
--- Records that a worker reported a job type as unknown. `since` is the first report and `said_at` the latest.
-INSERT INTO holdfast_unknown_type (ns, lane, type, since, said_at)
-VALUES (:ns, :queue, :type, :since, :said_at)
-ON CONFLICT (ns, lane, type) DO UPDATE SET
+-- Records that a worker reported a job type as unknown. `since` is the first report and `reported_at` the latest.
+INSERT INTO holdfast_unknown_type (namespace_id, queue, type, since, reported_at)
+VALUES (:ns, :queue, :type, :since, :reported_at)
+ON CONFLICT (namespace_id, queue, type) DO UPDATE SET
   since = excluded.since,
-  said_at = excluded.said_at
+  reported_at = excluded.reported_at

@@ -1,63 +1,63 @@
 -- Worker heartbeats, and the time series that workers report.
 
 -- name: worker_heartbeat
--- Records a worker's heartbeat (`beat_at`) and deletes expired workers. It returns the store's time and the time of the
--- next schedule check (`look_at`).
+-- Records a worker's heartbeat and deletes expired workers. It returns the store's time and the time of the next
+-- schedule check.
 DELETE FROM holdfast_worker
-WHERE ns = :ns AND abs(:now - beat_at) > :forget_ms;
+WHERE namespace_id = :ns AND abs(:now - heartbeat_at) > :forget_ms;
 
-INSERT INTO holdfast_worker (ns, id, beat_at, info)
+INSERT INTO holdfast_worker (namespace_id, id, heartbeat_at, info)
 VALUES (:ns, :id, :now, :info)
-ON CONFLICT (ns, id) DO UPDATE SET
-  beat_at = excluded.beat_at,
+ON CONFLICT (namespace_id, id) DO UPDATE SET
+  heartbeat_at = excluded.heartbeat_at,
   info = excluded.info;
 
 SELECT
   :now AS now,
   (
-    SELECT look_at
+    SELECT check_at
     FROM holdfast_schedule
-    WHERE ns = :ns AND look_at IS NOT NULL
-    ORDER BY look_at
+    WHERE namespace_id = :ns AND check_at IS NOT NULL
+    ORDER BY check_at
     LIMIT 1
   ) AS next_at
 
 -- name: worker_list
--- Lists the workers with a recent heartbeat (`beat_at`), latest first. If there are none, it returns one row with only
--- the store's time.
-SELECT id, info, beat_at, now
+-- Lists the workers with a recent heartbeat, latest first. If there are none, it returns one row with only the store's
+-- time.
+SELECT id, info, heartbeat_at, now
 FROM (SELECT :now AS now)
 LEFT JOIN (
-  SELECT id, info, beat_at
+  SELECT id, info, heartbeat_at
   FROM holdfast_worker
-  WHERE ns = :ns AND beat_at >= :now - :forget_ms
-  ORDER BY beat_at DESC
+  WHERE namespace_id = :ns AND heartbeat_at >= :now - :forget_ms
+  ORDER BY heartbeat_at DESC
   LIMIT :limit
 ) ON true
 
 -- name: worker_remove
 -- Deletes the heartbeat row of a worker that has stopped.
 DELETE FROM holdfast_worker
-WHERE ns = :ns AND id = :id
+WHERE namespace_id = :ns AND id = :id
 
 -- name: series_add
 -- Adds metrics to their time bucket, summing the JSON arrays in `numbers` element by element. The first row of each
 -- resolution also deletes expired buckets. It deletes more rows than one heartbeat adds, so they do not accumulate.
 --! when: keep_ms
 DELETE FROM holdfast_series
-WHERE ns = :ns
+WHERE namespace_id = :ns
   AND every_ms = :every_ms
-  AND (at, lane, type) IN (
-    SELECT at, lane, type
+  AND (at, queue, type) IN (
+    SELECT at, queue, type
     FROM holdfast_series
-    WHERE ns = :ns AND every_ms = :every_ms AND at < :now - :keep_ms
+    WHERE namespace_id = :ns AND every_ms = :every_ms AND at < :now - :keep_ms
     ORDER BY at
     LIMIT 1000
   );
 
-INSERT INTO holdfast_series AS series (ns, every_ms, at, lane, type, numbers)
+INSERT INTO holdfast_series AS series (namespace_id, every_ms, at, queue, type, numbers)
 VALUES (:ns, :every_ms, :now - :now % :every_ms, :queue, :type, :numbers)
-ON CONFLICT (ns, every_ms, at, lane, type) DO UPDATE SET numbers = (
+ON CONFLICT (namespace_id, every_ms, at, queue, type) DO UPDATE SET numbers = (
   SELECT json_group_array(total)
   FROM (
     SELECT sum(value) AS total
@@ -76,11 +76,11 @@ ON CONFLICT (ns, every_ms, at, lane, type) DO UPDATE SET numbers = (
 -- name: series_list
 -- Lists the metric buckets of one resolution (`every_ms`), starting at `since`. The LEFT JOIN returns one row with the
 -- store's time even if there are no buckets.
-SELECT at, lane, type, numbers, now
+SELECT at, queue, type, numbers, now
 FROM (SELECT :now AS now)
 LEFT JOIN (
-  SELECT at, lane, type, numbers
+  SELECT at, queue, type, numbers
   FROM holdfast_series
-  WHERE ns = :ns AND every_ms = :every_ms AND at >= :since
-  ORDER BY at, lane, type
+  WHERE namespace_id = :ns AND every_ms = :every_ms AND at >= :since
+  ORDER BY at, queue, type
 ) ON true

@@ -1,55 +1,58 @@
 -- The events of streams, and the receipts that make publishing idempotent.
 
 -- name: event_reserve_offsets (SQLite only)
--- Reserves the next `events` offsets of a partition. Returns the partition's id (`part`) and its last offset before the
+-- Reserves the next `events` offsets of a partition. Returns the partition's id and its last offset before the
 -- reservation.
-UPDATE holdfast_part
+UPDATE holdfast_stream_partition
 SET last = last + :events
 WHERE stream_id = :stream_id AND partition = :partition
-RETURNING part, last - :events AS before
+RETURNING partition_id, last - :events AS before
 
 -- name: event_add (SQLite only)
--- Inserts an event. Its key is the partition's id (`part`) shifted left by 40 bits, plus its offset (`place`).
---! bind: part, place, now, type, key, payload, trace
+-- Inserts an event. Its key is the partition's id shifted left by 40 bits, plus its offset.
+--! bind: partition_id, event_offset, now, type, key, payload, trace
 INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
 VALUES ((? << 40) | ?, ?, ?, ?, ?, ?)
 
 -- name: event_write
--- Publishes an event. Its key is the partition's id (`part`) shifted left by 40 bits, plus its offset. Runs in a
--- caller's transaction, which holds the write lock from here on. Each statement returns rows with a single column,
--- because libraries expect rows and some of their plugins rename columns.
-UPDATE holdfast_part
+-- Publishes an event. Its key is the partition's id shifted left by 40 bits, plus its offset. Runs in a caller's
+-- transaction, which holds the write lock from here on. Each statement returns rows with a single column, because
+-- libraries expect rows and some of their plugins rename columns.
+UPDATE holdfast_stream_partition
 SET last = last + 1
 WHERE (stream_id, partition) = (
   SELECT stream_id, :hash % partitions
   FROM holdfast_stream
-  WHERE ns = :ns AND stream = :stream
+  WHERE namespace_id = :ns AND stream = :stream
 )
 RETURNING 1 AS written;
 
 INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
-SELECT (part.part << 40) | part.last, :now, :type, :key, :payload, :trace
+SELECT (part.partition_id << 40) | part.last, :now, :type, :key, :payload, :trace
 FROM holdfast_stream AS stream
-JOIN holdfast_part AS part ON part.stream_id = stream.stream_id AND part.partition = :hash % stream.partitions
-WHERE stream.ns = :ns AND stream.stream = :stream
-RETURNING json_array((SELECT partition FROM holdfast_part WHERE part = seq >> 40), seq & 1099511627775) AS placed
+JOIN holdfast_stream_partition AS part
+  ON part.stream_id = stream.stream_id AND part.partition = :hash % stream.partitions
+WHERE stream.namespace_id = :ns AND stream.stream = :stream
+RETURNING json_array(
+  (SELECT partition FROM holdfast_stream_partition WHERE partition_id = seq >> 40), seq & 1099511627775
+) AS placed
 
 -- name: event_list
--- Reads one page of a partition's events. An event's key is the partition's id (`part`) shifted left by 40 bits, plus
--- its offset (`place`). The first row has no event and carries the partition's bounds. If `bytes` is set, the last
--- event returned is the one that reaches that total. Finding it takes half the time of a read, so this is done only if
--- the page is too large. The mask 1099511627775 (2^40 - 1) extracts the offset, and `i` is the index of the request.
+-- Reads one page of a partition's events. An event's key is the partition's id shifted left by 40 bits, plus its
+-- offset. The first row has no event and carries the partition's bounds. If `bytes` is set, the last event returned is
+-- the one that reaches that total. Finding it takes half the time of a read, so this is done only if the page is too
+-- large. The mask 1099511627775 (2^40 - 1) extracts the offset, and `i` is the index of the request.
 --! arrays
 WITH part AS MATERIALIZED (
   SELECT
-    part.part << 40 AS base, part.first, part.last,
-    (part.part << 40) | min(max(:after, part.first - 1), part.last) AS seq
+    part.partition_id << 40 AS base, part.first, part.last,
+    (part.partition_id << 40) | min(max(:after, part.first - 1), part.last) AS seq
   FROM holdfast_stream AS stream
-  JOIN holdfast_part AS part ON part.stream_id = stream.stream_id
-  WHERE stream.ns = :ns AND stream.stream = :stream AND part.partition = :partition
+  JOIN holdfast_stream_partition AS part ON part.stream_id = stream.stream_id
+  WHERE stream.namespace_id = :ns AND stream.stream = :stream AND part.partition = :partition
 )
 SELECT
-  :i AS i, NULL AS place, NULL AS at, NULL AS type, NULL AS key, NULL AS payload, first, last, 0 AS waiting,
+  :i AS i, NULL AS event_offset, NULL AS at, NULL AS type, NULL AS key, NULL AS payload, first, last, 0 AS waiting,
   NULL AS trace
 FROM part
 UNION ALL
@@ -94,12 +97,12 @@ FROM (
 
 -- name: event_first_unexpired
 -- Finds the first event that is too recent to prune, among the oldest `limit` events. The low 40 bits of an event's key
--- are its offset (`place`), and the others are the partition's id (`part`).
-SELECT :part AS part, seq & 1099511627775 AS place
+-- are its offset, and the others are the partition's id.
+SELECT :partition_id AS partition_id, seq & 1099511627775 AS event_offset
 FROM (
   SELECT seq, at
   FROM holdfast_event
-  WHERE seq >= ((:part << 40) | :first) AND seq < ((:part + 1) << 40)
+  WHERE seq >= ((:partition_id << 40) | :first) AND seq < ((:partition_id + 1) << 40)
   ORDER BY seq
   LIMIT :limit
 )
@@ -109,42 +112,42 @@ LIMIT 1
 
 -- name: event_drop
 -- Deletes a partition's events from offset `first` up to, but not including, `until`. An event's key is the partition's
--- id (`part`) shifted left by 40 bits, plus its offset.
+-- id shifted left by 40 bits, plus its offset.
 DELETE FROM holdfast_event
-WHERE seq >= ((:part << 40) | :first) AND seq < ((:part << 40) | :until)
+WHERE seq >= ((:partition_id << 40) | :first) AND seq < ((:partition_id << 40) | :until)
 
 -- name: publish_receipt_add (SQLite only)
--- Stores the deduplication record of a publish, with its first offset in each partition (`firsts`). Each new record
--- deletes up to three expired ones, so they do not accumulate.
-DELETE FROM holdfast_sent
+-- Stores the deduplication record of a publish, with its first offset in each partition (`first_offsets`). Each new
+-- record deletes up to three expired ones, so they do not accumulate.
+DELETE FROM holdfast_publish_receipt
 WHERE (stream_id, nonce) IN (
   SELECT stream_id, nonce
-  FROM holdfast_sent
+  FROM holdfast_publish_receipt
   WHERE at < :now - :keep_ms
   ORDER BY at
   LIMIT 3
 );
 
-INSERT INTO holdfast_sent (stream_id, nonce, at, firsts)
-VALUES (:stream_id, :nonce, :now, :firsts)
+INSERT INTO holdfast_publish_receipt (stream_id, nonce, at, first_offsets)
+VALUES (:stream_id, :nonce, :now, :first_offsets)
 ON CONFLICT (stream_id, nonce) DO UPDATE SET
   at = excluded.at,
-  firsts = excluded.firsts
+  first_offsets = excluded.first_offsets
 
 -- name: publish_receipt_drop
 -- Deletes up to `limit` deduplication records of a stream.
-DELETE FROM holdfast_sent
+DELETE FROM holdfast_publish_receipt
 WHERE stream_id = :stream_id
   AND nonce IN (
     SELECT nonce
-    FROM holdfast_sent
+    FROM holdfast_publish_receipt
     WHERE stream_id = :stream_id
     LIMIT :limit
   )
 
 -- name: publish_receipt_find
--- Finds the deduplication record (`sent`) of an earlier publish with the same nonce. `firsts` holds the first offset
--- that the publish used in each partition.
-SELECT firsts
-FROM holdfast_sent
+-- Finds the deduplication record (`publish_receipt`) of an earlier publish with the same nonce. `first_offsets` holds
+-- the first offset that the publish used in each partition.
+SELECT first_offsets
+FROM holdfast_publish_receipt
 WHERE stream_id = :stream_id AND nonce = :nonce

@@ -4,16 +4,17 @@
  */
 
 const FEED_PARTITION = `(
-  SELECT part.part FROM holdfast_stream AS stream JOIN holdfast_part AS part USING (stream_id)
-  WHERE stream.ns = NEW.ns AND stream.stream = '$jobs' AND stream.is_fed = 1 AND part.partition = NEW.seq % stream.partitions
+  SELECT part.partition_id FROM holdfast_stream AS stream JOIN holdfast_stream_partition AS part USING (stream_id)
+  WHERE stream.namespace_id = NEW.namespace_id AND stream.stream = '$jobs' AND stream.is_feed_enabled = 1
+  AND part.partition = NEW.seq % stream.partitions
 )`
 const EVENT_JSON = `json_object(
-  'id', NEW.id, 'lane', NEW.lane, 'type', NEW.type, 'state', NEW.state, 'attempt', NEW.attempts, 'at', NEW.updated_at
+  'id', NEW.id, 'lane', NEW.queue, 'type', NEW.type, 'state', NEW.state, 'attempt', NEW.attempts, 'at', NEW.updated_at
 )`
-/** An event's key is the partition's id (`part`) shifted left by 40 bits, plus its offset. */
-const APPEND_EVENT = `UPDATE holdfast_part SET last = last + 1 WHERE part = ${FEED_PARTITION};
+/** An event's key is the partition's id shifted left by 40 bits, plus its offset. */
+const APPEND_EVENT = `UPDATE holdfast_stream_partition SET last = last + 1 WHERE partition_id = ${FEED_PARTITION};
 INSERT INTO holdfast_event (seq, at, type, key, payload)
-SELECT (part << 40) | last, NEW.updated_at, NEW.state, NEW.id, ${EVENT_JSON} FROM holdfast_part WHERE part = ${FEED_PARTITION};`
+SELECT (partition_id << 40) | last, NEW.updated_at, NEW.state, NEW.id, ${EVENT_JSON} FROM holdfast_stream_partition WHERE partition_id = ${FEED_PARTITION};`
 /**
  * A job with parents is inserted like any other and set to `waiting` in the same transaction. Its first state was never
  * visible, so this statement overwrites that event.
@@ -33,6 +34,6 @@ export function feedTriggers(ns: number, isOn: boolean): string {
   return TRIGGERS.map(({ name, after, when, body }) => {
     const trigger = `holdfast_feed_${name}_${ns}`
     if (!isOn) return `DROP TRIGGER IF EXISTS ${trigger};`
-    return `CREATE TRIGGER IF NOT EXISTS ${trigger} AFTER ${after} ON holdfast_job WHEN NEW.ns = ${ns} AND ${when} BEGIN ${body} END;`
+    return `CREATE TRIGGER IF NOT EXISTS ${trigger} AFTER ${after} ON holdfast_job WHEN NEW.namespace_id = ${ns} AND ${when} BEGIN ${body} END;`
   }).join('\n')
 }

@@ -10,11 +10,11 @@ export function* publish({ stream, nonce, resend, events }: Request<'stream.publ
   if (streamRow === undefined || events.some(({ partition }) => partition >= streamRow.partitions))
     return { offsets: null }
   const { stream_id } = streamRow
-  const [receipt] = resend ? yield* read<{ firsts: string }>('publish_receipt_find', [{ stream_id, nonce }]) : []
-  if (receipt !== undefined) return { offsets: offsetsFrom(parseFirstOffsets(receipt.firsts, stream), events) }
+  const [receipt] = resend ? yield* read<{ first_offsets: string }>('publish_receipt_find', [{ stream_id, nonce }]) : []
+  if (receipt !== undefined) return { offsets: offsetsFrom(parseFirstOffsets(receipt.first_offsets, stream), events) }
   const firstOffsets = yield* append(stream_id, events)
   yield* change('publish_receipt_add', [
-    { stream_id, nonce, firsts: JSON.stringify([...firstOffsets]), keep_ms: PUBLISH_DEDUP_MS },
+    { stream_id, nonce, first_offsets: JSON.stringify([...firstOffsets]), keep_ms: PUBLISH_DEDUP_MS },
   ])
   return { offsets: offsetsFrom(firstOffsets, events) }
 }
@@ -24,11 +24,11 @@ export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Fi
   const firstOffsets = new Map<number, number>()
   for (const [partition, batch] of groupBy(events, (event) => event.partition)) {
     const parameters = { stream_id, partition, events: batch.length }
-    const [reserved] = yield* read<{ part: number; before: number }>('event_reserve_offsets', [parameters])
-    const { part, before: lastOffset } = reserved ?? { part: 0, before: 0 }
+    const [reserved] = yield* read<{ partition_id: number; before: number }>('event_reserve_offsets', [parameters])
+    const { partition_id, before: lastOffset } = reserved ?? { partition_id: 0, before: 0 }
     firstOffsets.set(partition, lastOffset + 1)
     const rows = batch.map(({ type, key, payload, trace = null }, index) => {
-      return { part, place: lastOffset + 1 + index, type, key, payload, trace }
+      return { partition_id, event_offset: lastOffset + 1 + index, type, key, payload, trace }
     })
     yield* change('event_add', rows)
   }

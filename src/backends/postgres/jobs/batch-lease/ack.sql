@@ -52,12 +52,12 @@ finished AS (
   --@include batch_delete_completed
   -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
   RETURNING
-    input.keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.ns, job.lane, job.id, job.type,
+    input.keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id, job.type,
     job.created_at, job.run_at, job.deadline_at, job.timeout_ms, job.keep_result_ms, job.priority, job.max_attempts,
-    job.max_attempts_fixed, job.crashes, job.max_crashes, job.cancel_requested, job.recorded, job.trace_id,
+    job.max_attempts_fixed, job.crashes, job.max_crashes, job.cancel_requested, job.has_history, job.trace_id,
     job.replay_of, job.retry, job.metadata, job.last_failure, job.payload, job.payload_bytes, job.progress,
-    job.progress_bytes, job.left_out, job.line, job.place, job.key_hash, job.concurrency_key, job.own_key,
-    job.deduplication,
+    job.progress_bytes, job.trimmed_attempts, job.partition_queue, job.position, job.key_hash, job.concurrency_key,
+    job.own_key, job.deduplication,
     job.attempts + (input.member IS NOT NULL)::integer AS attempts,
     coalesce(input.epoch, job.lease_epoch) AS lease_epoch,
     coalesce(input.started_at, job.started_at) AS started_at,
@@ -85,7 +85,7 @@ completion AS (
 ),
 finished AS (
   --@include batch_delete_completed
-  RETURNING 0 AS keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.ns, job.lane, job.id
+  RETURNING 0 AS keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id
 ),
 --@include batch_remove_finished,
 --@include free_keys
@@ -121,8 +121,8 @@ WHERE job.ctid = input.tid
       -- @guard postgres-ack-checks-batch-member
       AND job.seq = input.seq AND job.lease_epoch < input.epoch
   END
-  AND NOT job.recorded
-  AND job.linked IS NULL
+  AND NOT job.has_history
+  AND job.has_dependencies IS NULL
   AND job.replay_of IS NULL
 
 -- fragment: batch_remove_finished
@@ -165,11 +165,11 @@ acked_batch AS MATERIALIZED (
   LEFT JOIN LATERAL (
     SELECT *
     FROM holdfast.batch_lease AS lease
-    WHERE lease.ns = :ns AND lease.token = input.token
+    WHERE lease.namespace_id = :ns AND lease.token = input.token
     FOR UPDATE
   ) AS lease ON true
 )
 
 -- fragment: batch_by_token
 -- Forces one primary key lookup per batch (see by_id).
-AND lease.ns = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token
+AND lease.namespace_id = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token

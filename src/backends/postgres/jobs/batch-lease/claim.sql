@@ -67,11 +67,11 @@ picked AS MATERIALIZED (
     CROSS JOIN LATERAL (
       SELECT
         coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes, job.ctid AS tid, job.seq,
-        job.lease_epoch, job.run_at, job.priority, job.type, job.lane,
+        job.lease_epoch, job.run_at, job.priority, job.type, job.queue,
         --@include batch_member_text
       FROM holdfast.job AS job
-      WHERE job.ns = :ns
-        AND job.lane = scan_range.lane
+      WHERE job.namespace_id = :ns
+        AND job.queue = scan_range.queue
         AND job.priority BETWEEN scan_range.min_priority AND scan_range.max_priority
         AND (job.run_at, job.seq) > (scan_range.after_run_at, scan_range.after_seq)
         AND (job.run_at, job.seq) <= (scan_range.until_run_at, scan_range.until_seq)
@@ -89,7 +89,7 @@ picked AS MATERIALIZED (
 --@include take_picked,
 -- The position from which the next claim can continue (see `scan-position.ts`).
 last_taken AS MATERIALIZED (
-  SELECT (array_agg(concat_ws('/', lane, priority, run_at, seq)))[count(*)] AS scan_position
+  SELECT (array_agg(concat_ws('/', queue, priority, run_at, seq)))[count(*)] AS scan_position
   FROM taken
   WHERE :positions IS NOT NULL
 ),
@@ -118,18 +118,18 @@ contention AS MATERIALIZED (
   WHERE worker_id <> :worker_id AND started_at > (SELECT now FROM clock) - 5000
 ),
 scan_range AS MATERIALIZED (
-  SELECT claimable_queue.lane, bounds.*
+  SELECT claimable_queue.queue, bounds.*
   FROM claimable_queue
   LEFT JOIN LATERAL (
     SELECT
       split_part(entry, '/', 2)::integer AS priority, split_part(entry, '/', 3)::bigint AS run_at,
       split_part(entry, '/', 4)::bigint AS seq
     FROM unnest(:positions) AS entry
-    WHERE split_part(entry, '/', 1) = claimable_queue.lane AND NOT (SELECT is_high FROM contention)
+    WHERE split_part(entry, '/', 1) = claimable_queue.queue AND NOT (SELECT is_high FROM contention)
     UNION ALL (
       SELECT last_priority, last_run_at, last_seq
       FROM open_batch
-      WHERE last_queue = claimable_queue.lane
+      WHERE last_queue = claimable_queue.queue
         AND (SELECT is_high AND (SELECT now_us FROM clock) % 16 <> 0 FROM contention)
       ORDER BY last_priority, last_run_at DESC, last_seq DESC
       LIMIT 1
@@ -159,21 +159,21 @@ batch_jobs AS MATERIALIZED (
   WHERE (SELECT jobs FROM picked_total) >= :batch_min AND :ordinal = 0 AND NOT EXISTS (SELECT FROM feed)
   HAVING CASE
     -- @guard postgres-batch-checks-new-limit
-    WHEN NOT holdfast.batch_lease_is_allowed(:ns, ARRAY(SELECT lane FROM claimable_queue), count(*)) THEN false
+    WHEN NOT holdfast.batch_lease_is_allowed(:ns, ARRAY(SELECT queue FROM claimable_queue), count(*)) THEN false
     WHEN count(member_text) >= :batch_min THEN true
   END
 ),
 new_batch AS (
   INSERT INTO holdfast.batch_lease (
-    epoch, started_at, expires_at, ns, token, worker_id, queues, seqs, tids, max_seq, last_queue, last_priority,
-    last_run_at, last_seq
+    epoch, started_at, expires_at, namespace_id, token, worker_id, queues, seqs, tids, max_seq, last_queue,
+    last_priority, last_run_at, last_seq
   )
   SELECT
     epoch, clock.now, clock.now + :lease_ms, :ns, epoch || ':' || :worker_id || ':' || :nonce || '.b.', :worker_id,
-    :queues, seqs, tids, max_seq, last.lane, last.priority, last.run_at, last.seq
+    :queues, seqs, tids, max_seq, last.queue, last.priority, last.run_at, last.seq
   FROM clock, batch_jobs
   CROSS JOIN LATERAL (
-    SELECT lane, priority, run_at, seq
+    SELECT queue, priority, run_at, seq
     FROM picked
     WHERE tid = tids[cardinality(tids)]
     LIMIT 1
@@ -187,13 +187,13 @@ new_batch AS (
 -- that the list of a whole batch fits in a string even if the stored payloads are compressed.
 CASE
   WHEN :limit >= :batch_min
-    AND NOT job.recorded
-    AND num_nonnulls(job.linked, job.replay_of, job.deduplication, job.deadline_at) = 0
+    AND NOT job.has_history
+    AND num_nonnulls(job.has_dependencies, job.replay_of, job.deduplication, job.deadline_at) = 0
     AND coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) <= 1800
     THEN concat_ws(
       E'\x01', job.id, job.run_at, coalesce(E'\\x' || encode(job.payload_bytes, 'hex'), job.payload::text),
       concat_ws(
-        E'\x02', job.type, job.lane, job.attempts + 1, job.max_attempts, job.max_attempts_fixed, job.crashes,
+        E'\x02', job.type, job.queue, job.attempts + 1, job.max_attempts, job.max_attempts_fixed, job.crashes,
         job.max_crashes,
         CASE
           WHEN num_nonnulls(

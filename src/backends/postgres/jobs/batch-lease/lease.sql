@@ -44,7 +44,7 @@ FROM (
 WITH touched AS (
   UPDATE holdfast.job AS job
   SET state = job.state
-  WHERE job.ns = :ns AND job.id = :id AND job.state || '' = 'queued'
+  WHERE job.namespace_id = :ns AND job.id = :id AND job.state || '' = 'queued'
 )
 SELECT 1 AS written
 
@@ -65,7 +65,7 @@ LEFT JOIN LATERAL (
 -- fragment: batch_leased_jobs
 -- The jobs that are running under a batch lease.
 batch_leased AS MATERIALIZED (
-  SELECT job.seq, job.lane
+  SELECT job.seq, job.queue
   FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS input
   JOIN holdfast.job AS job ON input.seq <> 0
     AND job.lease_epoch < input.epoch

@@ -31,8 +31,8 @@ finished AS (
   WHERE job.state || '' = 'running'
     -- @guard postgres-ack-checks-token
     AND job.token = input.token
-    AND NOT job.recorded
-    AND job.linked IS NULL
+    AND NOT job.has_history
+    AND job.has_dependencies IS NULL
     AND job.replay_of IS NULL
     AND NOT EXISTS (SELECT FROM feed)
     --@include by_id
@@ -95,8 +95,8 @@ WITH clock AS MATERIALIZED (
 -- so no row is locked.
 fence AS MATERIALIZED (
   SELECT 1
-  FROM holdfast.lane AS policy
-  WHERE policy.ns = :ns AND policy.lane = ''
+  FROM holdfast.queue_policy AS policy
+  WHERE policy.namespace_id = :ns AND policy.queue = ''
   FOR KEY SHARE
 )
 
@@ -112,14 +112,14 @@ last_taken AS NOT MATERIALIZED (SELECT NULL::text AS scan_position),
 --@include batch_open,
 picked AS MATERIALIZED (
   SELECT
-    ready.seq, ready.type, claimable_queue.lane,
+    ready.seq, ready.type, claimable_queue.queue,
     sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before
   FROM claimable_queue
   CROSS JOIN LATERAL (
     SELECT job.seq, job.type, coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
     FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane = claimable_queue.lane
+    WHERE job.namespace_id = :ns
+      AND job.queue = claimable_queue.queue
       AND job.state = 'queued'
       AND NOT job.parked
       --@include batch_skip_members
@@ -141,15 +141,15 @@ selected AS (SELECT ARRAY(SELECT seq FROM taken) AS seqs),
 -- concurrency key is below its limit. `is_separate` marks a queue that this statement cannot claim from.
 policy AS MATERIALIZED (
   SELECT
-    policy.lane, policy.paused, policy.pause_until, policy.by_key, limits.are_set AS has_limits,
+    policy.queue, policy.paused, policy.pause_until, policy.by_key, limits.are_set AS has_limits,
     NOT policy.paused
       AND (
         NOT limits.are_set
         OR (
           SELECT job.seq
           FROM holdfast.job AS job
-          WHERE job.ns = :ns
-            AND job.lane = policy.lane
+          WHERE job.namespace_id = :ns
+            AND job.queue = policy.queue
             AND job.state = 'queued'
             AND NOT job.parked
           ORDER BY job.priority DESC, job.run_at, job.seq
@@ -158,38 +158,38 @@ policy AS MATERIALIZED (
         OR (
           SELECT job.concurrency_key
           FROM holdfast.job AS job
-          WHERE job.ns = :ns
-            AND job.lane = policy.lane
+          WHERE job.namespace_id = :ns
+            AND job.queue = policy.queue
             AND job.state = 'queued'
             AND job.parked
           ORDER BY job.concurrency_key
           LIMIT 1
         ) IS NOT NULL
       ) AS is_separate
-  FROM holdfast.lane AS policy, LATERAL (
+  FROM holdfast.queue_policy AS policy, LATERAL (
     SELECT num_nonnulls(policy.max_in_flight, policy.rate_limit, policy.max_per_key) > 0 AS are_set
   ) AS limits
-  WHERE policy.ns = :ns
-    AND policy.lane = ANY (:queues)
+  WHERE policy.namespace_id = :ns
+    AND policy.queue = ANY (:queues)
     AND (policy.paused OR policy.limited)
     AND NOT EXISTS (SELECT FROM fence)
 ),
 unpaused AS MATERIALIZED (
-  SELECT input.lane, input.i
-  FROM unnest(:queues) WITH ORDINALITY AS input (lane, i)
-  WHERE input.lane NOT IN (SELECT policy.lane FROM policy WHERE policy.paused)
+  SELECT input.queue, input.i
+  FROM unnest(:queues) WITH ORDINALITY AS input (queue, i)
+  WHERE input.queue NOT IN (SELECT policy.queue FROM policy WHERE policy.paused)
 ),
 -- A queue with parked jobs, or with ready jobs under a limit, needs a separate claim (`claimLimited`). To preserve the
 -- queue order, this statement skips the first such queue and all queues after it.
 claimable_queue AS MATERIALIZED (
-  SELECT unpaused.lane
+  SELECT unpaused.queue
   FROM unpaused
-  WHERE unpaused.lane NOT IN (SELECT policy.lane FROM policy)
+  WHERE unpaused.queue NOT IN (SELECT policy.queue FROM policy)
     AND (
       unpaused.i > (
         SELECT unpaused.i
         FROM unpaused
-        WHERE unpaused.lane IN (SELECT policy.lane FROM policy WHERE policy.is_separate) IS TRUE
+        WHERE unpaused.queue IN (SELECT policy.queue FROM policy WHERE policy.is_separate) IS TRUE
         LIMIT 1
       )
     ) IS NOT TRUE
@@ -209,7 +209,7 @@ next_times AS MATERIALIZED (
         CROSS JOIN LATERAL (
           SELECT job.run_at
           FROM holdfast.job AS job
-          WHERE job.ns = :ns AND job.lane = unpaused.lane AND job.state IN ('scheduled', 'retry_wait')
+          WHERE job.namespace_id = :ns AND job.queue = unpaused.queue AND job.state IN ('scheduled', 'retry_wait')
           ORDER BY job.run_at
           LIMIT 1
         ) AS earliest
@@ -221,8 +221,8 @@ next_times AS MATERIALIZED (
       CROSS JOIN LATERAL (
         SELECT job.deadline_at
         FROM holdfast.job AS job
-        WHERE job.ns = :ns
-          AND job.lane = unpaused.lane
+        WHERE job.namespace_id = :ns
+          AND job.queue = unpaused.queue
           AND job.deadline_at IS NOT NULL
           AND job.state <> 'running'
         ORDER BY job.deadline_at
@@ -246,7 +246,7 @@ status AS MATERIALIZED (
 picked_total AS MATERIALIZED (
   SELECT
     count(*) AS jobs, max(bytes_before) AS bytes_before_last,
-    (array_agg(lane) FILTER (WHERE type <> ALL (:types) AND lane || chr(10) || type <> ALL (:types)))[1]
+    (array_agg(queue) FILTER (WHERE type <> ALL (:types) AND queue || chr(10) || type <> ALL (:types)))[1]
     AS other_types_queue,
     --@include dead_rows_read
     AS dead_rows_after
@@ -256,14 +256,14 @@ picked_total AS MATERIALIZED (
 taken AS NOT MATERIALIZED (
   SELECT *
   FROM picked
-  WHERE (:types IS NULL OR type = ANY (:types) OR lane || chr(10) || type = ANY (:types))
+  WHERE (:types IS NULL OR type = ANY (:types) OR queue || chr(10) || type = ANY (:types))
     AND (:bytes IS NULL OR bytes_before < :bytes)
     -- @guard postgres-claim-rechecks-batches
     AND seq NOT IN (SELECT seq FROM late_member)
 )
 
 -- fragment: lease_selected
--- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic (`line`).
+-- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic.
 -- The lease token is `epoch:worker:nonce.ordinal`. `|| ''` stops the planner from scanning the index of all ready jobs.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
@@ -271,8 +271,8 @@ claimed AS (
   UPDATE holdfast.job AS job
   SET
     state = 'running',
-    parked = job.line IS NOT NULL,
-    own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
+    parked = job.partition_queue IS NOT NULL,
+    own_key = CASE WHEN job.partition_queue IS NOT NULL THEN job.own_key END,
     concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END,
     attempts = job.attempts + 1,
     worker_id = :worker_id,
@@ -287,8 +287,8 @@ claimed AS (
     AND job.state || '' = 'queued'
     --@include by_seq
   RETURNING
-    job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes,
-    retry, timeout_ms, deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded,
+    job.seq, id, type, queue, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes,
+    retry, timeout_ms, deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history,
     concurrency_key, own_key, input.i - 1 + :ordinal AS ordinal
 )
 
@@ -298,10 +298,10 @@ claimed AS (
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
-  1 AS kind, claimed.ordinal AS i, seq, id, type, lane,
+  1 AS kind, claimed.ordinal AS i, seq, id, type, queue,
   CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
   attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
-  metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded::integer,
+  metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history::integer,
   CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key,
   clock.now
 FROM clock, claimed
@@ -322,15 +322,15 @@ SELECT
   2 AS kind, NULL, NULL,
   array_to_string(
     ARRAY(
-      SELECT policy.lane
+      SELECT policy.queue
       FROM policy
       WHERE policy.has_limits AND NOT policy.paused
     ),
     '/'
   ),
-  array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.is_separate), '/'),
+  array_to_string(ARRAY(SELECT policy.queue FROM policy WHERE policy.is_separate), '/'),
   picked_total.other_types_queue,
-  array_to_string(ARRAY(SELECT lane FROM policy WHERE is_separate AND NOT (has_limits OR by_key)), '/'),
+  array_to_string(ARRAY(SELECT queue FROM policy WHERE is_separate AND NOT (has_limits OR by_key)), '/'),
   CASE WHEN claim_lock.result = 'timeout' THEN 2 ELSE status.is_blocked::integer END,
   (
     (picked_total.bytes_before_last >= :bytes) IS TRUE
@@ -343,8 +343,8 @@ SELECT
         CROSS JOIN LATERAL (
           SELECT job.seq
           FROM holdfast.job AS job
-          WHERE job.ns = :ns
-            AND job.lane = claimable_queue.lane
+          WHERE job.namespace_id = :ns
+            AND job.queue = claimable_queue.queue
             AND job.state = 'queued'
             AND NOT job.parked
             AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))

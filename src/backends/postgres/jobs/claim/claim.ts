@@ -118,11 +118,11 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
   // Paused queues are skipped: nothing in them is promoted or expired.
   const rows = yield* read<QueueRow>('queue_list', [{}])
   yield* endPauses(rows)
-  const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
+  const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.queue, row]])))
   const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
-  const promoted = yield* read<{ lane: string }>('due_promote', byQueue(queues, { limit: MOVED_PER_CLAIM_MAX }))
+  const promoted = yield* read<{ queue: string }>('due_promote', byQueue(queues, { limit: MOVED_PER_CLAIM_MAX }))
   // @guard postgres-claim-promotes-all-due-jobs-first
-  const dueBacklogs = [...groupBy(promoted, ({ lane }) => lane)].flatMap(([queue, { length }]) =>
+  const dueBacklogs = [...groupBy(promoted, ({ queue }) => queue)].flatMap(([queue, { length }]) =>
     length >= MOVED_PER_CLAIM_MAX && requestedPartitions(claim, queue) === null ? queue : [],
   )
   const expiry = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }

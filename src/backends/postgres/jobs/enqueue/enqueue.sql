@@ -3,7 +3,8 @@
 -- name: job_enqueue
 -- Inserts jobs. Idempotency keys are inserted first, and a job whose key is taken is skipped. Keys are sorted so that
 -- concurrent calls cannot deadlock. `job.state <> ''` rules out an index-only scan, which might read the whole index.
--- `gate` holds each queue's enqueue settings. `admitted` is 1 if the job has already passed the enqueue rate limit.
+-- `enqueue_limiter` holds each queue's enqueue settings. `admitted` is 1 if the job has already passed the enqueue rate
+-- limit.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
 --! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
@@ -14,28 +15,28 @@ input AS MATERIALIZED (
     input.*,
     coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
     clock.now,
-    input.lane = ANY (ARRAY(
-      SELECT gate.lane
-      FROM holdfast.gate AS gate
-      WHERE gate.ns = :ns AND gate.fair
+    input.queue = ANY (ARRAY(
+      SELECT limiter.queue
+      FROM holdfast.enqueue_limiter AS limiter
+      WHERE limiter.namespace_id = :ns AND limiter.fair
     )) AS is_fair
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
+    id, queue, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
     max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted,
     deduplication, is_parent, i
   )
   -- A queue with an enqueue rate limit accepts only admitted jobs. Topics use topic_enqueue instead.
   WHERE NOT EXISTS (
     SELECT 1
-    FROM holdfast.gate AS gate
-    WHERE gate.ns = :ns
-      AND gate.lane = input.lane
-      AND (input.admitted = 0 AND gate.rate_limit > 0 OR gate.topic)
+    FROM holdfast.enqueue_limiter AS limiter
+    WHERE limiter.namespace_id = :ns
+      AND limiter.queue = input.queue
+      AND (input.admitted = 0 AND limiter.rate_limit > 0 OR limiter.topic)
   )
 ),
 inserted_keys AS (
-  INSERT INTO holdfast.key (ns, lane, key, id)
-  SELECT :ns, lane, key, id
+  INSERT INTO holdfast.key (namespace_id, queue, key, id)
+  SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
     AND NOT EXISTS (
@@ -44,18 +45,18 @@ inserted_keys AS (
       WHERE job.state <> ''
         --@include by_id
     )
-  ORDER BY lane, key
+  ORDER BY queue, key
   ON CONFLICT DO NOTHING
   RETURNING id
 ),
 inserted_jobs AS (
   INSERT INTO holdfast.job (
-    ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
-    max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload,
-    payload_bytes, deduplication, linked, concurrency_key, parked
+    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
+    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
+    payload, payload_bytes, deduplication, has_dependencies, concurrency_key, parked
   )
   SELECT
-    :ns, id, lane, key,
+    :ns, id, queue, key,
     CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
     type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
     retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
@@ -71,16 +72,16 @@ inserted_jobs AS (
   WHERE key IS NULL
     OR id IN (SELECT id FROM inserted_keys)
   ORDER BY i
-  ON CONFLICT (ns, id) DO NOTHING
-  RETURNING id, seq, lane, concurrency_key, parked
+  ON CONFLICT (namespace_id, id) DO NOTHING
+  RETURNING id, seq, queue, concurrency_key, parked
 ),
 -- PostgreSQL checks privileges for every table that a statement names. Through a function, only enqueues into a fair
 -- queue need them for `key_hint`. The count below makes this query run.
 key_hints AS MATERIALIZED (
-  SELECT holdfast.key_hint_add(:ns, lane, concurrency_key, min(seq))
+  SELECT holdfast.key_hint_add(:ns, queue, concurrency_key, min(seq))
   FROM inserted_jobs
   WHERE parked
-  GROUP BY lane, concurrency_key
+  GROUP BY queue, concurrency_key
 )
 SELECT input.i, input.now
 FROM input
@@ -90,15 +91,15 @@ WHERE (SELECT count(*) FROM key_hints) >= 0
 -- name: job_add (PostgreSQL only)
 -- The enqueue fast path, for new jobs without keys that differ only in id and payload. It does not check for
 -- duplicates, so an existing id fails the whole statement. It inserts nothing if the queue has an enqueue rate limit or
--- is a topic, that is, if it has a row in `gate`. A payload that starts with `\x` is hex-encoded bytes.
+-- is a topic, that is, if it has a row in `enqueue_limiter`. A payload that starts with `\x` is hex-encoded bytes.
 --! args: queue text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint
 --! args: max_attempts integer, max_attempts_fixed integer, max_crashes integer, keep_result_ms bigint
 --! rows: id text, payload value
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 added AS (
   INSERT INTO holdfast.job (
-    ns, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, max_attempts,
-    max_attempts_fixed, max_crashes, keep_result_ms, payload, payload_bytes
+    namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
+    max_attempts, max_attempts_fixed, max_crashes, keep_result_ms, payload, payload_bytes
   )
   SELECT
     :ns, id, :queue,
@@ -110,8 +111,8 @@ added AS (
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, payload, i)
   WHERE NOT EXISTS (
     SELECT 1
-    FROM holdfast.gate AS gate
-    WHERE gate.ns = :ns AND gate.lane = :queue
+    FROM holdfast.enqueue_limiter AS limiter
+    WHERE limiter.namespace_id = :ns AND limiter.queue = :queue
   )
   ORDER BY i
   RETURNING 1
@@ -126,7 +127,7 @@ FROM clock
 --! args: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! args: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
 --! args: deduplication json, is_parent integer
-SELECT 1 AS i, holdfast.job_insert(
+SELECT 1 AS i, holdfast.job_enqueue_tx(
   :mark, :id, :queue, :key, :type, :priority, :run_at, :delay_ms, :deadline_at, :timeout_ms, :max_attempts,
   :max_attempts_fixed, :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :payload,
   :concurrency_key, :deduplication, :is_parent
@@ -137,38 +138,40 @@ SELECT 1 AS i, holdfast.job_insert(
 -- `enqueueTx` runs this statement with the application's role, which has no privilege on the batches.
 --! rows: queue text, key text
 SELECT
-  key.lane, key.key, key.id,
+  key.queue, key.key, key.id,
   coalesce(
     (
       SELECT
         CASE
-          WHEN job.state = 'queued' AND holdfast.batch_lease_holds(job.ns, job.seq, job.lease_epoch) THEN 'running'
+          WHEN job.state = 'queued'
+            AND holdfast.batch_lease_holds(job.namespace_id, job.seq, job.lease_epoch)
+          THEN 'running'
           ELSE job.state
         END
       FROM holdfast.job AS job
-      WHERE job.ns = :ns AND job.id = key.id
+      WHERE job.namespace_id = :ns AND job.id = key.id
     ),
     (
       SELECT archive.state
       FROM holdfast.archive AS archive
-      WHERE archive.ns + 0 = :ns AND archive.id = key.id
+      WHERE archive.namespace_id + 0 = :ns AND archive.id = key.id
       LIMIT 1
     )
   ) AS state,
   EXISTS (
-    SELECT FROM holdfast.gate AS gate
-    WHERE gate.ns = :ns AND gate.lane = key.lane AND gate.topic
+    SELECT FROM holdfast.enqueue_limiter AS limiter
+    WHERE limiter.namespace_id = :ns AND limiter.queue = key.queue AND limiter.topic
   )::integer AS is_topic
-FROM unnest(:rows) WITH ORDINALITY AS input (lane, key, i)
+FROM unnest(:rows) WITH ORDINALITY AS input (queue, key, i)
 JOIN holdfast.key AS key
-  ON key.ns = ANY (ARRAY[:ns + 0 * input.i::integer]) AND key.lane = input.lane AND key.key = input.key
+  ON key.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer]) AND key.queue = input.queue AND key.key = input.key
 
 -- name: idempotency_key_free (PostgreSQL only)
 -- Frees idempotency keys. The caller passes only keys whose job no longer exists.
 --! rows: queue text, key text, id text
 DELETE FROM holdfast.key AS key
-USING unnest(:rows) WITH ORDINALITY AS input (lane, key, id, i)
-WHERE key.ns = ANY (ARRAY[:ns + 0 * input.i::integer])
-  AND key.lane = input.lane
+USING unnest(:rows) WITH ORDINALITY AS input (queue, key, id, i)
+WHERE key.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer])
+  AND key.queue = input.queue
   AND key.key = input.key
   AND key.id = input.id

@@ -23,15 +23,15 @@ RETURNING job.id, job.token, job.cancel_requested::integer
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT
-  seq, id, type, lane,
+  seq, id, type, queue,
   CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
   attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
   metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at + clock.now - started_at AS run_at,
-  recorded::integer,
+  has_history::integer,
   CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key,
   clock.now
 FROM clock, holdfast.job
-WHERE ns = :ns AND state = 'running' AND worker_id = :worker_id
+WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id
 
 -- name: lease_expired
 -- Lists the running jobs whose leases have expired, for the reaper.
@@ -41,7 +41,7 @@ SELECT
   id, token, worker_id, attempts, max_attempts, crashes, max_crashes, cancel_requested::integer, started_at,
   lease_expires_at, clock.now
 FROM clock, holdfast.job
-WHERE ns = :ns AND state = 'running' AND lease_expires_at <= clock.now
+WHERE namespace_id = :ns AND state = 'running' AND lease_expires_at <= clock.now
 ORDER BY lease_expires_at
 LIMIT :limit
 

@@ -43,10 +43,10 @@ export function* changeKeys({ queue, changes }: Request<'key.change'>, fence: Fe
 
 /** Returns true if some queue has more work than one call does. */
 export function* maintainKeys(queues: readonly QueueRow[], limit: number, fence: Fence): Plan<boolean> {
-  const keyedQueues = new Set(queues.filter(({ by_key }) => by_key === 1).map(({ lane }) => lane))
+  const keyedQueues = new Set(queues.filter(({ by_key }) => by_key === 1).map(({ queue }) => queue))
   // An enqueue that saw a fair queue can commit after the queue has become an ordinary one again.
   // @guard sql-late-hint-reopens-keys
-  for (const { lane } of yield* read<{ lane: string }>('hint_queues', [{}])) keyedQueues.add(lane)
+  for (const { queue } of yield* read<{ queue: string }>('hint_queues', [{}])) keyedQueues.add(queue)
   let hasMore = false
   for (const queue of keyedQueues) {
     const queueHasMore = yield* withKeyedQueue(queue, fence, (row) => maintainQueue(row, limit))
@@ -56,7 +56,7 @@ export function* maintainKeys(queues: readonly QueueRow[], limit: number, fence:
 }
 
 function* maintainQueue(row: QueueRow, rowsMax: number): Plan<boolean> {
-  const { lane: queue, now } = row
+  const { queue, now } = row
   // Claims on this queue wait meanwhile, so the batch is no larger than theirs.
   const limit = Math.min(rowsMax, KEYS_PER_BATCH)
   const index = new KeyIndex(row)

@@ -68,8 +68,8 @@ export class KeyIndex {
   private progress: Partial<Progress> = {}
 
   constructor(private readonly row: QueueRow) {
-    this.queue = row.lane
-    this.table = new KeyTable(row.lane, storedLimits(row, undefined), row.now, row.last_turn)
+    this.queue = row.queue
+    this.table = new KeyTable(row.queue, storedLimits(row, undefined), row.now, row.last_turn)
   }
 
   /** Does one batch of the pending work. Returns true if there may be more. */

@@ -82,7 +82,7 @@ function* listPausedKeys({ queue, limit, cursor }: Request<'key.list'>): Plan<Re
 }
 
 function* openKeyTable(queue: string): Plan<{ readonly table: KeyTable; readonly now: number }> {
-  const row = (yield* read<QueueRow>('queue_list', [{}])).find(({ lane }) => lane === queue)
+  const row = (yield* read<QueueRow>('queue_list', [{}])).find((row) => row.queue === queue)
   const { now } = row ?? (yield* readKeyStatus(queue))
   return { table: new KeyTable(queue, storedLimits(row, undefined), now), now }
 }

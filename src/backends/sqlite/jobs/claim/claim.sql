@@ -3,76 +3,76 @@
 -- name: occupied_queues (SQLite only)
 -- Lists the queues in which a claim has work, possibly with duplicates. Each index needs one lookup per queue, however
 -- many jobs the queue has.
-WITH RECURSIVE ready (lane) AS (
+WITH RECURSIVE ready (queue) AS (
   SELECT ''
   UNION ALL
   SELECT (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_ready
-    WHERE ns = :ns AND lane > ready.lane AND state = 'queued' AND parked = 0
-    ORDER BY lane
+    WHERE namespace_id = :ns AND queue > ready.queue AND state = 'queued' AND parked = 0
+    ORDER BY queue
     LIMIT 1
   )
   FROM ready
-  WHERE ready.lane IS NOT NULL
+  WHERE ready.queue IS NOT NULL
 ),
-parked (lane) AS (
+parked (queue) AS (
   SELECT ''
   UNION ALL
   SELECT (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_parked
-    WHERE ns = :ns AND lane > parked.lane AND state = 'queued' AND parked = 1
-    ORDER BY lane
+    WHERE namespace_id = :ns AND queue > parked.queue AND state = 'queued' AND parked = 1
+    ORDER BY queue
     LIMIT 1
   )
   FROM parked
-  WHERE parked.lane IS NOT NULL
+  WHERE parked.queue IS NOT NULL
 ),
-due (lane) AS (
+due (queue) AS (
   SELECT ''
   UNION ALL
   SELECT (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE ns = :ns AND lane > due.lane AND state IN ('scheduled', 'retry_wait')
-    ORDER BY lane
+    WHERE namespace_id = :ns AND queue > due.queue AND state IN ('scheduled', 'retry_wait')
+    ORDER BY queue
     LIMIT 1
   )
   FROM due
-  WHERE due.lane IS NOT NULL
+  WHERE due.queue IS NOT NULL
 ),
-deadline (lane) AS (
+deadline (queue) AS (
   SELECT ''
   UNION ALL
   SELECT (
-    SELECT lane
+    SELECT queue
     FROM holdfast_job INDEXED BY holdfast_job_deadline
-    WHERE ns = :ns
-      AND lane > deadline.lane
+    WHERE namespace_id = :ns
+      AND queue > deadline.queue
       AND deadline_at IS NOT NULL
       AND state <> 'running'
-    ORDER BY lane
+    ORDER BY queue
     LIMIT 1
   )
   FROM deadline
-  WHERE deadline.lane IS NOT NULL
+  WHERE deadline.queue IS NOT NULL
 )
-SELECT lane
+SELECT queue
 FROM ready
-WHERE lane > ''
+WHERE queue > ''
 UNION ALL
-SELECT lane
+SELECT queue
 FROM parked
-WHERE lane > ''
+WHERE queue > ''
 UNION ALL
-SELECT lane
+SELECT queue
 FROM due
-WHERE lane > ''
+WHERE queue > ''
 UNION ALL
-SELECT lane
+SELECT queue
 FROM deadline
-WHERE lane > ''
+WHERE queue > ''
 LIMIT :limit
 
 -- name: ready_first (SQLite only)
@@ -80,7 +80,7 @@ LIMIT :limit
 -- (`parked`), for example by a limit on their concurrency key.
 SELECT run_at
 FROM holdfast_job INDEXED BY holdfast_job_ready
-WHERE ns = :ns AND lane = :queue AND state = 'queued' AND parked = 0
+WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
 ORDER BY priority DESC, run_at, seq
 LIMIT 1
 
@@ -90,7 +90,7 @@ LIMIT 1
 --! arrays
 --@include select_claimable
 FROM holdfast_job INDEXED BY holdfast_job_ready
-WHERE ns = ? AND lane = ? AND state = 'queued' AND parked = 0
+WHERE namespace_id = ? AND queue = ? AND state = 'queued' AND parked = 0
 ORDER BY priority DESC, run_at, seq
 LIMIT ?
 
@@ -106,7 +106,7 @@ WHERE seq = ?
 -- Returns the time at which a queue's next delayed job or retry is due.
 SELECT run_at
 FROM holdfast_job INDEXED BY holdfast_job_due
-WHERE ns = :ns AND lane = :queue AND state IN ('scheduled', 'retry_wait')
+WHERE namespace_id = :ns AND queue = :queue AND state IN ('scheduled', 'retry_wait')
 ORDER BY run_at
 LIMIT 1
 
@@ -115,6 +115,6 @@ LIMIT 1
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
-  seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
-  deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded,
+  seq, id, type, queue, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
+  deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history,
   CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS key

@@ -120,8 +120,8 @@ function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolea
  */
 function* occupiedQueues({ queues, partitions = {} }: Claim): Plan<ReadonlySet<string> | null> {
   const limit = 4 * queues.length
-  const rows = yield* read<{ lane: string }>('occupied_queues', [{ limit }])
-  return rows.length >= limit ? null : new Set([...rows.map(({ lane }) => lane), ...Object.keys(partitions)])
+  const rows = yield* read<{ queue: string }>('occupied_queues', [{ limit }])
+  return rows.length >= limit ? null : new Set([...rows.map(({ queue }) => queue), ...Object.keys(partitions)])
 }
 
 function* nextDueAt(queue: string): Plan<number | null> {

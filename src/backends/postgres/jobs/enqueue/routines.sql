@@ -1,0 +1,75 @@
+-- Inserts one job for `enqueueTx`, by the rules of the statement `job_enqueue`. Statements cannot be prepared on the
+-- application's connection, but a session caches the plans of a function. Sequential scans are disabled because those
+-- plans may have been made while the tables were empty.
+--
+-- Returns the store's time. Returns no row if the queue is a topic, or if the id or the idempotency key is taken. The
+-- enqueue rate limit does not apply. In another database `in_mark` matches no namespace, which violates NOT NULL.
+CREATE OR REPLACE FUNCTION holdfast.job_enqueue_tx(
+  in_mark uuid, in_id text, in_queue text, in_key text, in_type text, in_priority integer, in_run_at bigint,
+  in_delay_ms bigint, in_deadline_at bigint, in_timeout_ms bigint, in_max_attempts integer,
+  in_max_attempts_fixed integer, in_max_crashes integer, in_retry text, in_metadata text, in_trace_id text,
+  in_replay_of text, in_keep_result_ms bigint, in_payload text, in_concurrency_key text, in_deduplication text,
+  in_is_parent integer
+) RETURNS SETOF bigint LANGUAGE plpgsql SET enable_seqscan = off AS $body$
+DECLARE
+  now_ms bigint := floor(extract(epoch FROM clock_timestamp()) * 1000);
+  run_at_ms bigint := coalesce(in_run_at, now_ms + in_delay_ms);
+  target record;
+  is_parked boolean;
+  stored_key text;
+  job_seq bigint;
+BEGIN
+  SELECT namespace.namespace_id, limiter.topic, limiter.fair INTO target
+  FROM holdfast.namespace AS namespace
+  LEFT JOIN holdfast.enqueue_limiter AS limiter
+    ON limiter.namespace_id = namespace.namespace_id AND limiter.queue = in_queue
+  WHERE namespace.mark = in_mark;
+  IF target.topic THEN RETURN; END IF;
+
+  IF in_key IS NOT NULL THEN
+    INSERT INTO holdfast.key (namespace_id, queue, key, id)
+    SELECT target.namespace_id, in_queue, in_key, in_id
+    WHERE NOT EXISTS (
+      SELECT FROM holdfast.job AS job
+      WHERE job.namespace_id = target.namespace_id AND job.id = in_id AND job.state <> ''
+    )
+    ON CONFLICT DO NOTHING;
+    IF NOT FOUND THEN RETURN; END IF;
+  END IF;
+
+  -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
+  is_parked := target.fair IS TRUE AND run_at_ms <= now_ms;
+  stored_key := coalesce(in_concurrency_key, CASE WHEN is_parked THEN chr(1) END);
+  INSERT INTO holdfast.job (
+    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
+    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
+    payload, payload_bytes, deduplication, has_dependencies, concurrency_key, parked
+  ) VALUES (
+    target.namespace_id, in_id, in_queue, in_key,
+    CASE WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END, in_type,
+    in_priority, now_ms, now_ms, run_at_ms, in_deadline_at, in_timeout_ms, in_max_attempts, in_max_attempts_fixed <> 0,
+    in_max_crashes, in_retry::json, in_metadata::json, in_trace_id, in_replay_of, in_keep_result_ms,
+    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
+    CASE WHEN left(in_payload, 2) <> E'\\x' THEN in_payload END::json,
+    CASE WHEN left(in_payload, 2) = E'\\x' THEN decode(substr(in_payload, 3), 'hex') END,
+    in_deduplication, CASE WHEN in_deduplication IS NOT NULL OR in_is_parent = 1 THEN true END, stored_key, is_parked
+  )
+  ON CONFLICT (namespace_id, id) DO NOTHING
+  RETURNING seq INTO job_seq;
+  IF NOT FOUND THEN RETURN; END IF;
+  IF is_parked THEN PERFORM holdfast.key_hint_add(target.namespace_id, in_queue, stored_key, job_seq); END IF;
+  RETURN NEXT now_ms;
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.job_enqueue_tx TO PUBLIC;
+
+-- Announces a concurrency key under which an enqueue has parked jobs. The insert is in a function, so that only
+-- enqueues into a fair queue need a privilege on `key_hint`.
+CREATE OR REPLACE FUNCTION holdfast.key_hint_add(in_ns integer, in_queue text, in_key text, in_seq bigint)
+RETURNS boolean LANGUAGE plpgsql AS $body$
+BEGIN
+  INSERT INTO holdfast.key_hint (namespace_id, queue, key, seq) VALUES (in_ns, in_queue, in_key, in_seq);
+  RETURN true;
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.key_hint_add TO PUBLIC;

@@ -1,0 +1,96 @@
+-- Validates and converts the arguments of the public `enqueue` function, with the same limits as the client.
+
+CREATE OR REPLACE FUNCTION holdfast.enqueue_reject(field text, problem text, code text DEFAULT '22023') RETURNS void
+LANGUAGE plpgsql AS $body$
+BEGIN
+  RAISE EXCEPTION USING MESSAGE = field || ': ' || problem, COLUMN = field, ERRCODE = code;
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_reject FROM PUBLIC;
+
+-- JavaScript measures text in UTF-16 units, so a character outside the basic plane counts twice.
+CREATE OR REPLACE FUNCTION holdfast.enqueue_is_text(value text, max_chars integer) RETURNS boolean
+LANGUAGE plpgsql IMMUTABLE AS $body$
+BEGIN
+  IF value IS NULL OR char_length(value) NOT BETWEEN 1 AND max_chars THEN RETURN false; END IF;
+  RETURN value !~ E'[\\u0001-\\u001f\\u007f-\\u009f]'
+    AND char_length(regexp_replace(value, E'[\\U00010000-\\U0010ffff]', '..', 'g')) <= max_chars;
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_is_text FROM PUBLIC;
+
+CREATE OR REPLACE FUNCTION holdfast.enqueue_show(value text) RETURNS text
+LANGUAGE plpgsql STABLE AS $body$
+BEGIN
+  IF char_length(value) > 40 THEN value := left(value, 40) || '...'; END IF;
+  RETURN coalesce(to_json(value)::text, 'NULL');
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_show FROM PUBLIC;
+
+CREATE OR REPLACE FUNCTION holdfast.enqueue_check_text(field text, value text, max_chars integer) RETURNS void
+LANGUAGE plpgsql AS $body$
+BEGIN
+  IF holdfast.enqueue_is_text(value, max_chars) THEN RETURN; END IF;
+  PERFORM holdfast.enqueue_reject(
+    field, format('expected text of 1 to %s printable characters; got %s', max_chars, holdfast.enqueue_show(value))
+  );
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_check_text FROM PUBLIC;
+
+CREATE OR REPLACE FUNCTION holdfast.enqueue_check_name(field text, value text) RETURNS void
+LANGUAGE plpgsql AS $body$
+BEGIN
+  IF char_length(value) <= 128 AND value COLLATE "C" ~ '^[A-Za-z0-9_.-]+$' THEN RETURN; END IF;
+  PERFORM holdfast.enqueue_reject(
+    field, 'expected text of 1 to 128 characters of A-Z a-z 0-9 _ . -; got ' || holdfast.enqueue_show(value)
+  );
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_check_name FROM PUBLIC;
+
+-- Returns the value as it is stored.
+CREATE OR REPLACE FUNCTION holdfast.enqueue_json(field text, value jsonb, max_bytes integer) RETURNS json
+LANGUAGE plpgsql AS $body$
+DECLARE
+  encoded text := value::text;
+BEGIN
+  IF octet_length(encoded) > max_bytes THEN
+    PERFORM holdfast.enqueue_reject(field, format(
+      '%s bytes exceed the limit of %s bytes; store the data in a table and pass its id',
+      octet_length(encoded), max_bytes
+    ), '54000');
+  END IF;
+  IF value @? 'strict $.**{64} ? (@.type() == "object" || @.type() == "array")' THEN
+    PERFORM holdfast.enqueue_reject(field, 'it is nested deeper than 64 levels; pass a flatter value', '54000');
+  END IF;
+  RETURN encoded::json;
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_json FROM PUBLIC;
+
+CREATE OR REPLACE FUNCTION holdfast.enqueue_duration_ms(field text, value interval) RETURNS bigint
+LANGUAGE plpgsql AS $body$
+DECLARE
+  ms numeric := extract(epoch FROM value)::numeric * 1000;
+BEGIN
+  -- The client's limit is 100 years of 365 days.
+  IF ms NOT BETWEEN 0 AND 3153600000000 THEN
+    PERFORM holdfast.enqueue_reject(field, format('expected an interval from 0 to 36500 days; got %s', value));
+  END IF;
+  RETURN round(ms);
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_duration_ms FROM PUBLIC;
+
+CREATE OR REPLACE FUNCTION holdfast.enqueue_instant_ms(field text, value timestamptz) RETURNS bigint
+LANGUAGE plpgsql AS $body$
+BEGIN
+  IF NOT isfinite(value) OR value > '275760-09-13 00:00:00+00' THEN
+    PERFORM holdfast.enqueue_reject(field, format('expected a finite time before the year 275760; got %s', value));
+  END IF;
+  RETURN round(extract(epoch FROM value)::numeric * 1000);
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_instant_ms FROM PUBLIC;

@@ -1,0 +1,63 @@
+-- Notifies workers of the jobs that the public `enqueue` function adds. `channel.ts` defines the format.
+
+-- Wakes the queue's workers at commit. A setting lists the queues that this transaction has notified, to save the
+-- hashing. A rollback to a savepoint undoes both the setting and the notification.
+CREATE OR REPLACE FUNCTION holdfast.enqueue_notify(namespace text, queue text) RETURNS void
+LANGUAGE plpgsql AS $body$
+DECLARE
+  schema_name text := (parse_ident('holdfast.job'))[1];
+  entry text := format('[%s/%s/%s]', schema_name, namespace, queue);
+  notified text := coalesce(current_setting('holdfast_enqueue.notified', true), '');
+  channel_source bytea;
+BEGIN
+  IF strpos(notified, entry) > 0 THEN RETURN; END IF;
+  -- Only recent entries are retained. PostgreSQL merges repeated notifications.
+  PERFORM set_config('holdfast_enqueue.notified', left(entry || notified, 4000), true);
+  channel_source := convert_to(schema_name, 'UTF8') || decode('00', 'hex') || convert_to(namespace, 'UTF8');
+  PERFORM pg_notify(
+    'holdfast_' || left(holdfast.enqueue_sha1(channel_source), 32),
+    left(holdfast.enqueue_sha1(convert_to(queue, 'UTF8')), 8)
+  );
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_notify FROM PUBLIC;
+
+-- SHA-1 (FIPS 180-4) as hexadecimal text. Workers derive their NOTIFY channel and the marks of their queues from it,
+-- and PostgreSQL has it only in an extension.
+CREATE OR REPLACE FUNCTION holdfast.enqueue_sha1(message bytea) RETURNS text
+LANGUAGE plpgsql IMMUTABLE AS $body$
+DECLARE
+  mask CONSTANT bigint := 4294967295;
+  padded bytea := message || decode('80' || repeat('00', (55 - length(message)) & 63), 'hex')
+    || int8send(length(message) * 8::bigint);
+  hash bigint[] := '{1732584193, 4023233417, 2562383102, 271733878, 3285377520}';
+  words bigint[] := array_fill(0::bigint, ARRAY[80], ARRAY[0]);
+  a bigint; b bigint; c bigint; d bigint; e bigint; word bigint;
+BEGIN
+  FOR block IN 0 .. length(padded) - 1 BY 64 LOOP
+    a := hash[1]; b := hash[2]; c := hash[3]; d := hash[4]; e := hash[5];
+    FOR i IN 0 .. 79 LOOP
+      IF i < 16 THEN
+        word := ('x' || encode(substr(padded, block + 4 * i + 1, 4), 'hex'))::bit(32)::bigint;
+      ELSE
+        word := words[i - 3] # words[i - 8] # words[i - 14] # words[i - 16];
+        word := ((word << 1) | (word >> 31)) & mask;
+      END IF;
+      words[i] := word;
+      word := word + ((a << 5) | (a >> 27)) + e + CASE i / 20
+        WHEN 0 THEN (d # (b & (c # d))) + 1518500249
+        WHEN 1 THEN (b # c # d) + 1859775393
+        WHEN 2 THEN ((b & c) | (d & (b | c))) + 2400959708
+        ELSE (b # c # d) + 3395469782
+      END;
+      e := d; d := c; c := ((b << 30) | (b >> 2)) & mask; b := a; a := word & mask;
+    END LOOP;
+    hash := ARRAY[
+      (hash[1] + a) & mask, (hash[2] + b) & mask, (hash[3] + c) & mask, (hash[4] + d) & mask, (hash[5] + e) & mask
+    ];
+  END LOOP;
+  RETURN lpad(to_hex(hash[1]), 8, '0') || lpad(to_hex(hash[2]), 8, '0') || lpad(to_hex(hash[3]), 8, '0')
+    || lpad(to_hex(hash[4]), 8, '0') || lpad(to_hex(hash[5]), 8, '0');
+END
+$body$;
+REVOKE ALL ON FUNCTION holdfast.enqueue_sha1 FROM PUBLIC;

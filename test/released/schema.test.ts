@@ -1,0 +1,119 @@
+/** Checks that `schema.sql` and the migrations produce the same schema, and that an upgrade keeps what users added. */
+import { createHash } from 'node:crypto'
+import Database from 'better-sqlite3'
+import { migrate } from 'holdfast'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
+import * as postgres from '#dist/src/backends/postgres/migrate.js'
+import { lastVersion } from '#dist/src/backends/sql/migration.js'
+import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
+import { open, optionsOf } from '../postgres/opening.ts'
+import { freshPath } from '../sqlite/support.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+
+/** Removes comments, quotes and layout. */
+const normalized = (sql: string): string => (sql.replace(/--.*|"/g, '').match(/\w+|\S/g) ?? []).join(' ')
+
+// A store gets new routines only with a migration. If a digest changes after its version was released, add a migration.
+test.each([
+  { name: 'PostgreSQL', dialect: postgres, version: 34, digest: '54b04011d721' },
+  { name: 'SQLite', dialect: sqlite, version: 22, digest: '9576ce749426' },
+])('the routines of $name change only together with a migration', ({ dialect, version, digest }) => {
+  const { migrations, routines } = dialect.readSchemaFiles()
+  expect(lastVersion(migrations)).toBe(version)
+  expect(createHash('sha256').update(normalized(routines)).digest('hex').slice(0, 12)).toBe(digest)
+})
+
+describe('SQLite', () => {
+  async function migratedSchema(path: string): Promise<unknown> {
+    await migrate(`sqlite:${path}`)
+    const database = new Database(path)
+    const definitions = database.prepare<[], string>('SELECT coalesce(sql, name) FROM sqlite_schema ORDER BY name')
+    const ledger = database.prepare('SELECT version, name, checksum, breaking FROM holdfast_migration')
+    const schema = [...definitions.pluck().all().map(normalized), ...ledger.all()]
+    database.close()
+    return schema
+  }
+
+  test('a new and an upgraded store have the same schema', async () => {
+    const path = freshPath()
+    const database = new Database(path)
+    sqlite.migrate(
+      { database, path, isReadonly: false, isExplicit: true, nowMs: 0, pause: () => {}, write: (run) => run() },
+      { migrations: sqlite.readSchemaFiles().migrations.slice(0, 1), tables: null, routines: '' },
+    )
+    database.close()
+    expect(await migratedSchema(path)).toEqual(await migratedSchema(freshPath()))
+  })
+})
+
+describe('PostgreSQL', () => {
+  /** The last migration of release 0.6.1. */
+  const RELEASED = 31
+  /** NOT NULL is compared by column, because PostgreSQL 18 keeps a column's first name in the name of that constraint. */
+  const CATALOG = `WITH class AS (SELECT * FROM pg_class WHERE relnamespace = 'holdfast'::regnamespace)
+    SELECT concat_ws(' ', relname, relkind, relpersistence, relreplident, reloptions, relacl, pg_get_partkeydef(oid),
+      pg_get_expr(relpartbound, oid), pg_get_indexdef(oid), pg_get_viewdef(oid)) AS definition FROM class
+    UNION ALL
+    SELECT concat_ws(' ', relname, attnum, attname, format_type(atttypid, atttypmod), attcollation, attnotnull,
+      attidentity, attstorage, pg_get_expr(adbin, adrelid))
+    FROM class JOIN pg_attribute ON attrelid = class.oid LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)
+    WHERE relkind IN ('r', 'p', 'v') AND attnum > 0
+    UNION ALL
+    SELECT concat_ws(' ', conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
+    WHERE connamespace = 'holdfast'::regnamespace AND contype <> 'n'
+    UNION ALL
+    SELECT concat_ws(' ', pg_get_functiondef(oid), proacl) FROM pg_proc WHERE pronamespace = 'holdfast'::regnamespace
+      AND proname <> 'job_insert' -- Only rejects the calls of release 0.6.1 on an upgraded store.
+    UNION ALL
+    SELECT pg_get_triggerdef(oid) FROM pg_trigger
+    UNION ALL
+    SELECT concat_ws(' ', version, name, checksum, breaking) FROM holdfast.migration
+    ORDER BY 1`
+  let server: PostgresServer
+  beforeAll(async () => {
+    server = await PostgresServer.start()
+  })
+  afterAll(() => server.stop())
+
+  async function storeAt(version: number) {
+    const database = await server.createDatabase()
+    const url = server.urlOf({ database })
+    const migrations = postgres.readSchemaFiles().migrations.slice(0, version)
+    await postgres.migrate(await open(url), { ...optionsOf(), location: parsePostgresUrl(url), migrations })
+    return { url, query: (text: string) => server.query(text, [], { database }) }
+  }
+
+  test('a new and an upgraded store have the same schema', async () => {
+    const [created, upgraded, upgradedByHand] = [await storeAt(0), await storeAt(1), await storeAt(RELEASED)]
+    await migrate(created.url)
+    await migrate(upgraded.url)
+    await upgradedByHand.query((await migrate(upgradedByHand.url, { dryRun: true })).sql ?? '')
+    const expected = await created.query(CATALOG)
+    expect(await upgraded.query(CATALOG)).toEqual(expected)
+    expect(await upgradedByHand.query(CATALOG)).toEqual(expected)
+  })
+
+  test("an upgrade keeps users' grants, revocations and views, and rewrites no table or index", async () => {
+    const { url, query } = await storeAt(RELEASED)
+    await query(`CREATE ROLE app;
+      GRANT SELECT ON holdfast.jobs, holdfast.gate TO app;
+      GRANT EXECUTE ON FUNCTION holdfast.enqueue, holdfast.job_insert TO app, PUBLIC;
+      REVOKE ALL ON FUNCTION holdfast.job_insert FROM PUBLIC;
+      CREATE VIEW report AS SELECT lane, state FROM holdfast.jobs;
+      SELECT holdfast.enqueue('task', queue => 'before')`)
+    const objects = `SELECT oid, relfilenode, relacl::text FROM pg_class
+      WHERE relnamespace = 'holdfast'::regnamespace AND relname NOT IN ('archive_by_id', 'archive_rest_id_idx')
+      UNION ALL
+      SELECT oid, 0, proacl::text FROM pg_proc
+      WHERE pronamespace = 'holdfast'::regnamespace AND (proname, pronargs) <> ('event_write', 6)`
+    const before = await query(objects)
+    await migrate(url)
+    expect(await query(objects)).toEqual(expect.arrayContaining([...before]))
+    await query("SELECT holdfast.enqueue('task', queue => 'after')")
+    expect(await query('SELECT * FROM report ORDER BY lane')).toEqual([
+      { lane: 'after', state: 'queued' },
+      { lane: 'before', state: 'queued' },
+    ])
+  })
+})
