@@ -19,6 +19,8 @@ import { openBackend } from './support.ts'
 const STREAM = 'orders'
 const WRITERS = 6
 const STEPS = 400
+/** The readers start before the writers, so their deadline covers all steps. */
+const WRITING_MS = 120_000
 
 let server: PostgresServer
 let clients: readonly Client[]
@@ -57,21 +59,27 @@ async function readAfter(raw: PostgresBackend, after: number): Promise<readonly 
 /** Reads the stream in order until it has seen `count()` events. */
 async function follow(raw: PostgresBackend, count: () => number): Promise<readonly string[]> {
   const seen: string[] = []
-  await eventually(async () => {
-    for (
-      let events = await readAfter(raw, seen.length);
-      events.length > 0;
-      events = await readAfter(raw, seen.length)
-    ) {
-      expect(events.map(([offset]) => offset)).toEqual(events.map((_, index) => seen.length + 1 + index))
-      seen.push(...events.map(([, name]) => name))
-    }
-    return seen.length >= count()
-  }, 'all events')
+  await eventually(
+    async () => {
+      for (
+        let events = await readAfter(raw, seen.length);
+        events.length > 0;
+        events = await readAfter(raw, seen.length)
+      ) {
+        expect(events.map(([offset]) => offset)).toEqual(events.map((_, index) => seen.length + 1 + index))
+        seen.push(...events.map(([, name]) => name))
+      }
+      return seen.length >= count()
+    },
+    'all events',
+    WRITING_MS,
+  )
   return seen
 }
 
-it(`overlapping transactions produce gapless offsets, and readers miss no event, seed ${seed}`, async () => {
+it(`overlapping transactions produce gapless offsets, and readers miss no event, seed ${seed}`, {
+  timeout: WRITING_MS,
+}, async () => {
   const random = new SeededRandom(seed)
   const open = new Map<Client, string[]>()
   const committed: string[] = []

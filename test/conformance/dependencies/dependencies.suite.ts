@@ -520,7 +520,8 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
             const { finishedParents = [] } = await worker.call('job.ackAndClaim', { acks, claims: [], resend: false })
             if (finishedParents.length === 0 || isLost()) continue
             await tellAll(worker, finishedParents.flatMap(newsFrom))
-            if (!isLost()) await due(worker, { notified: finishedParents })
+            // With a limit, the call would also take the polls that are due by now, and postpone them.
+            if (!isLost()) await due(worker, { notified: finishedParents, limit: 0 })
           }
         }
         const addChildren = async (): Promise<void> => {

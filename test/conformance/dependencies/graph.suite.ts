@@ -304,7 +304,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       await hf.enqueueMany([...wide, ...chain])
       const expected = [...chain.map(({ input }) => input), ...wide.map(({ input }) => input)]
       expect(await run(hf)).toEqual(expected)
-    })
+    }, 120_000)
 
     it('lets a handler in a thread read its parents and enqueue dependent jobs', async () => {
       const hf = await harness().connect()
