@@ -3,6 +3,7 @@
 import { basename } from 'node:path'
 import { afterEach, beforeEach, describe } from 'vitest'
 import type { StoreName } from '../projects.ts'
+import { reuseStoreThreads } from '../support/reuse/threads.ts'
 import { Harness, type StoreUnderTest, type SuiteContext } from './harness.ts'
 
 /** Each backend loads on demand, so a test file loads only one driver. */
@@ -27,6 +28,7 @@ interface SuiteModule {
 
 /** `modules` maps the path of each suite file to its exports. The title of each test starts with the file's name. */
 export async function describeFeature(modules: Readonly<Record<string, unknown>>): Promise<void> {
+  reuseStoreThreads()
   const { column, capabilities, open } = await STORES[process.env.HOLDFAST_TEST_STORE as StoreName]()
   let current: Harness | null = null
   beforeEach(async () => {

@@ -5,6 +5,7 @@ import { POSTGRES_CAPABILITIES, PostgresBackend } from '#dist/src/backends/postg
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { makeTables } from '../../postgres/support.ts'
 import { ServerClock } from '../../support/clock/server-clock.ts'
+import { closeIdleConnections, reusePoolConnections } from '../../support/reuse/connections.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import type { StoreUnderTest } from '../harness.ts'
 
@@ -17,8 +18,10 @@ export function postgresStore(parameters: Readonly<Record<string, string>> = {})
     clock = await ServerClock.make()
     server = await PostgresServer.start({ env: clock.env })
     await makeTables(server)
+    reusePoolConnections()
   })
   afterAll(async () => {
+    await closeIdleConnections()
     await server.stop()
     await clock.remove()
   })
@@ -34,7 +37,10 @@ export function postgresStore(parameters: Readonly<Record<string, string>> = {})
         url,
         namespace,
         backend: (options) => PostgresBackend.open({ ...options, location: parsePostgresUrl(url) }),
-        reopen: () => server.restart(),
+        reopen: async () => {
+          await closeIdleConnections()
+          await server.restart()
+        },
         advance: async (ms) => clock.advance(ms),
         damageState: async (jobId, state) => {
           await server.query('ALTER TABLE holdfast.job DROP CONSTRAINT IF EXISTS job_state_check')

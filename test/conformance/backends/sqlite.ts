@@ -1,10 +1,21 @@
-/** Describes SQLite to the conformance harness. Each test gets a new file. */
-import { mkdtemp, rm } from 'node:fs/promises'
+/** Describes SQLite to the conformance harness. Each test gets its own copy of an empty store. */
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { SQLITE_CAPABILITIES, SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
+import { storeOptions } from '../../support/store-options.ts'
 import type { StoreUnderTest } from '../harness.ts'
+
+/** The bytes of a store without jobs. Copying them is much cheaper than running the migrations for each test. */
+let emptyStore: Buffer | null = null
+
+async function createEmptyStore(path: string): Promise<void> {
+  if (emptyStore !== null) return writeFile(path, emptyStore)
+  const backend = await SqliteBackend.open({ ...storeOptions('first'), path })
+  await backend.close()
+  emptyStore = await readFile(path)
+}
 
 export function sqliteStore(): StoreUnderTest {
   return {
@@ -13,6 +24,7 @@ export function sqliteStore(): StoreUnderTest {
     open: async () => {
       const folder = await mkdtemp(join(tmpdir(), 'holdfast-conformance-'))
       const path = join(folder, 'jobs.db')
+      await createEmptyStore(path)
       return {
         url: `sqlite:${path}`,
         backend: (options) => SqliteBackend.open({ ...options, path }),
