@@ -66,6 +66,7 @@ import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
 import { ResultWaiters } from './results/result-waiters.ts'
 import { type ScheduleClient, scheduleCalls } from './schedules/schedule-client.ts'
 import { ScheduleOperations } from './schedules/schedule-operations.ts'
+import { SentSignals } from './steps/sent-signals.ts'
 import { type StepClient, stepCalls } from './steps/step-operations.ts'
 import {
   type Health,
@@ -162,7 +163,8 @@ export interface Holdfast
   /**
    * Deletes the jobs of a queue that match `options`, and returns how many were deleted. Each job is deleted with its
    * data, as in `remove()`. Jobs are deleted in small batches. An interrupted purge can be repeated safely. A job
-   * that a failure hook still needs is kept, with the warning `PURGE_INCOMPLETE`.
+   * that a failure hook still needs is kept, with the warning `PURGE_INCOMPLETE`. An unfinished hook job is kept too,
+   * with the warning `HOOK_JOBS_KEPT`.
    */
   purge(queue: string, options: PurgeOptions): Promise<number>
   /**
@@ -396,6 +398,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
   let closing: Promise<void> | null = null
   const startWorker = workerStarter({ engine, topics, runtimes, isClosing: () => closing !== null })
   const consumers = new StreamConsumers({ engine, startWorker, backend, retention: engine.retention, definition })
+  const sentSignals = new SentSignals(engine)
   return finalizeClient(engine, {
     namespace,
     capabilities,
@@ -419,7 +422,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...storeCalls(store),
     ...flowControlCalls(engine),
     ...scheduleCalls(schedules),
-    ...stepCalls(engine),
+    ...stepCalls(engine, sentSignals),
     ...liveOutputCalls(outputs),
     ...deduplicationCalls({ namespace, backend, definition, warn: engine.warn }),
     ...topicCalls(topics),
@@ -437,7 +440,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
       const deadlineMs = parseStopDeadline(options)
       const stoppingWorkers = [...runtimes].map((runtime) => runtime.stop(deadlineMs))
       const stopped = Promise.all([...stoppingWorkers, consumers.close(deadlineMs)])
-      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, outputs, metrics]))
+      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, outputs, metrics, sentSignals]))
       await Promise.all([closing, stopped])
     },
   }) as Holdfast

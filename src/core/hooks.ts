@@ -8,6 +8,7 @@ import type { HookName, JobDefinition, JobId, JobRecord, JobState } from './job.
 import { DEFAULTS } from './options/config.ts'
 import { type HookSettings, originOf } from './origin.ts'
 import { ulidOf } from './random.ts'
+import type { Warn } from './telemetry.ts'
 import { triggerId } from './trigger.ts'
 
 export interface DueHook {
@@ -67,6 +68,13 @@ function findHook({ metadata, children }: HookedJob, name: HookName): Pick<DueHo
 
 export const hookNameFor = (state: JobState): HookName | null =>
   state === 'dlq' ? 'onDead' : state === 'cancelled' ? 'onCancelled' : null
+
+export function warnOfHookOverlap(id: JobId, cause: string, warn: Warn): void {
+  warn(
+    { code: 'HOOK_MAY_OVERLAP', job_id: id },
+    `${cause}. A failure hook of this job or of a caller does not wait for that code, so check for effects that a hook has not undone. Pass the abort signal to long calls`,
+  )
+}
 
 /** Adds the trigger to a new job whose origin has hooks. */
 export const withHookTrigger = (job: JobDefinition): JobDefinition =>

@@ -36,6 +36,8 @@ export interface NamedCheckpoints {
   readonly isLost?: boolean
   /** True if all sub-jobs of an `invoke` are enqueued. */
   readonly isEnqueued?: boolean
+  /** The encoded hash of the inputs of an enqueued `invoke`. Empty if an earlier release has enqueued it. */
+  readonly inputsDigest?: Payload
   /** The progress that the sub-jobs of an `invoke` inherit in a replay. */
   readonly progress?: Payload
 }
@@ -106,12 +108,13 @@ export class CheckpointCache {
         continue
       }
       if (stored !== undefined && head.isEnqueued === true) {
-        this.#checkpointsByName.set(name, { ...stored, isEnqueued: true })
+        this.#checkpointsByName.set(name, { ...stored, isEnqueued: true, inputsDigest: step.value })
         continue
       }
       const isOpen = outcome === 'open'
       const begin = isOpen ? { step, head } : (stored?.begin ?? null)
-      this.#checkpointsByName.set(name, { kind, begin, end: isOpen ? null : { step, head } })
+      const digest = !isOpen && stored?.inputsDigest !== undefined && { inputsDigest: stored.inputsDigest }
+      this.#checkpointsByName.set(name, { kind, begin, end: isOpen ? null : { step, head }, ...digest })
       if (!isOpen) this.#unreadResults += 1
       this.#bytes += sizeOf(step.value)
     }

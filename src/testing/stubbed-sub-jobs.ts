@@ -47,6 +47,7 @@ export class StubbedSubJobs {
         count: prepared.count,
         validate: () => this.#host.holdTime(prepared.validate()),
         // No sub-job is stored, and `rehearse` compares the inputs of the runs itself.
+        digest: () => '',
         matches: async () => true,
         enqueue: async (call) => {
           await this.#host.holdTime(this.#runOnce(call, request.method, inputs))

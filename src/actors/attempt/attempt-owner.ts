@@ -3,6 +3,8 @@
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { isUnreadableError } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
+import { warnOfHookOverlap } from '../../core/hooks.ts'
+import { originOf } from '../../core/origin.ts'
 import type { AttemptEnvironment, Suspension } from './attempt.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
 
@@ -27,6 +29,12 @@ export function leaseLost(job: ClaimedJob, reason: string): HoldfastError {
   return new HoldfastError('LEASE_LOST', `the lease on job ${job.id} was lost: ${reason}`, {
     details: { jobId: job.id, attempt: job.attempt },
   })
+}
+
+/** Call this when code outlives its attempt. A sub-job always warns, because it does not know its callers' hooks. */
+export function warnIfHookMayOverlap({ env, job }: AttemptOwner, cause: string, hasCompleted = false): void {
+  const { hooks = env.handlers.get(job)?.contract.hooks, invokedBy } = originOf(job.metadata) ?? {}
+  if (invokedBy !== undefined || (hooks !== undefined && !hasCompleted)) warnOfHookOverlap(job.id, cause, env.warn)
 }
 
 /** Ends the attempt at once, so that a handler that catches the error cannot continue without the value. */

@@ -27,6 +27,7 @@ import {
   type Suspension,
   withUpdate,
 } from './attempt.ts'
+import { warnIfHookMayOverlap } from './attempt-owner.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
 import { warnIfKeyMissing, withDefaults } from './definition-defaults.ts'
 import { type CallOwner, HandlerCall } from './handler-call.ts'
@@ -278,10 +279,17 @@ export class JobActor implements CallOwner, Member {
       this.endWithError(reason)
       return
     }
+    if (reason.code === 'LEASE_LOST') warnIfHookMayOverlap(this, 'a handler was still running when it lost its lease')
     this.controller?.abort(reason)
     this.call?.abort(reason)
     this.env.timers.clear(this.timer)
-    this.timer = this.env.timers.set(() => this.isOver || this.call?.terminate(reason), this.env.killGraceMs)
+    this.timer = this.env.timers.set(() => this.isOver || this.terminate(reason), this.env.killGraceMs)
+  }
+
+  private terminate(reason: HoldfastError): void {
+    // This includes threads: a native call, or a request that was already sent, survives the termination.
+    warnIfHookMayOverlap(this, 'a handler was still running after killGrace')
+    this.call?.terminate(reason)
   }
 
   restartTimeout(): void {

@@ -22,6 +22,8 @@ export interface ChunkHeader {
   readonly resumeAt?: ResumePoint
   /** In a mark: the number of values outside steps that the handler had emitted. */
   readonly valueCount?: number
+  /** In a mark: the shapes of those values (see `value-shapes.ts`). */
+  readonly shapes?: readonly string[]
   /** In a mark: the number of results that the handler had received. Workers of 0.6.1 and earlier use only this. */
   readonly suspendedAfter?: number
 }

@@ -20,6 +20,7 @@ import { countStoredValues, readLastChunk, readResumePoint } from './earlier-out
 import { needsPin, OUTPUT_TRIGGER } from './output-pin.ts'
 import { PackedLines } from './packed-lines.ts'
 import { ReplayFilter } from './replay-filter.ts'
+import { ValueShapes } from './value-shapes.ts'
 
 /** A chunk ends with the value that brings it to this size. */
 const CHUNK_BYTES = 32 * 1024
@@ -69,6 +70,7 @@ export class OutputBuffer implements EmittedOutput {
   #hasNewValues = false
   /** The number of new values outside steps. */
   #valueCount = 0
+  #shapes = new ValueShapes([])
   #lines: string[] = []
   #areLinesInStep = false
   #unsealedBytes = 0
@@ -219,7 +221,10 @@ export class OutputBuffer implements EmittedOutput {
     }
     if (isInStep !== this.#areLinesInStep) this.#seal()
     this.#areLinesInStep = isInStep
-    if (!isInStep) this.#valueCount += 1
+    if (!isInStep) {
+      this.#valueCount += 1
+      this.#shapes.onStored(line)
+    }
     this.#hasNewValues = true
     this.#totalBytes += bytes
     this.#bufferedBytes += bytes
@@ -238,18 +243,19 @@ export class OutputBuffer implements EmittedOutput {
     const furthest = filter?.isPastPoint === false ? { ...point, ...earlier } : point
     const resumeAt = { ...furthest, ...receivedInEither([point, earlier], this.#resultNumberOf) }
     const valueCount = Math.max(mark?.valueCount ?? 0, filter?.ignoredCount ?? 0) + this.#valueCount
-    this.#addChunk({ ...this.#header, resumeAt, valueCount, suspendedAfter })
+    this.#addChunk({ ...this.#header, ...this.#shapes.header, resumeAt, valueCount, suspendedAfter })
   }
 
   #warnIfSkipped(): void {
     if (this.#resumed === null) return
     const { mark, filter } = this.#resumed
-    const skipped = filter.ignoredCount - (mark.valueCount ?? filter.ignoredCount)
+    const added = filter.ignoredCount - (mark.valueCount ?? filter.ignoredCount)
+    const skipped = Math.max(added, this.#shapes.unknownCount)
     if (skipped <= 0) return
     const { env, job } = this.#owner
     env.warn(
       { code: 'OUTPUT_SKIPPED', job_id: job.id, type: job.type, values: skipped },
-      'a resumed job emitted additional values in code that it had already run, and viewers do not receive them. Emit them inside a step',
+      'a resumed job emitted additional or different values in code that it had already run, and viewers do not receive them. Emit them inside a step',
     )
   }
 
@@ -318,11 +324,13 @@ export class OutputBuffer implements EmittedOutput {
     this.#totalBytes = lastChunk.totalBytes
     this.#lastNumber = lastChunk.end
     if (point === null) return
+    this.#shapes = new ValueShapes(lastChunk.shapes)
     const filter = new ReplayFilter({
       point,
       resultNumberOf: this.#resultNumberOf,
       countStored: async () => (await this.#read(() => countStoredValues(this.#owner, lastChunk))) ?? new Map(),
       accept: (line) => this.#append(line, false),
+      onIgnored: (line) => this.#shapes.onIgnored(line),
     })
     this.#resumed = { mark: lastChunk, point, filter }
   }

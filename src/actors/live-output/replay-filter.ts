@@ -17,6 +17,8 @@ export interface ReplayFilterParts {
   /** Counts the stored values outside steps, by their encoding. Called at most once. */
   readonly countStored: () => Promise<Map<string, number>>
   readonly accept: (line: string) => void
+  /** Called for each value that is ignored without a comparison. */
+  readonly onIgnored: (line: string) => void
 }
 
 export class ReplayFilter {
@@ -90,6 +92,7 @@ export class ReplayFilter {
     lines.drain((line) => {
       this.ignoredCount += 1
       this.#ignored.push(line)
+      this.#parts.onIgnored(line)
     })
   }
 

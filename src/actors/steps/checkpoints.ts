@@ -159,8 +159,8 @@ export class Checkpoints {
   }
 
   /** Stores a checkpoint that has no result. Never settles if the attempt ends first. */
-  async store(head: Omit<StepHead, 'leaseEpoch'>): Promise<void> {
-    await this.owner.updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), true)
+  async store(head: Omit<StepHead, 'leaseEpoch'>, value: Payload = ''): Promise<void> {
+    await this.owner.updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value), true)
   }
 
   /** Until `work` settles, no later result is delivered and no wait ends. `work` must not wait for a result. */

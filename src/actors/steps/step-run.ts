@@ -19,7 +19,7 @@ import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd
 import { type CallEvent, type ResumePoint, resumePointOf } from '../../steps/resume-point.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import type { Suspension } from '../attempt/attempt.ts'
-import type { AttemptOwner } from '../attempt/attempt-owner.ts'
+import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owner.ts'
 import { type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { PendingInvocations } from './pending-invocations.ts'
@@ -28,7 +28,7 @@ import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
-import { type Invocation, SubJobCall, type SubJobCallParts } from './sub-job-call.ts'
+import { type Invocation, SubJobCall, type SubJobCallParts, warnIfInputsChanged } from './sub-job-call.ts'
 
 /** A wait that ends within this time keeps its worker slot instead of suspending the job. */
 const WAIT_IN_SLOT_MS = 1_000
@@ -212,6 +212,7 @@ export class StepRun implements RunningSteps {
     if (typeof name !== 'string') throw missingInvokeNameError(method)
     const earlier = await this.#lookUpStep(parseStepName(name), 'invoke', true)
     if (earlier !== null && earlier.end !== null) {
+      warnIfInputsChanged(this.#owner, invocation, earlier, null)
       invocation.onEnqueued()
       return this.#checkpoints.deliverStored(earlier.end)
     }
@@ -562,6 +563,7 @@ export class StepRun implements RunningSteps {
     const names = [...this.#running.keys()].filter((name) => !unawaited.includes(name))
     const reason = abortedBy ?? abortReason('LEASE_LOST', 'the handler finished before this step did', job.id)
     for (const call of this.#running.values()) call.stop(reason)
+    warnIfHookMayOverlap(this.#owner, 'a step was still running when its attempt ended', hasReturned)
     if (names.length === 0) return
     env.warn(
       { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, LOGGED_NAMES_MAX) },

@@ -3,7 +3,7 @@
  * checkpoints: its start, which fixes the ids of the sub-jobs; a marker that all sub-jobs are enqueued; and its result.
  * Between the last two, the call waits for a reserved signal, which `client/subjobs/group-triggers.ts` sends.
  */
-import { decodeValue } from '../../backends/codec.ts'
+import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { StoredSignal } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
@@ -44,6 +44,33 @@ export function prepareNow(
   }
 }
 
+/**
+ * The handler pairs the results with its inputs by position. Without a stored hash, an unfinished call is compared with
+ * its sub-jobs, and a finished call by its size. The check runs in the background, because a delay would change which
+ * wait wins a race. Its own failure does not affect the call.
+ */
+export function warnIfInputsChanged(
+  { env, job }: AttemptOwner,
+  { name, prepare }: Pick<Invocation, 'name' | 'prepare'>,
+  earlier: NamedCheckpoints | null,
+  unfinished: StoredCall | null,
+): void {
+  if (earlier === null && unfinished === null) return
+  const matches = (prepared: PreparedSubJobs): boolean | Promise<boolean> => {
+    const digest = decodeValue(earlier?.inputsDigest ?? '')
+    if (digest !== undefined) return digest === prepared.digest()
+    return unfinished === null ? prepared.count === earlier?.end?.head.subJobs?.count : prepared.matches(unfinished)
+  }
+  const check = async (): Promise<void> => {
+    if (await matches(await prepare())) return
+    env.warn(
+      { code: 'SUB_JOB_INPUTS_CHANGED', job_id: job.id, step: name },
+      `the job type or the inputs of the step '${name}' differ from those of an earlier run, so its results may belong to other inputs. Compute the inputs in a step`,
+    )
+  }
+  check().catch(() => undefined)
+}
+
 export interface SubJobCallParts extends Invocation {
   readonly checkpoints: Checkpoints
   readonly earlier: NamedCheckpoints | null
@@ -82,7 +109,7 @@ export class SubJobCall {
   async run(): Promise<unknown> {
     const { checkpoints, earlier } = this.#parts
     const isEnqueued = this.#call !== null && earlier?.isEnqueued === true
-    if (isEnqueued) this.#warnIfInputsChanged(this.#parts.prepare)
+    if (isEnqueued) warnIfInputsChanged(checkpoints.owner, this.#parts, earlier, this.#call)
     const call = isEnqueued && this.#call !== null ? this.#call : await this.#start()
     // The previous attempt may have died between the marker and its own check.
     if (isEnqueued && checkpoints.owner.job.attempt > 1 && call.group.size > 0) await this.#advance(call)
@@ -103,7 +130,7 @@ export class SubJobCall {
     const { type, queue, count } = call.head
     if (type !== subJobs.type || queue !== subJobs.queue || count !== subJobs.count)
       throw changedInputsError(name, call.head, subJobs)
-    this.#warnIfInputsChanged(() => prepared)
+    warnIfInputsChanged(checkpoints.owner, { name, prepare: () => prepared }, null, this.#call)
     if (call.group.size === 0) return call
     const firstTry = this.#begin(call).then(() => this.#enqueue(call, prepared))
     // Otherwise another result could let the handler return before its detached sub-jobs exist.
@@ -113,24 +140,6 @@ export class SubJobCall {
       retryAfterMs = await this.#enqueue(call, prepared)
     }
     return call
-  }
-
-  /**
-   * The handler pairs the results with its inputs by position. The check runs in the background, because a delay would
-   * change which wait wins a race. Its own failure does not affect the call.
-   */
-  #warnIfInputsChanged(prepare: Invocation['prepare']): void {
-    const call = this.#call
-    if (call === null || call.head.count < 2) return
-    const { env, job } = this.#parts.checkpoints.owner
-    const check = async (): Promise<void> => {
-      if (await (await prepare()).matches(call)) return
-      env.warn(
-        { code: 'SUB_JOB_INPUTS_CHANGED', job_id: job.id, step: call.name },
-        `the inputs of the step '${call.name}' differ from those of an earlier run, so its results may belong to other inputs. Compute the inputs in a step`,
-      )
-    }
-    check().catch(() => undefined)
   }
 
   async #prepare(): Promise<PreparedSubJobs> {
@@ -167,7 +176,9 @@ export class SubJobCall {
     try {
       const retryAfterMs = await checkpoints.retryWhileUnavailable(() => env.spans.on?.within(job, send) ?? send())
       if (retryAfterMs !== null) return retryAfterMs
-      const marked = checkpoints.store({ ...this.#openHead(call), isEnqueued: true }).then(() => true)
+      // The hash could reveal short inputs, so it is stored as a value, which a codec encrypts.
+      const digest = encodeValue(prepared.digest(), 'digest')
+      const marked = checkpoints.store({ ...this.#openHead(call), isEnqueued: true }, digest).then(() => true)
       isMarked = await Promise.race([marked, attemptEnded.then(() => false)])
       if (!isMarked) checkpoints.requireActive()
       return null

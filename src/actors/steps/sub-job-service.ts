@@ -20,7 +20,9 @@ export interface PreparedSubJobs {
   readonly count: number
   /** Checks the inputs against their schema, and checks that the queue accepts the jobs. Writes nothing. */
   validate(): Promise<void>
-  /** Returns false if the inputs differ from those of the call's stored sub-jobs. Compares a sample of a large call. */
+  /** A hash of the job type and the inputs. It is stored, so its format must not change. */
+  digest(): string
+  /** Returns false if the inputs differ from those of the call's stored sub-jobs. */
   matches(call: StoredCall): Promise<boolean>
   /**
    * Stores the sub-jobs that are not stored yet, for as long as `requireWanted` does not throw. Returns null if all are

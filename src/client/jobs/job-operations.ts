@@ -189,6 +189,7 @@ export class JobOperations {
     const job = await this.#requireJob(id)
     const { backend, retention, cancelRunning, results } = this.#context
     await this.#context.beforeFailure([id])
+    if (force && job.state === 'running') await this.#context.subJobTree.warnBeforeForce(id)
     const { outcomes } = await backend.ask('job.cancel', {
       ids: [id],
       force,

@@ -1,7 +1,7 @@
 /** Deletes jobs and all their data before retention would: one job by id, or the jobs of a queue by state and age. */
 import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
-import type { RemoveOutcome, Reply, WithFinishedParents } from '../../backends/protocol/index.ts'
+import type { RemoveOutcome, WithFinishedParents } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
@@ -14,6 +14,7 @@ import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 import { isJobId } from './job-id.ts'
 import { parseStates } from './job-list.ts'
+import { purgeBatches } from './purge-batches.ts'
 
 /** Selects the jobs that `purge()` deletes. */
 export interface PurgeOptions {
@@ -27,10 +28,8 @@ export interface PurgeOptions {
 }
 
 const PURGE_OPTIONS = new Set(['state', 'olderThan'])
-/** Jobs per store call. Each call blocks other clients for a few milliseconds. */
-const PURGE_BATCH_SIZE = 200
 
-type Context = Pick<Engine, 'namespace' | 'backend' | 'dependencyResolver' | 'warn'>
+type Context = Pick<Engine, 'namespace' | 'backend' | 'clock' | 'dependencyResolver' | 'warn'>
 
 const PENDING_CAUSES =
   "A hook waits until the job's sub-jobs have stopped, and until its queue's enqueueRate accepts it"
@@ -101,17 +100,20 @@ export async function purgeJobs(context: Context, name: string, options: Partial
   const olderThanMs = options.olderThan === undefined ? 0 : parseDuration(options.olderThan, 'olderThan')
   let removed = 0
   const keptIds: JobId[] = []
-  let cursor: string | null = null
-  do {
-    const request = { queue, states, olderThanMs, limit: PURGE_BATCH_SIZE, cursor }
-    const reply: Reply<'queue.purge'> = await context.backend.ask('queue.purge', request)
+  const hookIds: JobId[] = []
+  for await (const reply of purgeBatches({ queue, states, olderThanMs }, context)) {
     await warnIfUnfinished(reply, context)
     const { pending = [] } = reply
     const outcomes = pending.length === 0 ? [] : await removeAfterTriggers(pending, context)
     removed += reply.removed + outcomes.filter((outcome) => outcome === 'removed').length
     keptIds.push(...pending.filter((_, index) => outcomes[index] === 'pending'))
-    cursor = reply.cursor
-  } while (cursor !== null)
+    hookIds.push(...(reply.hookIds ?? []))
+  }
+  if (hookIds.length > 0)
+    context.warn(
+      { code: 'HOOK_JOBS_KEPT', queue, job_id: hookIds[0], count: hookIds.length },
+      `the purge kept ${hookIds.length} unfinished hook job(s). Let them run, or cancel or remove them by id`,
+    )
   if (keptIds.length > 0)
     context.warn(
       { code: 'PURGE_INCOMPLETE', queue, job_id: keptIds[0], count: keptIds.length },

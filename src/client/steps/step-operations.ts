@@ -16,6 +16,7 @@ import { idsInInputOrder, storedCalls } from '../../steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
+import type { SentSignals } from './sent-signals.ts'
 
 export interface SignalOptions {
   /** Idempotency key. If you send several signals with the same key, the job receives only the first. */
@@ -53,7 +54,7 @@ export interface StepOperationsContext extends Pick<Engine, 'backend' | 'clock' 
 
 const SIGNAL_OPTIONS = new Set(['key'])
 
-export function stepCalls(context: StepOperationsContext): StepClient {
+export function stepCalls(context: StepOperationsContext, sent: SentSignals): StepClient {
   const { backend, clock, random } = context
   const ulid = createUlidFactory(clock, random)
   const requireSteps = (): void => requireFeature('steps', backend.backend, 'steps')
@@ -70,7 +71,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
       }
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
-      return requireAccepted(await sendSignal(signal, backend), id, context.namespace)
+      return requireAccepted(await sendSignal(signal, backend, sent), id, context.namespace)
     },
     steps: async (id) => {
       requireSteps()
@@ -94,10 +95,11 @@ type SignalResult = Awaited<ReturnType<StepClient['signal']>>
 const OUTCOME_PRECEDENCE: readonly FinalOutcome[] = ['full', 'delivered', 'stored']
 
 /** Sends a signal to a job. If the job has finished, forwards the signal to every replay that continues it. */
-async function sendSignal(signal: NewSignal, backend: BackendActor): Promise<FinalOutcome> {
+async function sendSignal(signal: NewSignal, backend: BackendActor, sent: SentSignals): Promise<FinalOutcome> {
   const [outcome = 'not_found'] = (await backend.ask('job.signal', { signals: [signal] })).outcomes
+  if (outcome === 'stored') sent.watch(signal.id)
   if (typeof outcome === 'string') return outcome
-  const forwarded = await Promise.all(outcome.forwardTo.map((id) => sendSignal({ ...signal, id }, backend)))
+  const forwarded = await Promise.all(outcome.forwardTo.map((id) => sendSignal({ ...signal, id }, backend, sent)))
   return OUTCOME_PRECEDENCE.find((each) => forwarded.includes(each)) ?? 'already_terminal'
 }
 

@@ -1,4 +1,5 @@
 /** Builds and stores the sub-jobs of one call. Any run of the caller may repeat this, because their ids are fixed. */
+import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { traced } from '../../actors/kernel/spans.ts'
@@ -28,6 +29,7 @@ import {
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
 import { rejectTopicCycle } from './topic-cycle.ts'
+import { warnOfTopicDeadlock } from './topic-deadlock.ts'
 
 export interface GroupEnqueueContext
   extends Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'> {
@@ -37,8 +39,7 @@ export interface GroupEnqueueContext
 const isAvailable = (option: string): boolean => !UNAVAILABLE_OPTIONS.includes(option)
 const SHARED_OPTIONS = [...ENQUEUE_OPTIONS, 'settle', 'detached'].filter(isAvailable)
 const VALID_OPTIONS = { invoke: new Set(SHARED_OPTIONS), invokeMany: new Set([...SHARED_OPTIONS, 'concurrency']) }
-/** Inputs that are added, removed or reordered move the others too, so a sample finds nearly every such change. */
-const COMPARED_INPUTS_MAX = 20
+const DIGEST_CHARS = 12
 
 export class GroupEnqueue implements PreparedSubJobs {
   readonly settings: InvokeSettings
@@ -49,6 +50,7 @@ export class GroupEnqueue implements PreparedSubJobs {
   readonly #entries: readonly { readonly target: EnqueueTarget; readonly job: JobDefinition }[]
   /** The sub-jobs that may not be stored yet, in order. Null before the first enqueue. */
   #remaining: readonly JobDefinition[] | null = null
+  #blocksOtherTopic = false
 
   constructor(caller: JobId, request: SubJobRequest, context: GroupEnqueueContext) {
     const { method, settings, entries } = request
@@ -92,24 +94,32 @@ export class GroupEnqueue implements PreparedSubJobs {
     await checkTopics(this.#entries.slice(0, 1).map(({ job }) => job))
     if (this.#entries[0]?.job.keyHash === undefined) return
     const { queue: topic, detached } = this.settings
-    await rejectTopicCycle({ caller: this.#caller, topic, isDetached: detached === true }, backend, warn)
+    const call = { caller: this.#caller, topic, isDetached: detached === true }
+    this.#blocksOtherTopic = await rejectTopicCycle(call, backend, warn)
   }
 
   async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null> {
     this.#remaining ??= isResumed ? await this.#withoutStored(this.#build(call)) : this.#build(call)
-    if (this.#remaining.length === 0) return null
-    return traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
+    const { spans, backend, warn } = this.#context
+    const retryAfterMs =
+      this.#remaining.length === 0
+        ? null
+        : await traced(spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
+    if (this.#blocksOtherTopic) await warnOfTopicDeadlock(call.group, backend, warn)
+    return retryAfterMs
+  }
+
+  digest(): string {
+    const digest = createHash('sha256').update(this.settings.type)
+    for (const { job } of this.#entries) digest.update(`\n${job.payload.length}\n`).update(job.payload)
+    return digest.digest('base64url').slice(0, DIGEST_CHARS)
   }
 
   async matches(call: StoredCall): Promise<boolean> {
     if (this.count !== call.head.count) return false
-    const stride = Math.ceil(this.count / COMPARED_INPUTS_MAX)
-    const ids = idsInInputOrder(call)
-    for await (const { id, payload } of eachJob(
-      ids.filter((_, index) => index % stride === 0),
-      this.#context.backend,
-    )) {
-      const current = this.#entries[ids.indexOf(id)]?.job.payload ?? ''
+    const inputs = new Map(idsInInputOrder(call).map((id, index) => [id, this.#entries[index]?.job.payload]))
+    for await (const { id, payload } of eachJob([...inputs.keys()], this.#context.backend)) {
+      const current = inputs.get(id) ?? ''
       if (!isDeepStrictEqual(decodeValue(payload), decodeValue(current))) return false
     }
     return true

@@ -4,8 +4,9 @@
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { FinishedParent, StoredJob } from '../../backends/protocol/index.ts'
-import { HOOK_ENQUEUED_MARKER, HOOK_TRIGGER } from '../../core/hooks.ts'
+import { HOOK_ENQUEUED_MARKER, HOOK_TRIGGER, warnOfHookOverlap } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { type TriggerKind, triggerId } from '../../core/trigger.ts'
 import { type Group, parseGroupTrigger, subJobId, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachWithTriggers } from '../dependencies/relatives.ts'
@@ -13,6 +14,7 @@ import type { GroupStore } from './group-store.ts'
 
 export interface SubJobTreeContext {
   readonly backend: BackendActor
+  readonly warn: Warn
   /** Runs the triggers of finished jobs again. */
   readonly notify: (parents: readonly FinishedParent[]) => void
 }
@@ -48,6 +50,8 @@ export class SubJobTree {
           const states = await this.#store.states(subJobIds(group))
           const stored = [...states].flatMap(([subJob, state]) => (state === null ? [] : [{ subJob, state }]))
           const unfinished = stored.filter(({ state }) => !isTerminal(state)).map(({ subJob }) => subJob)
+          const running = force ? stored.find(({ state }) => state === 'running') : undefined
+          if (running !== undefined) await this.warnBeforeForce(running.subJob)
           if (!(await this.#store.cancel(group, unfinished, force))) return false
           const isIncomplete = states.get(subJobId(group, group.size - 1)) === null
           if (isIncomplete && !force && (await this.#mayStillEnqueue(caller, group))) return false
@@ -58,6 +62,12 @@ export class SubJobTree {
       callers = subJobs
     }
     return true
+  }
+
+  /** Warns if a hook would have waited for this running job, which is about to be cancelled by force. */
+  async warnBeforeForce(id: JobId): Promise<void> {
+    const { done } = await this.#withPendingHook(id).next()
+    if (!done) warnOfHookOverlap(id, 'a job is cancelled by force while its handler runs', this.#context.warn)
   }
 
   async #mayStillEnqueue({ id, finishedAt }: StoredJob, group: Group): Promise<boolean> {

@@ -19,17 +19,20 @@ const SUB_JOB_TRIGGER_PREFIX = triggerId('subjob')
 
 /**
  * Follows the callers upwards. Throws INVALID_ARGUMENT if one is in the topic. If a call in between is detached, this
- * only logs a warning, because a handler need not await such a call.
+ * only logs a warning, because a handler need not await such a call. Returns true if there is no such cycle, but a
+ * caller blocks a partition of another topic.
  */
-export async function rejectTopicCycle(call: TopicCall, backend: BackendActor, warn: Warn): Promise<void> {
+export async function rejectTopicCycle(call: TopicCall, backend: BackendActor, warn: Warn): Promise<boolean> {
   const { topic } = call
   let { caller: id, isDetached } = call
+  let blocksOtherTopic = false
   for (;;) {
     const [job = null] = (await backend.ask('job.get', { ids: [id], childrenAfter: SUB_JOB_TRIGGER_PREFIX })).jobs
-    if (job === null || isTerminal(job.state)) return
+    if (job === null || isTerminal(job.state)) return blocksOtherTopic
     if (job.queue === topic) break
+    blocksOtherTopic ||= job.partition !== null
     const trigger = job.children?.ids.find((child) => child.startsWith(SUB_JOB_TRIGGER_PREFIX))
-    if (trigger === undefined) return
+    if (trigger === undefined) return blocksOtherTopic
     const group = parseGroupTrigger(trigger)
     id = group.caller
     isDetached ||= group.isDetached
@@ -41,4 +44,5 @@ export async function rejectTopicCycle(call: TopicCall, backend: BackendActor, w
     { code: 'TOPIC_CYCLE', job_id: call.caller, queue: topic },
     `${cycle}. The sub-job may never start if every detached call in between is awaited. ${fix}`,
   )
+  return false
 }

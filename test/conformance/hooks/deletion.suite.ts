@@ -1,6 +1,6 @@
 /** Tests that deleting jobs loses no pending hook, and warns about the hooks of unfinished jobs. */
 import { describe, expect, it } from 'vitest'
-import { codeOf } from '../../support/event.ts'
+import { codeOf, eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { charge, runHooks } from '../../support/hooks.ts'
 import { recordWarnings } from '../../support/warnings.ts'
@@ -61,6 +61,43 @@ export function hookDeletionSuite({ harness }: SuiteContext): void {
       await deleteJob((await hf.enqueue(charge, 1)).id)
       expect(warnings.map(({ code }) => code)).toEqual([...before, 'UNFINISHED_JOB_DELETED'])
       expect(before).not.toContain('UNFINISHED_JOB_DELETED')
+    })
+
+    it.each(['before', 'during'])('keeps a hook job that is enqueued %s a purge of its queue', async (when) => {
+      const { warnings, logger } = recordWarnings()
+      const admin = await harness().connect()
+      const { id } = await admin.enqueue(charge, 1)
+      await admin.enqueue('plain', 1, { queue: 'hooks' })
+      const enqueueHook = async () => {
+        await admin.cancel(id)
+        await eventually(async () => (await admin.list({ type: 'restock' })).jobs.length === 1, 'the hook job')
+      }
+      const hf = await harness().connect({
+        logger,
+        wrap: (backend) =>
+          over(backend, {
+            call: async (type, request) => {
+              if (type === 'queue.purge') await enqueueHook()
+              return backend.call(type, request)
+            },
+          }),
+      })
+      if (when === 'before') {
+        await enqueueHook()
+        expect(await hf.purge('hooks', { state: 'queued', olderThan: '1h' })).toBe(0)
+      }
+      expect(await hf.purge('hooks', { state: 'queued' })).toBe(1)
+      expect(warnings.filter(({ code }) => code === 'HOOK_JOBS_KEPT')).toMatchObject([{ count: 1 }])
+      expect(await runHooks(hf)).toMatchObject([{ id }])
+    })
+
+    it('purges old jobs and several pages of new jobs from a queue without hook jobs', async () => {
+      const hf = await harness().connect()
+      await hf.enqueue('plain', 0)
+      await harness().advance(3_600_000)
+      await hf.enqueueMany(Array.from({ length: 450 }, (_, input) => ({ job: 'plain', input })))
+      expect(await hf.purge('default', { state: 'queued', olderThan: '30m' })).toBe(1)
+      expect(await hf.purge('default', { state: 'queued' })).toBe(450)
     })
   })
 }

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { codeOf, eventually, gate } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { charge, decline, NO_RETENTION, refund, restock } from '../../support/hooks.ts'
+import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
 // Guarantees: H4.
@@ -128,6 +129,39 @@ export function hookOrderSuite({ harness }: SuiteContext): void {
       mayEnqueue.open()
       await eventually(async () => (await hookStateOf(admin, id)) === 'queued', 'the hook job is enqueued')
       expect([early, (await admin.list({ queue: 'parts' })).jobs[0]?.state]).toEqual(['pending', 'cancelled'])
+    })
+
+    it.each(['caller', 'sub-job'])('warns of an overlap if the %s is cancelled by force', async (target) => {
+      const { logger, withCode } = captureWarnings()
+      const [hf, admin] = [await harness().connect(), await harness().connect({ logger })]
+      const { options, start, mayFinish } = trip()
+      await harness().worker(hf, options)
+      const { id, ctx } = await start(hf)
+      await eventually(async () => (await hf.stats()).counts.running === 1, 'the callers are suspended')
+      await admin.cancel(target === 'caller' ? id : ctx.jobId, { force: true })
+      mayFinish.open()
+      expect(withCode('HOOK_MAY_OVERLAP')).toMatchObject([{ job_id: ctx.jobId }])
+    })
+
+    it.each<[string, (ctx: JobContext, book: () => Promise<unknown>) => Promise<unknown>]>([
+      ['after killGrace', (_, book) => book()],
+      ['longer than its timeout', (ctx, book) => ctx.step('book', book, { timeout: 1 })],
+      ['when its attempt ended', (ctx, book) => Promise.race([ctx.step('book', book), ctx.step('fast', () => 1)])],
+    ])('warns of an overlap with code that runs %s, only for a job with hooks', async (cause, run) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ logger })
+      const mayFinish = gate()
+      const ids: string[] = []
+      for (const job of [defineJob<unknown>('plain'), charge]) {
+        ids.push((await hf.enqueue(job, null, { maxAttempts: 1 })).id)
+        const handler = handle(job, async (_, ctx) => {
+          if (cause === 'after killGrace') await hf.cancel(ctx.jobId)
+          await run(ctx, () => mayFinish.passed).then(decline)
+        })
+        await hf.runUntilEmpty({ handlers: [handler], queues: ['default'], killGrace: 10 })
+      }
+      mayFinish.open()
+      expect(withCode('HOOK_MAY_OVERLAP')).toMatchObject([{ job_id: ids[1], msg: expect.stringContaining(cause) }])
     })
   })
 }

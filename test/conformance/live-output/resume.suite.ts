@@ -30,5 +30,11 @@ export function resumeSuite({ harness }: SuiteContext): void {
       const script = '%1 a %2 b(%3) ~w c'
       expect(await run(script, script)).toMatchObject({ progress: [1, 2, 3], stored: 3 })
     })
+
+    it('warns of a value that is added between passed steps while another one is removed', async () => {
+      const { output, warnings } = await run('a !old b c ~w', 'a b !added c ~w')
+      expect(output).toBe('1:old')
+      expect(warnings).toContain('OUTPUT_SKIPPED')
+    })
   })
 }

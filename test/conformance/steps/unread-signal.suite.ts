@@ -1,13 +1,34 @@
 /** Tests the warning and the metric for signals that a completed job has not read. */
-import { defineJob, handle } from 'holdfast'
+import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { valueIn } from '../../observe/exposition.ts'
+import { eventually } from '../../support/event.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const inbox = defineJob<string>('inbox')
 
 export function unreadSignalSuite({ harness }: SuiteContext): void {
+  it('warns the sender of an unread signal in a first run and in a retry without steps', async () => {
+    const hf = await harness().connect()
+    const scenes = await Promise.all(
+      [1, 2].map(async (attempts) => {
+        const { logger, withCode } = captureWarnings()
+        const { id } = await hf.enqueue(inbox, '', { retry: retry.immediate(attempts) })
+        return { id, withCode, sender: await harness().connect({ logger }) }
+      }),
+    )
+    const handler = handle(inbox, async (_, { jobId, attempt, maxAttempts }) => {
+      if (attempt === 1) await scenes.find(({ id }) => id === jobId)?.sender.signal(jobId, 'message')
+      if (attempt < maxAttempts) throw new Error('try again')
+    })
+    await harness().worker(hf, { handlers: [handler] })
+    for (const { id, withCode } of scenes) {
+      await eventually(() => withCode('SIGNALS_UNREAD').length > 0, 'the warning')
+      expect(withCode('SIGNALS_UNREAD')).toMatchObject([{ job_id: id, signals: ['message'] }])
+    }
+  })
+
   describe.each(['1h', 0] as const)('unread signals with keepCompleted: %s', (keepCompleted) => {
     async function setUp() {
       const { logger, withCode } = captureWarnings()

@@ -148,5 +148,30 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
       await eventually(() => logged().length >= expected.length, 'the warning')
       expect([await job.result(), logged()]).toEqual([[2, 4, 6], expected])
     })
+
+    it.each([
+      { count: 1, isFinished: false },
+      { count: 1, isFinished: true },
+      { count: 22, isFinished: false },
+    ])('warns of a change in the last of $count inputs (call finished: $isFinished)', async ({ count, isFinished }) => {
+      const { warnings, logger } = recordWarnings()
+      const hf = await harness().connect({ logger })
+      const inputs = Array.from({ length: count }, () => 1)
+      const where = { queue: isFinished ? 'default' : 'unserved' }
+      const options = calling(async (ctx) => {
+        await (count === 1
+          ? ctx.invoke('one', double, inputs[0] ?? 0, where)
+          : ctx.invokeMany('all', double, inputs, where))
+        for (const name of ['first', 'second']) await ctx.sleep(name, '1h')
+      })
+      const { id } = await hf.enqueue(caller, null)
+      await hf.runUntilEmpty(options)
+      for (const changes of [0, 1]) {
+        inputs[count - 1] = 1 + changes
+        await hf.retryNow(id)
+        await hf.runUntilEmpty(options)
+        expect(warnings.filter(({ code }) => code === 'SUB_JOB_INPUTS_CHANGED')).toHaveLength(changes)
+      }
+    })
   })
 }

@@ -55,5 +55,23 @@ export function topicCycleSuite({ harness }: SuiteContext): void {
       const blocker = (await hf.explain(next.id))?.blockers.find(({ kind }) => kind === 'behind_head')
       expect(blocker?.text).toBe(`it is blocked by ${head.id}, which is waiting for ${text}`)
     })
+
+    it.each([0, 1])('warns of a deadlock between two topics through %i other jobs', async (depth) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ topics, logger })
+      const options = workerOptions((ctx, input) => {
+        if (depth > 0 && ctx.queue !== 'default') return ctx.invoke('next', caller, input)
+        return ctx.invoke('other', echo, 1, { topic: String(input), key: 'a' })
+      })
+      await hf.enqueue(caller, 'orders', { topic: 'audit', key: 'a' })
+      const first = await hf.enqueue(caller, 'audit', ORDERS)
+      await hf.runUntilEmpty({ ...options, queues: ['default', 'orders'] })
+      expect(withCode('TOPIC_DEADLOCK')).toEqual([])
+      await hf.runUntilEmpty(options)
+      expect(withCode('TOPIC_DEADLOCK')).toMatchObject([{ topics: ['orders', 'audit'] }])
+      await hf.cancel(String(withCode('TOPIC_DEADLOCK')[0]?.job_id))
+      await harness().worker(hf, options)
+      expect(await first.result()).toBe(1)
+    })
   })
 }

@@ -1,0 +1,43 @@
+/**
+ * Finds a deadlock between topics whose jobs invoke each other. A caller waits for its sub-jobs, and a topic job waits
+ * for the head of its partition. Each call checks after its enqueue, so the call that closes a cycle sees all of it.
+ */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readStates } from '../../actors/kernel/store-reads.ts'
+import type { PartitionBacklog, StoredJob } from '../../backends/protocol/index.ts'
+import { isTerminal, type JobId } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
+import { triggerId } from '../../core/trigger.ts'
+import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
+import { eachWithTriggers } from '../dependencies/relatives.ts'
+
+/** Only warns, because a handler may race its call against a timeout, or may not await a detached call. */
+export async function warnOfTopicDeadlock(group: Group, backend: BackendActor, warn: Warn): Promise<void> {
+  const backlogsByTopic = new Map<string, readonly PartitionBacklog[]>()
+  const headsBefore = async ({ id, queue, partition }: StoredJob): Promise<readonly JobId[]> => {
+    if (partition === null) return []
+    if (!backlogsByTopic.has(queue)) {
+      const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [queue] })
+      backlogsByTopic.set(queue, topics.find(({ topic }) => topic === queue)?.backlogs ?? [])
+    }
+    const backlogs = backlogsByTopic.get(queue) ?? []
+    if (backlogs.some(({ isOld, head }) => isOld && head.id === id)) return []
+    // After a repartition, the new partitions wait for all old ones.
+    return backlogs.filter((each) => each.isOld || each.partition === partition).map(({ head }) => head.id)
+  }
+  const awaited = new Set(subJobIds(group))
+  for (let visited = 0; !awaited.has(group.caller); ) {
+    if (visited === awaited.size) return
+    const states = await readStates([...awaited].slice(visited), backend)
+    visited = awaited.size
+    const unfinished = [...states].flatMap(([id, state]) => (state === null || isTerminal(state) ? [] : [id]))
+    for await (const [job, triggers] of eachWithTriggers(unfinished, backend)) {
+      const calls = triggers.filter((trigger) => trigger.startsWith(triggerId('caller'))).map(parseGroupTrigger)
+      for (const id of [...(await headsBefore(job)), ...calls.flatMap((call) => subJobIds(call))]) awaited.add(id)
+    }
+  }
+  warn(
+    { code: 'TOPIC_DEADLOCK', job_id: group.caller, topics: [...backlogsByTopic.keys()] },
+    'a sub-job is behind a topic job that in turn waits for its caller, so their partitions are blocked for as long as both wait. Cancel this job to end the deadlock, and invoke between topics in one direction only',
+  )
+}
