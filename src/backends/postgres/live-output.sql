@@ -4,13 +4,13 @@
 -- Appends chunks of live output, and skips those that are not after the job's last chunk. The lock on the job's row
 -- makes the chunks commit before the job finishes or gets another lease. Maintenance first checks the job after an hour.
 --! rows: id text, token text, last_number bigint, is_text integer, data value
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
   SELECT job.seq, job.id, input.last_number, input.is_text, input.data
   FROM unnest(:rows) WITH ORDINALITY AS input (id, token, last_number, is_text, data, i)
-  JOIN holdfast.job AS job ON job.state || '' = 'running'
+  JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
     AND job.token = input.token
-    --@include by_id
+    AND @job_by_id
   FOR NO KEY UPDATE OF job
 ),
 added_emitters AS (
@@ -39,13 +39,11 @@ CROSS JOIN LATERAL (
   SELECT job.seq, coalesce(batch_state, job.state) AS state
   FROM holdfast.job AS job
   --@include batch_lease_of_job
-  WHERE true
-    --@include by_id
+  WHERE @job_by_id
   UNION ALL
   SELECT archive.seq, archive.state
   FROM holdfast.archive AS archive
-  WHERE true
-    --@include record_by_id
+  WHERE @archive_by_id
   LIMIT 1
 ) AS target_job
 CROSS JOIN LATERAL (
@@ -69,7 +67,7 @@ LEFT JOIN LATERAL (
 -- exists is checked again when its archive partition can be dropped, but at least daily and at most once a minute.
 -- Returns one row per checked job, or at least `limit` rows if chunks may remain.
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 due AS MATERIALIZED (
   SELECT emitter.job_seq, emitter.id
   FROM holdfast.job_emitter AS emitter
@@ -85,12 +83,12 @@ checked AS MATERIALIZED (
     SELECT job.seq, NULL::bigint AS dropped_at
     FROM holdfast.job AS job
     WHERE job.seq + 0 = input.job_seq
-      --@include by_id
+      AND @job_by_id
     UNION ALL
     SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * 86400000::bigint END
     FROM holdfast.archive AS archive
     WHERE archive.seq + 0 = input.job_seq
-      --@include record_by_id
+      AND @archive_by_id
     LIMIT 1
   ) AS target_job ON true
 ),

@@ -23,26 +23,21 @@ JOIN added ON added.id = input.id
 -- Reads a schedule by id. It always returns at least one row, which carries the store's time and the earliest check
 -- time of any schedule as `next_at`.
 --! rows: id text
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT
-  page.id, page.revision, page.check_at, page.body, clock.now,
-  --@include next_schedule_check
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
+SELECT page.id, page.revision, page.check_at, page.body, clock.now, @next_schedule_check AS next_at
 FROM clock
 LEFT JOIN (
   SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
   FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-  JOIN holdfast.schedule AS schedule ON
-    --@include schedule_by_id
+  JOIN holdfast.schedule AS schedule ON @schedule_by_id
 ) AS page ON true
 
 -- name: schedule_list
 -- Lists one page of schedules by id. It always returns at least one row, which carries the store's time and the
 -- earliest check time of any schedule as `next_at`.
 --! args: after text, limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT
-  page.id, page.revision, page.check_at, page.body, clock.now,
-  --@include next_schedule_check
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
+SELECT page.id, page.revision, page.check_at, page.body, clock.now, @next_schedule_check AS next_at
 FROM clock
 LEFT JOIN LATERAL (
   SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
@@ -56,10 +51,8 @@ LEFT JOIN LATERAL (
 -- Lists the schedules whose check time has come. It always returns at least one row, which carries the store's time and
 -- the earliest check time of any schedule (`next_at`).
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT
-  page.id, page.revision, page.check_at, page.body, clock.now,
-  --@include next_schedule_check
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
+SELECT page.id, page.revision, page.check_at, page.body, clock.now, @next_schedule_check AS next_at
 FROM clock
 LEFT JOIN LATERAL (
   SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
@@ -74,8 +67,7 @@ LEFT JOIN LATERAL (
 --! rows: id text
 SELECT schedule.id, schedule.revision
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-JOIN holdfast.schedule AS schedule ON
-  --@include schedule_by_id
+JOIN holdfast.schedule AS schedule ON @schedule_by_id
 ORDER BY schedule.id
 FOR UPDATE OF schedule
 
@@ -88,19 +80,17 @@ SET
   check_at = input.check_at,
   body = input.body
 FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, check_at, body, i)
-WHERE
-  --@include schedule_by_id
+WHERE @schedule_by_id
 
 -- name: schedule_remove
 -- Deletes schedules that `schedule_lock` has locked.
 --! rows: id text
 DELETE FROM holdfast.schedule AS schedule
 USING unnest(:id) WITH ORDINALITY AS input (id, i)
-WHERE
-  --@include schedule_by_id
+WHERE @schedule_by_id
 
 -- fragment: schedule_by_id
--- Forces one index lookup per schedule id (see by_id).
+-- Forces one index lookup per schedule id (see job_by_id).
 schedule.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer]) AND schedule.id = input.id
 
 -- fragment: next_schedule_check
@@ -111,4 +101,4 @@ schedule.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer]) AND schedule.id 
   WHERE earliest.namespace_id = :ns AND earliest.check_at IS NOT NULL
   ORDER BY earliest.check_at
   LIMIT 1
-) AS next_at
+)

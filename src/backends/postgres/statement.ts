@@ -5,8 +5,6 @@
  * - `--! args: name type, …` declares the scalar parameters.
  * - `--! rows: name type, …` declares the columns of a batch. Each is sent as an array and unnested.
  * - `--! arrays` returns rows as arrays instead of objects.
- * - Many fragments are conditions that start with AND, so a statement that has no other condition writes `WHERE true`
- *   or `ON true` before them.
  * - `:name` is a declared parameter, cast to its type. `:rows` is the list of all batch columns, and `:ns` is the
  *   namespace. They are sent by position: the namespace is `$1`, followed by the scalars and then the batch columns.
  * - `:mark` is the namespace's UUID. A statement for the application's transaction can use it in place of `:ns`.
@@ -33,7 +31,7 @@ export interface Statement extends Prepared {
   readonly mode: RowMode
 }
 
-const COMMENT = /^ *--.*\n/gm
+const HEADER = /^ *--!.*\n/gm
 /** Matches the schema qualifier. The files must not contain this text anywhere else. */
 const SCHEMA = /\bholdfast\./g
 
@@ -78,7 +76,7 @@ const files = new Map<StatementName, Omit<Statement, 'name'>>(
     return [
       name,
       {
-        text: withPositionalParameters(`${file}\n`.replace(COMMENT, '').trim(), args, rows),
+        text: withPositionalParameters(`${file}\n`.replace(HEADER, '').trim(), args, rows),
         args,
         rows,
         mode: /^--! arrays$/m.test(file) ? 'array' : 'object',

@@ -5,13 +5,13 @@
 -- `head` identifies the step, and `value` is its result. `takes` is the number of the signal that the step consumes, if
 -- any.
 --! rows: id text, token text, number integer, head text, value value, takes integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
   SELECT job.seq, input.number, input.head, input.value, input.takes
   FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, head, value, takes, i)
-  JOIN holdfast.job AS job ON job.state || '' = 'running'
+  JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
     AND job.token = input.token
-    --@include by_id
+    AND @job_by_id
 ),
 consumed_signals AS (
   UPDATE holdfast.job_signal AS signal
@@ -34,7 +34,7 @@ WITH leased AS MATERIALIZED (
   FROM holdfast.job AS job
   WHERE job.namespace_id = :ns
     AND job.id = :id
-    AND job.state || '' = 'running'
+    AND @unindexed(job.state) = 'running'
     AND job.token = :token
   FOR NO KEY UPDATE
 ),
@@ -46,14 +46,14 @@ marked AS (
     AND EXISTS (SELECT 1 FROM leased WHERE NOT leased.has_history)
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
-SELECT leased.seq, :number, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, :head, :value
+SELECT leased.seq, :number, @now_ms, :head, :value
 FROM leased
 RETURNING 1 AS written
 
 -- name: step_copy
 -- Copies checkpoints to a new job, in the transaction that inserts it.
 --! rows: id text, number integer, head text, value value
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 marked AS (
   UPDATE holdfast.job AS job
   SET has_history = true
@@ -62,8 +62,7 @@ marked AS (
     FROM unnest(:id) WITH ORDINALITY AS step (id, i)
     GROUP BY id
   ) AS input
-  WHERE true
-    --@include by_id
+  WHERE @job_by_id
   RETURNING job.seq, job.id
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
@@ -75,14 +74,13 @@ ON CONFLICT DO NOTHING
 -- name: step_find_job
 -- Returns the sequence number and signal count of a live or archived job, before its checkpoints are read.
 --! rows: id text
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT input.id, target_job.seq, target_job.signals, clock.now
 FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i)
 CROSS JOIN LATERAL (
   SELECT job.seq, coalesce(job.signals, 0) AS signals
   FROM holdfast.job AS job
-  WHERE true
-    --@include by_id
+  WHERE @job_by_id
   UNION ALL
   SELECT
     archive.seq,
@@ -91,8 +89,7 @@ CROSS JOIN LATERAL (
       FROM json_to_recordset(archive.steps) AS archived (signal integer)
     )
   FROM holdfast.archive AS archive
-  WHERE true
-    --@include record_by_id
+  WHERE @archive_by_id
   LIMIT 1
 ) AS target_job
 
@@ -119,7 +116,7 @@ CROSS JOIN LATERAL (
         number integer, at bigint, head text, value text
       )
       WHERE archive.steps IS NOT NULL
-        --@include record_by_id
+        AND @archive_by_id
     ) AS step
     WHERE step.number > input.after
   ) AS remaining
@@ -131,7 +128,7 @@ CROSS JOIN LATERAL (
 -- name: signal_add
 -- Stores a signal for a job. If `wakes` is set, the suspended job is also queued.
 --! rows: seq bigint, number integer, key text, name text, value value, wakes integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 new_signals AS MATERIALIZED (
   SELECT *
   FROM unnest(:rows) WITH ORDINALITY AS input (seq, number, key, name, value, wakes, i)
@@ -149,8 +146,7 @@ SET
   run_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.run_at END,
   updated_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.updated_at END
 FROM clock, new_signals AS input
-WHERE true
-  --@include by_seq
+WHERE @job_by_seq
 RETURNING input.i, clock.now
 
 -- name: signal_find
@@ -179,7 +175,7 @@ CROSS JOIN LATERAL (
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (key text)
   WHERE (left(archived.key, 1) = '>' OR archived.key = input.key)
-    --@include record_by_id
+    AND @archive_by_id
 ) AS entry
 
 -- name: signal_forward
@@ -189,8 +185,7 @@ CROSS JOIN LATERAL (
 UPDATE holdfast.archive AS archive
 SET steps = (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
 FROM unnest(:rows) AS input (id, key)
-WHERE true
-  --@include record_by_id
+WHERE @archive_by_id
 RETURNING 1
 
 -- name: signal_list
@@ -207,7 +202,7 @@ CROSS JOIN LATERAL (
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (signal integer, at bigint, name text, value text)
   WHERE archived.name IS NOT NULL
-    --@include record_by_id
+    AND @archive_by_id
   ORDER BY number
 ) AS unconsumed
 
@@ -219,7 +214,6 @@ SELECT
   job.seq, job.id, CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state, job.awaits,
   coalesce(job.signals, 0) AS signals
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-JOIN holdfast.job AS job ON true
-  --@include by_id
+JOIN holdfast.job AS job ON @job_by_id
 --@include batch_lease_of_job
 FOR NO KEY UPDATE OF job

@@ -47,7 +47,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
 --! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
 --! rows: admitted integer, key_hash bigint, position bigint, deduplication json, is_parent integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT
     input.*,
@@ -71,7 +71,7 @@ inserted_keys AS (
       SELECT 1
       FROM holdfast.job AS job
       WHERE job.state <> ''
-        --@include by_id
+        AND @job_by_id
     )
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
@@ -88,9 +88,7 @@ inserted_jobs AS (
     CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
     type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
     retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
-    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
-    CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
-    CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
+    @value_if_json(payload), @value_if_bytes(payload),
     deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     concurrency_key, true, key_hash, input.position,
@@ -172,7 +170,7 @@ ready AS MATERIALIZED (
   CROSS JOIN LATERAL (
     SELECT
       job.seq, job.type, job.state, job.run_at,
-      coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
+      @payload_size AS bytes
     FROM holdfast.job AS job
     WHERE job.namespace_id = :ns AND job.queue = :queue
       AND job.partition_queue = topic.first_partition_queue + requested.partition
@@ -182,7 +180,7 @@ ready AS MATERIALIZED (
   ) AS head
   WHERE NOT topic.needs_lock
     AND requested.partition < topic.partitions
-    AND head.state || '' = 'queued'
+    AND @unindexed(head.state) = 'queued'
     AND (:types IS NULL OR head.type = ANY (:types))
   WINDOW claim_order AS (ORDER BY head.run_at, head.seq)
 ),
@@ -205,8 +203,8 @@ claimed AS (
       AND (:bytes IS NULL OR bytes_before < :bytes)
     ORDER BY rank
   )) WITH ORDINALITY AS input (seq, i)
-  WHERE job.state || '' = 'queued'
-    --@include by_seq
+  WHERE @unindexed(job.state) = 'queued'
+    AND @job_by_seq
   RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
 --@include claimed_jobs
@@ -223,12 +221,12 @@ FROM clock
 -- name: partition_head_list
 -- Returns the head of each partition queue: the job that has already started, or else the first by position.
 --! rows: queue text, partition_queue integer
-SELECT head.*, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+SELECT head.*, @now_ms AS now
 FROM unnest(:rows) AS input (queue, partition_queue)
 CROSS JOIN LATERAL (
   SELECT
     job.partition_queue, job.seq, job.id, job.type, job.own_key AS key, job.priority, job.run_at,
-    coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes,
+    @payload_size AS bytes,
     job.state, job.token, job.created_at, job.updated_at, job.worker_id, job.lease_epoch
   FROM holdfast.job AS job
   WHERE job.namespace_id = :ns AND job.queue = input.queue AND job.partition_queue = input.partition_queue

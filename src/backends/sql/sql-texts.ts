@@ -3,8 +3,9 @@
  *
  * - `-- name: job_get` starts a statement. Both dialects must have it, unless `(SQLite only)` or `(PostgreSQL only)`
  *   follows the name. The build checks that, and generates the type `StatementName`.
- * - `-- fragment: by_id` starts a piece of SQL that any file of the dialect can include.
- * - `--@include by_id` inserts a fragment. A trailing comma is kept.
+ * - `-- fragment: unindexed(column)` starts a piece of SQL that any file of the dialect can use. Parameters are
+ *   optional, and the fragment refers to them as `{column}`.
+ * - `@unindexed(job.state)` inserts a fragment into an expression. On a line of its own, write `--@include name`.
  * - `--! reversible` also defines `NAME_ascending`, which sorts by ascending `seq`.
  *
  * Each backend's `statement.ts` describes its other `--!` headers.
@@ -14,10 +15,10 @@ import { HoldfastError } from '../../core/errors.ts'
 /** File contents by path, such as `jobs/finish.sql`. */
 export type Texts = Readonly<Record<string, string>>
 
-/** Throws INTERNAL if the file or section does not exist. */
+/** Throws INTERNAL if the file does not exist. */
 export function textAt(texts: Texts, path: string): string {
   const text = texts[path]
-  if (text === undefined) throw new HoldfastError('INTERNAL', `${path}: there is no such SQL text in this build`)
+  if (text === undefined) throw new HoldfastError('INTERNAL', `${path}: there is no such file in this build`)
   return text
 }
 
@@ -25,34 +26,54 @@ export function textAt(texts: Texts, path: string): string {
 export const headerValues = (statement: string, name: string): readonly string[] =>
   [...statement.matchAll(new RegExp(`^--! ${name}: (.*)$`, 'gm'))].flatMap(([, list = '']) => list.split(/,\s*/))
 
-const SECTION_START = /^-- (name|fragment): (\w+).*\n/m
-const INCLUDE = /^ *--@include (\w+)(,?)$/gm
+/** A statement or a fragment. */
+interface Section {
+  readonly isFragment: boolean
+  readonly parameters: readonly string[]
+  readonly text: string
+}
 
-/** Returns the text of every section of one kind, by name. */
-function sectionsIn(texts: Texts, kind: 'name' | 'fragment'): Texts {
-  const sections: Record<string, string> = {}
-  for (const file of Object.values(texts)) {
-    // The file's own comment comes first, and then the kind, name and text of each section.
-    const parts = file.split(SECTION_START)
-    for (let index = 1; index < parts.length; index += 3) {
-      const [sectionKind, name = '', text = ''] = parts.slice(index, index + 3)
-      if (sectionKind === kind) sections[name] = text.trim()
-    }
+const SECTION_START = /^(?=-- (?:name|fragment): )/m
+const SECTION_TITLE = /^-- (name|fragment): (\w+)(?:\((.*)\))?/
+const COMMENT_LINE = /^ *--(?: .*)?\r?\n/gm
+/** An argument may contain one level of parentheses. */
+const FRAGMENT_USE = /(?:--@include |@)(\w+)(?:\(((?:[^()]|\([^()]*\))*)\))?/g
+const ARGUMENT_SEPARATOR = /, (?![^(]*\))/
+
+function sectionsIn(texts: Texts): ReadonlyMap<string, Section> {
+  const sections = new Map<string, Section>()
+  for (const section of Object.values(texts).flatMap((file) => file.split(SECTION_START))) {
+    const [, kind, name, parameters] = SECTION_TITLE.exec(section) ?? []
+    if (name === undefined) continue
+    const text = section.replace(COMMENT_LINE, '').trim()
+    sections.set(name, { isFragment: kind === 'fragment', parameters: parameters?.split(', ') ?? [], text })
   }
   return sections
 }
 
-const withIncludes = (fragments: Texts, text: string): string =>
-  text.replace(INCLUDE, (_line, name, comma) => withIncludes(fragments, textAt(fragments, name)) + comma)
+function withFragments(text: string, sections: ReadonlyMap<string, Section>): string {
+  return text.replace(FRAGMENT_USE, (use, name: string, list: string | undefined) => {
+    const fragment = sections.get(name)
+    const values = list?.split(ARGUMENT_SEPARATOR) ?? []
+    if (fragment?.isFragment !== true || fragment.parameters.length !== values.length)
+      throw new HoldfastError('INTERNAL', `${use}: no SQL fragment has this name and this number of parameters`)
+    const filled = fragment.text.replace(
+      /\{(\w+)\}/g,
+      (other, key) => values[fragment.parameters.indexOf(key)] ?? other,
+    )
+    return withFragments(filled, sections)
+  })
+}
 
-/** Returns all statements by name, with their includes expanded. */
+/** Returns all statements by name, with their fragments inserted and without comment lines. */
 export function statementsIn(texts: Texts): Texts {
-  const fragments = sectionsIn(texts, 'fragment')
+  const sections = sectionsIn(texts)
   const statements: Record<string, string> = {}
-  for (const [name, section] of Object.entries(sectionsIn(texts, 'name'))) {
-    const text = withIncludes(fragments, section)
+  for (const [name, section] of sections) {
+    if (section.isFragment) continue
+    const text = withFragments(section.text, sections)
     statements[name] = text
-    if (/^--! reversible$/m.test(section)) statements[`${name}_ascending`] = text.replaceAll('seq DESC', 'seq')
+    if (/^--! reversible$/m.test(text)) statements[`${name}_ascending`] = text.replaceAll('seq DESC', 'seq')
   }
   return statements
 }

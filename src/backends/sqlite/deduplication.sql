@@ -109,8 +109,6 @@ WHERE namespace_id = :ns AND id = :id AND lease_epoch = 0
 -- `sets_metadata` = 0. A job that a claim had set aside (`parked`) returns to the ready index with its real concurrency
 -- key (`own_key`), unless it belongs to a topic. The state has its own statement, because setting it to `waiting` again
 -- would fire a feed trigger.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 UPDATE holdfast_job
 SET
   state = iif(coalesce(:run_at, :now + :delay_ms) > :now, 'scheduled', 'queued'),
@@ -126,6 +124,6 @@ SET
   updated_at = :now,
   parked = partition_queue IS NOT NULL,
   own_key = iif(partition_queue IS NOT NULL, own_key, NULL),
-  concurrency_key = iif(concurrency_key < char(2), own_key, concurrency_key)
+  concurrency_key = @key_without_label
 WHERE seq = :seq
 RETURNING state

@@ -9,7 +9,7 @@ ON CONFLICT DO NOTHING
 -- name: schedule_find
 -- Reads a schedule by id. It always returns at least one row, which carries the store's time and the earliest check
 -- time of any schedule as `next_at`.
---@include next_schedule_check
+SELECT id, revision, check_at, body, now, @next_schedule_check AS next_at
 FROM (SELECT :now AS now)
 LEFT JOIN (
   SELECT id, revision, check_at, body
@@ -20,7 +20,7 @@ LEFT JOIN (
 -- name: schedule_list
 -- Lists one page of schedules by id. It always returns at least one row, which carries the store's time and the
 -- earliest check time of any schedule as `next_at`.
---@include next_schedule_check
+SELECT id, revision, check_at, body, now, @next_schedule_check AS next_at
 FROM (SELECT :now AS now)
 LEFT JOIN (
   SELECT id, revision, check_at, body
@@ -33,7 +33,7 @@ LEFT JOIN (
 -- name: schedule_due
 -- Lists the schedules whose check time has come. It always returns at least one row, which carries the store's time and
 -- the earliest check time of any schedule (`next_at`).
---@include next_schedule_check
+SELECT id, revision, check_at, body, now, @next_schedule_check AS next_at
 FROM (SELECT :now AS now)
 LEFT JOIN (
   SELECT id, revision, check_at, body
@@ -65,13 +65,5 @@ DELETE FROM holdfast_schedule
 WHERE namespace_id = :ns AND id = :id
 
 -- fragment: next_schedule_check
--- Selects a schedule's columns and the time of the next check of any schedule (`next_at`).
-SELECT
-  id, revision, check_at, body, now,
-  (
-    SELECT check_at
-    FROM holdfast_schedule
-    WHERE namespace_id = :ns AND check_at IS NOT NULL
-    ORDER BY check_at
-    LIMIT 1
-  ) AS next_at
+-- The earliest time at which any schedule must be checked, or NULL if there is none.
+(SELECT check_at FROM holdfast_schedule WHERE namespace_id = :ns AND check_at IS NOT NULL ORDER BY check_at LIMIT 1)

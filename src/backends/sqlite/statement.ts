@@ -3,7 +3,7 @@
  * per connection on first use. A section may contain several statements, which run in order for each row. The last one
  * determines the result. Every statement can use `:ns` and `:now`, and may have these headers:
  *
- * - `--! bind: a, b` binds parameters by position, which costs half as much as binding by name.
+ * - `--! positional` binds the named parameters by position, which costs half as much as binding by name.
  * - `--! when: a, b` runs the statement only for rows in which these parameters are neither null nor 0.
  * - `--! arrays` returns rows as arrays, which costs less than half as much as objects.
  *
@@ -29,15 +29,22 @@ export interface ParsedStatement {
  * Turns a bound LIMIT into an expression. SQLite replans a statement each time a plain LIMIT parameter is bound, but
  * does not inspect expressions. An empty `ready_list` takes 0.7 µs instead of 12 µs (SQLite 3.53, December 2026).
  */
-const avoidReplanning = (text: string): string => text.replace(/\bLIMIT (:limit|\?)/g, 'LIMIT $1 + 0')
+const avoidReplanning = (text: string): string => text.replaceAll('LIMIT :limit', 'LIMIT :limit + 0')
 
-function parseStatements(file: string): readonly ParsedStatement[] {
-  return file.split(/;[ \t]*\n/).map((text) => ({
-    text: avoidReplanning(text.trim()),
-    bind: /^--! bind:/m.test(text) ? headerValues(text, 'bind') : null,
-    when: headerValues(text, 'when'),
-    arrays: /^--! arrays$/m.test(text),
-  }))
+const NAMED_PARAMETER = /:(\w+)/g
+
+/** Replaces the named parameters with `?`, and returns their names in order. */
+export const toPositional = (text: string): { readonly text: string; readonly names: readonly string[] } => ({
+  text: text.replace(NAMED_PARAMETER, '?'),
+  names: [...text.matchAll(NAMED_PARAMETER)].map(([, name = '']) => name),
+})
+
+function parseStatements(section: string): readonly ParsedStatement[] {
+  return section.split(/;[ \t]*\n/).map((source) => {
+    const sql = avoidReplanning(source.replace(/^--!.*\n/gm, '').trim())
+    const { text, names } = /^--! positional$/m.test(source) ? toPositional(sql) : { text: sql, names: null }
+    return { text, bind: names, when: headerValues(source, 'when'), arrays: /^--! arrays$/m.test(source) }
+  })
 }
 
 const STATEMENT_TEXTS = statementsIn(TEXTS)

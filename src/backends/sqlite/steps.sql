@@ -151,3 +151,7 @@ ORDER BY number
 SELECT seq, id, state, awaits, coalesce(signals, 0) AS signals
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
+
+-- fragment: step_belongs_to(job)
+-- Matches the checkpoints of a job, which form one range of keys.
+step.seq > {job}.seq << 14 AND step.seq < ({job}.seq + 1) << 14

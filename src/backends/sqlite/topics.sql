@@ -121,24 +121,24 @@ WHERE namespace_id = :ns AND queue = :queue
 -- name: partition_head_list
 -- Returns the head of a partition queue: the job that has already started, or else the first by position. Hot path, so
 -- parameters are bound by position.
---! bind: now, ns, ns, queue, partition_queue, ns, queue, partition_queue
+--! positional
 SELECT
   partition_queue, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token,
   created_at,
-  updated_at, worker_id, lease_epoch, ? AS now
+  updated_at, worker_id, lease_epoch, :now AS now
 FROM holdfast_job
-WHERE namespace_id = ?
+WHERE namespace_id = :ns
   AND seq = coalesce(
     (
       SELECT seq
       FROM holdfast_job INDEXED BY holdfast_job_started
       -- An epoch above 0 means that the job has been claimed before.
-      WHERE namespace_id = ? AND queue = ? AND partition_queue = ? AND lease_epoch > 0
+      WHERE namespace_id = :ns AND queue = :queue AND partition_queue = :partition_queue AND lease_epoch > 0
     ),
     (
       SELECT seq
       FROM holdfast_job INDEXED BY holdfast_job_partition_queue
-      WHERE namespace_id = ? AND queue = ? AND partition_queue = ?
+      WHERE namespace_id = :ns AND queue = :queue AND partition_queue = :partition_queue
       ORDER BY position, seq
       LIMIT 1
     )

@@ -26,7 +26,7 @@ import {
   type TransactionValue,
 } from '../transactional.ts'
 import { storeError } from './connection/errors.ts'
-import { type ParsedStatement, type Scope, statementsOf } from './statement.ts'
+import { type ParsedStatement, type Scope, statementsOf, toPositional } from './statement.ts'
 
 export interface SqliteTransactionalOptions {
   readonly path: string
@@ -155,17 +155,9 @@ function* run(name: StatementName, row: Row, suffix = ''): TransactionSteps<Tran
   return rows
 }
 
-/** Converts named parameters to `?`, which every library supports. Strips comments, which a library might misparse. */
-function positional({ text, bind }: ParsedStatement): { readonly text: string; readonly names: readonly string[] } {
-  const withoutComments = text.replaceAll(/^--.*\n/gm, '')
-  if (bind !== null) return { text: withoutComments, names: bind }
-  const names: string[] = []
-  const replaced = withoutComments.replaceAll(/:(\w+)/g, (_, name: string) => {
-    names.push(name)
-    return '?'
-  })
-  return { text: replaced, names }
-}
+/** Every library supports `?` parameters, but not all support named ones. */
+const positional = ({ text, bind }: ParsedStatement): ReturnType<typeof toPositional> =>
+  bind === null ? toPositional(text) : { text, names: bind }
 
 function toValue(value: unknown): TransactionValue {
   if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.byteLength)

@@ -29,8 +29,7 @@ WHERE locked IS NOT NULL
 WITH locked AS MATERIALIZED (
   SELECT key.name
   FROM unnest(:name) AS input (name)
-  JOIN holdfast.deduplication AS key ON true
-    --@include key_by_name
+  JOIN holdfast.deduplication AS key ON @key_by_name
   FOR UPDATE OF key
   -- @guard postgres-ack-skips-locked-key
   SKIP LOCKED
@@ -51,7 +50,7 @@ RETURNING name
 -- The owner is the job that holds the key, and the follow-up is a debounced job that waits for the owner to finish.
 -- `unclaimed_since` is the creation time of the job in `debounced_id`, if that job was never claimed.
 --! rows: name text, queue text
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   input.name, key.owner_id, key.follow_up_id, key.debounced_id, key.expires_at, key.senders, clock.now,
   (
@@ -83,8 +82,7 @@ CROSS JOIN unnest(:rows) AS input (name, queue)
 LEFT JOIN LATERAL (
   SELECT key.*
   FROM holdfast.deduplication AS key
-  WHERE true
-    --@include key_by_name
+  WHERE @key_by_name
   LIMIT 1
 ) AS key ON true
 
@@ -99,16 +97,14 @@ SET
   expires_at = input.expires_at,
   senders = input.senders
 FROM unnest(:rows) AS input (name, owner_id, follow_up_id, debounced_id, expires_at, senders)
-WHERE true
-  --@include key_by_name
+WHERE @key_by_name
 
 -- name: deduplication_drop
 -- Deletes deduplication keys that no job holds any more. The caller has locked them.
 --! rows: name text
 DELETE FROM holdfast.deduplication AS key
 USING unnest(:name) AS input (name)
-WHERE true
-  --@include key_by_name
+WHERE @key_by_name
 
 -- name: deduplication_any_deferred (PostgreSQL only)
 -- Returns a row if any deduplication key is deferred: its job has finished, but the key was locked and still needs an
@@ -122,7 +118,7 @@ LIMIT 1
 -- name: deduplication_prune
 -- Deletes throttle keys whose period has ended.
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT key.name
   FROM holdfast.deduplication AS key
@@ -134,8 +130,7 @@ input AS MATERIALIZED (
 )
 DELETE FROM holdfast.deduplication AS key
 USING input
-WHERE true
-  --@include key_by_name
+WHERE @key_by_name
 
 -- name: deduplication_take_deferred (PostgreSQL only)
 -- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0). A key
@@ -147,8 +142,7 @@ WITH available AS MATERIALIZED (
   LEFT JOIN LATERAL (
     SELECT key.name
     FROM holdfast.deduplication AS key
-    WHERE true
-      --@include key_by_name
+    WHERE @key_by_name
     LIMIT 1
     FOR UPDATE SKIP LOCKED
   ) AS locked ON true
@@ -158,8 +152,7 @@ WITH available AS MATERIALIZED (
       OR (
         SELECT true
         FROM holdfast.deduplication AS key
-        WHERE true
-          --@include key_by_name
+        WHERE @key_by_name
       ) IS NULL
     )
   ORDER BY input.seq
@@ -195,9 +188,8 @@ SET
   trace_id = input.trace_id,
   replay_of = input.replay_of,
   keep_result_ms = input.keep_result_ms,
-  -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
-  payload = CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload::json END,
-  payload_bytes = CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END,
+  payload = @value_if_json(input.payload),
+  payload_bytes = @value_if_bytes(input.payload),
   concurrency_key = input.concurrency_key,
   deduplication = input.deduplication,
   -- The concurrency key may have changed, so a job that was parked under the old key returns to the ready index.
@@ -209,17 +201,15 @@ FROM unnest(:rows) WITH ORDINALITY AS input (
 )
 -- An epoch of 0 means that the job was never claimed.
 WHERE job.lease_epoch = 0
-  --@include by_id
+  AND @job_by_id
 RETURNING input.i, input.updated_at AS now
 
 -- name: job_edit
 -- Changes a locked job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and
 -- so does `sets_metadata` = 0. A parked job is unparked, unless it belongs to a topic.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! args: seq bigint, payload value, priority integer, sets_metadata integer, metadata json, run_at bigint
 --! args: delay_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET
   payload = CASE
@@ -241,23 +231,22 @@ SET
   updated_at = input.now,
   parked = job.partition_queue IS NOT NULL,
   own_key = CASE WHEN job.partition_queue IS NOT NULL THEN job.own_key END,
-  concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
+  concurrency_key = @key_without_label
 -- OFFSET keeps the planner from evaluating both casts of the payload in advance.
 FROM (
   SELECT :seq AS seq, :payload AS payload, coalesce(:run_at, now + :delay_ms) AS run_at, now
   FROM clock
   OFFSET 0
 ) AS input
-WHERE true
-  --@include by_seq
+WHERE @job_by_seq
 RETURNING job.state
 
 -- fragment: key_by_name
--- Forces one index lookup per deduplication key (see record_by_id).
-AND key.namespace_id + 0 = :ns AND key.name = ANY (ARRAY[input.name])
+-- Forces one index lookup per deduplication key (see archive_by_id).
+key.namespace_id + 0 = :ns AND key.name = ANY (ARRAY[input.name])
 
--- fragment: skip_replaced
+-- fragment: is_not_being_replaced
 -- Skips a debounced job that an open transaction is replacing, so that the claim does not wait for it. Otherwise it
 -- locks the job, which then cannot be replaced before the claim commits. Jobs without deduplication are not locked.
 -- Only a transaction that has locked the queue's policy has an id, so a listing neither locks nor skips anything.
-AND (job.deduplication IS NULL OR pg_current_xact_id_if_assigned() IS NULL OR holdfast.job_try_lock(job.seq, job.xmin))
+(job.deduplication IS NULL OR pg_current_xact_id_if_assigned() IS NULL OR holdfast.job_try_lock(job.seq, job.xmin))

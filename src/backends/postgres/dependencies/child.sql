@@ -4,7 +4,7 @@
 -- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.
 -- `poll_at` is the time at which the child first polls its parents.
 --! rows: id text, queue text, in_ms bigint, waits json
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 blocked AS (
   INSERT INTO holdfast.child (namespace_id, id, queue, poll_at, polls, waits)
   SELECT :ns, id, queue, clock.now + in_ms, 0, waits::json
@@ -25,7 +25,7 @@ SET
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 -- An epoch of 0 means that the job was never claimed.
 WHERE job.lease_epoch = 0
-  --@include by_id
+  AND @job_by_id
 RETURNING input.i, 0 AS now
 
 -- name: child_find
@@ -34,12 +34,10 @@ RETURNING input.i, 0 AS now
 --! rows: id text
 SELECT
   job.id, job.state, job.token, child.waits::text,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-JOIN holdfast.job AS job ON true
-  --@include by_id
-JOIN holdfast.child AS child ON true
-  --@include child_by_id
+JOIN holdfast.job AS job ON @job_by_id
+JOIN holdfast.child AS child ON @child_by_id
 FOR UPDATE OF job, child
 
 -- name: child_set
@@ -48,20 +46,18 @@ FOR UPDATE OF job, child
 UPDATE holdfast.child AS child
 SET waits = input.waits::json
 FROM unnest(:rows) AS input (id, waits)
-WHERE true
-  --@include child_by_id
+WHERE @child_by_id
 RETURNING 1
 
 -- name: child_release
 -- Releases waiting children. `has_dependencies` is cleared so that the job can finish on the fast path, unless it is
 -- also a parent or has a deduplication key.
 --! rows: id text, delay_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 deleted_children AS (
   DELETE FROM holdfast.child AS child
   USING unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE true
-    --@include child_by_id
+  WHERE @child_by_id
 )
 UPDATE holdfast.job AS job
 SET
@@ -73,20 +69,19 @@ SET
     ELSE (
       SELECT true
       FROM holdfast.parent AS parent
-      WHERE true
-        --@include parent_by_id
+      WHERE @parent_by_id
     )
   END
 FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, delay_ms, i)
-WHERE job.state || '' = 'waiting'
-  --@include by_id
+WHERE @unindexed(job.state) = 'waiting'
+  AND @job_by_id
 RETURNING input.i, clock.now
 
 -- name: child_poll
 -- Locks the children that are due to poll their parents. `is_waiting` is 0 for a stale row, which 0.1.0 left behind if
 -- it finished the job.
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT child.id, child.waits, child.polls, 1 AS i
   FROM holdfast.child AS child
@@ -100,20 +95,19 @@ SELECT
   id, waits::text, polls,
   EXISTS (
     SELECT FROM holdfast.job AS job
-    WHERE job.state || '' = 'waiting'
-      --@include by_id
+    WHERE @unindexed(job.state) = 'waiting'
+      AND @job_by_id
   )::integer AS is_waiting
 FROM input
 
 -- name: child_defer
 -- Postpones a child's next poll of its parents, and increments the poll count.
 --! rows: id text, in_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.child AS child
 SET poll_at = clock.now + input.in_ms, polls = child.polls + 1
 FROM clock, unnest(:rows) AS input (id, in_ms)
-WHERE true
-  --@include child_by_id
+WHERE @child_by_id
 RETURNING 1
 
 -- name: child_drop
@@ -121,8 +115,7 @@ RETURNING 1
 --! rows: id text
 DELETE FROM holdfast.child AS child
 USING unnest(:id) WITH ORDINALITY AS input (id, i)
-WHERE true
-  --@include child_by_id
+WHERE @child_by_id
 RETURNING 1
 
 -- name: dependency_add
@@ -144,15 +137,14 @@ FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 CROSS JOIN LATERAL (
   SELECT count(*)::integer AS children, (count(*) FILTER (WHERE dependency.child >= '~'))::integer AS triggers
   FROM holdfast.dependency AS dependency
-  WHERE true
-    --@include dependencies_of
+  WHERE @dependency_by_parent
 ) AS counts
 ORDER BY input.i
 
 -- name: dependency_due
 -- Returns a row if a notification is pending (`is_notifying`), a child is due to poll its parents, or a pinned parent
 -- is due for a retention check.
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT 1 AS due
 FROM clock
 WHERE EXISTS (SELECT FROM holdfast.parent WHERE namespace_id = :ns AND is_notifying)
@@ -174,7 +166,7 @@ CROSS JOIN LATERAL (
   SELECT dependency.parent, dependency.child
   FROM holdfast.dependency AS dependency
   WHERE dependency.child > input.after
-    --@include dependencies_of
+    AND @dependency_by_parent
   ORDER BY dependency.child
   LIMIT input."limit"
 ) AS page
@@ -186,10 +178,9 @@ CROSS JOIN LATERAL (
 UPDATE holdfast.dependency AS dependency
 SET notified_version = parent.outcome_version
 FROM unnest(:rows) AS input (id, child)
-JOIN holdfast.parent AS parent ON true
-  --@include parent_by_id
+JOIN holdfast.parent AS parent ON @parent_by_id
 WHERE dependency.child = input.child
-  --@include dependencies_of
+  AND @dependency_by_parent
 RETURNING 1
 
 -- name: dependency_pending
@@ -202,7 +193,7 @@ CROSS JOIN LATERAL (
   SELECT dependency.parent, dependency.child
   FROM holdfast.dependency AS dependency
   WHERE dependency.notified_version < input.outcome_version
-    --@include dependencies_of
+    AND @dependency_by_parent
   ORDER BY dependency.child
   LIMIT input."limit"
 ) AS page
@@ -219,14 +210,14 @@ CROSS JOIN LATERAL (
   WHERE dependency.child >= '~'
     AND dependency.notified_version = 0
     AND (dependency.child LIKE '~hook/%' OR dependency.child LIKE '~caller/%')
-    --@include dependencies_of
+    AND @dependency_by_parent
   LIMIT 1
 ) AS pending
 
 -- fragment: child_by_id
--- Forces one index lookup per child id (see record_by_id).
-AND child.namespace_id + 0 = :ns AND child.id = ANY (ARRAY[input.id])
+-- Forces one index lookup per child id (see archive_by_id).
+child.namespace_id + 0 = :ns AND child.id = ANY (ARRAY[input.id])
 
--- fragment: dependencies_of
--- Matches a parent's dependency rows by index (see record_by_id).
-AND dependency.namespace_id + 0 = :ns AND dependency.parent = ANY (ARRAY[input.id])
+-- fragment: dependency_by_parent
+-- Matches a parent's dependency rows by index (see archive_by_id).
+dependency.namespace_id + 0 = :ns AND dependency.parent = ANY (ARRAY[input.id])

@@ -9,7 +9,7 @@ WITH locked_jobs AS MATERIALIZED (
   SELECT job.seq
   FROM unnest(:id) WITH ORDINALITY AS input (id, i)
   JOIN holdfast.job AS job ON :waits = 0
-    --@include by_id
+    AND @job_by_id
   FOR UPDATE OF job SKIP LOCKED
 ),
 marked AS (
@@ -17,7 +17,7 @@ marked AS (
   SET has_dependencies = true
   FROM unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs)))
-    --@include by_id
+    AND @job_by_id
   RETURNING job.id, input.i
 ),
 inserted AS (
@@ -47,12 +47,11 @@ SELECT
   job.id, job.replay_of, job.queue, job.type, job.deduplication,
   EXISTS (
     SELECT FROM holdfast.parent AS parent
-    WHERE true
-      --@include parent_by_id
+    WHERE @parent_by_id
   )::integer AS is_parent
 FROM unnest(:rows) WITH ORDINALITY AS input (id, token, i)
 JOIN holdfast.job AS job ON (job.has_dependencies OR job.replay_of IS NOT NULL)
-  --@include by_id
+  AND @job_by_id
 FOR UPDATE OF job
 
 -- name: parent_states
@@ -67,20 +66,17 @@ CROSS JOIN LATERAL (
   SELECT job.id, coalesce(batch_state, job.state) AS state, job.replay_of, NULL AS resolved_by, true AS is_live
   FROM holdfast.job AS job
   --@include batch_lease_of_job
-  WHERE true
-    --@include by_id
+  WHERE @job_by_id
   UNION ALL
   SELECT archive.id, archive.state, archive.replay_of, archive.resolved_by, false
   FROM holdfast.archive AS archive
-  WHERE true
-    --@include record_by_id
+  WHERE @archive_by_id
   LIMIT 1
 ) AS parent_job
 LEFT JOIN LATERAL (
   SELECT parent.id, parent.state
   FROM holdfast.parent AS parent
-  WHERE true
-    --@include parent_by_id
+  WHERE @parent_by_id
   LIMIT 1
 ) AS parent ON true
 
@@ -88,7 +84,7 @@ LEFT JOIN LATERAL (
 -- Records a finished parent's outcome as version 1, and whether it has children to notify (`is_notifying`). It also
 -- stores when the job and its output would expire, and the time of the first retention check.
 --! rows: id text, queue text, state text, keep_ms bigint, keep_output_ms bigint, check_in_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 INSERT INTO holdfast.parent (
   namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at
 )
@@ -97,14 +93,12 @@ SELECT
   (
     SELECT archive.seq
     FROM holdfast.archive AS archive
-    WHERE true
-      --@include record_by_id
+    WHERE @archive_by_id
   ),
   1,
   EXISTS (
     SELECT FROM holdfast.dependency AS dependency
-    WHERE true
-      --@include dependencies_of
+    WHERE @dependency_by_parent
   ),
   now, now + input.keep_ms, now + input.keep_output_ms, now + input.check_in_ms
 FROM clock, unnest(:rows) AS input (id, queue, state, keep_ms, keep_output_ms, check_in_ms)
@@ -129,21 +123,20 @@ WITH resolved AS (
   UPDATE holdfast.archive AS archive
   SET resolved_by = input.by
   FROM unnest(:rows) AS input (id, by)
-  WHERE archive.state || '' <> 'completed'
-    --@include record_by_id
+  WHERE @unindexed(archive.state) <> 'completed'
+    AND @archive_by_id
 )
 UPDATE holdfast.parent AS parent
 SET
   outcome_version = 2,
   is_notifying = EXISTS (
     SELECT FROM holdfast.dependency AS dependency
-    WHERE true
-      --@include dependencies_of
+    WHERE @dependency_by_parent
   )
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 WHERE parent.state <> 'completed'
   AND parent.outcome_version = 1
-  --@include parent_by_id
+  AND @parent_by_id
 RETURNING 1
 
 -- name: parent_list_pending
@@ -169,10 +162,10 @@ WHERE parent.is_notifying::integer = 1
     SELECT dependency.notified_version
     FROM holdfast.dependency AS dependency
     WHERE dependency.notified_version < parent.outcome_version
-      --@include dependencies_of
+      AND @dependency_by_parent
     LIMIT 1
   ) IS NULL
-  --@include parent_by_id
+  AND @parent_by_id
 RETURNING 1
 
 -- name: parent_pin
@@ -183,8 +176,7 @@ RETURNING 1
 WITH before_pin AS MATERIALIZED (
   SELECT archive.*, input.i
   FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-  JOIN holdfast.archive AS archive ON true
-    --@include record_by_id
+  JOIN holdfast.archive AS archive ON @archive_by_id
 ),
 pinned AS (
   UPDATE holdfast.archive AS archive
@@ -194,8 +186,7 @@ pinned AS (
     -- Move the record out of its daily partition: to `archive_undated` (-1) if that exists, or else to day 0.
     expiry_day = CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END
   FROM before_pin AS input
-  WHERE true
-    --@include record_by_id
+  WHERE @archive_by_id
   RETURNING archive.id
 )
 INSERT INTO holdfast.parent (
@@ -207,7 +198,7 @@ SELECT
   EXISTS (
     SELECT FROM holdfast.dependency AS dependency
     WHERE dependency.notified_version = 0
-      --@include dependencies_of
+      AND @dependency_by_parent
   ),
   input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)
 FROM before_pin AS input
@@ -228,7 +219,7 @@ RETURNING 1
 -- name: parent_expiring
 -- Lists the pinned parents (finished jobs that are retained for their children) that are due for a retention check.
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT id, checks, (SELECT now FROM clock) - finished_at AS finished_ago_ms
 FROM holdfast.parent
 WHERE namespace_id = :ns
@@ -241,12 +232,11 @@ FOR UPDATE SKIP LOCKED
 -- Postpones the next retention check of a pinned parent, which is a finished job that is retained for its children. It
 -- also increments the check count.
 --! rows: id text, in_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.parent AS parent
 SET check_at = clock.now + input.in_ms, checks = parent.checks + 1
 FROM clock, unnest(:rows) AS input (id, in_ms)
-WHERE true
-  --@include parent_by_id
+WHERE @parent_by_id
 RETURNING 1
 
 -- name: parent_forget
@@ -255,8 +245,7 @@ RETURNING 1
 WITH deleted_parents AS (
   DELETE FROM holdfast.parent AS parent
   USING unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE true
-    --@include parent_by_id
+  WHERE @parent_by_id
   RETURNING parent.id, parent.state, parent.keep_until, parent.output_until
 ),
 unpinned AS (
@@ -266,13 +255,12 @@ unpinned AS (
     output_until = input.output_until
   FROM deleted_parents AS input
   WHERE input.state IS NOT NULL
-    --@include record_by_id
+    AND @archive_by_id
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency
   USING unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE true
-    --@include dependencies_of
+  WHERE @dependency_by_parent
 )
 SELECT 1
 FROM deleted_parents
@@ -287,29 +275,26 @@ WITH deleted_parents AS (
     AND (
       SELECT job.seq
       FROM holdfast.job AS job
-      WHERE true
-        --@include by_id
+      WHERE @job_by_id
       LIMIT 1
     ) IS NULL
     AND (
       SELECT archive.seq
       FROM holdfast.archive AS archive
-      WHERE true
-        --@include record_by_id
+      WHERE @archive_by_id
       LIMIT 1
     ) IS NULL
-    --@include parent_by_id
+    AND @parent_by_id
   RETURNING parent.id
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency
   USING deleted_parents AS input
-  WHERE true
-    --@include dependencies_of
+  WHERE @dependency_by_parent
 )
 SELECT 1
 FROM deleted_parents
 
 -- fragment: parent_by_id
--- Forces one index lookup per parent id (see record_by_id).
-AND parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[input.id])
+-- Forces one index lookup per parent id (see archive_by_id).
+parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[input.id])

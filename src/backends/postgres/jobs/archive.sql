@@ -85,7 +85,7 @@ CROSS JOIN LATERAL (
       FROM holdfast.archive AS archive
       WHERE strategy.is_by_state
         AND archive.namespace_id = :ns
-        AND archive.queue || '' = input.queue
+        AND @unindexed(archive.queue) = input.queue
         AND archive.state = input.state
         AND archive.state <> 'completed'
         AND archive.seq < input.before
@@ -122,7 +122,7 @@ CROSS JOIN LATERAL (
 -- Reads one page in index order, which bounds the work even if few records match the caller's filter. For `completed`,
 -- it reads all states of the queue, since most records are completed. For any other state, it reads all queues.
 --! args: queue text, state text, after bigint, limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 scanned AS (
   (
     SELECT seq, id, queue, state, token, finished_at, created_at
@@ -164,7 +164,7 @@ UPDATE holdfast.archive AS archive
 SET token = NULL
 FROM unnest(:rows) AS input (id, token)
 WHERE archive.token = input.token
-  --@include record_by_id
+  AND @archive_by_id
 
 -- name: archive_remove
 -- Deletes archived jobs, decrements the counters and frees the jobs' idempotency keys.
@@ -173,7 +173,7 @@ WITH deleted AS (
   DELETE FROM holdfast.archive AS archive
   USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE archive.state <> ''
-    --@include record_by_id
+    AND @archive_by_id
   RETURNING
     archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key, input.i
 ),
@@ -187,7 +187,7 @@ FROM deleted
 -- Deletes expired records from `archive_undated` and `archive_rest`. Daily partitions are dropped whole instead. The
 -- `to_regclass` check avoids a scan of `archive_rest` when `archive_undated` does not exist.
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 deleted_undated AS (
   DELETE FROM holdfast.archive AS archive
   WHERE to_regclass('holdfast.archive_undated') IS NOT NULL
@@ -257,7 +257,7 @@ LIMIT 1 OFFSET :count
 WITH expired_parents AS (
   UPDATE holdfast.parent AS parent
   SET keep_until = clock.now, check_at = clock.now
-  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS clock
+  FROM (SELECT @now_ms AS now) AS clock
   CROSS JOIN LATERAL (
     SELECT pinned.id
     FROM holdfast.parent AS pinned
@@ -269,8 +269,7 @@ WITH expired_parents AS (
     ORDER BY pinned.seq
     LIMIT :limit
   ) AS input
-  WHERE true
-    --@include parent_by_id
+  WHERE @parent_by_id
 ),
 picked AS MATERIALIZED (
   SELECT surplus.namespace_id, surplus.queue, surplus.seq
@@ -309,7 +308,7 @@ FROM deleted
 -- name: output_drop
 -- Clears the outputs whose retention (`output_until`) has expired. The archived jobs remain.
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.archive AS archive
 SET
   output = NULL,
@@ -324,7 +323,7 @@ FROM (
   LIMIT :limit
 ) AS input
 WHERE archive.output_until + 0 IS NOT NULL
-  --@include record_by_id
+  AND @archive_by_id
 RETURNING 1
 
 -- fragment: archived_queues

@@ -8,7 +8,7 @@
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float
 --! rows: failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint
 --! rows: keeps_token integer, if_expired integer, has_dependencies integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 --@include fence,
 --@include feed,
 finished AS (
@@ -25,7 +25,7 @@ finished AS (
       input.has_dependencies = 1
       OR job.has_dependencies IS NULL AND (job.replay_of IS NULL OR input."to" <> 'completed')
     )
-    --@include by_id
+    AND @job_by_id
   RETURNING
     job.*, clock.now, input.i, input."to", input.keep_ms, input.outcome, input.attempt_failure, input.duration_ms,
     input.failure, input.failure_if_none, input.crashes AS new_crashes, input.dlq_code, input.output,
@@ -65,15 +65,14 @@ WHERE job.state = input."from"
   AND job.has_dependencies IS NULL
   AND job.replay_of IS NULL
   AND NOT EXISTS (SELECT FROM feed)
-  --@include by_id
+  AND @job_by_id
 RETURNING input.i, 0 AS now
 
 -- name: job_retry
 -- Schedules a retry and records the failed attempt.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, outcome text, delay_ms bigint, duration_ms float, failure json, crashes integer
 --! rows: retry json, max_attempts integer, if_expired integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 retried AS (
   UPDATE holdfast.job AS job
   SET
@@ -89,12 +88,12 @@ retried AS (
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
     id, token, outcome, delay_ms, duration_ms, failure, crashes, retry, max_attempts, if_expired, i
   )
-  WHERE job.state || '' = 'running'
+  WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-retry-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
     AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
-    --@include by_id
+    AND @job_by_id
   RETURNING
     job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.outcome,
     input.duration_ms, input.failure
@@ -111,9 +110,8 @@ FROM retried
 -- Returns crashed jobs to the queue and records the attempt. Skips a job if its token has changed or its cancellation
 -- was requested. The reaper sets `if_expired`, so that a lease that was renewed in the meantime is left alone.
 -- Returns the input position (`i`) of each requeued job. `has_history` marks a job that has rows in `attempt`.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, failure json, crashes integer, if_expired integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 requeued AS (
   UPDATE holdfast.job AS job
   SET
@@ -124,13 +122,13 @@ requeued AS (
     lease_expires_at = NULL,
     has_history = true
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, failure, crashes, if_expired, i)
-  WHERE job.state || '' = 'running'
+  WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-requeue-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
     -- @guard postgres-reap-checks-expiry
     AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
-    --@include by_id
+    AND @job_by_id
   RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.failure
 ),
 recorded_attempts AS (
@@ -144,9 +142,8 @@ FROM requeued
 -- name: job_release
 -- Returns running jobs to the queue without using an attempt. A job with a delay is scheduled instead, and stops
 -- awaiting the signals of an earlier suspension.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, started integer, duration_ms float, if_expired integer, delay_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 released AS (
   UPDATE holdfast.job AS job
   SET
@@ -159,12 +156,12 @@ released AS (
     lease_expires_at = NULL,
     has_history = job.has_history OR input.started <> 0
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, started, duration_ms, if_expired, delay_ms, i)
-  WHERE job.state || '' = 'running'
+  WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-release-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
     AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
-    --@include by_id
+    AND @job_by_id
   RETURNING
     job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.duration_ms,
     input.started
@@ -183,7 +180,7 @@ FROM released
 -- would wake it. The signal count is in the job's row, because a statement that waited for the row lock still sees
 -- other tables as of its original snapshot. `seen` is the number of signals that the worker has read.
 --! rows: id text, token text, delay_ms bigint, awaits text, is_awaiting integer, seen integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET
   state = CASE WHEN input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen THEN 'queued' ELSE 'scheduled' END,
@@ -198,51 +195,47 @@ SET
   lease_expires_at = NULL,
   has_history = true
 FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, delay_ms, awaits, is_awaiting, seen, i)
-WHERE job.state || '' = 'running'
+WHERE @unindexed(job.state) = 'running'
   AND job.token = input.token
   AND NOT job.cancel_requested
-  --@include by_id
+  AND @job_by_id
 RETURNING input.i, clock.now
 
 -- name: job_promote
 -- Makes delayed jobs and pending retries ready to run now.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET
   state = 'queued',
   run_at = clock.now,
   updated_at = clock.now
 FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i)
-WHERE job.state || '' IN ('scheduled', 'retry_wait')
-  --@include by_id
+WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait')
+  AND @job_by_id
 RETURNING input.i, clock.now
 
 -- name: cancel_request
 -- Requests the cancellation of running jobs. A worker sees the request when it next renews the lease.
 -- If the job is a member of a batch, the guard trigger spills its lease as part of the update.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text
 UPDATE holdfast.job AS job
 SET cancel_requested = true
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 WHERE (
-    job.state || '' = 'running'
+    @unindexed(job.state) = 'running'
     OR EXISTS (
       SELECT FROM holdfast.batch_leases(:ns) AS lease
       WHERE lease.epoch > job.lease_epoch AND job.seq = ANY (lease.seqs)
     )
   )
-  --@include by_id
+  AND @job_by_id
 RETURNING input.i, 0 AS now
 
 -- fragment: archive_finished
 -- Archives the jobs in `finished` (the deleted job rows with their outcomes), updates the counters and frees unretained
 -- keys. It copies the attempts and logs of `has_history` jobs by index. delete_history.sql deletes those rows in the
 -- same statement, but they are still visible here.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 archived AS (
   INSERT INTO holdfast.archive (
     seq, created_at, updated_at, run_at, lease_epoch, finished_at, deadline_at, timeout_ms, keep_result_ms, started_at,
@@ -293,11 +286,9 @@ archived AS (
       )
     END,
     payload, payload_bytes, progress, progress_bytes,
-    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
-    CASE WHEN left(output, 2) <> E'\\x' THEN output::json END,
-    CASE WHEN left(output, 2) = E'\\x' THEN decode(substr(output, 3), 'hex') END,
+    @value_if_json(output), @value_if_bytes(output),
     trimmed_attempts, partition_queue, position, key_hash,
-    CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END,
+    @real_concurrency_key,
     steps, deduplication
   FROM finished
   WHERE keep_ms IS NULL OR keep_ms > 0
@@ -312,7 +303,7 @@ counter_changes AS (
 --@include free_keys
 
 -- fragment: delete_history
--- Deletes the attempt and log rows of the finished jobs, by index (see by_seq).
+-- Deletes the attempt and log rows of the finished jobs, by index (see job_by_seq).
 deleted_attempts AS (
   DELETE FROM holdfast.attempt AS attempt
   USING finished

@@ -3,7 +3,6 @@
 -- name: job_update
 -- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.
 -- `room` is the number of old lines to keep, and `first_number` is the number of the first new line.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
 WITH updated AS (
   UPDATE holdfast.job AS job
@@ -18,10 +17,10 @@ WITH updated AS (
     END,
     has_history = job.has_history OR input.has_lines <> 0
   FROM unnest(:rows) WITH ORDINALITY AS input (id, token, progress, has_lines, first_number, room, i)
-  WHERE job.state || '' = 'running'
+  WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-job-update-checks-token
     AND job.token = input.token
-    --@include by_id
+    AND @job_by_id
   RETURNING job.seq, job.lease_epoch, input.has_lines, input.first_number, input.room, input.i
 ),
 trimmed AS (
@@ -47,20 +46,14 @@ FROM updated
 --! rows: id text
 SELECT
   job.id,
-  CASE
-    WHEN job.progress_bytes IS NULL THEN job.progress::text
-    ELSE E'\\x' || encode(job.progress_bytes, 'hex')
-  END AS progress
+  @value_as_text(job.progress) AS progress
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)
-  --@include by_id
+  AND @job_by_id
 UNION ALL
 SELECT
   archived.id,
-  CASE
-    WHEN archived.progress_bytes IS NULL THEN archived.progress::text
-    ELSE E'\\x' || encode(archived.progress_bytes, 'hex')
-  END
+  @value_as_text(archived.progress)
 FROM unnest(:id) AS input (id)
 CROSS JOIN LATERAL (
   SELECT archive.id, archive.progress, archive.progress_bytes
@@ -77,9 +70,9 @@ WHERE archived.progress IS NOT NULL OR archived.progress_bytes IS NOT NULL
 INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line)
 SELECT job.seq, job.lease_epoch, input.number, input.line
 FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, line, i)
-JOIN holdfast.job AS job ON job.state || '' = 'running'
+JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
   AND job.token = input.token
-  --@include by_id
+  AND @job_by_id
 WHERE NOT EXISTS (
   SELECT 1
   FROM holdfast.job_log AS log
@@ -117,8 +110,7 @@ LIMIT :limit
 SELECT
   job.id, attempt.attempt, attempt.outcome, attempt.worker_id, attempt.lease_epoch, attempt.started_at,
   attempt.finished_at, attempt.duration_ms, attempt.failure::text
-FROM
-  --@include jobs_by_id
+FROM @jobs_by_id
 JOIN holdfast.attempt AS attempt ON attempt.job_seq = ANY (ARRAY[job.seq])
 UNION ALL
 SELECT
@@ -144,8 +136,7 @@ SELECT
   coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
   coalesce(batch_started_at, started_at) AS started_at, coalesce(batch_started_at, updated_at) AS updated_at,
   NULL::bigint AS finished_at, NULL::float8 AS duration_ms, trimmed_attempts
-FROM
-  --@include jobs_by_id
+FROM @jobs_by_id
 --@include batch_lease_of_job
 UNION ALL
 SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, trimmed_attempts
@@ -177,7 +168,7 @@ WITH locked AS MATERIALIZED (
     ) AS newest_epoch
   FROM holdfast.job AS job, unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE job.has_history
-    --@include by_id
+    AND @job_by_id
   FOR UPDATE OF job SKIP LOCKED
 ),
 deleted AS (
@@ -196,4 +187,4 @@ FROM (
   GROUP BY job_seq
 ) AS input
 WHERE job.has_history
-  --@include by_seq
+  AND @job_by_seq

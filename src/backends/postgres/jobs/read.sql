@@ -4,7 +4,7 @@
 -- Reads a live or archived job in full. `waits` lists the parents that the job is waiting for.
 --! rows: id text
 --@include select_unfinished,
-  CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
+  @value_as_text(payload) AS payload,
   NULL::text AS output,
   (
     SELECT child.waits::text
@@ -15,13 +15,12 @@
     SELECT FROM holdfast.parent AS parent
     WHERE parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[job.id])
   )::integer AS is_parent
-FROM
-  --@include jobs_by_id
+FROM @jobs_by_id
 --@include batch_lease_of_job
 UNION ALL
 --@include select_archived,
-  CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
-  CASE WHEN output_bytes IS NULL THEN output::text ELSE E'\\x' || encode(output_bytes, 'hex') END AS output,
+  @value_as_text(payload) AS payload,
+  @value_as_text(output) AS output,
   NULL::text AS waits,
   EXISTS (
     SELECT FROM holdfast.parent AS parent
@@ -37,8 +36,7 @@ SELECT
   job.id, coalesce(batch_state, job.state) AS state, coalesce(batch_token, job.token) AS token,
   job.cancel_requested::integer
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-JOIN holdfast.job AS job ON true
-  --@include by_id
+JOIN holdfast.job AS job ON @job_by_id
 --@include batch_lease_of_job
 UNION ALL
 SELECT archived.*
@@ -199,7 +197,7 @@ SELECT
 -- name: job_scan
 -- Reads one page of unfinished jobs from all queues, oldest first, with their ages.
 --! args: after bigint, limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 scanned AS (
   SELECT seq, id, queue, state, token, created_at
   FROM holdfast.job
@@ -214,7 +212,6 @@ ORDER BY seq
 -- name: job_position
 -- Counts the jobs ahead of each given job in its queue, up to the limit. A job with a concurrency key or in a topic has
 -- no fixed position, and gets no row.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, limit bigint
 WITH
 --@include batch_leased_jobs
@@ -237,26 +234,24 @@ SELECT
       OR (front.priority = job.priority AND (front.run_at, front.seq) < (job.run_at, job.seq))
   ) AS ahead
 FROM unnest(:rows) WITH ORDINALITY AS input (id, "limit", i)
-JOIN holdfast.job AS job ON job.state || '' = 'queued'
+JOIN holdfast.job AS job ON @unindexed(job.state) = 'queued'
   AND job.concurrency_key IS NULL
   AND job.partition_queue IS NULL
   AND job.seq NOT IN (SELECT seq FROM batch_leased)
-  --@include by_id
+  AND @job_by_id
 
 -- fragment: select_unfinished
 -- Selects the columns of an unfinished job, without its payload. The statement must include batch_lease_of_job.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   seq, id, queue, coalesce(batch_state, state) AS state, type, priority, created_at,
   coalesce(batch_started_at, updated_at) AS updated_at, run_at, deadline_at, timeout_ms,
   coalesce(batch_attempts, attempts) AS attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes,
   retry::text, idempotency_key,
-  CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
+  @real_concurrency_key AS concurrency_key,
   metadata::text, trace_id, replay_of, keep_result_ms, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
   coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_started_at, started_at) AS started_at,
   cancel_requested::integer, last_failure::text, partition_queue, position, key_hash, deduplication,
-  CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
+  @value_as_text(progress) AS progress,
   coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
 
 -- fragment: select_archived
@@ -266,5 +261,5 @@ SELECT
   max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, concurrency_key,
   metadata::text, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer,
   last_failure::text, partition_queue, position, key_hash, deduplication,
-  CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
+  @value_as_text(progress) AS progress,
   NULL::bigint AS lease_expires_at, finished_at, dlq_code

@@ -5,7 +5,7 @@
 -- rows. Running jobs are always few, and archived jobs are read from the counters.
 -- `due` counts delayed jobs whose time has come. In a topic they have no age here, because only a head can start.
 --! args: wanted text, limit bigint
-WITH RECURSIVE clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH RECURSIVE clock AS MATERIALIZED (SELECT @now_ms AS now),
 requested_queue AS MATERIALIZED (
   SELECT value COLLATE "C" AS queue
   FROM json_array_elements_text(:wanted::json) AS queue_name (value)
@@ -233,7 +233,7 @@ strategy AS MATERIALIZED (
 ),
 -- A separate CTE, so that the server starts no parallel workers for it when it is unused.
 one_pass AS MATERIALIZED (
-  SELECT job.queue || '' AS queue, count(*) AS jobs
+  SELECT @unindexed(job.queue) AS queue, count(*) AS jobs
   FROM holdfast.job AS job
   WHERE :wanted IS NULL
     AND job.namespace_id = :ns

@@ -197,7 +197,7 @@ SELECT
     ORDER BY limited_until DESC
     LIMIT 1
   ) AS limited_until,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 
 -- name: hint_queues
 -- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue

@@ -6,7 +6,7 @@
 SELECT
   --@include policy_columns
 FROM (
-  SELECT *, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  SELECT *, @now_ms AS now
   FROM (
     SELECT *
     FROM holdfast.queue_policy
@@ -32,20 +32,18 @@ WHERE queue.namespace_id = :ns AND queue.queue = input.queue
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. It leaves out parked jobs,
 -- which wait for a limit, a handler or their topic partition.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! args: queue text, limit bigint, offset bigint
 SELECT
   seq, type,
-  CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END AS key,
+  @key_without_label AS key,
   priority, run_at,
-  coalesce(pg_column_size(payload), pg_column_size(payload_bytes)) AS bytes
+  @payload_size AS bytes
 FROM holdfast.job AS job
 WHERE namespace_id = :ns
   AND queue = :queue
   AND state = 'queued'
   AND NOT parked
-  --@include skip_replaced
+  AND @is_not_being_replaced
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit OFFSET :offset
 
@@ -59,18 +57,12 @@ WITH
 UPDATE holdfast.job AS job
 SET
   parked = true,
-  concurrency_key = coalesce(
-    input.label,
-    CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
-  ),
-  own_key = CASE
-    WHEN input.label IS NOT NULL
-      THEN CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
-  END
+  concurrency_key = coalesce(input.label, @key_without_label),
+  own_key = CASE WHEN input.label IS NOT NULL THEN @key_without_label END
 FROM unnest(:rows) AS input (seq, label)
 WHERE EXISTS (SELECT FROM batch_checked)
-  AND job.state || '' = 'queued'
-  --@include by_seq
+  AND @unindexed(job.state) = 'queued'
+  AND @job_by_seq
 
 -- name: parked_count
 -- Counts a queue's jobs that are parked under a concurrency key or type label. Topic jobs are parked without a key, so
@@ -87,8 +79,6 @@ WHERE namespace_id = :ns
 -- name: parked_first
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
 -- label, and `key` is the job's real concurrency key.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! args: queue text
 --! rows: key text, limit bigint
 SELECT first.*
@@ -96,16 +86,16 @@ FROM unnest(:rows) AS input (key, "limit")
 CROSS JOIN LATERAL (
   SELECT
     job.seq, job.type,
-    CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END AS key,
+    @key_without_label AS key,
     job.concurrency_key AS parked_under, job.priority, job.run_at,
-    coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
+    @payload_size AS bytes
   FROM holdfast.job AS job
   WHERE job.namespace_id = :ns
     AND job.queue = :queue
     AND job.concurrency_key = input.key
     AND job.state = 'queued'
     AND job.parked
-    --@include skip_replaced
+    AND @is_not_being_replaced
   ORDER BY job.priority DESC, job.run_at, job.seq
   LIMIT input."limit"
 ) AS first

@@ -2,7 +2,7 @@
 
 -- name: queue_list
 -- Lists queue policies. It adds a placeholder row for each topic, which saves the caller a second query.
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   0 AS is_topic,
   --@include policy_columns
@@ -56,7 +56,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
 -- name: queue_resume
 -- Ends the timed pauses that have run out. A policy that then holds nothing is deleted.
 --! rows: queue text
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 dropped AS (
   DELETE FROM holdfast.queue_policy
   USING clock
@@ -100,7 +100,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET limited = true
 -- name: throttle_add
 -- Adds to the count of how often a limit (`reason`) has throttled a queue.
 --! rows: queue text, reason text, count bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 INSERT INTO holdfast.throttle AS throttle (namespace_id, queue, reason, count, first_at, last_at)
 SELECT :ns, queue, reason, count, clock.now, clock.now
 FROM clock, unnest(:rows) AS input (queue, reason, count)
@@ -127,7 +127,7 @@ ORDER BY reason
 -- Lists the enqueue rate limiters and the topics. A topic stores its rate limiter in its own row.
 SELECT
   queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 FROM (
   SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
   FROM holdfast.topic
@@ -144,7 +144,7 @@ ORDER BY queue
 --! rows: queue text
 SELECT
   queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 FROM (
   SELECT *
   FROM (

@@ -28,7 +28,7 @@ WHERE queue IS NOT NULL
 -- name: due_promote
 -- Promotes due jobs to `queued`, and returns the queue of each. As in a claim, the update goes by primary key.
 --! rows: queue text, limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 due AS MATERIALIZED (
   SELECT earliest.seq
   FROM clock, unnest(:rows) AS input (queue, "limit")
@@ -49,7 +49,7 @@ SET state = 'queued', updated_at = clock.now
 FROM clock
 WHERE job.seq = ANY (ARRAY(SELECT seq FROM due))
   AND job.namespace_id + 0 = :ns
-  AND job.state || '' IN ('scheduled', 'retry_wait')
+  AND @unindexed(job.state) IN ('scheduled', 'retry_wait')
 RETURNING job.queue
 
 -- name: deadline_queues
@@ -83,7 +83,7 @@ WHERE queue IS NOT NULL
 -- name: deadline_passed
 -- Locks a queue's jobs that are past their deadline and not running, earliest deadline first. Skips locked jobs.
 --! rows: queue text, limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT overdue.*
 FROM clock, unnest(:rows) AS input (queue, "limit")
 CROSS JOIN LATERAL (

@@ -3,7 +3,7 @@
 -- name: worker_heartbeat
 -- Records heartbeats and deletes expired workers. Rows locked by another heartbeat are skipped.
 --! rows: id text, info text, forget_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (SELECT * FROM unnest(:rows) AS row (id, info, forget_ms)),
 deleted_workers AS (
   DELETE FROM holdfast.worker AS worker
@@ -25,16 +25,14 @@ inserted AS (
     heartbeat_at = excluded.heartbeat_at,
     info = excluded.info
 )
-SELECT
-  clock.now,
-  --@include next_schedule_check
+SELECT clock.now, @next_schedule_check AS next_at
 FROM clock
 
 -- name: worker_list
 -- Lists the workers with a recent heartbeat, latest first. If there are none, it returns one row with only the store's
 -- time.
 --! args: forget_ms bigint, limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT recent.id, recent.info, recent.heartbeat_at, clock.now
 FROM clock
 LEFT JOIN LATERAL (
@@ -55,7 +53,7 @@ WHERE worker.namespace_id = :ns AND worker.id = ANY (:id)
 -- Adds metrics to their time buckets. The first row of each bucket size sets `keep_ms` and deletes expired buckets. It
 -- can delete more rows than a heartbeat adds, so no backlog forms. Rows locked by another heartbeat are skipped.
 --! rows: every_ms bigint, keep_ms bigint, queue text, type text, numbers text
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT *
   FROM unnest(:rows) AS row (every_ms, keep_ms, queue, type, numbers)
@@ -91,7 +89,7 @@ ON CONFLICT (namespace_id, every_ms, at, queue, type) DO UPDATE SET numbers = AR
 -- name: series_list
 -- Lists metric buckets. If there are none, it returns one row with only the store's time.
 --! args: every_ms bigint, since bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT bucket.at, bucket.queue, bucket.type, array_to_json(bucket.numbers)::text AS numbers, clock.now
 FROM clock
 LEFT JOIN holdfast.series AS bucket ON bucket.namespace_id = :ns AND bucket.every_ms = :every_ms AND bucket.at >= :since

@@ -54,7 +54,7 @@ reserved AS (
   WHERE part.partition_id = ANY (ARRAY[locked.partition_id])
   RETURNING
     part.partition_id, part.partition, part.stream_id, part.last - locked.events AS before,
-    floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS at
+    @now_ms AS at
 ),
 inserted_events AS (
   INSERT INTO holdfast.event (event_offset, at, partition_id, type, key, payload, payload_bytes, trace)
@@ -62,7 +62,7 @@ inserted_events AS (
     reserved.before + input.nth, reserved.at, reserved.partition_id, input.type, input.key,
     -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload END,
-    CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END,
+    @value_if_bytes(input.payload),
     input.trace
   FROM input
   JOIN reserved ON reserved.partition = input.partition
@@ -182,7 +182,7 @@ WHERE part.bytes IS NULL OR event.bytes_so_far - event.size < part.bytes
 -- For each partition, returns the offset of the oldest event that is newer than `older_ms`. The scan starts at the
 -- offset `first` and reads at most `limit` events. A partition has no row if all of them have expired.
 --! rows: partition_id integer, first bigint, limit bigint, older_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT part.partition_id, first_recent.event_offset
 FROM clock
 CROSS JOIN unnest(:rows) AS input (partition_id, first, max_events, older_ms)
@@ -237,7 +237,7 @@ CROSS JOIN LATERAL (
 -- name: publish_receipt_trim (PostgreSQL only)
 -- Deletes expired deduplication records, skipping those that another session has locked.
 --! args: keep_ms bigint, limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 DELETE FROM holdfast.publish_receipt AS receipt
 WHERE receipt.ctid = ANY (ARRAY(
   SELECT expired.ctid

@@ -4,7 +4,7 @@
 -- Acknowledges a consumer group's offset, renews its partition lease, or both. A request without an epoch applies only
 -- to a partition that is not leased.
 --! rows: stream text, name text, partition integer, epoch bigint, acked_offset bigint, holder text, lease_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 request AS MATERIALIZED (
   SELECT
     input.i, input.name, input.partition, input.epoch, input.acked_offset, input.holder, input.lease_ms, part.stream_id
@@ -42,7 +42,7 @@ WHERE consumer_group.stream_id = ANY (ARRAY[input.stream_id])
 --! rows: stream text, name text
 SELECT
   consumer_group.stream_id, consumer_group.name, partition, acked_offset, epoch, holder, lease_expires_at, crash_record,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 FROM unnest(:rows) AS input (stream, name)
 --@include stream_by_name
 CROSS JOIN LATERAL (
@@ -107,8 +107,8 @@ FROM (
   UNION ALL
   SELECT job.concurrency_key, job.own_key
   FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns) WHERE queues && :queue) AS input
-  JOIN holdfast.job AS job ON job.queue || '' = ANY (:queue)
+  JOIN holdfast.job AS job ON @unindexed(job.queue) = ANY (:queue)
     AND job.lease_epoch < input.epoch
-    --@include by_seq
+    AND @job_by_seq
 ) AS running
 GROUP BY 1

@@ -24,7 +24,7 @@ CROSS JOIN LATERAL generate_series(0, added.partitions - 1) AS number
 --! rows: stream text
 SELECT
   stream.stream_id, stream.stream, stream.partitions, stream.keep_ms, stream.keep_events,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 FROM unnest(:stream) AS input (stream)
 JOIN holdfast.stream AS stream ON stream.namespace_id = :ns AND stream.stream = input.stream
 
@@ -32,7 +32,7 @@ JOIN holdfast.stream AS stream ON stream.namespace_id = :ns AND stream.stream = 
 -- Lists the streams by name, with their partition counts and retention limits (`keep_ms`, `keep_events`).
 SELECT
   stream_id, stream, partitions, keep_ms, keep_events,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 FROM holdfast.stream
 WHERE namespace_id = :ns
 ORDER BY stream
@@ -42,7 +42,7 @@ ORDER BY stream
 --! rows: stream text
 SELECT
   stream_id, stream, partitions, keep_ms, keep_events,
-  floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+  @now_ms AS now
 FROM (
   SELECT *
   FROM holdfast.stream

@@ -115,7 +115,7 @@ DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
   FROM holdfast_archive AS archived
-  CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
+  CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(archived)
   WHERE archived.namespace_id = :ns AND archived.id = :id AND archived.has_history = 1
 );
 
@@ -136,10 +136,7 @@ DELETE FROM holdfast_attempt
 WHERE job_seq IN (
   SELECT seq
   FROM (
-    SELECT seq, has_history
-    FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE namespace_id = :ns AND keep_until <= :now
-    ORDER BY keep_until
+    --@include expired_jobs
     LIMIT :limit
   )
   WHERE has_history = 1
@@ -149,10 +146,7 @@ DELETE FROM holdfast_job_log
 WHERE job_seq IN (
   SELECT seq
   FROM (
-    SELECT seq, has_history
-    FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE namespace_id = :ns AND keep_until <= :now
-    ORDER BY keep_until
+    --@include expired_jobs
     LIMIT :limit
   )
   WHERE has_history = 1
@@ -163,13 +157,10 @@ DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
   FROM (
-    SELECT seq, has_history
-    FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE namespace_id = :ns AND keep_until <= :now
-    ORDER BY keep_until
+    --@include expired_jobs
     LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
   ) AS archived
-  CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
+  CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(archived)
   WHERE archived.has_history = 1
 );
 
@@ -177,10 +168,7 @@ DELETE FROM holdfast_job_signal
 WHERE job_seq IN (
   SELECT seq
   FROM (
-    SELECT seq, has_history
-    FROM holdfast_archive INDEXED BY holdfast_archive_keep
-    WHERE namespace_id = :ns AND keep_until <= :now
-    ORDER BY keep_until
+    --@include expired_jobs
     LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
   )
   WHERE has_history = 1
@@ -225,14 +213,12 @@ WHERE namespace_id = :ns
 DELETE FROM holdfast_attempt
 WHERE job_seq IN (
   --@include surplus_jobs
-  ORDER BY seq
   LIMIT :limit
 );
 
 DELETE FROM holdfast_job_log
 WHERE job_seq IN (
   --@include surplus_jobs
-  ORDER BY seq
   LIMIT :limit
 );
 
@@ -242,23 +228,20 @@ WHERE seq IN (
   SELECT step.seq
   FROM (
     --@include surplus_jobs
-    ORDER BY seq
     LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
   ) AS archived
-  CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
+  CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(archived)
 );
 
 DELETE FROM holdfast_job_signal
 WHERE job_seq IN (
   --@include surplus_jobs
-  ORDER BY seq
   LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
 );
 
 DELETE FROM holdfast_archive
 WHERE seq IN (
   --@include surplus_jobs
-  ORDER BY seq
   LIMIT :limit
 )
 RETURNING seq
@@ -291,3 +274,11 @@ WHERE namespace_id = :ns
       AND parent.seq = holdfast_archive.seq
   )
   AND seq <= :last
+ORDER BY seq
+
+-- fragment: expired_jobs
+-- Selects the archived jobs whose retention has expired, earliest first.
+SELECT seq, has_history
+FROM holdfast_archive INDEXED BY holdfast_archive_keep
+WHERE namespace_id = :ns AND keep_until <= :now
+ORDER BY keep_until

@@ -5,9 +5,7 @@
 -- parameters are bound by position. The new `seq` is higher than that of every live or archived job. Nothing is
 -- inserted if a live or archived job has the same id or idempotency key, if the queue is a topic, or if the queue has
 -- an enqueue rate limit and the job was not `admitted`.
---! bind: ns, id, queue, key, type, priority, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes
---! bind: retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload, run_at, delay_ms, now
---! bind: deduplication, ns, id, ns, queue, key, ns, queue, admitted
+--! positional
 INSERT INTO holdfast_job (
   seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
   timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
@@ -16,27 +14,27 @@ INSERT INTO holdfast_job (
 )
 SELECT
   max(coalesce((SELECT max(seq) FROM holdfast_job), 0), coalesce((SELECT max(seq) FROM holdfast_archive), 0)) + 1,
-  ?, ?, ?, ?,
+  :ns, :id, :queue, :key,
   CASE WHEN new_job.run_at > new_job.now THEN 'scheduled' ELSE 'queued' END,
-  ?, ?, new_job.now, new_job.now, new_job.run_at, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, 0,
+  :type, :priority, new_job.now, new_job.now, new_job.run_at, :deadline_at, :timeout_ms, :max_attempts, :max_attempts_fixed, :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :concurrency_key, :payload, 0, 0, 0, 0, 0,
   new_job.deduplication,
   iif(new_job.deduplication IS NULL, NULL, 1)
 FROM (
-  SELECT now, coalesce(?, now + ?) AS run_at, deduplication
-  FROM (SELECT ? AS now, ? AS deduplication)
+  SELECT now, coalesce(:run_at, now + :delay_ms) AS run_at, deduplication
+  FROM (SELECT :now AS now, :deduplication AS deduplication)
 ) AS new_job
-WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = ? AND id = ?)
+WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_archive
-    WHERE namespace_id = ? AND queue = ? AND idempotency_key = ?
+    WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key
   )
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_enqueue_limiter
-    WHERE namespace_id = ?
-      AND queue = ?
-      AND (topic = 1 OR ? = 0 AND rate_limit > 0)
+    WHERE namespace_id = :ns
+      AND queue = :queue
+      AND (topic = 1 OR :admitted = 0 AND rate_limit > 0)
   )
 ON CONFLICT DO NOTHING
 

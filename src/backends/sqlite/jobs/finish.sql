@@ -6,14 +6,11 @@
 -- the job's `seq << 14` plus the checkpoint number.
 -- The `has_dependencies` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise
 -- jobs with dependencies and completed replays are skipped.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! when: outcome, kept
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :attempt_failure
 FROM holdfast_job
---@include where_job_may_finish
-;
+--@include where_job_may_finish;
 
 --! when: kept
 INSERT INTO holdfast_archive (
@@ -38,7 +35,7 @@ SELECT
   :now + :keep_ms,
   CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END,
   payload, progress, :output, trimmed_attempts, partition_queue, position, key_hash, deduplication,
-  CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END
+  @real_concurrency_key
 FROM holdfast_job
 WHERE namespace_id = :ns
   AND id = :id
@@ -80,7 +77,7 @@ DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
   FROM holdfast_job AS job
-  CROSS JOIN holdfast_job_step AS step ON step.seq > job.seq << 14 AND step.seq < (job.seq + 1) << 14
+  CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(job)
   --@include where_job_may_finish
     AND job.has_history = 1
 );
@@ -100,12 +97,12 @@ DELETE FROM holdfast_job
 -- name: job_delete
 -- Hot path. Deletes a job that is not retained, unless it has rows in other tables, has dependencies or is a replay.
 -- RETURNING would double the cost.
---! bind: ns, id, from, token
+--! positional
 DELETE FROM holdfast_job
-WHERE namespace_id = ?
-  AND id = ?
-  AND state = ?
-  AND token IS ?
+WHERE namespace_id = :ns
+  AND id = :id
+  AND state = :from
+  AND token IS :token
   AND has_history = 0
   AND has_dependencies IS NULL
   AND replay_of IS NULL
@@ -115,8 +112,7 @@ WHERE namespace_id = ?
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :failure
 FROM holdfast_job
---@include where_lease_held
-;
+--@include where_lease_held;
 
 UPDATE holdfast_job
 SET
@@ -136,8 +132,7 @@ SET
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'crashed', worker_id, started_at, :now, NULL, :failure
 FROM holdfast_job
---@include where_lease_held
-;
+--@include where_lease_held;
 
 UPDATE holdfast_job
 SET
@@ -158,8 +153,7 @@ SET
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'released', worker_id, started_at, :now, :duration_ms, NULL
 FROM holdfast_job
---@include where_lease_held
-;
+--@include where_lease_held;
 
 UPDATE holdfast_job
 SET

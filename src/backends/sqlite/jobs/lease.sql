@@ -2,18 +2,18 @@
 
 -- name: lease_grant (SQLite only)
 -- Leases a queued job to a worker. Hot path, so parameters are bound by position.
---! bind: attempts, lease_epoch, token, worker_id, now, now, now, lease_ms, seq
+--! positional
 UPDATE holdfast_job
 SET
   state = 'running',
-  attempts = ?,
-  lease_epoch = ?,
-  token = ?,
-  worker_id = ?,
-  started_at = ?,
-  updated_at = ?,
-  lease_expires_at = ? + ?
-WHERE seq = ? AND state = 'queued'
+  attempts = :attempts,
+  lease_epoch = :lease_epoch,
+  token = :token,
+  worker_id = :worker_id,
+  started_at = :now,
+  updated_at = :now,
+  lease_expires_at = :now + :lease_ms
+WHERE seq = :seq AND state = 'queued'
 
 -- name: lease_renew
 -- Extends a job's lease if the token still matches, and returns whether cancellation was requested.
@@ -29,14 +29,12 @@ RETURNING id, token, cancel_requested
 -- name: lease_held
 -- Lists the jobs that are leased to a worker. Starts with the columns of `ready_list`, which `row.ts` reads by
 -- position. `run_at` is shifted so that the job reports the same wait time as when it was first claimed.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! arrays
 SELECT
   seq, id, type, queue, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
   deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at + :now - started_at AS run_at,
   has_history,
-  CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS key,
+  @real_concurrency_key AS key,
   :now AS now
 FROM holdfast_job INDEXED BY holdfast_job_lease
 WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id

@@ -2,10 +2,10 @@
 
 -- name: key_find
 -- Reads the state of the given concurrency keys.
---! bind: ns, queue, key
+--! positional
 SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 FROM holdfast_key_state
-WHERE namespace_id = ? AND queue = ? AND key = ?
+WHERE namespace_id = :ns AND queue = :queue AND key = :key
 
 -- name: key_next
 -- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
@@ -23,13 +23,15 @@ LIMIT :limit
 
 -- name: key_save
 -- Stores the state of concurrency keys. The caller holds the lock on the queue's policy.
---! bind: ns, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of
---! bind: settings, type
+--! positional
 INSERT INTO holdfast_key_state (
   namespace_id, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at,
   rate_of, settings, type
 )
-VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+VALUES (
+  :ns, :queue, :key, :rank_priority, :rank_at, :rank_seq, :served, :wake_at, :limited_until, :rate_debt, :rate_at,
+  :rate_of, :settings, :type
+)
 ON CONFLICT (namespace_id, queue, key) DO UPDATE SET
   rank_priority = excluded.rank_priority,
   rank_at = excluded.rank_at,
@@ -198,23 +200,23 @@ WHERE namespace_id = :ns AND queue = :queue
 
 -- name: fair_queues (SQLite only)
 -- Lists the fair queues. It runs once per enqueue step.
---! bind: ns
+--! positional
 SELECT queue
 FROM holdfast_enqueue_limiter INDEXED BY holdfast_enqueue_limiter_fair
-WHERE namespace_id = ? AND fair = 1
+WHERE namespace_id = :ns AND fair = 1
 
 -- name: job_index (SQLite only)
 -- Parks a new job of a fair queue under its key, and announces the key. Character 1 is the label for jobs without a
 -- key.
---! bind: ns, id
+--! positional
 UPDATE holdfast_job
 SET parked = 1, concurrency_key = coalesce(concurrency_key, char(1))
 -- `|| ''` here and `+ 0` below hide the column from the planner, so that it looks the job up by id.
-WHERE namespace_id = ? AND id = ? AND state || '' = 'queued';
+WHERE namespace_id = :ns AND id = :id AND state || '' = 'queued';
 
---! bind: ns, id
+--! positional
 INSERT INTO holdfast_key_hint (namespace_id, queue, key, seq)
 SELECT namespace_id, queue, concurrency_key, seq
 FROM holdfast_job
-WHERE namespace_id = ? AND id = ? AND parked + 0 = 1
+WHERE namespace_id = :ns AND id = :id AND parked + 0 = 1
 ON CONFLICT DO NOTHING

@@ -20,11 +20,9 @@ WHERE namespace_id = :ns AND queue = :queue
 
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   seq, type,
-  CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
+  @key_without_label AS key,
   priority, run_at, octet_length(payload) AS bytes
 -- This partial index is already in claim order. Naming it rules out a plan that sorts the queue.
 FROM holdfast_job INDEXED BY holdfast_job_ready
@@ -39,20 +37,16 @@ LIMIT :limit OFFSET :offset
 UPDATE holdfast_job
 SET
   parked = 1,
-  concurrency_key = coalesce(:label, CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END),
-  own_key = CASE
-    WHEN :label IS NOT NULL THEN CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END
-  END
+  concurrency_key = coalesce(:label, @key_without_label),
+  own_key = CASE WHEN :label IS NOT NULL THEN @key_without_label END
 WHERE seq = :seq AND state = 'queued'
 
 -- name: job_unpark (SQLite only)
 -- Unparks a job. If it was parked under a type label, its concurrency key is restored from `own_key`.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 UPDATE holdfast_job
 SET
   parked = 0,
-  concurrency_key = CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END,
+  concurrency_key = @key_without_label,
   own_key = NULL
 WHERE seq = :seq
 
@@ -70,11 +64,9 @@ WHERE namespace_id = :ns
 -- name: parked_first
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
 -- label, and `key` is the job's real concurrency key.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   seq, type,
-  CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
+  @key_without_label AS key,
   concurrency_key AS parked_under, priority, run_at, octet_length(payload) AS bytes
 FROM holdfast_job INDEXED BY holdfast_job_parked
 WHERE namespace_id = :ns

@@ -12,15 +12,7 @@ ON CONFLICT (namespace_id, id) DO UPDATE SET
   heartbeat_at = excluded.heartbeat_at,
   info = excluded.info;
 
-SELECT
-  :now AS now,
-  (
-    SELECT check_at
-    FROM holdfast_schedule
-    WHERE namespace_id = :ns AND check_at IS NOT NULL
-    ORDER BY check_at
-    LIMIT 1
-  ) AS next_at
+SELECT :now AS now, @next_schedule_check AS next_at
 
 -- name: worker_list
 -- Lists the workers with a recent heartbeat, latest first. If there are none, it returns one row with only the store's

@@ -10,9 +10,9 @@ RETURNING partition_id, last - :events AS before
 
 -- name: event_add (SQLite only)
 -- Inserts an event. Its key is the partition's id shifted left by 40 bits, plus its offset.
---! bind: partition_id, event_offset, now, type, key, payload, trace
+--! positional
 INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
-VALUES ((? << 40) | ?, ?, ?, ?, ?, ?)
+VALUES ((:partition_id << 40) | :event_offset, :now, :type, :key, :payload, :trace)
 
 -- name: event_write
 -- Publishes an event. Its key is the partition's id shifted left by 40 bits, plus its offset. Runs in a caller's
@@ -34,7 +34,7 @@ JOIN holdfast_stream_partition AS part
   ON part.stream_id = stream.stream_id AND part.partition = :hash % stream.partitions
 WHERE stream.namespace_id = :ns AND stream.stream = :stream
 RETURNING json_array(
-  (SELECT partition FROM holdfast_stream_partition WHERE partition_id = seq >> 40), seq & 1099511627775
+  (SELECT partition FROM holdfast_stream_partition WHERE partition_id = seq >> 40), @event_offset
 ) AS placed
 
 -- name: event_list
@@ -58,7 +58,7 @@ FROM part
 UNION ALL
 SELECT *
 FROM (
-  SELECT :i, seq & 1099511627775, at, type, key, payload, NULL, NULL, NULL, trace
+  SELECT :i, @event_offset, at, type, key, payload, NULL, NULL, NULL, trace
   FROM holdfast_event
   WHERE seq > (SELECT seq FROM part)
     AND seq <= (SELECT base | last FROM part)
@@ -98,7 +98,7 @@ FROM (
 -- name: event_first_unexpired
 -- Finds the first event that is too recent to prune, among the oldest `limit` events. The low 40 bits of an event's key
 -- are its offset, and the others are the partition's id.
-SELECT :partition_id AS partition_id, seq & 1099511627775 AS event_offset
+SELECT :partition_id AS partition_id, @event_offset AS event_offset
 FROM (
   SELECT seq, at
   FROM holdfast_event
@@ -151,3 +151,7 @@ WHERE stream_id = :stream_id
 SELECT first_offsets
 FROM holdfast_publish_receipt
 WHERE stream_id = :stream_id AND nonce = :nonce
+
+-- fragment: event_offset
+-- The offset of an event, which is the low 40 bits of its key.
+seq & 1099511627775

@@ -126,10 +126,10 @@ WHERE job.namespace_id = :ns
 -- name: feed_find
 -- Returns a row if the job event feed is enabled. `has_all_changes` is 1 if the feed reports every state change, and
 -- not only finished jobs.
---! bind: ns
+--! positional
 SELECT has_all_changes IS 1 AS has_all_changes
 FROM holdfast_stream
-WHERE namespace_id = ? AND stream = '$jobs' AND is_feed_enabled = 1
+WHERE namespace_id = :ns AND stream = '$jobs' AND is_feed_enabled = 1
 
 -- name: feed_set_all_changes
 -- Sets whether the job event feed reports every state change (`has_all_changes`). When this statement runs,

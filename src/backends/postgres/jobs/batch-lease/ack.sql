@@ -103,8 +103,7 @@ USING (
     coalesce(acked_batch.tids[input.member + 1], (
       SELECT job.ctid
       FROM holdfast.job AS job
-      WHERE true
-        --@include by_id
+      WHERE @job_by_id
     )) AS tid
   FROM acked_batch
   CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
@@ -144,14 +143,14 @@ emptied_batch AS (
   DELETE FROM holdfast.batch_lease AS lease
   USING remaining_batch
   WHERE remaining_batch.seqs IS NULL
-    --@include batch_by_token
+    AND @batch_by_token
 ),
 reduced_batch AS (
   UPDATE holdfast.batch_lease AS lease
   SET seqs = remaining_batch.seqs
   FROM remaining_batch
   WHERE remaining_batch.seqs IS NOT NULL
-    --@include batch_by_token
+    AND @batch_by_token
 )
 
 -- fragment: batch_acked
@@ -171,5 +170,5 @@ acked_batch AS MATERIALIZED (
 )
 
 -- fragment: batch_by_token
--- Forces one primary key lookup per batch (see by_id).
-AND lease.namespace_id = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token
+-- Forces one primary key lookup per batch (see job_by_id).
+lease.namespace_id = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token

@@ -46,7 +46,7 @@ claim_lock AS MATERIALIZED (
     result,
     CASE
       WHEN result = 'free' THEN 0
-      ELSE floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint - clock.now
+      ELSE @now_ms - clock.now
     END AS waited_ms
   FROM claim_lock_result, clock
 )
@@ -66,7 +66,7 @@ picked AS MATERIALIZED (
     FROM scan_range
     CROSS JOIN LATERAL (
       SELECT
-        coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes, job.ctid AS tid, job.seq,
+        @payload_size AS bytes, job.ctid AS tid, job.seq,
         job.lease_epoch, job.run_at, job.priority, job.type, job.queue,
         --@include batch_member_text
       FROM holdfast.job AS job
@@ -77,7 +77,7 @@ picked AS MATERIALIZED (
         AND (job.run_at, job.seq) <= (scan_range.until_run_at, scan_range.until_seq)
         AND job.state = 'queued'
         AND NOT job.parked
-        --@include batch_skip_members
+        AND @is_not_batch_member
       ORDER BY job.priority DESC, job.run_at, job.seq
       LIMIT :limit
       FOR UPDATE SKIP LOCKED
@@ -189,7 +189,7 @@ CASE
   WHEN :limit >= :batch_min
     AND NOT job.has_history
     AND num_nonnulls(job.has_dependencies, job.replay_of, job.deduplication, job.deadline_at) = 0
-    AND coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) <= 1800
+    AND @payload_size <= 1800
     THEN concat_ws(
       E'\x01', job.id, job.run_at, coalesce(E'\\x' || encode(job.payload_bytes, 'hex'), job.payload::text),
       concat_ws(
@@ -200,7 +200,7 @@ CASE
             job.retry, job.timeout_ms, job.metadata, job.trace_id, job.keep_result_ms, job.concurrency_key
           ) > 0 THEN json_build_array(
             job.retry::text, job.timeout_ms, job.metadata::text, job.trace_id, job.keep_result_ms,
-            CASE WHEN job.concurrency_key >= E'\x02' THEN job.concurrency_key ELSE job.own_key END
+            @real_concurrency_key
           )
         END
       )
@@ -214,9 +214,9 @@ open_batch AS MATERIALIZED (
   FROM holdfast.batch_leases_now(:ns, :queues, '{}', (SELECT length(result) FROM claim_lock))
 )
 
--- fragment: batch_skip_members
+-- fragment: is_not_batch_member
 -- Skips the jobs that `open_batch` lists. Most ready jobs are newer than all of them, which saves building the set.
-AND (
+(
   job.seq > (SELECT coalesce(max(max_seq), 0) FROM open_batch)
   -- @guard postgres-claim-skips-batch-members
   OR job.seq NOT IN (SELECT unnest(seqs) FROM open_batch)

@@ -17,7 +17,7 @@ FROM (
 
 -- name: batch_spill_expired (PostgreSQL only)
 -- Spills the batches whose leases have expired, so that the reaper finds their jobs.
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT holdfast.batch_lease_spill(:ns, token, NULL)
 FROM (
   SELECT token
@@ -44,7 +44,7 @@ FROM (
 WITH touched AS (
   UPDATE holdfast.job AS job
   SET state = job.state
-  WHERE job.namespace_id = :ns AND job.id = :id AND job.state || '' = 'queued'
+  WHERE job.namespace_id = :ns AND job.id = :id AND @unindexed(job.state) = 'queued'
 )
 SELECT 1 AS written
 
@@ -69,5 +69,5 @@ batch_leased AS MATERIALIZED (
   FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS input
   JOIN holdfast.job AS job ON input.seq <> 0
     AND job.lease_epoch < input.epoch
-    --@include by_seq
+    AND @job_by_seq
 )

@@ -16,7 +16,6 @@
 -- Finishes completed jobs and claims ready ones in a single statement and commit. `claim-result.ts` reads the result by
 -- position. Some jobs are left to job_finish, because handling them here would slow every call: jobs with stored
 -- attempts or logs, jobs with dependencies, replays, and all jobs if the feed is enabled.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
 --! args: types text[], bytes bigint
@@ -28,14 +27,14 @@
 finished AS (
   DELETE FROM holdfast.job AS job
   USING clock, unnest(:rows) WITH ORDINALITY AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
-  WHERE job.state || '' = 'running'
+  WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-ack-checks-token
     AND job.token = input.token
     AND NOT job.has_history
     AND job.has_dependencies IS NULL
     AND job.replay_of IS NULL
     AND NOT EXISTS (SELECT FROM feed)
-    --@include by_id
+    AND @job_by_id
   -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
   RETURNING
     input.keep_ms, input.i, job.*, clock.now, 'completed'::text AS "to", NULL::text AS outcome,
@@ -116,13 +115,13 @@ picked AS MATERIALIZED (
     sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before
   FROM claimable_queue
   CROSS JOIN LATERAL (
-    SELECT job.seq, job.type, coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
+    SELECT job.seq, job.type, @payload_size AS bytes
     FROM holdfast.job AS job
     WHERE job.namespace_id = :ns
       AND job.queue = claimable_queue.queue
       AND job.state = 'queued'
       AND NOT job.parked
-      --@include batch_skip_members
+      AND @is_not_batch_member
     ORDER BY job.priority DESC, job.run_at, job.seq
     LIMIT :limit
     FOR UPDATE SKIP LOCKED
@@ -234,8 +233,7 @@ status AS MATERIALIZED (
   SELECT
     clock.now, next_times.due_at,
     :force = 0 AND (least(next_times.due_at, next_times.next_deadline_at) <= clock.now) IS TRUE AS is_blocked,
-    --@include dead_rows_read
-    AS dead_rows_before
+    @dead_rows_read AS dead_rows_before
   FROM clock, next_times
 )
 
@@ -248,8 +246,7 @@ picked_total AS MATERIALIZED (
     count(*) AS jobs, max(bytes_before) AS bytes_before_last,
     (array_agg(queue) FILTER (WHERE type <> ALL (:types) AND queue || chr(10) || type <> ALL (:types)))[1]
     AS other_types_queue,
-    --@include dead_rows_read
-    AS dead_rows_after
+    @dead_rows_read AS dead_rows_after
   FROM picked
 ),
 --@include batch_late_members,
@@ -265,15 +262,13 @@ taken AS NOT MATERIALIZED (
 -- fragment: lease_selected
 -- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic.
 -- The lease token is `epoch:worker:nonce.ordinal`. `|| ''` stops the planner from scanning the index of all ready jobs.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 claimed AS (
   UPDATE holdfast.job AS job
   SET
     state = 'running',
     parked = job.partition_queue IS NOT NULL,
     own_key = CASE WHEN job.partition_queue IS NOT NULL THEN job.own_key END,
-    concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END,
+    concurrency_key = @key_without_label,
     attempts = job.attempts + 1,
     worker_id = :worker_id,
     started_at = clock.now,
@@ -284,8 +279,8 @@ claimed AS (
       || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest((SELECT seqs FROM selected)) WITH ORDINALITY AS input (seq, i)
   WHERE EXISTS (SELECT FROM batch_checked)
-    AND job.state || '' = 'queued'
-    --@include by_seq
+    AND @unindexed(job.state) = 'queued'
+    AND @job_by_seq
   RETURNING
     job.seq, id, type, queue, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes,
     retry, timeout_ms, deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history,
@@ -295,14 +290,12 @@ claimed AS (
 -- fragment: claimed_jobs
 -- The claimed jobs, as rows of kind 1. `claim-result.ts` reads the columns by position. A binary payload is returned as
 -- hex.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   1 AS kind, claimed.ordinal AS i, seq, id, type, queue,
-  CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
+  @value_as_text(payload) AS payload,
   attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
   metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history::integer,
-  CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key,
+  @real_concurrency_key AS key,
   clock.now
 FROM clock, claimed
 
@@ -348,7 +341,7 @@ SELECT
             AND job.state = 'queued'
             AND NOT job.parked
             AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))
-            --@include batch_skip_members
+            AND @is_not_batch_member
           -- Scan from the end of the queue, where the first row is likely to be unclaimed.
           ORDER BY job.priority, job.run_at DESC, job.seq DESC
           LIMIT 1

@@ -9,7 +9,7 @@
 --! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
 --! rows: admitted integer, deduplication json, is_parent integer
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT
     input.*,
@@ -43,7 +43,7 @@ inserted_keys AS (
       SELECT 1
       FROM holdfast.job AS job
       WHERE job.state <> ''
-        --@include by_id
+        AND @job_by_id
     )
   ORDER BY queue, key
   ON CONFLICT DO NOTHING
@@ -60,9 +60,7 @@ inserted_jobs AS (
     CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
     type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
     retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
-    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
-    CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
-    CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
+    @value_if_json(payload), @value_if_bytes(payload),
     deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
@@ -95,7 +93,7 @@ WHERE (SELECT count(*) FROM key_hints) >= 0
 --! args: queue text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint
 --! args: max_attempts integer, max_attempts_fixed integer, max_crashes integer, keep_result_ms bigint
 --! rows: id text, payload value
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 added AS (
   INSERT INTO holdfast.job (
     namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
@@ -106,8 +104,7 @@ added AS (
     CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END,
     :type, :priority, now, now, coalesce(:run_at, now + :delay_ms), :deadline_at, :timeout_ms, :max_attempts,
     :max_attempts_fixed <> 0, :max_crashes, :keep_result_ms,
-    CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
-    CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END
+    @value_if_json(payload), @value_if_bytes(payload)
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, payload, i)
   WHERE NOT EXISTS (
     SELECT 1

@@ -2,33 +2,30 @@
 
 -- name: lease_renew
 -- Extends the leases whose tokens still match, and returns whether cancellation was requested.
--- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, lease_ms bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET lease_expires_at = clock.now + input.lease_ms
 FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, lease_ms, i)
-WHERE job.state || '' = 'running'
+WHERE @unindexed(job.state) = 'running'
   -- @guard postgres-renew-checks-token
   AND job.token = input.token
-  --@include by_id
+  AND @job_by_id
 RETURNING job.id, job.token, job.cancel_requested::integer
 
 -- name: lease_held
 -- Lists a worker's leased jobs, with `run_at` shifted as if they were claimed now. `row.ts` reads the columns by
 -- position.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! arrays
 --! args: worker_id text
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   seq, id, type, queue,
-  CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
+  @value_as_text(payload) AS payload,
   attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
   metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at + clock.now - started_at AS run_at,
   has_history::integer,
-  CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key,
+  @real_concurrency_key AS key,
   clock.now
 FROM clock, holdfast.job
 WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id
@@ -36,7 +33,7 @@ WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id
 -- name: lease_expired
 -- Lists the running jobs whose leases have expired, for the reaper.
 --! args: limit bigint
-WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   id, token, worker_id, attempts, max_attempts, crashes, max_crashes, cancel_requested::integer, started_at,
   lease_expires_at, clock.now
@@ -54,5 +51,5 @@ FROM unnest(:rows) WITH ORDINALITY AS input (id, token, i)
 WHERE job.state <> 'running'
   -- @guard postgres-token-reset-checks-token
   AND job.token = input.token
-  --@include by_id
+  AND @job_by_id
 RETURNING input.i, 0 AS now

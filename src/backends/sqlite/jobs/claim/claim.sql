@@ -86,21 +86,21 @@ LIMIT 1
 
 -- name: ready_list (SQLite only)
 -- Lists a queue's ready jobs in claim order. Hot path, so parameters are bound by position.
---! bind: ns, queue, limit
+--! positional
 --! arrays
 --@include select_claimable
 FROM holdfast_job INDEXED BY holdfast_job_ready
-WHERE namespace_id = ? AND queue = ? AND state = 'queued' AND parked = 0
+WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
 ORDER BY priority DESC, run_at, seq
-LIMIT ?
+LIMIT :limit
 
 -- name: ready_get (SQLite only)
 -- Reads a job that a claim has selected, by sequence number.
---! bind: seq
+--! positional
 --! arrays
 --@include select_claimable
 FROM holdfast_job
-WHERE seq = ?
+WHERE seq = :seq
 
 -- name: due_next (SQLite only)
 -- Returns the time at which a queue's next delayed job or retry is due.
@@ -112,9 +112,7 @@ LIMIT 1
 
 -- fragment: select_claimable
 -- Selects the columns of a job to claim. `row.ts` and `claim.ts` read them by position.
--- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   seq, id, type, queue, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
   deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history,
-  CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS key
+  @real_concurrency_key AS key
