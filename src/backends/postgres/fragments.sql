@@ -59,3 +59,24 @@ CASE WHEN left({text}, 2) = E'\\x' THEN decode(substr({text}, 3), 'hex') END
 -- fragment: payload_size
 -- The stored size of the payload of `job`, which is known without reading the payload.
 coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes))
+
+-- fragment: scan_queues(table, condition)
+-- Lists the queues that have a row that meets `condition`, in order. SELECT DISTINCT would read every row. This query
+-- skips from queue to queue with one lookup each, so it needs an index on those rows that starts with the namespace and
+-- the queue.
+WITH RECURSIVE visited (name) AS (
+  SELECT (SELECT queue FROM {table} WHERE namespace_id = :ns AND {condition} ORDER BY queue LIMIT 1)
+  UNION ALL
+  SELECT (
+    SELECT queue
+    FROM {table}
+    WHERE namespace_id = :ns AND {condition} AND queue > visited.name
+    ORDER BY queue
+    LIMIT 1
+  )
+  FROM visited
+  WHERE visited.name IS NOT NULL
+)
+SELECT name AS queue
+FROM visited
+WHERE name IS NOT NULL

@@ -9,3 +9,24 @@ CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END
 -- The concurrency key that the job was enqueued with. Unlike `key_without_label`, this covers topic jobs, which have
 -- NULL in `concurrency_key` and their key in `own_key`.
 CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END
+
+-- fragment: scan_queues(table, condition)
+-- Lists the queues that have a row that meets `condition`, in order. SELECT DISTINCT would read every row. This query
+-- skips from queue to queue with one lookup each, so it needs an index on those rows that starts with the namespace and
+-- the queue. `table` may include an INDEXED BY clause.
+WITH RECURSIVE visited (name) AS (
+  SELECT (SELECT queue FROM {table} WHERE namespace_id = :ns AND {condition} ORDER BY queue LIMIT 1)
+  UNION ALL
+  SELECT (
+    SELECT queue
+    FROM {table}
+    WHERE namespace_id = :ns AND {condition} AND queue > visited.name
+    ORDER BY queue
+    LIMIT 1
+  )
+  FROM visited
+  WHERE visited.name IS NOT NULL
+)
+SELECT name AS queue
+FROM visited
+WHERE name IS NOT NULL

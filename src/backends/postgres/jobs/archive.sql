@@ -17,9 +17,8 @@ CROSS JOIN LATERAL (
 -- in the index and merges the newest records of each, which avoids sorting the whole archive.
 --! reversible
 --! args: before bigint, type text, limit bigint, state text, floor bigint
---@include archived_queues
 SELECT page.*
-FROM queues
+FROM (@scan_queues(holdfast.archive, true)) AS queues
 CROSS JOIN LATERAL (
   --@include select_archived,
     E'\\x' AS payload, NULL::text AS output
@@ -33,7 +32,6 @@ CROSS JOIN LATERAL (
   ORDER BY archive.seq DESC
   LIMIT :limit
 ) AS page
-WHERE queues.queue IS NOT NULL
 ORDER BY page.seq DESC
 LIMIT :limit
 
@@ -325,28 +323,6 @@ FROM (
 WHERE archive.output_until + 0 IS NOT NULL
   AND @archive_by_id
 RETURNING 1
-
--- fragment: archived_queues
--- The queues that have archived jobs, followed by a NULL row. It skips from queue to queue, with one index lookup each.
-WITH RECURSIVE queues AS (
-  (
-    SELECT queue
-    FROM holdfast.archive
-    WHERE namespace_id = :ns
-    ORDER BY queue
-    LIMIT 1
-  )
-  UNION ALL
-  SELECT (
-    SELECT archive.queue
-    FROM holdfast.archive AS archive
-    WHERE archive.namespace_id = :ns AND archive.queue > queues.queue
-    ORDER BY archive.queue
-    LIMIT 1
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
 
 -- fragment: uncount_archived
 -- Decrements the counters and frees the idempotency keys of the archive records in `deleted`.

@@ -161,7 +161,6 @@ LIMIT :limit
 -- The three parts are unfinished jobs (if `live` is 1), archived jobs by queue (all queues if `every` is 1), and
 -- archived jobs in `states`.
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
---@include archived_queues
 SELECT
   (
     SELECT count(*)
@@ -169,7 +168,7 @@ SELECT
     WHERE :live = 1 AND seq < :before AND seq >= :floor AND namespace_id + 0 = :ns
   ) + (
     SELECT coalesce(sum(totals.jobs), 0)::bigint
-    FROM queues
+    FROM (@scan_queues(holdfast.archive, true)) AS queues
     CROSS JOIN LATERAL (
       SELECT count(*) AS jobs
       FROM holdfast.archive AS archive

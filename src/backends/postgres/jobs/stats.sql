@@ -10,53 +10,11 @@ requested_queue AS MATERIALIZED (
   SELECT value COLLATE "C" AS queue
   FROM json_array_elements_text(:wanted::json) AS queue_name (value)
 ),
-delayed_queue (queue) AS (
-  (
-    SELECT queue
-    FROM requested_queue
-    UNION ALL
-    (
-      SELECT queue
-      FROM holdfast.job
-      WHERE :wanted IS NULL AND namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
-      ORDER BY queue
-      LIMIT 1
-    )
-  )
-  UNION ALL
-  SELECT (
-    SELECT job.queue
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns AND job.queue > delayed_queue.queue AND job.state IN ('scheduled', 'retry_wait')
-    ORDER BY job.queue
-    LIMIT 1
-  )
-  FROM delayed_queue
-  WHERE :wanted IS NULL AND delayed_queue.queue IS NOT NULL
+delayed_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast.job, state IN ('scheduled', 'retry_wait'))
 ),
-waiting_queue (queue) AS (
-  (
-    SELECT queue
-    FROM requested_queue
-    UNION ALL
-    (
-      SELECT queue
-      FROM holdfast.child
-      WHERE :wanted IS NULL AND namespace_id = :ns
-      ORDER BY queue
-      LIMIT 1
-    )
-  )
-  UNION ALL
-  SELECT (
-    SELECT child.queue
-    FROM holdfast.child AS child
-    WHERE child.namespace_id = :ns AND child.queue > waiting_queue.queue
-    ORDER BY child.queue
-    LIMIT 1
-  )
-  FROM waiting_queue
-  WHERE :wanted IS NULL AND waiting_queue.queue IS NOT NULL
+waiting_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast.child, true)
 ),
 --@include batch_leased_jobs,
 --@include queued_jobs
@@ -77,7 +35,6 @@ CROSS JOIN LATERAL (
     LIMIT :limit
   ) AS capped
 ) AS totals
-WHERE delayed_queue.queue IS NOT NULL
 UNION ALL
 SELECT delayed_queue.queue, totals.state, 0, totals.oldest_ms, totals.due
 FROM clock
@@ -98,7 +55,6 @@ CROSS JOIN LATERAL (
   ) AS capped
   GROUP BY capped.state
 ) AS totals
-WHERE delayed_queue.queue IS NOT NULL
 UNION ALL
 SELECT waiting_queue.queue, 'waiting', totals.jobs, NULL, 0
 FROM waiting_queue
@@ -110,7 +66,6 @@ CROSS JOIN LATERAL (
     LIMIT :limit
   ) AS capped
 ) AS totals
-WHERE waiting_queue.queue IS NOT NULL
 UNION ALL
 SELECT queue, state, count(*), NULL, 0
 FROM holdfast.job
@@ -139,59 +94,11 @@ HAVING sum(jobs) <> 0
 -- - The counts include the jobs in `batch_leased`, which the caller subtracts. The ages do not.
 -- - Each count has an ORDER BY so that the planner picks the intended index.
 -- - The oldest job is the first job of some priority. After 100 priorities, the remaining jobs are scanned instead.
-ready_queue (queue) AS (
-  (
-    SELECT queue
-    FROM requested_queue
-    UNION ALL
-    (
-      SELECT queue
-      FROM holdfast.job
-      WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND NOT parked
-      ORDER BY queue
-      LIMIT 1
-    )
-  )
-  UNION ALL
-  SELECT (
-    SELECT job.queue
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns
-      AND job.queue > ready_queue.queue
-      AND job.state = 'queued'
-      AND NOT job.parked
-    ORDER BY job.queue
-    LIMIT 1
-  )
-  FROM ready_queue
-  WHERE :wanted IS NULL AND ready_queue.queue IS NOT NULL
+ready_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast.job, state = 'queued' AND NOT parked)
 ),
-parked_queue (queue) AS (
-  (
-    SELECT queue
-    FROM requested_queue
-    UNION ALL
-    (
-      SELECT queue
-      FROM holdfast.job
-      WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND parked
-      ORDER BY queue
-      LIMIT 1
-    )
-  )
-  UNION ALL
-  SELECT (
-    SELECT job.queue
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns
-      AND job.queue > parked_queue.queue
-      AND job.state = 'queued'
-      AND job.parked
-    ORDER BY job.queue
-    LIMIT 1
-  )
-  FROM parked_queue
-  WHERE :wanted IS NULL AND parked_queue.queue IS NOT NULL
+parked_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast.job, state = 'queued' AND parked)
 ),
 priority_level (queue, priority, number) AS (
   SELECT ready_queue.queue, highest.priority, 1
@@ -256,8 +163,7 @@ queued AS (
       LIMIT :limit + (SELECT count(*) FROM batch_leased)
     ) AS capped
   ) AS totals
-  WHERE ready_queue.queue IS NOT NULL
-    AND NOT (SELECT is_one_pass FROM strategy)
+  WHERE NOT (SELECT is_one_pass FROM strategy)
   UNION ALL
   SELECT queue, jobs, NULL
   FROM one_pass
@@ -311,5 +217,12 @@ queued AS (
       LIMIT :limit
     ) AS capped
   ) AS totals
-  WHERE parked_queue.queue IS NOT NULL
 )
+
+-- fragment: queues_to_count(table, condition)
+-- The requested queues, or else every queue that has a row that meets `condition`.
+SELECT queue
+FROM requested_queue
+UNION ALL
+SELECT queue
+FROM (@scan_queues({table}, :wanted IS NULL AND {condition})) AS found

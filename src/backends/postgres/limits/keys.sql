@@ -202,28 +202,7 @@ SELECT
 -- name: hint_queues
 -- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue
 -- has parked jobs under a concurrency key.
-WITH RECURSIVE queues AS (
-  (
-    SELECT queue
-    FROM holdfast.key_hint
-    WHERE namespace_id = :ns
-    ORDER BY queue
-    LIMIT 1
-  )
-  UNION ALL
-  SELECT (
-    SELECT hint.queue
-    FROM holdfast.key_hint AS hint
-    WHERE hint.namespace_id = :ns AND hint.queue > queues.queue
-    ORDER BY hint.queue
-    LIMIT 1
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
-SELECT queue
-FROM queues
-WHERE queue IS NOT NULL
+--@include scan_queues(holdfast.key_hint, true)
 
 -- name: hint_take
 -- Deletes the hints of the first `limit` keys after `after`, and returns each key with the `seq` of its oldest hint.

@@ -2,28 +2,7 @@
 
 -- name: due_queues
 -- Lists the queues that have delayed jobs, with one index lookup per queue.
-WITH RECURSIVE queues AS (
-  (
-    SELECT queue
-    FROM holdfast.job
-    WHERE namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
-    ORDER BY queue
-    LIMIT 1
-  )
-  UNION ALL
-  SELECT (
-    SELECT job.queue
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns AND job.queue > queues.queue AND state IN ('scheduled', 'retry_wait')
-    ORDER BY job.queue
-    LIMIT 1
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
-SELECT queue
-FROM queues
-WHERE queue IS NOT NULL
+--@include scan_queues(holdfast.job, state IN ('scheduled', 'retry_wait'))
 
 -- name: due_promote
 -- Promotes due jobs to `queued`, and returns the queue of each. As in a claim, the update goes by primary key.
@@ -54,31 +33,7 @@ RETURNING job.queue
 
 -- name: deadline_queues
 -- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.
-WITH RECURSIVE queues AS (
-  (
-    SELECT queue
-    FROM holdfast.job
-    WHERE namespace_id = :ns AND deadline_at IS NOT NULL AND state <> 'running'
-    ORDER BY queue
-    LIMIT 1
-  )
-  UNION ALL
-  SELECT (
-    SELECT job.queue
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns
-      AND job.queue > queues.queue
-      AND deadline_at IS NOT NULL
-      AND state <> 'running'
-    ORDER BY job.queue
-    LIMIT 1
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
-SELECT queue
-FROM queues
-WHERE queue IS NOT NULL
+--@include scan_queues(holdfast.job, deadline_at IS NOT NULL AND state <> 'running')
 
 -- name: deadline_passed
 -- Locks a queue's jobs that are past their deadline and not running, earliest deadline first. Skips locked jobs.

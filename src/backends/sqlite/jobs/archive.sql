@@ -63,29 +63,7 @@ LIMIT :limit
 
 -- name: archive_queues
 -- Lists the queues in the archive with one index lookup per queue, however many jobs it has.
-WITH RECURSIVE queues (queue) AS (
-  SELECT *
-  FROM (
-    SELECT queue
-    FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
-    WHERE namespace_id = :ns
-    ORDER BY queue
-    LIMIT 1
-  )
-  UNION ALL
-  SELECT (
-    SELECT queue
-    FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
-    WHERE namespace_id = :ns AND queue > queues.queue
-    ORDER BY queue
-    LIMIT 1
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
-SELECT queue
-FROM queues
-WHERE queue IS NOT NULL
+--@include scan_queues(holdfast_archive INDEXED BY holdfast_archive_by_queue, true)
 
 -- name: archive_clear_token
 -- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.

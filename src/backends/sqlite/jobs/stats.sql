@@ -12,43 +12,11 @@
 -- topic they have no age here, because only the first job of a partition can start.
 --
 -- `wanted` is NULL for all queues, and a `limit` of 9007199254740991 (2^53 - 1) means no limit.
-WITH RECURSIVE ready_queue (queue) AS (
-  SELECT value
-  FROM json_each(:wanted)
-  UNION ALL
-  SELECT min(queue)
-  FROM holdfast_job INDEXED BY holdfast_job_ready
-  WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND parked = 0
-  UNION ALL
-  SELECT (
-    SELECT min(job.queue)
-    FROM holdfast_job AS job INDEXED BY holdfast_job_ready
-    WHERE job.namespace_id = :ns
-      AND job.queue > ready_queue.queue
-      AND job.state = 'queued'
-      AND job.parked = 0
-  )
-  FROM ready_queue
-  WHERE :wanted IS NULL AND ready_queue.queue IS NOT NULL
+WITH RECURSIVE ready_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_ready, state = 'queued' AND parked = 0)
 ),
-parked_queue (queue) AS (
-  SELECT value
-  FROM json_each(:wanted)
-  UNION ALL
-  SELECT min(queue)
-  FROM holdfast_job INDEXED BY holdfast_job_parked
-  WHERE :wanted IS NULL AND namespace_id = :ns AND state = 'queued' AND parked = 1
-  UNION ALL
-  SELECT (
-    SELECT min(job.queue)
-    FROM holdfast_job AS job INDEXED BY holdfast_job_parked
-    WHERE job.namespace_id = :ns
-      AND job.queue > parked_queue.queue
-      AND job.state = 'queued'
-      AND job.parked = 1
-  )
-  FROM parked_queue
-  WHERE :wanted IS NULL AND parked_queue.queue IS NOT NULL
+parked_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_parked, state = 'queued' AND parked = 1)
 ),
 priority_level (queue, priority, level_number) AS (
   SELECT
@@ -79,53 +47,14 @@ priority_level (queue, priority, level_number) AS (
   FROM priority_level
   WHERE priority IS NOT NULL AND level_number <= 100
 ),
-delayed_queue (queue) AS (
-  SELECT value
-  FROM json_each(:wanted)
-  UNION ALL
-  SELECT min(queue)
-  FROM holdfast_job INDEXED BY holdfast_job_due
-  WHERE :wanted IS NULL AND namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
-  UNION ALL
-  SELECT (
-    SELECT min(job.queue)
-    FROM holdfast_job AS job INDEXED BY holdfast_job_due
-    WHERE job.namespace_id = :ns AND job.queue > delayed_queue.queue AND job.state IN ('scheduled', 'retry_wait')
-  )
-  FROM delayed_queue
-  WHERE :wanted IS NULL AND delayed_queue.queue IS NOT NULL
+delayed_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_due, state IN ('scheduled', 'retry_wait'))
 ),
-blocked_queue (queue) AS (
-  SELECT value
-  FROM json_each(:wanted)
-  UNION ALL
-  SELECT min(queue)
-  FROM holdfast_child INDEXED BY holdfast_child_queue
-  WHERE :wanted IS NULL AND namespace_id = :ns
-  UNION ALL
-  SELECT (
-    SELECT min(child.queue)
-    FROM holdfast_child AS child INDEXED BY holdfast_child_queue
-    WHERE child.namespace_id = :ns AND child.queue > blocked_queue.queue
-  )
-  FROM blocked_queue
-  WHERE :wanted IS NULL AND blocked_queue.queue IS NOT NULL
+waiting_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast_child INDEXED BY holdfast_child_queue, true)
 ),
-archive_queue (queue) AS (
-  SELECT value
-  FROM json_each(:wanted)
-  UNION ALL
-  SELECT min(queue)
-  FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
-  WHERE :wanted IS NULL AND namespace_id = :ns
-  UNION ALL
-  SELECT (
-    SELECT min(archive.queue)
-    FROM holdfast_archive AS archive INDEXED BY holdfast_archive_by_queue
-    WHERE archive.namespace_id = :ns AND archive.queue > archive_queue.queue
-  )
-  FROM archive_queue
-  WHERE :wanted IS NULL AND archive_queue.queue IS NOT NULL
+archive_queue AS MATERIALIZED (
+  --@include queues_to_count(holdfast_archive INDEXED BY holdfast_archive_by_queue, true)
 )
 SELECT
   queue, 'queued' AS state,
@@ -153,7 +82,6 @@ SELECT
   END AS jobs,
   NULL AS oldest_ms, 0 AS due
 FROM ready_queue
-WHERE queue IS NOT NULL
 UNION ALL
 SELECT
   queue, 'queued', 0,
@@ -215,7 +143,6 @@ SELECT
   ),
   0
 FROM parked_queue
-WHERE queue IS NOT NULL
 UNION ALL
 SELECT
   queue, each_state.value,
@@ -257,7 +184,6 @@ SELECT
   )
 FROM delayed_queue
 CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
-WHERE queue IS NOT NULL
 UNION ALL
 SELECT
   queue, 'waiting',
@@ -266,13 +192,12 @@ SELECT
     FROM (
       SELECT 1
       FROM holdfast_child INDEXED BY holdfast_child_queue
-      WHERE namespace_id = :ns AND queue = blocked_queue.queue
+      WHERE namespace_id = :ns AND queue = waiting_queue.queue
       LIMIT :limit
     )
   ),
   NULL, 0
-FROM blocked_queue
-WHERE queue IS NOT NULL
+FROM waiting_queue
 UNION ALL
 SELECT
   queue, each_state.value,
@@ -295,7 +220,6 @@ SELECT
   NULL, 0
 FROM archive_queue
 CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS each_state
-WHERE queue IS NOT NULL
 UNION ALL
 SELECT queue, state, count(*), NULL, 0
 FROM holdfast_job INDEXED BY holdfast_job_lease
@@ -303,3 +227,11 @@ WHERE namespace_id = :ns
   AND state = 'running'
   AND (:wanted IS NULL OR queue IN (SELECT value FROM json_each(:wanted)))
 GROUP BY queue, state
+
+-- fragment: queues_to_count(table, condition)
+-- The requested queues, or else every queue that has a row that meets `condition`.
+SELECT value AS queue
+FROM json_each(:wanted)
+UNION ALL
+SELECT queue
+FROM (@scan_queues({table}, :wanted IS NULL AND {condition})) AS found

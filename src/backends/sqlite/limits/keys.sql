@@ -138,22 +138,7 @@ SELECT
 -- name: hint_queues
 -- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue
 -- has parked jobs under a concurrency key.
-WITH RECURSIVE queues (queue) AS (
-  SELECT min(queue)
-  FROM holdfast_key_hint
-  WHERE namespace_id = :ns
-  UNION ALL
-  SELECT (
-    SELECT min(hint.queue)
-    FROM holdfast_key_hint AS hint
-    WHERE hint.namespace_id = :ns AND hint.queue > queues.queue
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
-SELECT queue
-FROM queues
-WHERE queue IS NOT NULL
+--@include scan_queues(holdfast_key_hint, true)
 
 -- name: hint_take
 -- Deletes and returns the hints of the first keys after `after`. A hint says that an enqueue parked jobs under a key.

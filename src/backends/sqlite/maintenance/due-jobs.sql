@@ -2,29 +2,7 @@
 
 -- name: due_queues
 -- Lists the queues that have delayed jobs, with one index lookup per queue.
-WITH RECURSIVE queues (queue) AS (
-  SELECT *
-  FROM (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE namespace_id = :ns AND state IN ('scheduled', 'retry_wait')
-    ORDER BY queue
-    LIMIT 1
-  )
-  UNION ALL
-  SELECT (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE namespace_id = :ns AND queue > queues.queue AND state IN ('scheduled', 'retry_wait')
-    ORDER BY queue
-    LIMIT 1
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
-SELECT queue
-FROM queues
-WHERE queue IS NOT NULL
+--@include scan_queues(holdfast_job INDEXED BY holdfast_job_due, state IN ('scheduled', 'retry_wait'))
 
 -- name: due_promote
 -- Promotes a queue's due jobs and retries to `queued`, earliest first.
@@ -43,32 +21,7 @@ WHERE seq IN (
 
 -- name: deadline_queues
 -- Lists the queues that have waiting jobs with a deadline, with one index lookup per queue.
-WITH RECURSIVE queues (queue) AS (
-  SELECT *
-  FROM (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_deadline
-    WHERE namespace_id = :ns AND deadline_at IS NOT NULL AND state <> 'running'
-    ORDER BY queue
-    LIMIT 1
-  )
-  UNION ALL
-  SELECT (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_deadline
-    WHERE namespace_id = :ns
-      AND queue > queues.queue
-      AND deadline_at IS NOT NULL
-      AND state <> 'running'
-    ORDER BY queue
-    LIMIT 1
-  )
-  FROM queues
-  WHERE queues.queue IS NOT NULL
-)
-SELECT queue
-FROM queues
-WHERE queue IS NOT NULL
+--@include scan_queues(holdfast_job INDEXED BY holdfast_job_deadline, deadline_at IS NOT NULL AND state <> 'running')
 
 -- name: deadline_passed
 -- Lists a queue's jobs that are past their deadline and not running, earliest deadline first.

@@ -3,76 +3,17 @@
 -- name: occupied_queues (SQLite only)
 -- Lists the queues in which a claim has work, possibly with duplicates. Each index needs one lookup per queue, however
 -- many jobs the queue has.
-WITH RECURSIVE ready (queue) AS (
-  SELECT ''
-  UNION ALL
-  SELECT (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_ready
-    WHERE namespace_id = :ns AND queue > ready.queue AND state = 'queued' AND parked = 0
-    ORDER BY queue
-    LIMIT 1
-  )
-  FROM ready
-  WHERE ready.queue IS NOT NULL
-),
-parked (queue) AS (
-  SELECT ''
-  UNION ALL
-  SELECT (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_parked
-    WHERE namespace_id = :ns AND queue > parked.queue AND state = 'queued' AND parked = 1
-    ORDER BY queue
-    LIMIT 1
-  )
-  FROM parked
-  WHERE parked.queue IS NOT NULL
-),
-due (queue) AS (
-  SELECT ''
-  UNION ALL
-  SELECT (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE namespace_id = :ns AND queue > due.queue AND state IN ('scheduled', 'retry_wait')
-    ORDER BY queue
-    LIMIT 1
-  )
-  FROM due
-  WHERE due.queue IS NOT NULL
-),
-deadline (queue) AS (
-  SELECT ''
-  UNION ALL
-  SELECT (
-    SELECT queue
-    FROM holdfast_job INDEXED BY holdfast_job_deadline
-    WHERE namespace_id = :ns
-      AND queue > deadline.queue
-      AND deadline_at IS NOT NULL
-      AND state <> 'running'
-    ORDER BY queue
-    LIMIT 1
-  )
-  FROM deadline
-  WHERE deadline.queue IS NOT NULL
-)
 SELECT queue
-FROM ready
-WHERE queue > ''
+FROM (@scan_queues(holdfast_job INDEXED BY holdfast_job_ready, state = 'queued' AND parked = 0))
 UNION ALL
 SELECT queue
-FROM parked
-WHERE queue > ''
+FROM (@scan_queues(holdfast_job INDEXED BY holdfast_job_parked, state = 'queued' AND parked = 1))
 UNION ALL
 SELECT queue
-FROM due
-WHERE queue > ''
+FROM (@scan_queues(holdfast_job INDEXED BY holdfast_job_due, state IN ('scheduled', 'retry_wait')))
 UNION ALL
 SELECT queue
-FROM deadline
-WHERE queue > ''
+FROM (@scan_queues(holdfast_job INDEXED BY holdfast_job_deadline, deadline_at IS NOT NULL AND state <> 'running'))
 LIMIT :limit
 
 -- name: ready_first (SQLite only)
