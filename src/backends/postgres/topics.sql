@@ -43,10 +43,9 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
 -- with the same number modulo the greatest common divisor of the two counts. If one of those has a job with a greater
 -- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
 -- range of 256 lines.
---! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
---! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
---! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
---! rows: admitted integer, key_hash bigint, position bigint, deduplication json, is_parent integer
+--! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
+--! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
+--! rows: key_hash bigint, position bigint, deduplication json, is_parent integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT
@@ -54,9 +53,8 @@ input AS MATERIALIZED (
     coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
     clock.now, topic.first_partition_queue, topic.partitions, topic.partitions_before
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, queue, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
-    max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash,
-    position, deduplication, is_parent, i
+    id, queue, key, type, priority, run_at, delay_ms, @each_option({column}), replay_of, payload, concurrency_key,
+    admitted, key_hash, position, deduplication, is_parent, i
   )
   JOIN holdfast.topic AS topic ON topic.namespace_id = :ns AND topic.queue = input.queue
   -- A topic with an enqueue rate limit accepts only admitted jobs.
@@ -79,17 +77,15 @@ inserted_keys AS (
 ),
 inserted_jobs AS (
   INSERT INTO holdfast.job (
-    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
-    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
-    payload, payload_bytes, deduplication, has_dependencies, own_key, parked, key_hash, position, partition_queue
+    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
+    @each_option({column}), replay_of, payload, payload_bytes, deduplication, has_dependencies, own_key, parked,
+    key_hash, position, partition_queue
   )
   SELECT
     :ns, input.id, input.queue, key,
     CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
-    type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
-    retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
-    @value_if_json(payload), @value_if_bytes(payload),
-    deduplication,
+    type, priority, now, now, eligible_at, @each_option({column}::{column_type}), replay_of, @value_if_json(payload),
+    @value_if_bytes(payload), deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     concurrency_key, true, key_hash, input.position,
     CASE
@@ -209,14 +205,13 @@ claimed AS (
 )
 --@include claimed_jobs
 UNION ALL
--- The summary row (`SUMMARY_COLUMN` in claim-result.ts): whether the claim needs a lock, and whether more heads are
--- ready.
 SELECT
-  2 AS kind, NULL, NULL, NULL, NULL, NULL, NULL,
-  (EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused))::integer,
-  ((SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed))::integer,
-  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, clock.now
-FROM clock
+  2 AS kind, NULL, NULL,
+  json_build_object(
+    'isBlocked', EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused),
+    'more', (SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed)
+  )::text AS summary,
+  NULL AS member_list, @claim_padding
 
 -- name: partition_head_list
 -- Returns the head of each partition queue: the job that has already started, or else the first by position.

@@ -9,6 +9,7 @@
  */
 import { createHash } from 'node:crypto'
 import { HoldfastError } from '../../core/errors.ts'
+import { withOptionColumns } from './jobs/option-columns.ts'
 import { type Texts, textAt } from './sql-texts.ts'
 
 export interface Migration {
@@ -39,7 +40,11 @@ export interface SchemaFiles {
 
 export function schemaFilesIn(texts: Texts): SchemaFiles {
   const routines = Object.entries(texts).flatMap(([path, text]) => (path.endsWith('routines.sql') ? [text] : []))
-  return { migrations: migrationsIn(texts), tables: textAt(texts, 'schema.sql'), routines: routines.join('\n') }
+  return {
+    migrations: migrationsIn(texts),
+    tables: textAt(texts, 'schema.sql'),
+    routines: withOptionColumns(routines.join('\n')),
+  }
 }
 
 /** Returns the scripts that bring a store up to date, in order. The caller adds the missing migrations to the ledger. */

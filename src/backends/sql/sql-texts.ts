@@ -6,11 +6,13 @@
  * - `-- fragment: unindexed(column)` starts a piece of SQL that any file of the dialect can use. Parameters are
  *   optional, and the fragment refers to them as `{column}`.
  * - `@unindexed(job.state)` inserts a fragment into an expression. On a line of its own, write `--@include name`.
+ * - `@each_option({column})` lists the columns of the job options (see `jobs/option-columns.ts`).
  * - `--! reversible` also defines `NAME_ascending`, which sorts by ascending `seq`.
  *
  * Each backend's `statement.ts` describes its other `--!` headers.
  */
 import { HoldfastError } from '../../core/errors.ts'
+import { withOptionColumns } from './jobs/option-columns.ts'
 
 /** File contents by path, such as `jobs/finish.sql`. */
 export type Texts = Readonly<Record<string, string>>
@@ -45,7 +47,7 @@ function sectionsIn(texts: Texts): ReadonlyMap<string, Section> {
   for (const section of Object.values(texts).flatMap((file) => file.split(SECTION_START))) {
     const [, kind, name, parameters] = SECTION_TITLE.exec(section) ?? []
     if (name === undefined) continue
-    const text = section.replace(COMMENT_LINE, '').trim()
+    const text = withOptionColumns(section.replace(COMMENT_LINE, '').trim())
     sections.set(name, { isFragment: kind === 'fragment', parameters: parameters?.split(', ') ?? [], text })
   }
   return sections

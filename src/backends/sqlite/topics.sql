@@ -43,18 +43,15 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
 -- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
 -- range of 256 lines.
 INSERT INTO holdfast_job (
-  seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
-  timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
-  own_key, payload, attempts, crashes, lease_epoch, cancel_requested, has_history, deduplication, has_dependencies,
-  parked, key_hash, position, partition_queue
+  seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
+  @each_option({column}), replay_of, own_key, payload, attempts, crashes, lease_epoch, cancel_requested, has_history,
+  deduplication, has_dependencies, parked, key_hash, position, partition_queue
 )
 SELECT
   new_job.seq, :ns, :id, :queue, :key,
   CASE WHEN new_job.run_at > :now THEN 'scheduled' ELSE 'queued' END,
-  :type, :priority, :now, :now, new_job.run_at, :deadline_at, :timeout_ms, :max_attempts, :max_attempts_fixed,
-  :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :concurrency_key, :payload, 0, 0, 0, 0, 0,
-  :deduplication,
-  iif(:deduplication IS NULL, NULL, 1),
+  :type, :priority, :now, :now, new_job.run_at, @each_option(:{column}), :replay_of, :concurrency_key, :payload, 0, 0,
+  0, 0, 0, :deduplication, iif(:deduplication IS NULL, NULL, 1),
   1, :key_hash,
   coalesce(:position, new_job.seq),
   CASE

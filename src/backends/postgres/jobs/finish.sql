@@ -238,15 +238,14 @@ RETURNING input.i, 0 AS now
 -- same statement, but they are still visible here.
 archived AS (
   INSERT INTO holdfast.archive (
-    seq, created_at, updated_at, run_at, lease_epoch, finished_at, deadline_at, timeout_ms, keep_result_ms, started_at,
-    keep_until, output_until, duration_ms, expiry_day, namespace_id, priority, attempts, max_attempts, crashes,
-    max_crashes, max_attempts_fixed, cancel_requested, id, queue, state, type, token, worker_id, idempotency_key,
-    trace_id, replay_of, dlq_code, retry, metadata, last_failure, history, log, payload, payload_bytes, progress,
-    progress_bytes, output, output_bytes, trimmed_attempts, partition_queue, position, key_hash, concurrency_key, steps,
-    deduplication
+    seq, created_at, updated_at, run_at, lease_epoch, finished_at, @each_option({column}), started_at, keep_until,
+    output_until, duration_ms, expiry_day, namespace_id, priority, attempts, crashes, cancel_requested, id, queue,
+    state, type, token, worker_id, idempotency_key, replay_of, dlq_code, last_failure, history, log, payload,
+    payload_bytes, progress, progress_bytes, output, output_bytes, trimmed_attempts, partition_queue, position,
+    key_hash, concurrency_key, steps, deduplication
   )
   SELECT
-    seq, created_at, now, run_at, lease_epoch, now, deadline_at, timeout_ms, keep_result_ms, started_at, now + keep_ms,
+    seq, created_at, now, run_at, lease_epoch, now, @each_option({column}), started_at, now + keep_ms,
     CASE WHEN output IS NOT NULL THEN now + keep_output_ms END,
     CASE WHEN outcome IS NULL THEN duration_ms END,
     -- Retention under two days is exact to the millisecond. Longer retention is rounded to the day, which selects
@@ -255,11 +254,9 @@ archived AS (
       WHEN keep_ms >= 172800000 THEN (now + keep_ms) / 86400000
       ELSE (SELECT CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END)
     END,
-    namespace_id, priority, attempts, max_attempts, coalesce(new_crashes, crashes), max_crashes, max_attempts_fixed,
-    cancel_requested, id, queue, "to", type,
+    namespace_id, priority, attempts, coalesce(new_crashes, crashes), cancel_requested, id, queue, "to", type,
     CASE WHEN keeps_token <> 0 THEN token END,
-    worker_id, idempotency_key, trace_id, replay_of, dlq_code, retry, metadata,
-    coalesce(failure::json, last_failure, failure_if_none::json),
+    worker_id, idempotency_key, replay_of, dlq_code, coalesce(failure::json, last_failure, failure_if_none::json),
     CASE
       WHEN has_history OR outcome IS NOT NULL THEN (
         SELECT json_agg(history_entry ORDER BY history_entry.lease_epoch)

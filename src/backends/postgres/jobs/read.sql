@@ -243,22 +243,17 @@ JOIN holdfast.job AS job ON @unindexed(job.state) = 'queued'
 -- Selects the columns of an unfinished job, without its payload. The statement must include batch_lease_of_job.
 SELECT
   seq, id, queue, coalesce(batch_state, state) AS state, type, priority, created_at,
-  coalesce(batch_started_at, updated_at) AS updated_at, run_at, deadline_at, timeout_ms,
-  coalesce(batch_attempts, attempts) AS attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes,
-  retry::text, idempotency_key,
-  @real_concurrency_key AS concurrency_key,
-  metadata::text, trace_id, replay_of, keep_result_ms, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
-  coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_started_at, started_at) AS started_at,
-  cancel_requested::integer, last_failure::text, partition_queue, position, key_hash, deduplication,
-  @value_as_text(progress) AS progress,
+  coalesce(batch_started_at, updated_at) AS updated_at, run_at, @each_option({column}::{wire_type}),
+  coalesce(batch_attempts, attempts) AS attempts, crashes, idempotency_key, @real_concurrency_key AS concurrency_key,
+  replay_of, coalesce(batch_epoch, lease_epoch) AS lease_epoch, coalesce(batch_worker_id, worker_id) AS worker_id,
+  coalesce(batch_started_at, started_at) AS started_at, cancel_requested::integer, last_failure::text, partition_queue,
+  position, key_hash, deduplication, @value_as_text(progress) AS progress,
   coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
 
 -- fragment: select_archived
 -- Selects the columns of an archived job, without its payload and output.
 SELECT
-  seq, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
-  max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, concurrency_key,
-  metadata::text, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer,
-  last_failure::text, partition_queue, position, key_hash, deduplication,
-  @value_as_text(progress) AS progress,
+  seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}::{wire_type}), attempts,
+  crashes, idempotency_key, concurrency_key, replay_of, lease_epoch, worker_id, started_at, cancel_requested::integer,
+  last_failure::text, partition_queue, position, key_hash, deduplication, @value_as_text(progress) AS progress,
   NULL::bigint AS lease_expires_at, finished_at, dlq_code

@@ -31,11 +31,11 @@ export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
   const row: Record<string, unknown> = { ...EMPTY_ROW }
   row.admitted = isAdmitted ? 1 : 0
   if (job.children !== undefined && job.children.length > 0) row.is_parent = 1
-  for (const { name, param, as } of COLUMNS) {
+  for (const { name, param, type } of COLUMNS) {
     const value = job[name]
     if (value === null || value === undefined) continue
-    if (as === 'json') row[param] = JSON.stringify(value)
-    else row[param] = as === 'flag' ? Number(value) : value
+    if (type === 'json') row[param] = JSON.stringify(value)
+    else row[param] = type === 'boolean' ? Number(value) : value
   }
   return row
 }

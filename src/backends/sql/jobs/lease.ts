@@ -5,7 +5,7 @@ import { finishedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
 import { change, type Plan, read, unwrittenItems, write } from '../plan.ts'
 import { applyAcks } from './ack.ts'
-import { CLAIM_COLUMN, type JobRow, readLeased, type TimedRow } from './row.ts'
+import { CLAIM_COLUMN, type ClaimRow, type JobRow, readLeased } from './row.ts'
 import { findExistingIds, leaseMapKey } from './update.ts'
 
 export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<'lease.renew'>> {
@@ -76,7 +76,7 @@ const readExpired = (row: ExpiredRow): ExpiredLease => ({
  */
 export function* alreadyClaimedBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]> {
   const tokenInfix = `:${workerId}:${nonce}.`
-  const rows = yield* read<TimedRow>('lease_held', [{ worker_id: workerId }])
+  const rows = yield* read<ClaimRow>('lease_held', [{ worker_id: workerId }])
   const jobs = rows.filter((row) => row[CLAIM_COLUMN.token]?.includes(tokenInfix)).map(readLeased)
   return jobs.sort((a, b) => ordinalOf(a.token) - ordinalOf(b.token))
 }

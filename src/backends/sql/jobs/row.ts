@@ -6,13 +6,12 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, JobState, Payload, RetryPolicy } from '../../../core/job.ts'
 import { JOB_STATES } from '../../../core/job.ts'
-import type { ClaimedJob, StoredJob } from '../../protocol/index.ts'
+import type { ClaimedJob, FieldsWith, StoredJob } from '../../protocol/index.ts'
 import { partitionOfQueue } from '../topics/partition-queue.ts'
 import { isLabel } from './deferred-types.ts'
+import { OPTIONS } from './option-columns.ts'
 
-/**
- * The columns of `ready_list`, in order. `lease_held`, `job_claim` and `job_ack_and_claim` start with the same ones.
- */
+/** A row of the fragment `claim_columns`. Claims return arrays, which are faster than objects. */
 export type ClaimRow = readonly [
   seq: number,
   id: string,
@@ -20,40 +19,23 @@ export type ClaimRow = readonly [
   queue: string,
   payload: unknown,
   attempts: number,
-  maxAttempts: number,
-  maxAttemptsFixed: number,
   crashes: number,
-  maxCrashes: number,
-  retry: string | null,
-  timeoutMs: number | null,
-  deadlineAt: number | null,
-  metadata: string | null,
-  traceId: string | null,
-  keepResultMs: number | null,
   leaseEpoch: number,
   token: string | null,
   runAt: number,
   /** 1 if the job has rows in other tables, such as attempts, logs or checkpoints. */
-  has_history: number,
+  hasHistory: number,
   concurrencyKey: string | null,
+  /** The `OPTIONS`. If the job is already leased, the store's time follows them. */
+  ...rest: unknown[],
 ]
 
-/** A job row of `lease_held`, `job_claim` or `job_ack_and_claim`: the claim columns followed by the store's time. */
-export type TimedRow = readonly [...ClaimRow, now: number]
-
-/** The positions of the columns that are read by index. Claims return arrays, which are faster than objects. */
-export const CLAIM_COLUMN = {
-  id: 1,
-  attempts: 5,
-  metadata: 13,
-  traceId: 14,
-  keepResultMs: 15,
-  token: 17,
-  runAt: 18,
-  has_history: 19,
-  concurrencyKey: 20,
-  now: 21,
-} as const
+/** The positions of the columns in a `ClaimRow`. */
+export const CLAIM_COLUMN = { seq: 0, id: 1, type: 2, payload: 4, attempts: 5, leaseEpoch: 7, token: 8 } as const
+const FIRST_OPTION_COLUMN = 12
+const OPTION_COLUMN = Object.fromEntries(OPTIONS.map(({ name }, index) => [name, FIRST_OPTION_COLUMN + index])) as {
+  readonly [Name in FieldsWith<{ sql: { option: string } }>]: number
+}
 
 export interface JobRow {
   readonly seq: number
@@ -155,8 +137,9 @@ export interface ClaimLease {
 }
 
 /** Throws if the row is corrupt, so call it before writing the lease. */
-export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: ClaimLease): ClaimedJob {
-  const [, id, type, queue, payload, , maxAttempts, isFixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
+export function readClaimed(row: ClaimRow, { token, attempt, now }: ClaimLease): ClaimedJob {
+  const [, id, type, queue, payload, , crashes, , , runAt, hasHistory, concurrencyKey] = row
+  const deadlineAt = row[OPTION_COLUMN.deadlineAt] as number | null
   const job: ClaimedJob & { concurrencyKey?: string } = {
     id,
     type,
@@ -164,28 +147,27 @@ export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: C
     payload: readPayload(payload, id, 'payload'),
     token,
     attempt,
-    maxAttempts,
-    maxAttemptsFixed: isFixed === 1,
+    maxAttempts: row[OPTION_COLUMN.maxAttempts] as number,
+    maxAttemptsFixed: row[OPTION_COLUMN.maxAttemptsFixed] === 1,
     crashes,
-    maxCrashes,
-    retry: readObject<RetryPolicy>(retry, id, 'retry'),
-    timeoutMs,
+    maxCrashes: row[OPTION_COLUMN.maxCrashes] as number,
+    retry: readObject<RetryPolicy>(row[OPTION_COLUMN.retry] as string | null, id, 'retry'),
+    timeoutMs: row[OPTION_COLUMN.timeoutMs] as number | null,
     deadlineAt,
     deadlineInMs: deadlineAt === null ? null : deadlineAt - now,
-    metadata: readObject<Record<string, unknown>>(row[CLAIM_COLUMN.metadata], id, 'metadata'),
-    traceId: row[CLAIM_COLUMN.traceId],
-    keepResultMs: row[CLAIM_COLUMN.keepResultMs],
-    waitedMs: Math.max(0, now - row[CLAIM_COLUMN.runAt]),
+    metadata: readObject<Record<string, unknown>>(row[OPTION_COLUMN.metadata] as string | null, id, 'metadata'),
+    traceId: row[OPTION_COLUMN.traceId] as string | null,
+    keepResultMs: row[OPTION_COLUMN.keepResultMs] as number | null,
+    waitedMs: Math.max(0, now - runAt),
   }
-  const concurrencyKey = row[CLAIM_COLUMN.concurrencyKey]
   if (concurrencyKey !== null) job.concurrencyKey = concurrencyKey
-  return row[CLAIM_COLUMN.has_history] === 1 ? { ...job, resumed: true } : job
+  return hasHistory === 1 ? { ...job, resumed: true } : job
 }
 
 /** Decodes a row whose lease is already written. Throws if the row is corrupt. */
-export function readLeased(row: TimedRow): ClaimedJob {
+export function readLeased(row: ClaimRow): ClaimedJob {
   const token = row[CLAIM_COLUMN.token] ?? ''
-  return readClaimed(row, { token, attempt: row[CLAIM_COLUMN.attempts], now: row[CLAIM_COLUMN.now] })
+  return readClaimed(row, { token, attempt: row[CLAIM_COLUMN.attempts], now: row.at(-1) as number })
 }
 
 export function readJob(row: JobRow): StoredJob {

@@ -7,18 +7,16 @@
 -- an enqueue rate limit and the job was not `admitted`.
 --! positional
 INSERT INTO holdfast_job (
-  seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
-  timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
-  concurrency_key, payload, attempts, crashes, lease_epoch, cancel_requested, has_history, deduplication,
-  has_dependencies
+  seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
+  @each_option({column}), replay_of, concurrency_key, payload, attempts, crashes, lease_epoch, cancel_requested,
+  has_history, deduplication, has_dependencies
 )
 SELECT
   max(coalesce((SELECT max(seq) FROM holdfast_job), 0), coalesce((SELECT max(seq) FROM holdfast_archive), 0)) + 1,
   :ns, :id, :queue, :key,
   CASE WHEN new_job.run_at > new_job.now THEN 'scheduled' ELSE 'queued' END,
-  :type, :priority, new_job.now, new_job.now, new_job.run_at, :deadline_at, :timeout_ms, :max_attempts, :max_attempts_fixed, :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :concurrency_key, :payload, 0, 0, 0, 0, 0,
-  new_job.deduplication,
-  iif(new_job.deduplication IS NULL, NULL, 1)
+  :type, :priority, new_job.now, new_job.now, new_job.run_at, @each_option(:{column}), :replay_of, :concurrency_key,
+  :payload, 0, 0, 0, 0, 0, new_job.deduplication, iif(new_job.deduplication IS NULL, NULL, 1)
 FROM (
   SELECT now, coalesce(:run_at, now + :delay_ms) AS run_at, deduplication
   FROM (SELECT :now AS now, :deduplication AS deduplication)

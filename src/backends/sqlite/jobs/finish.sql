@@ -14,17 +14,14 @@ FROM holdfast_job
 
 --! when: kept
 INSERT INTO holdfast_archive (
-  seq, namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
-  attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, metadata, trace_id,
-  replay_of, keep_result_ms, token, lease_epoch, worker_id, started_at, finished_at, duration_ms, cancel_requested,
-  last_failure, dlq_code, has_history, keep_until, output_until, payload, progress, output, trimmed_attempts,
-  partition_queue, position, key_hash, deduplication, concurrency_key
+  seq, namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts,
+  crashes, idempotency_key, replay_of, token, lease_epoch, worker_id, started_at, finished_at, duration_ms,
+  cancel_requested, last_failure, dlq_code, has_history, keep_until, output_until, payload, progress, output,
+  trimmed_attempts, partition_queue, position, key_hash, deduplication, concurrency_key
 )
 SELECT
-  seq, namespace_id, id, queue, :to, type, priority, created_at, :now, run_at, deadline_at, timeout_ms, attempts,
-  max_attempts,
-  max_attempts_fixed, coalesce(:crashes, crashes), max_crashes, retry, idempotency_key, metadata, trace_id, replay_of,
-  keep_result_ms,
+  seq, namespace_id, id, queue, :to, type, priority, created_at, :now, run_at, @each_option({column}), attempts,
+  coalesce(:crashes, crashes), idempotency_key, replay_of,
   CASE WHEN :keeps_token THEN token END,
   lease_epoch, worker_id, started_at, :now,
   CASE WHEN :outcome IS NULL THEN :duration_ms END,

@@ -30,12 +30,7 @@ RETURNING id, token, cancel_requested
 -- Lists the jobs that are leased to a worker. Starts with the columns of `ready_list`, which `row.ts` reads by
 -- position. `run_at` is shifted so that the job reports the same wait time as when it was first claimed.
 --! arrays
-SELECT
-  seq, id, type, queue, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
-  deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at + :now - started_at AS run_at,
-  has_history,
-  @real_concurrency_key AS key,
-  :now AS now
+SELECT @claim_columns(run_at + :now - started_at), :now AS now
 FROM holdfast_job INDEXED BY holdfast_job_lease
 WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id
 

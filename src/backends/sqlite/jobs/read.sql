@@ -198,16 +198,13 @@ WHERE job.namespace_id = :ns
 -- fragment: select_unfinished
 -- Selects the columns that an unfinished job shares with an archived job.
 SELECT
-  seq, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
-  max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key,
-  @real_concurrency_key AS concurrency_key,
-  metadata, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure,
-  progress, partition_queue, position, key_hash, deduplication
+  seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts, crashes,
+  idempotency_key, @real_concurrency_key AS concurrency_key, replay_of, lease_epoch, worker_id, started_at,
+  cancel_requested, last_failure, progress, partition_queue, position, key_hash, deduplication
 
 -- fragment: select_archived
 -- Selects the columns that an archived job shares with an unfinished job.
 SELECT
-  seq, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts,
-  max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, concurrency_key, metadata, trace_id,
-  replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress,
-  partition_queue, position, key_hash, deduplication
+  seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts, crashes,
+  idempotency_key, concurrency_key, replay_of, lease_epoch, worker_id, started_at, cancel_requested, last_failure,
+  progress, partition_queue, position, key_hash, deduplication

@@ -193,15 +193,10 @@ CASE
     THEN concat_ws(
       E'\x01', job.id, job.run_at, coalesce(E'\\x' || encode(job.payload_bytes, 'hex'), job.payload::text),
       concat_ws(
-        E'\x02', job.type, job.queue, job.attempts + 1, job.max_attempts, job.max_attempts_fixed, job.crashes,
-        job.max_crashes,
+        E'\x02', job.type, job.queue, job.attempts + 1, job.crashes, @each_required_option(job.{column}::{wire_type}),
         CASE
-          WHEN num_nonnulls(
-            job.retry, job.timeout_ms, job.metadata, job.trace_id, job.keep_result_ms, job.concurrency_key
-          ) > 0 THEN json_build_array(
-            job.retry::text, job.timeout_ms, job.metadata::text, job.trace_id, job.keep_result_ms,
-            @real_concurrency_key
-          )
+          WHEN num_nonnulls(job.concurrency_key, @each_nullable_option(job.{column})) > 0
+            THEN json_build_array(@real_concurrency_key, @each_nullable_option(job.{column}::{wire_type}))
         END
       )
     )

@@ -1,5 +1,6 @@
 /** Decodes the members of a new batch. A claim returns them as one text, which is cheaper than one row for each job. */
-import type { TimedRow } from '../../../sql/jobs/row.ts'
+import { NULLABLE_OPTIONS, REQUIRED_OPTIONS } from '../../../sql/jobs/option-columns.ts'
+import type { ClaimRow } from '../../../sql/jobs/row.ts'
 
 /** Ids, types, queue names, JSON text and hex text contain neither character. */
 const FIELD_SEPARATOR = '\x01'
@@ -13,47 +14,31 @@ interface Options {
   readonly type: string
   readonly queue: string
   readonly attempts: number
-  readonly maxAttempts: number
-  readonly maxAttemptsFixed: number
   readonly crashes: number
-  readonly maxCrashes: number
-  readonly optional: OptionalColumns
+  readonly concurrencyKey: string | null
+  /** The required options, followed by the nullable ones. */
+  readonly values: readonly unknown[]
 }
 
-type OptionalColumns = readonly [
-  retry: string | null,
-  timeoutMs: number | null,
-  metadata: string | null,
-  traceId: string | null,
-  keepResultMs: number | null,
-  concurrencyKey: string | null,
-]
-
-const ALL_NULL: OptionalColumns = [null, null, null, null, null, null]
+/** A member's text omits these columns if all of them are null. */
+type NullableColumns = readonly [concurrencyKey: string | null, ...options: unknown[]]
+const ALL_NULL: NullableColumns = [null, ...NULLABLE_OPTIONS.map(() => null)]
 
 function parseOptions(text: string): Options {
-  const [type = '', queue = '', attempts, maxAttempts, isFixed, crashes, maxCrashes, optional] =
-    text.split(OPTION_SEPARATOR)
-  return {
-    text,
-    type,
-    queue,
-    attempts: Number(attempts),
-    maxAttempts: Number(maxAttempts),
-    maxAttemptsFixed: isFixed === 't' ? 1 : 0,
-    crashes: Number(crashes),
-    maxCrashes: Number(maxCrashes),
-    optional: optional === undefined ? ALL_NULL : (JSON.parse(optional) as OptionalColumns),
-  }
+  const [type = '', queue = '', attempts, crashes, ...rest] = text.split(OPTION_SEPARATOR)
+  const json = rest[REQUIRED_OPTIONS.length]
+  const [concurrencyKey, ...nullable] = json === undefined ? ALL_NULL : (JSON.parse(json) as NullableColumns)
+  const values = [...rest.slice(0, REQUIRED_OPTIONS.length).map(Number), ...nullable]
+  return { text, type, queue, attempts: Number(attempts), crashes: Number(crashes), concurrencyKey, values }
 }
 
 /**
  * Returns each member as the row that a row lease would have returned, at the index of its ordinal. `list` is made of
  * the texts of `batch_member_text`. The `seq` and the epoch are 0, because a claimed job does not have them.
  */
-export function readMembers(list: string, batch: string, now: number): (TimedRow | null)[] {
+export function readMembers(list: string, batch: string, now: number): (ClaimRow | null)[] {
   const fields = list.split(FIELD_SEPARATOR)
-  const rows: (TimedRow | null)[] = []
+  const rows: (ClaimRow | null)[] = []
   let options: Options | null = null
   for (let at = 0; at < fields.length; at += FIELDS_PER_JOB) {
     const text = fields[at + 3] ?? ''
@@ -62,13 +47,12 @@ export function readMembers(list: string, batch: string, now: number): (TimedRow
       continue
     }
     if (options === null || text !== options.text) options = parseOptions(text)
-    const { type, queue, attempts, maxAttempts, maxAttemptsFixed, crashes, maxCrashes, optional }: Options = options
-    const [retry, timeoutMs, metadata, traceId, keepResultMs, key] = optional
-    // biome-ignore format: one column per line would hide the layout of the row
-    rows.push([
-      0, fields[at] ?? '', type, queue, fields[at + 2], attempts, maxAttempts, maxAttemptsFixed, crashes, maxCrashes, retry,
-      timeoutMs, null, metadata, traceId, keepResultMs, 0, batch + rows.length, Number(fields[at + 1]), 0, key, now,
-    ])
+    const { type, queue, attempts, crashes, concurrencyKey, values }: Options = options
+    const id = fields[at] ?? ''
+    const runAt = Number(fields[at + 1])
+    const payload = fields[at + 2]
+    const token = batch + rows.length
+    rows.push([0, id, type, queue, payload, attempts, crashes, 0, token, runAt, 0, concurrencyKey, ...values, now])
   }
   return rows
 }

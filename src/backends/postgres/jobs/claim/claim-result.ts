@@ -2,39 +2,30 @@
 import { isHoldfastError } from '../../../../core/errors.ts'
 import type { ClaimedJob } from '../../../protocol/index.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
-import { CLAIM_COLUMN, readLeased, type TimedRow } from '../../../sql/jobs/row.ts'
+import { CLAIM_COLUMN, type ClaimRow, readLeased } from '../../../sql/jobs/row.ts'
 import type { Plan } from '../../../sql/plan.ts'
 import { readMembers } from '../batch-lease/member-list.ts'
 import type { ScannedClaimResult } from './scan-position.ts'
 
-/** The kinds of row that `job_claim` and `job_ack_and_claim` return. */
+/** The kinds of row that the claim statements return. result.sql describes them. */
 const FINISHED = 0
 const CLAIMED = 1
 const SUMMARY = 2
 
-export type AckAndClaimRow = readonly [kind: number, ordinal: number | null, ...TimedRow]
+export type AckAndClaimRow = readonly [kind: number, ordinal: number | null, ...ClaimRow]
 
-/**
- * The positions at which the FINISHED and SUMMARY rows reuse the columns of a `TimedRow`. `finished` lists the 1-based
- * positions of the finished jobs. `members` and `batch` describe a new batch lease. The other fields are those of
- * `ClaimStatement` and `Scan`. Lists are joined with '/'.
- */
-const SUMMARY_COLUMN = {
-  finished: 1,
-  limited: 1,
-  separate: 2,
-  mixed: 3,
-  shared: 4,
-  blockedBy: 5,
-  more: 6,
-  members: 10,
-  deadRows: 11,
-  position: 14,
-  dueAt: 16,
-  batch: 17,
-} as const
-
-const BLOCKED_BY = { otherWork: 1, claimLock: 2 } as const
+/** The JSON of the SUMMARY row. A statement omits the fields that do not apply to it. */
+interface Summary extends Partial<Omit<ClaimStatement, 'result'>> {
+  readonly more?: boolean | null
+  readonly dueInMs?: number | null
+  readonly hasLockTimedOut?: boolean
+  /** The number of dead rows that the claim read, and the position of its last job (see `scan-position.ts`). */
+  readonly deadRows?: number | null
+  readonly position?: string | null
+  /** The token of the batch lease that the claim added. */
+  readonly batchToken?: string | null
+  readonly now?: number
+}
 
 export interface QueueClaimOutcome extends ScannedClaimResult {
   /** Set if the claim did not get the claim lock. It must not take jobs from later queues instead. */
@@ -56,22 +47,26 @@ export interface ClaimStatement {
   readonly result: QueueClaimOutcome
 }
 
-const splitList = (text: string | null): readonly string[] => (text ? text.split('/') : [])
+/** Returns the texts of the FINISHED or SUMMARY row, which are in the columns of a job's id and type. */
+function textsOf(rows: readonly AckAndClaimRow[], kind: number): readonly (string | undefined)[] {
+  const [, , ...row] = rows.find(([rowKind]) => rowKind === kind) ?? []
+  return [row[CLAIM_COLUMN.id] ?? undefined, row[CLAIM_COLUMN.type] ?? undefined]
+}
 
 /** Returns the 0-based input positions of the jobs that `job_ack_and_claim` finished. */
 export function finishedIndexes(rows: readonly AckAndClaimRow[]): readonly number[] {
-  const [, , ...row] = rows.find(([kind]) => kind === FINISHED) ?? []
-  return splitList(row[SUMMARY_COLUMN.finished] ?? null).map((position) => Number(position) - 1)
+  const [positions] = textsOf(rows, FINISHED)
+  return positions?.split('/').map((position) => Number(position) - 1) ?? []
 }
 
 /** Decodes the rows of a claim. A corrupt job is dead-lettered, so that it cannot block its queue. */
 export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimStatement> {
   const jobs: ClaimedJob[] = []
-  const [, , ...summary] = rows.find(([kind]) => kind === SUMMARY) ?? []
-  const now = summary[CLAIM_COLUMN.now] ?? 0
-  const batch = summary[SUMMARY_COLUMN.batch] ?? null
+  const [json = '{}', memberList = ''] = textsOf(rows, SUMMARY)
+  const summary = JSON.parse(json) as Summary
+  const { batchToken = null, now = 0, deadRows = null, position = null } = summary
   // The index is the ordinal, so there are gaps if the statement is not the first of its claim.
-  const leased = batch === null ? [] : readMembers(String(summary[SUMMARY_COLUMN.members]), batch, now)
+  const leased = batchToken === null ? [] : readMembers(memberList, batchToken, now)
   for (const [kind, ordinal, ...row] of rows) if (kind === CLAIMED) leased[ordinal ?? 0] = row
   for (const row of leased) {
     if (row === null || row === undefined) continue
@@ -83,21 +78,19 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimSta
       yield* deadLetterCorrupt({ id: row[CLAIM_COLUMN.id], from: 'running', token, problem: error.message })
     }
   }
-  const dueAt = summary[SUMMARY_COLUMN.dueAt] ?? null
-  const deadRows = summary[SUMMARY_COLUMN.deadRows] ?? null
   return {
-    isBlocked: summary[SUMMARY_COLUMN.blockedBy] === BLOCKED_BY.otherWork,
-    mixed: summary[SUMMARY_COLUMN.mixed] ?? null,
-    limited: splitList(summary[SUMMARY_COLUMN.limited] ?? null),
-    separate: splitList(summary[SUMMARY_COLUMN.separate] ?? null),
-    shared: splitList((summary[SUMMARY_COLUMN.shared] ?? null) as string | null),
+    isBlocked: summary.isBlocked === true,
+    mixed: summary.mixed ?? null,
+    limited: summary.limited ?? [],
+    separate: summary.separate ?? [],
+    shared: summary.shared ?? [],
     result: {
       jobs,
-      more: summary[SUMMARY_COLUMN.more] === 1,
-      dueInMs: dueAt === null ? null : dueAt - now,
+      more: summary.more === true,
+      dueInMs: summary.dueInMs ?? null,
       deadlined: [],
-      ...(deadRows !== null && { scan: { deadRows, position: summary[SUMMARY_COLUMN.position] ?? null } }),
-      ...(summary[SUMMARY_COLUMN.blockedBy] === BLOCKED_BY.claimLock && { hasLockTimedOut: true }),
+      ...(deadRows !== null && { scan: { deadRows, position } }),
+      ...(summary.hasLockTimedOut === true && { hasLockTimedOut: true }),
     },
   }
 }

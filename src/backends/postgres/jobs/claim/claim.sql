@@ -66,10 +66,14 @@ selected AS MATERIALIZED (
 --@include claimed_jobs
 UNION ALL
 SELECT
-  2 AS kind, NULL, NULL, NULL, NULL, CASE WHEN has_parked THEN :queue END, NULL, is_refused::integer,
-  (has_more OR (SELECT count(*) FROM claimed) < cardinality(seqs))::integer,
-  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, clock.now
-FROM clock, selected
+  2 AS kind, NULL, NULL,
+  json_build_object(
+    'mixed', CASE WHEN has_parked THEN :queue END,
+    'isBlocked', is_refused,
+    'more', has_more OR (SELECT count(*) FROM claimed) < cardinality(seqs)
+  )::text AS summary,
+  NULL AS member_list, @claim_padding
+FROM selected
 
 -- name: job_claim_selected (PostgreSQL only)
 -- Leases the jobs that a claim has already selected under their queue's limits. The result has the same columns as
@@ -282,86 +286,9 @@ claimed AS (
     AND @unindexed(job.state) = 'queued'
     AND @job_by_seq
   RETURNING
-    job.seq, id, type, queue, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes,
-    retry, timeout_ms, deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history,
-    concurrency_key, own_key, input.i - 1 + :ordinal AS ordinal
+    job.seq, id, type, queue, payload, payload_bytes, attempts, crashes, @each_option({column}), lease_epoch, token,
+    run_at, has_history, concurrency_key, own_key, input.i - 1 + :ordinal AS ordinal
 )
-
--- fragment: claimed_jobs
--- The claimed jobs, as rows of kind 1. `claim-result.ts` reads the columns by position. A binary payload is returned as
--- hex.
-SELECT
-  1 AS kind, claimed.ordinal AS i, seq, id, type, queue,
-  @value_as_text(payload) AS payload,
-  attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
-  metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history::integer,
-  @real_concurrency_key AS key,
-  clock.now
-FROM clock, claimed
-
--- fragment: claim_result
--- Returns the claimed jobs, followed by one summary row that reuses their columns for:
--- - the queues that have limits, and the queues that need a separate claim
--- - the first queue with job types that this worker cannot handle
--- - the queues that need a separate claim only because workers with different handlers share them
--- - the members and the token of the new batch
--- - what blocked the claim: due or expired jobs (1), or the claim lock (2)
--- - the number of dead rows that the claim read, and the position of its last job
--- - whether more jobs are ready, and when the next job is due
--- `SUMMARY_COLUMN` in claim-result.ts gives the position of each.
---@include claimed_jobs
-UNION ALL
-SELECT
-  2 AS kind, NULL, NULL,
-  array_to_string(
-    ARRAY(
-      SELECT policy.queue
-      FROM policy
-      WHERE policy.has_limits AND NOT policy.paused
-    ),
-    '/'
-  ),
-  array_to_string(ARRAY(SELECT policy.queue FROM policy WHERE policy.is_separate), '/'),
-  picked_total.other_types_queue,
-  array_to_string(ARRAY(SELECT queue FROM policy WHERE is_separate AND NOT (has_limits OR by_key)), '/'),
-  CASE WHEN claim_lock.result = 'timeout' THEN 2 ELSE status.is_blocked::integer END,
-  (
-    (picked_total.bytes_before_last >= :bytes) IS TRUE
-    OR claim_lock.result = 'timeout'
-    OR EXISTS (SELECT FROM late_member) AND (SELECT bool_or(seq IN (SELECT seq FROM late_member)) FROM picked) IS TRUE
-    OR picked_total.jobs >= :limit
-      AND EXISTS (
-        SELECT 1
-        FROM claimable_queue
-        CROSS JOIN LATERAL (
-          SELECT job.seq
-          FROM holdfast.job AS job
-          WHERE job.namespace_id = :ns
-            AND job.queue = claimable_queue.queue
-            AND job.state = 'queued'
-            AND NOT job.parked
-            AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))
-            AND @is_not_batch_member
-          -- Scan from the end of the queue, where the first row is likely to be unclaimed.
-          ORDER BY job.priority, job.run_at DESC, job.seq DESC
-          LIMIT 1
-        ) AS ready
-      )
-  )::integer,
-  NULL, NULL, NULL, (SELECT member_list FROM new_batch), picked_total.dead_rows_after - status.dead_rows_before, NULL,
-  NULL, last_taken.scan_position, NULL,
-  status.due_at - claim_lock.waited_ms, (SELECT token FROM new_batch), NULL, NULL, NULL, status.now
-FROM status, picked_total, claim_lock, last_taken
-
--- fragment: ack_and_claim_result
--- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
--- claim: the delete may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
-SELECT
-  0 AS kind, NULL, NULL, string_agg(finished.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
-  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
-FROM finished
-UNION ALL
---@include claim_result
 
 -- fragment: dead_rows_read
 -- The number of entries of the ready index that this session has read without finding a visible row. The server resets

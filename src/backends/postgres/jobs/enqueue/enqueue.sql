@@ -5,10 +5,9 @@
 -- concurrent calls cannot deadlock. `job.state <> ''` rules out an index-only scan, which might read the whole index.
 -- `enqueue_limiter` holds each queue's enqueue settings. `admitted` is 1 if the job has already passed the enqueue rate
 -- limit.
---! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
---! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
---! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
---! rows: admitted integer, deduplication json, is_parent integer
+--! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
+--! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
+--! rows: deduplication json, is_parent integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT
@@ -21,9 +20,8 @@ input AS MATERIALIZED (
       WHERE limiter.namespace_id = :ns AND limiter.fair
     )) AS is_fair
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, queue, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
-    max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted,
-    deduplication, is_parent, i
+    id, queue, key, type, priority, run_at, delay_ms, @each_option({column}), replay_of, payload, concurrency_key,
+    admitted, deduplication, is_parent, i
   )
   -- A queue with an enqueue rate limit accepts only admitted jobs. Topics use topic_enqueue instead.
   WHERE NOT EXISTS (
@@ -51,17 +49,14 @@ inserted_keys AS (
 ),
 inserted_jobs AS (
   INSERT INTO holdfast.job (
-    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
-    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
-    payload, payload_bytes, deduplication, has_dependencies, concurrency_key, parked
+    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
+    @each_option({column}), replay_of, payload, payload_bytes, deduplication, has_dependencies, concurrency_key, parked
   )
   SELECT
     :ns, id, queue, key,
     CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
-    type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
-    retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
-    @value_if_json(payload), @value_if_bytes(payload),
-    deduplication,
+    type, priority, now, now, eligible_at, @each_option({column}::{column_type}), replay_of, @value_if_json(payload),
+    @value_if_bytes(payload), deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
     coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN E'\x01' END),
@@ -90,20 +85,19 @@ WHERE (SELECT count(*) FROM key_hints) >= 0
 -- The enqueue fast path, for new jobs without keys that differ only in id and payload. It does not check for
 -- duplicates, so an existing id fails the whole statement. It inserts nothing if the queue has an enqueue rate limit or
 -- is a topic, that is, if it has a row in `enqueue_limiter`. A payload that starts with `\x` is hex-encoded bytes.
---! args: queue text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint
---! args: max_attempts integer, max_attempts_fixed integer, max_crashes integer, keep_result_ms bigint
+--! args: queue text, type text, priority integer, run_at bigint, delay_ms bigint
+--! args: @each_bulk_option({column} {wire_type})
 --! rows: id text, payload value
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 added AS (
   INSERT INTO holdfast.job (
-    namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
-    max_attempts, max_attempts_fixed, max_crashes, keep_result_ms, payload, payload_bytes
+    namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, @each_bulk_option({column}),
+    payload, payload_bytes
   )
   SELECT
     :ns, id, :queue,
     CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END,
-    :type, :priority, now, now, coalesce(:run_at, now + :delay_ms), :deadline_at, :timeout_ms, :max_attempts,
-    :max_attempts_fixed <> 0, :max_crashes, :keep_result_ms,
+    :type, :priority, now, now, coalesce(:run_at, now + :delay_ms), @each_bulk_option(:{column}::{column_type}),
     @value_if_json(payload), @value_if_bytes(payload)
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, payload, i)
   WHERE NOT EXISTS (
@@ -120,14 +114,13 @@ FROM clock
 -- name: job_enqueue_one (PostgreSQL only)
 -- `job_enqueue` for one job in the application's transaction, where statements are planned on every call. The function
 -- caches its plans, and it looks up the namespace itself so that this statement has no table to plan.
---! args: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
---! args: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
---! args: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
---! args: deduplication json, is_parent integer
+--! args: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
+--! args: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, deduplication json
+--! args: is_parent integer
 SELECT 1 AS i, holdfast.job_enqueue_tx(
-  :mark, :id, :queue, :key, :type, :priority, :run_at, :delay_ms, :deadline_at, :timeout_ms, :max_attempts,
-  :max_attempts_fixed, :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :payload,
-  :concurrency_key, :deduplication, :is_parent
+  :mark, :id, :queue, :key, :type, :priority, :run_at, :delay_ms, @each_option(in_{column} => :{column}),
+  in_replay_of => :replay_of, in_payload => :payload, in_concurrency_key => :concurrency_key,
+  in_deduplication => :deduplication, in_is_parent => :is_parent
 ) AS now
 
 -- name: idempotency_key_find

@@ -41,14 +41,12 @@ BEGIN
   is_parked := target.fair IS TRUE AND run_at_ms <= now_ms;
   stored_key := coalesce(in_concurrency_key, CASE WHEN is_parked THEN chr(1) END);
   INSERT INTO holdfast.job (
-    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
-    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms,
-    payload, payload_bytes, deduplication, has_dependencies, concurrency_key, parked
+    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
+    @each_option({column}), replay_of, payload, payload_bytes, deduplication, has_dependencies, concurrency_key, parked
   ) VALUES (
     target.namespace_id, in_id, in_queue, in_key,
     CASE WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END, in_type,
-    in_priority, now_ms, now_ms, run_at_ms, in_deadline_at, in_timeout_ms, in_max_attempts, in_max_attempts_fixed <> 0,
-    in_max_crashes, in_retry::json, in_metadata::json, in_trace_id, in_replay_of, in_keep_result_ms,
+    in_priority, now_ms, now_ms, run_at_ms, @each_option(in_{column}::{column_type}), in_replay_of,
     -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(in_payload, 2) <> E'\\x' THEN in_payload END::json,
     CASE WHEN left(in_payload, 2) = E'\\x' THEN decode(substr(in_payload, 3), 'hex') END,

@@ -19,14 +19,7 @@ RETURNING job.id, job.token, job.cancel_requested::integer
 --! arrays
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
-SELECT
-  seq, id, type, queue,
-  @value_as_text(payload) AS payload,
-  attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
-  metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at + clock.now - started_at AS run_at,
-  has_history::integer,
-  @real_concurrency_key AS key,
-  clock.now
+SELECT @claim_columns(run_at + clock.now - started_at)
 FROM clock, holdfast.job
 WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id
 

@@ -29,7 +29,7 @@ LIMIT 1
 -- Lists a queue's ready jobs in claim order. Hot path, so parameters are bound by position.
 --! positional
 --! arrays
---@include select_claimable
+SELECT @claim_columns(run_at)
 FROM holdfast_job INDEXED BY holdfast_job_ready
 WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
 ORDER BY priority DESC, run_at, seq
@@ -39,7 +39,7 @@ LIMIT :limit
 -- Reads a job that a claim has selected, by sequence number.
 --! positional
 --! arrays
---@include select_claimable
+SELECT @claim_columns(run_at)
 FROM holdfast_job
 WHERE seq = :seq
 
@@ -51,9 +51,7 @@ WHERE namespace_id = :ns AND queue = :queue AND state IN ('scheduled', 'retry_wa
 ORDER BY run_at
 LIMIT 1
 
--- fragment: select_claimable
--- Selects the columns of a job to claim. `row.ts` and `claim.ts` read them by position.
-SELECT
-  seq, id, type, queue, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
-  deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, has_history,
-  @real_concurrency_key AS key
+-- fragment: claim_columns(run_at)
+-- The columns of a claimed job. `ClaimRow` in sql/jobs/row.ts reads them by position.
+seq, id, type, queue, payload, attempts, crashes, lease_epoch, token, {run_at} AS run_at, has_history,
+@real_concurrency_key AS key, @each_option({column})

@@ -13,7 +13,7 @@ import { applyAcks } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
-import { type ClaimLease, type ClaimRow, readClaimed } from '../../../sql/jobs/row.ts'
+import { CLAIM_COLUMN, type ClaimLease, type ClaimRow, readClaimed } from '../../../sql/jobs/row.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
@@ -25,9 +25,6 @@ import { claimHeads, requestedPartitions } from '../../../sql/topics/heads.ts'
  */
 const FEW_QUEUES = 32
 const FIRST_QUEUES = 4
-
-/** The positions of the columns in a row of `ready_list` or `ready_get`. */
-const COLUMN = { seq: 0, id: 1, type: 2, payload: 4, attempts: 5, leaseEpoch: 16, token: 17 } as const
 
 /** `now` returns the store's time for the current message. */
 export function ackAndClaimAt(
@@ -145,9 +142,9 @@ function* claimReady({ claim, queue, now, limit, load }: ReadyClaim, jobs: Claim
   while (jobs.length < limit && !load.isFull) {
     const requested = load.next(limit - jobs.length)
     const rows = yield* read<ClaimRow>('ready_list', [{ queue, limit: requested }])
-    if (types !== undefined && !rows.every((row) => types.includes(row[COLUMN.type]))) return false
+    if (types !== undefined && !rows.every((row) => types.includes(row[CLAIM_COLUMN.type]))) return false
     yield* lease(rows, { claim, now }, jobs)
-    for (const row of rows) load.add(sizeOf(row[COLUMN.payload]))
+    for (const row of rows) load.add(sizeOf(row[CLAIM_COLUMN.payload]))
     if (rows.length < requested) return true
   }
   return true
@@ -173,15 +170,27 @@ function* lease(
   const { workerId, nonce, leaseMs } = claim
   const leases: Row[] = []
   for (const row of rows) {
-    const attempts = row[COLUMN.attempts] + 1
-    const epoch = nextEpoch(row[COLUMN.leaseEpoch], now)
+    const attempts = row[CLAIM_COLUMN.attempts] + 1
+    const epoch = nextEpoch(row[CLAIM_COLUMN.leaseEpoch], now)
     const token = leaseToken(epoch, workerId, nonce, ordinal + jobs.length)
     const job = decode(row, { token, attempt: attempts, now })
     if (typeof job === 'string')
-      yield* deadLetterCorrupt({ id: row[COLUMN.id], from: 'queued', token: row[COLUMN.token], problem: job })
+      yield* deadLetterCorrupt({
+        id: row[CLAIM_COLUMN.id],
+        from: 'queued',
+        token: row[CLAIM_COLUMN.token],
+        problem: job,
+      })
     else {
       jobs.push(job)
-      leases.push({ attempts, lease_epoch: epoch, token, worker_id: workerId, lease_ms: leaseMs, seq: row[COLUMN.seq] })
+      leases.push({
+        attempts,
+        lease_epoch: epoch,
+        token,
+        worker_id: workerId,
+        lease_ms: leaseMs,
+        seq: row[CLAIM_COLUMN.seq],
+      })
     }
   }
   yield* write('lease_grant', leases)
