@@ -74,7 +74,7 @@ it('serializes claims under a limit, so that each counts the jobs of the previou
   await backend.call('queue.policy', { changes: [{ queue: 'a', maxInFlight: 3 }] })
   await backend.call('job.enqueue', { jobs: Array.from({ length: 9 }, () => definition({ queue: 'a' })) })
   await other.query('BEGIN')
-  await run('limit_lock', { queue: 'a' })
+  await run('queue_lock', { queue: 'a' })
   const claims = Promise.all([1, 2, 3, 4].map((n) => claim(backend, { workerId: `w${n}`, queues: ['a'], limit: 2 })))
   await eventually(isWaiting, 'the claims to wait')
   const first = await other.query(

@@ -20,7 +20,7 @@ it.each(['job_enqueue', 'topic_enqueue'] as const)('%s takes every field on SQLi
 })
 
 it('the bulk insert of PostgreSQL takes exactly the fields that the table assigns to it', () => {
-  const { args, rows } = postgres.get('job_add')
+  const { args, rows } = postgres.get('job_enqueue_bulk')
   const paramsWith = (bulk: string): string[] =>
     fields.flatMap((each) => (each.bulk === bulk ? [each.param] : [])).sort()
   expect([namesOf(args), namesOf(rows)]).toEqual([paramsWith('batch'), paramsWith('job')])

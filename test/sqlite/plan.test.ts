@@ -35,7 +35,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   key_rotate:
     'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (namespace_id=? AND queue=? AND type=? AND rank_priority=? AND rank_at=? AND rank_seq>? AND rank_seq<?)',
   key_find: 'SEARCH holdfast_key_state USING PRIMARY KEY (namespace_id=? AND queue=? AND key=?)',
-  job_index: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
+  job_park_fair: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
   partition_head_list:
     'SEARCH holdfast_job USING COVERING INDEX holdfast_job_partition_queue (namespace_id=? AND queue=? AND partition_queue=?)',
   partition_queue_count:
@@ -49,7 +49,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   event_drop: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   event_reserve_offsets:
     'SEARCH holdfast_stream_partition USING INDEX sqlite_autoindex_holdfast_stream_partition_1 (stream_id=? AND partition=?)',
-  group_ack_and_renew: 'SEARCH group_row USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
+  group_ack_and_renew: 'SEARCH consumer_group USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
   publish_receipt_add: 'SEARCH holdfast_publish_receipt USING COVERING INDEX holdfast_publish_receipt_at (at<?)',
   worker_heartbeat:
     'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_check (namespace_id=? AND check_at>?)',
@@ -73,7 +73,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   deadline_passed:
     'SEARCH holdfast_job USING INDEX holdfast_job_deadline (namespace_id=? AND queue=? AND deadline_at<?)',
   lease_expired: 'SEARCH holdfast_job USING INDEX holdfast_job_lease (namespace_id=? AND lease_expires_at<?)',
-  lease_grant: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
+  lease_add: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
   lease_renew: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
   job_delete: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',
   job_finish: 'SEARCH holdfast_job USING INDEX holdfast_job_id (namespace_id=? AND id=?)',

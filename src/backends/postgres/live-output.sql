@@ -1,8 +1,13 @@
--- Live output: the chunks that running jobs emit.
+-- Live output: the values that running jobs emit.
+--
+-- The values of a job are numbered, and stored in chunks. `last_number` is the number of a chunk's last value.
+-- `job_emitter` lists jobs with chunks, so that maintenance can find the chunks of deleted jobs. A read returns its
+-- `query` parameter, which tells the caller which request a row answers.
 
 -- name: chunk_add
 -- Appends chunks of live output, and skips those that are not after the job's last chunk. The lock on the job's row
--- makes the chunks commit before the job finishes or gets another lease. Maintenance first checks the job after an hour.
+-- makes the chunks commit before the job finishes or gets another lease. Maintenance first checks the job after an
+-- hour.
 --! rows: id text, token text, last_number bigint, is_text integer, data value
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
@@ -30,8 +35,8 @@ WHERE leased.last_number > (
 ON CONFLICT DO NOTHING
 
 -- name: chunk_list
--- Lists one page of a live or archived job's chunks, limited by count and size, with the job's state and the number of
--- its `last` value. `octet_length` does not read large values, so only the chunks of the page are fetched.
+-- Lists one page of an unfinished or archived job's chunks, limited by count and size, with the job's state and the
+-- number of its `last` value. `octet_length` does not read large values, so only the chunks of the page are fetched.
 --! rows: query integer, id text, after bigint, bytes bigint, limit bigint
 SELECT input.query, target_job.state, newest.last, page.last_number, page.is_text::integer AS is_text, page.data
 FROM unnest(:rows) WITH ORDINALITY AS input (query, id, after, bytes, "limit", i)
@@ -82,13 +87,11 @@ checked AS MATERIALIZED (
   LEFT JOIN LATERAL (
     SELECT job.seq, NULL::bigint AS dropped_at
     FROM holdfast.job AS job
-    WHERE job.seq + 0 = input.job_seq
-      AND @job_by_id
+    WHERE job.seq + 0 = input.job_seq AND @job_by_id
     UNION ALL
     SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * 86400000::bigint END
     FROM holdfast.archive AS archive
-    WHERE archive.seq + 0 = input.job_seq
-      AND @archive_by_id
+    WHERE archive.seq + 0 = input.job_seq AND @archive_by_id
     LIMIT 1
   ) AS target_job ON true
 ),
@@ -117,7 +120,7 @@ FROM generate_series(1, :limit)
 WHERE (SELECT count(*) FROM deleted_chunks) = 10000
 
 -- fragment: orphan_chunks
--- Marks the live output of the jobs in `deleted` as due for chunk_prune.sql. delete_chunks.sql follows.
+-- Marks the live output of the jobs in `deleted` as due for `chunk_prune`. `delete_chunks` follows.
 orphaned AS (
   UPDATE holdfast.job_emitter AS emitter
   SET check_at = 0
@@ -128,7 +131,7 @@ orphaned AS (
 
 -- fragment: delete_chunks
 -- Deletes at most 10,000 chunks of the jobs in `orphaned`, so that long outputs cannot make the statement time out.
--- chunk_prune.sql deletes the rest, and compares its count with the same limit.
+-- `chunk_prune` deletes the rest, and compares its count with the same limit.
 deleted_chunks AS (
   DELETE FROM holdfast.job_chunk
   WHERE ctid = ANY (ARRAY(

@@ -1,4 +1,8 @@
--- Schedules.
+-- Schedules, which enqueue recurring jobs.
+--
+-- The store does not interpret a schedule's `body`. `check_at` is the time at which a process must next check the
+-- schedule. A writer compares `revision` first, so that only one of two concurrent changes applies.
+-- Every read returns at least one row, which has the store's time and the earliest `check_at` of all (`next_at`).
 
 -- name: schedule_add
 -- Inserts the schedules whose ids are new. The id order prevents deadlocks between concurrent calls.
@@ -20,8 +24,7 @@ FROM input
 JOIN added ON added.id = input.id
 
 -- name: schedule_find
--- Reads a schedule by id. It always returns at least one row, which carries the store's time and the earliest check
--- time of any schedule as `next_at`.
+-- Reads a schedule by id.
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT page.id, page.revision, page.check_at, page.body, clock.now, @next_schedule_check AS next_at
@@ -33,8 +36,7 @@ LEFT JOIN (
 ) AS page ON true
 
 -- name: schedule_list
--- Lists one page of schedules by id. It always returns at least one row, which carries the store's time and the
--- earliest check time of any schedule as `next_at`.
+-- Lists one page of schedules, ordered by id.
 --! args: after text, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT page.id, page.revision, page.check_at, page.body, clock.now, @next_schedule_check AS next_at
@@ -48,8 +50,7 @@ LEFT JOIN LATERAL (
 ) AS page ON true
 
 -- name: schedule_due
--- Lists the schedules whose check time has come. It always returns at least one row, which carries the store's time and
--- the earliest check time of any schedule (`next_at`).
+-- Lists the schedules whose check time has come, earliest first.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT page.id, page.revision, page.check_at, page.body, clock.now, @next_schedule_check AS next_at

@@ -1,9 +1,12 @@
--- The step checkpoints and signals of workflows.
+-- The step checkpoints and signals of workflows. Both are numbered per job.
+--
+-- A checkpoint stores which step ran (`head`) and its result (`value`), so that a resumed job does not run the step
+-- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
+-- caller which request a row answers.
 
 -- name: step_add
 -- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.
--- `head` identifies the step, and `value` is its result. `takes` is the number of the signal that the step consumes, if
--- any.
+-- `takes` is the number of the signal that the step consumes, if any.
 --! rows: id text, token text, number integer, head text, value value, takes integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
@@ -72,7 +75,7 @@ JOIN unnest(:rows) AS input (id, number, head, value) ON input.id = marked.id
 ON CONFLICT DO NOTHING
 
 -- name: step_find_job
--- Returns the sequence number and signal count of a live or archived job, before its checkpoints are read.
+-- Returns the sequence number and signal count of an unfinished or archived job, before its checkpoints are read.
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT input.id, target_job.seq, target_job.signals, clock.now
@@ -115,8 +118,7 @@ CROSS JOIN LATERAL (
       CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (
         number integer, at bigint, head text, value text
       )
-      WHERE archive.steps IS NOT NULL
-        AND @archive_by_id
+      WHERE archive.steps IS NOT NULL AND @archive_by_id
     ) AS step
     WHERE step.number > input.after
   ) AS remaining
@@ -174,8 +176,7 @@ CROSS JOIN LATERAL (
   SELECT archived.key
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (key text)
-  WHERE (left(archived.key, 1) = '>' OR archived.key = input.key)
-    AND @archive_by_id
+  WHERE (left(archived.key, 1) = '>' OR archived.key = input.key) AND @archive_by_id
 ) AS entry
 
 -- name: signal_forward
@@ -201,19 +202,6 @@ CROSS JOIN LATERAL (
   SELECT archived.signal, archived.at, archived.name, archived.value
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (signal integer, at bigint, name text, value text)
-  WHERE archived.name IS NOT NULL
-    AND @archive_by_id
+  WHERE archived.name IS NOT NULL AND @archive_by_id
   ORDER BY number
 ) AS unconsumed
-
--- name: signal_lock
--- Locks the job while a signal is added, so that a concurrent suspend waits and then sees the signal.
--- After waiting for the lock, the statement sees a newer row but the same batch, so it compares their epochs again.
---! rows: id text
-SELECT
-  job.seq, job.id, CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state, job.awaits,
-  coalesce(job.signals, 0) AS signals
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-JOIN holdfast.job AS job ON @job_by_id
---@include batch_lease_of_job
-FOR NO KEY UPDATE OF job

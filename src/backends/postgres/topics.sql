@@ -1,4 +1,8 @@
--- Topics, which are queues with ordered partitions.
+-- Topics, which are queues whose jobs run in order within each partition.
+--
+-- A job's `key_hash` selects its partition. The jobs of partition N wait in partition queue `first_partition_queue` +
+-- N, and only the first one, the head, can run. They are always parked, so ordinary claims skip them. A repartition
+-- starts a new range of 256 partition queues, and `partitions_before` has the old count until the old range is empty.
 
 -- name: topic_add
 -- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
@@ -16,8 +20,8 @@ ON CONFLICT DO NOTHING
 
 -- name: topic_close
 -- Closes a topic to ordinary enqueues with a rate limiter that never refills. 0.1.0 may have overwritten the row, so an
--- existing one is reset. `enqueue_limiter` holds the enqueue rate limiters. This one allows one job per hour, has used
--- that job, and starts refilling at the largest possible date (8640000000000000).
+-- existing one is reset. This one allows one job per hour, has used that job, and starts refilling at the largest
+-- possible date (8640000000000000).
 --! rows: queue text
 INSERT INTO holdfast.enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
 SELECT :ns, input.queue, 1, 3600000, 3600000, 8640000000000000, true
@@ -38,11 +42,10 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   topic = excluded.topic
 
 -- name: topic_enqueue
--- Inserts topic jobs (see job_enqueue).
--- A replay passes the position of its source. After a repartition, a current partition waits for the old partitions
--- with the same number modulo the greatest common divisor of the two counts. If one of those has a job with a greater
--- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
--- range of 256 lines.
+-- Inserts topic jobs (see job_enqueue). A replay passes the position of its source. After a repartition, a current
+-- partition waits for the old partitions with the same number modulo the greatest common divisor of the two counts. If
+-- one of those has a job with a greater position, that job may wait for the replay, so the replay joins the old
+-- partitions.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
 --! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
 --! rows: key_hash bigint, position bigint, deduplication json, is_parent integer
@@ -68,8 +71,7 @@ inserted_keys AS (
     AND NOT EXISTS (
       SELECT 1
       FROM holdfast.job AS job
-      WHERE job.state <> ''
-        AND @job_by_id
+      WHERE job.state <> '' AND @job_by_id
     )
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
@@ -124,7 +126,7 @@ SET
 WHERE namespace_id = :ns AND queue = :queue
 
 -- name: topic_set_enqueue_rate
--- Stores a topic's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
+-- Stores a topic's enqueue rate limiter.
 --! rows: queue text, rate_limit bigint, rate_per_ms bigint, rate_debt bigint, rate_at bigint
 UPDATE holdfast.topic AS topic
 SET
@@ -164,9 +166,7 @@ ready AS MATERIALIZED (
   FROM topic
   CROSS JOIN unnest(:partitions) AS requested (partition)
   CROSS JOIN LATERAL (
-    SELECT
-      job.seq, job.type, job.state, job.run_at,
-      @payload_size AS bytes
+    SELECT job.seq, job.type, job.state, job.run_at, @payload_size AS bytes
     FROM holdfast.job AS job
     WHERE job.namespace_id = :ns AND job.queue = :queue
       AND job.partition_queue = topic.first_partition_queue + requested.partition
@@ -199,8 +199,7 @@ claimed AS (
       AND (:bytes IS NULL OR bytes_before < :bytes)
     ORDER BY rank
   )) WITH ORDINALITY AS input (seq, i)
-  WHERE @unindexed(job.state) = 'queued'
-    AND @job_by_seq
+  WHERE @unindexed(job.state) = 'queued' AND @job_by_seq
   RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
 --@include claimed_jobs

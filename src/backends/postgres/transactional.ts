@@ -72,7 +72,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { statements, mark } = this.options
-    const touch = batchMemberOf(token) === null ? [] : [statements.get('batch_touch')]
+    const touch = batchMemberOf(token) === null ? [] : [statements.get('batch_spill_in_transaction')]
     return {
       dialect: this.dialect,
       statements: [...touch, statements.get('step_add_in_transaction')].map((statement) => ({

@@ -29,7 +29,7 @@ const nullable = (param: string, type: ColumnType) => ({ param, type, option: 'n
 interface JobField<Value> {
   readonly sql: SqlField | typeof SEPARATE
   /**
-   * How PostgreSQL's bulk insert (`job_add`) treats the field: one value per `job`, or one for the whole `batch`. A job in
+   * How PostgreSQL's bulk insert (`job_enqueue_bulk`) treats the field: one value per `job`, or one for the whole `batch`. A job in
    * which an `unset` field has a value takes the general statement.
    */
   readonly bulk: 'job' | 'batch' | 'unset'

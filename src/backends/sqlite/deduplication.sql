@@ -1,4 +1,7 @@
--- Deduplication keys, and changes to jobs that have not started.
+-- The keys of unique, throttled and debounced jobs, and changes to jobs that have not started.
+--
+-- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
+-- stores the key. `name` identifies a key within its namespace.
 
 -- name: deduplication_lock
 -- Returns the key if another transaction has locked it. That never happens, because SQLite has a single writer.
@@ -98,9 +101,8 @@ WHERE namespace_id = :ns AND id = :id AND lease_epoch = 0
 
 -- name: job_edit
 -- Changes a job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and so does
--- `sets_metadata` = 0. A job that a claim had set aside (`parked`) returns to the ready index with its real concurrency
--- key (`own_key`), unless it belongs to a topic. The state has its own statement, because setting it to `waiting` again
--- would fire a feed trigger.
+-- `sets_metadata` = 0. A parked job is unparked, unless it belongs to a topic. The state has its own statement, because
+-- setting it to `waiting` again would fire a feed trigger.
 UPDATE holdfast_job
 SET
   state = iif(coalesce(:run_at, :now + :delay_ms) > :now, 'scheduled', 'queued'),

@@ -1,4 +1,8 @@
--- Live output: the chunks that running jobs emit.
+-- Live output: the values that running jobs emit.
+--
+-- The values of a job are numbered, and stored in chunks. `last_number` is the number of a chunk's last value.
+-- `job_emitter` lists jobs with chunks, so that maintenance can find the chunks of deleted jobs. A read returns its
+-- `query` parameter, which tells the caller which request a row answers.
 
 -- name: chunk_add
 -- Appends a chunk of live output to a running job, unless the chunk is not after the job's last one.
@@ -21,8 +25,8 @@ WHERE job.namespace_id = :ns
   )
 
 -- name: chunk_list
--- Lists one page of a live or archived job's chunks, limited by count and size, with the job's state and the number of
--- its `last` value. `length` does not read a blob, so only the chunks of the page are fetched.
+-- Lists one page of an unfinished or archived job's chunks, limited by count and size, with the job's state and the
+-- number of its `last` value. `length` does not read a blob, so only the chunks of the page are fetched.
 WITH target_job AS MATERIALIZED (
   SELECT seq, created_at, state
   FROM holdfast_job

@@ -1,4 +1,8 @@
--- Schedules.
+-- Schedules, which enqueue recurring jobs.
+--
+-- The store does not interpret a schedule's `body`. `check_at` is the time at which a process must next check the
+-- schedule. A writer compares `revision` first, so that only one of two concurrent changes applies.
+-- Every read returns at least one row, which has the store's time and the earliest `check_at` of all (`next_at`).
 
 -- name: schedule_add
 -- Inserts a schedule unless its id exists.
@@ -7,8 +11,7 @@ VALUES (:ns, :id, :revision, :check_at, :body)
 ON CONFLICT DO NOTHING
 
 -- name: schedule_find
--- Reads a schedule by id. It always returns at least one row, which carries the store's time and the earliest check
--- time of any schedule as `next_at`.
+-- Reads a schedule by id.
 SELECT id, revision, check_at, body, now, @next_schedule_check AS next_at
 FROM (SELECT :now AS now)
 LEFT JOIN (
@@ -18,8 +21,7 @@ LEFT JOIN (
 ) ON true
 
 -- name: schedule_list
--- Lists one page of schedules by id. It always returns at least one row, which carries the store's time and the
--- earliest check time of any schedule as `next_at`.
+-- Lists one page of schedules, ordered by id.
 SELECT id, revision, check_at, body, now, @next_schedule_check AS next_at
 FROM (SELECT :now AS now)
 LEFT JOIN (
@@ -31,8 +33,7 @@ LEFT JOIN (
 ) ON true
 
 -- name: schedule_due
--- Lists the schedules whose check time has come. It always returns at least one row, which carries the store's time and
--- the earliest check time of any schedule (`next_at`).
+-- Lists the schedules whose check time has come, earliest first.
 SELECT id, revision, check_at, body, now, @next_schedule_check AS next_at
 FROM (SELECT :now AS now)
 LEFT JOIN (

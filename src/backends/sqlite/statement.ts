@@ -106,7 +106,7 @@ export class Statements {
     if (fairQueues.length === 0) return
     const queues = new Set(fairQueues.map(({ queue }) => queue))
     const added = rows.filter(({ queue }, index) => changes[index] !== 0 && queues.has(queue))
-    countChanges(this.prepare('job_index'), added, scope)
+    countChanges(this.prepare('job_park_fair'), added, scope)
   }
 
   /** Checked once per step, because another process may have enabled the feed since the last transaction. */

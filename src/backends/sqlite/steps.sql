@@ -1,8 +1,13 @@
--- The step checkpoints and signals of workflows.
+-- The step checkpoints and signals of workflows. Both are numbered per job.
+--
+-- A checkpoint stores which step ran (`head`) and its result (`value`), so that a resumed job does not run the step
+-- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
+-- caller which request a row answers.
+-- The key of a checkpoint is the job's `seq << 14` plus the checkpoint's number, which keeps a job's rows together.
 
 -- name: step_add
--- Stores a step checkpoint, and consumes the signal numbered `takes` if there is one. A checkpoint's key is the job's
--- `seq << 14` plus the checkpoint number. `job_update` has already verified the lease in the same transaction.
+-- Stores a step checkpoint, and consumes the signal numbered `takes` if there is one. `job_update` has already verified
+-- the lease in the same transaction.
 --! when: takes
 UPDATE holdfast_job_signal
 SET name = NULL, value = NULL
@@ -19,8 +24,7 @@ FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 
 -- name: step_add_in_transaction
--- Writes a checkpoint at the end of the application's transaction, which holds the write lock from here on. A
--- checkpoint's key is the job's `seq << 14` plus the checkpoint number.
+-- Writes a checkpoint at the end of the application's transaction, which holds the write lock from here on.
 UPDATE holdfast_job
 SET has_history = 1
 WHERE namespace_id = (SELECT namespace_id FROM holdfast_namespace WHERE name = :namespace)
@@ -38,8 +42,7 @@ WHERE namespace_id = (SELECT namespace_id FROM holdfast_namespace WHERE name = :
 RETURNING 1 AS written
 
 -- name: step_copy
--- Copies a checkpoint to a new job, and marks the job as having rows in other tables (`has_history`). A checkpoint's
--- key is the job's `seq << 14` plus the checkpoint number.
+-- Copies a checkpoint to a new job, and marks the job as having rows in other tables (`has_history`).
 UPDATE holdfast_job
 SET has_history = 1
 WHERE namespace_id = :ns AND id = :id AND has_history = 0;
@@ -50,7 +53,7 @@ FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
 
 -- name: step_find_job
--- Returns the sequence number and signal count of a live or archived job, before its checkpoints are read.
+-- Returns the sequence number and signal count of an unfinished or archived job, before its checkpoints are read.
 SELECT id, seq, coalesce(signals, 0) AS signals, :now AS now
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
@@ -68,9 +71,8 @@ WHERE namespace_id = :ns AND id = :id
 LIMIT 1
 
 -- name: step_list
--- Lists one page of a job's checkpoints, with the number of its `last` one. A checkpoint's key is the job's `seq << 14`
--- plus the checkpoint number, which `& 16383` extracts. Pages are not limited by size here, because the rows do not
--- cross a network.
+-- Lists one page of a job's checkpoints, with the number of its `last` one. `& 16383` extracts the number from the key.
+-- Pages are not limited by size here, because the rows do not cross a network.
 SELECT
   :query AS query, seq & 16383 AS number, at, head, value,
   (
@@ -144,13 +146,6 @@ SELECT :query AS query, number, at, name, value
 FROM holdfast_job_signal
 WHERE job_seq = :seq AND name IS NOT NULL
 ORDER BY number
-
--- name: signal_lock
--- Reads a job's state, the signal names that it awaits and its signal count, before a signal is added. SQLite needs no
--- row lock, because it allows only one write transaction at a time.
-SELECT seq, id, state, awaits, coalesce(signals, 0) AS signals
-FROM holdfast_job
-WHERE namespace_id = :ns AND id = :id
 
 -- fragment: step_belongs_to(job)
 -- Matches the checkpoints of a job, which form one range of keys.

@@ -1,4 +1,8 @@
--- Topics, which are queues with ordered partitions.
+-- Topics, which are queues whose jobs run in order within each partition.
+--
+-- A job's `key_hash` selects its partition. The jobs of partition N wait in partition queue `first_partition_queue` +
+-- N, and only the first one, the head, can run. They are always parked, so ordinary claims skip them. A repartition
+-- starts a new range of 256 partition queues, and `partitions_before` has the old count until the old range is empty.
 
 -- name: topic_add
 -- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
@@ -37,11 +41,9 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   topic = excluded.topic
 
 -- name: topic_enqueue
--- Like `job_enqueue`, for a topic.
--- A replay passes the position of its source. After a repartition, a current partition waits for the old partitions
--- with the same number modulo the greatest common divisor of the two counts. If one of those has a job with a greater
--- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
--- range of 256 lines.
+-- Like `job_enqueue`, for a topic. A replay passes the position of its source. After a repartition, a current partition
+-- waits for the old partitions with the same number modulo the greatest common divisor of the two counts. If one of
+-- those has a job with a greater position, that job may wait for the replay, so the replay joins the old partitions.
 INSERT INTO holdfast_job (
   seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
   @each_option({column}), replay_of, own_key, payload, attempts, crashes, lease_epoch, cancel_requested, has_history,
@@ -57,6 +59,7 @@ SELECT
   CASE
     WHEN :position IS NOT NULL
       AND EXISTS (
+        -- SQLite has no gcd(). The row with b = 0 has the greatest common divisor in `a`.
         WITH RECURSIVE euclid (a, b) AS (
           SELECT topic.partitions, topic.partitions_before
           UNION ALL
@@ -106,7 +109,7 @@ SET
 WHERE namespace_id = :ns AND queue = :queue
 
 -- name: topic_set_enqueue_rate
--- Stores a topic's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
+-- Stores a topic's enqueue rate limiter.
 UPDATE holdfast_topic
 SET
   rate_limit = :rate_limit,
@@ -116,8 +119,8 @@ SET
 WHERE namespace_id = :ns AND queue = :queue
 
 -- name: partition_head_list
--- Returns the head of a partition queue: the job that has already started, or else the first by position. Hot path, so
--- parameters are bound by position.
+-- Returns the head of a partition queue: the job that has already started, or else the first by position. This is a hot
+-- path, so parameters are bound by position.
 --! positional
 SELECT
   partition_queue, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token,

@@ -55,7 +55,7 @@ it('uses the current time in a transaction that has been open for a minute', asy
   clock.freeze(LATER_MS)
   await execute('job_enqueue', [job('one'), job('two')])
   expect(await column('SELECT created_at FROM holdfast.job')).toEqual([LATER_MS, LATER_MS])
-  await execute('job_add', [{ ...job('three'), delay_ms: 9 }])
+  await execute('job_enqueue_bulk', [{ ...job('three'), delay_ms: 9 }])
   expect(await column("SELECT run_at FROM holdfast.job WHERE id = 'three'")).toEqual([LATER_MS + 9])
   await execute('job_enqueue_one', [{ ...job('four'), delay_ms: 8 }])
   expect(await column("SELECT run_at FROM holdfast.job WHERE id = 'four'")).toEqual([LATER_MS + 8])

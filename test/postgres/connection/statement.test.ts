@@ -119,12 +119,12 @@ describe('PostgreSQL statements', () => {
     ]
     // The bulk insert skips a fair queue, which parks new jobs.
     const isThere = (name: string): boolean => !none.includes(name) && name !== 'parked'
-    expect(written('job_add').length).toBeGreaterThan(15)
-    expect(written('job_add').toSorted()).toEqual(written('job_enqueue').filter(isThere).toSorted())
+    expect(written('job_enqueue_bulk').length).toBeGreaterThan(15)
+    expect(written('job_enqueue_bulk').toSorted()).toEqual(written('job_enqueue').filter(isThere).toSorted())
     const { rows } = await client.query("SELECT prosrc FROM pg_proc WHERE proname = 'job_enqueue_tx'")
     expect(insertedBy(rows[0].prosrc).toSorted()).toEqual(written('job_enqueue').toSorted())
     const names = (name: StatementName) => given(name).map((column) => `${column.name} ${column.type}`)
-    expect(names('job_add').toSorted()).toEqual(
+    expect(names('job_enqueue_bulk').toSorted()).toEqual(
       names('job_enqueue')
         .filter((text) => isThere(text.split(' ', 1)[0] ?? ''))
         .toSorted(),

@@ -1,4 +1,7 @@
--- Deduplication keys, and changes to jobs that have not started.
+-- The keys of unique, throttled and debounced jobs, and changes to jobs that have not started.
+--
+-- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
+-- stores the key. `name` identifies a key within its namespace.
 
 -- name: deduplication_lock
 -- Locks keys, and then the unclaimed debounced jobs of the keys marked `replaces`. A missing key is inserted with
@@ -191,8 +194,7 @@ FROM unnest(:rows) WITH ORDINALITY AS input (
   i
 )
 -- An epoch of 0 means that the job was never claimed.
-WHERE job.lease_epoch = 0
-  AND @job_by_id
+WHERE job.lease_epoch = 0 AND @job_by_id
 RETURNING input.i, input.updated_at AS now
 
 -- name: job_edit

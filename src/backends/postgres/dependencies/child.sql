@@ -1,4 +1,8 @@
 -- Children, which are jobs that wait for other jobs, and their dependencies.
+--
+-- A waiting job has one `child` row, whose JSON `waits` lists its parents, and one `dependency` row per parent. A
+-- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents, next
+-- after `in_ms`. A trigger is a dependent that is not a job, such as a failure hook.
 
 -- name: child_block
 -- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.
@@ -24,17 +28,14 @@ SET
   concurrency_key = nullif(job.concurrency_key, E'\x01')
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 -- An epoch of 0 means that the job was never claimed.
-WHERE job.lease_epoch = 0
-  AND @job_by_id
+WHERE job.lease_epoch = 0 AND @job_by_id
 RETURNING input.i, 0 AS now
 
 -- name: child_find
 -- Locks the children in input order and returns the parents they wait for. A statement that has waited for a lock
 -- reads only the locked rows again, so `child` is locked too. Otherwise it would undo another parent's notification.
 --! rows: id text
-SELECT
-  job.id, job.state, job.token, child.waits::text,
-  @now_ms AS now
+SELECT job.id, job.state, job.token, child.waits::text, @now_ms AS now
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 JOIN holdfast.job AS job ON @job_by_id
 JOIN holdfast.child AS child ON @child_by_id
@@ -73,8 +74,7 @@ SET
     )
   END
 FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, delay_ms, i)
-WHERE @unindexed(job.state) = 'waiting'
-  AND @job_by_id
+WHERE @unindexed(job.state) = 'waiting' AND @job_by_id
 RETURNING input.i, clock.now
 
 -- name: child_poll
@@ -95,8 +95,7 @@ SELECT
   id, waits::text, polls,
   EXISTS (
     SELECT FROM holdfast.job AS job
-    WHERE @unindexed(job.state) = 'waiting'
-      AND @job_by_id
+    WHERE @unindexed(job.state) = 'waiting' AND @job_by_id
   )::integer AS is_waiting
 FROM input
 
@@ -142,8 +141,8 @@ CROSS JOIN LATERAL (
 ORDER BY input.i
 
 -- name: dependency_due
--- Returns a row if a notification is pending (`is_notifying`), a child is due to poll its parents, or a pinned parent
--- is due for a retention check.
+-- Returns a row if a notification is pending, a child is due to poll its parents, or a pinned parent is due for a
+-- retention check.
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT 1 AS due
 FROM clock
@@ -165,35 +164,30 @@ FROM unnest(:rows) AS input (id, after, "limit")
 CROSS JOIN LATERAL (
   SELECT dependency.parent, dependency.child
   FROM holdfast.dependency AS dependency
-  WHERE dependency.child > input.after
-    AND @dependency_by_parent
+  WHERE dependency.child > input.after AND @dependency_by_parent
   ORDER BY dependency.child
   LIMIT input."limit"
 ) AS page
 
 -- name: dependency_notified
--- Records that a child has been notified, by copying the version of the parent's outcome to the dependency
--- (`dependency.notified_version`).
+-- Records that a child has been notified, by copying the version of the parent's outcome to the dependency.
 --! rows: parent text, child text
 UPDATE holdfast.dependency AS dependency
 SET notified_version = parent.outcome_version
 FROM unnest(:rows) AS input (id, child)
 JOIN holdfast.parent AS parent ON @parent_by_id
-WHERE dependency.child = input.child
-  AND @dependency_by_parent
+WHERE dependency.child = input.child AND @dependency_by_parent
 RETURNING 1
 
 -- name: dependency_pending
--- Lists the children that have not been notified of a parent's latest outcome. `outcome_version` is the version of that
--- outcome, and `notified_version` is the last version that the child was notified of.
+-- Lists the children that have not been notified of a parent's latest outcome.
 --! rows: id text, outcome_version integer, limit bigint
 SELECT page.*
 FROM unnest(:rows) AS input (id, outcome_version, "limit")
 CROSS JOIN LATERAL (
   SELECT dependency.parent, dependency.child
   FROM holdfast.dependency AS dependency
-  WHERE dependency.notified_version < input.outcome_version
-    AND @dependency_by_parent
+  WHERE dependency.notified_version < input.outcome_version AND @dependency_by_parent
   ORDER BY dependency.child
   LIMIT input."limit"
 ) AS page

@@ -1,4 +1,8 @@
 -- Parents, which are jobs that other jobs wait for.
+--
+-- A parent's `outcome_version` is 1 when it has finished, and 2 once a replay has resolved its failure. `is_notifying`
+-- is set until every child has been notified of that version. A finished parent is pinned while children need it: its
+-- retention times move from the archive to its `parent` row, and maintenance checks at `check_at` whether to unpin it.
 
 -- name: parent_mark
 -- Marks jobs as parents, so that finishing them notifies their children. If `waits` is 0, locked jobs are skipped. This
@@ -16,8 +20,7 @@ marked AS (
   UPDATE holdfast.job AS job
   SET has_dependencies = true
   FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs)))
-    AND @job_by_id
+  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs))) AND @job_by_id
   RETURNING job.id, input.i
 ),
 inserted AS (
@@ -60,10 +63,10 @@ FOR UPDATE OF job
 --! rows: id text
 SELECT
   parent_job.id, parent_job.state, parent_job.replay_of, parent_job.resolved_by,
-  (CASE WHEN parent_job.is_live THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_registered
+  (CASE WHEN parent_job.is_unfinished THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_registered
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 CROSS JOIN LATERAL (
-  SELECT job.id, coalesce(batch_state, job.state) AS state, job.replay_of, NULL AS resolved_by, true AS is_live
+  SELECT job.id, coalesce(batch_state, job.state) AS state, job.replay_of, NULL AS resolved_by, true AS is_unfinished
   FROM holdfast.job AS job
   --@include batch_lease_of_job
   WHERE @job_by_id
@@ -81,8 +84,8 @@ LEFT JOIN LATERAL (
 ) AS parent ON true
 
 -- name: parent_finish
--- Records a finished parent's outcome as version 1, and whether it has children to notify (`is_notifying`). It also
--- stores when the job and its output would expire, and the time of the first retention check.
+-- Records a finished parent's outcome as version 1, and whether it has children to notify. It also stores when the job
+-- and its output would expire, and the time of the first retention check.
 --! rows: id text, queue text, state text, keep_ms bigint, keep_output_ms bigint, check_in_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 INSERT INTO holdfast.parent (
@@ -116,15 +119,13 @@ RETURNING 1
 
 -- name: parent_resolve
 -- Records the completed replay that resolved a failed parent. The version of the parent's outcome becomes 2 and its
--- pending flag (`is_notifying`) is set, so that its children are notified again. `|| ''` stops the planner from
--- scanning the index of all unsuccessful jobs.
+-- pending flag is set, so that its children are notified again.
 --! rows: id text, by text
 WITH resolved AS (
   UPDATE holdfast.archive AS archive
   SET resolved_by = input.by
   FROM unnest(:rows) AS input (id, by)
-  WHERE @unindexed(archive.state) <> 'completed'
-    AND @archive_by_id
+  WHERE @unindexed(archive.state) <> 'completed' AND @archive_by_id
 )
 UPDATE holdfast.parent AS parent
 SET
@@ -140,8 +141,7 @@ WHERE parent.state <> 'completed'
 RETURNING 1
 
 -- name: parent_list_pending
--- Lists the finished parents that still have children to notify (`is_notifying`). `outcome_version` is the version of
--- the outcome: 1 when the parent finished, and 2 after a replay resolved it.
+-- Lists the finished parents that still have children to notify.
 --! args: limit bigint
 SELECT id, state, outcome_version
 FROM holdfast.parent
@@ -150,9 +150,9 @@ ORDER BY id
 LIMIT :limit
 
 -- name: parent_notified
--- Clears a parent's pending flag (`is_notifying`) if every child has been notified of its latest outcome, that is, if
--- no dependency's `notified_version` is below the parent's `outcome_version`. The cast stops the planner from scanning
--- the index of all pending parents.
+-- Clears a parent's pending flag if every child has been notified of its latest outcome, that is, if no dependency's
+-- `notified_version` is below the parent's `outcome_version`. The cast stops the planner from scanning the index of all
+-- pending parents.
 --! rows: id text
 UPDATE holdfast.parent AS parent
 SET is_notifying = false
@@ -161,8 +161,7 @@ WHERE parent.is_notifying::integer = 1
   AND (
     SELECT dependency.notified_version
     FROM holdfast.dependency AS dependency
-    WHERE dependency.notified_version < parent.outcome_version
-      AND @dependency_by_parent
+    WHERE dependency.notified_version < parent.outcome_version AND @dependency_by_parent
     LIMIT 1
   ) IS NULL
   AND @parent_by_id
@@ -170,8 +169,7 @@ RETURNING 1
 
 -- name: parent_pin
 -- Pins the archive record of an already finished parent, so that retention and partition drops skip it. It may have
--- children to notify, because 0.1.0 finished jobs without notifying any. `outcome_version` is the version of the
--- outcome (2 if a replay resolved it), and `is_notifying` marks pending notifications.
+-- children to notify, because 0.1.0 finished jobs without notifying any.
 --! rows: id text
 WITH before_pin AS MATERIALIZED (
   SELECT archive.*, input.i
@@ -197,8 +195,7 @@ SELECT
   1 + (input.resolved_by IS NOT NULL)::integer,
   EXISTS (
     SELECT FROM holdfast.dependency AS dependency
-    WHERE dependency.notified_version = 0
-      AND @dependency_by_parent
+    WHERE dependency.notified_version = 0 AND @dependency_by_parent
   ),
   input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)
 FROM before_pin AS input
@@ -217,7 +214,7 @@ WHERE parent.state IS NULL
 RETURNING 1
 
 -- name: parent_expiring
--- Lists the pinned parents (finished jobs that are retained for their children) that are due for a retention check.
+-- Lists the pinned parents that are due for a retention check.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT id, checks, (SELECT now FROM clock) - finished_at AS finished_ago_ms
@@ -229,8 +226,7 @@ LIMIT :limit
 FOR UPDATE SKIP LOCKED
 
 -- name: parent_defer
--- Postpones the next retention check of a pinned parent, which is a finished job that is retained for its children. It
--- also increments the check count.
+-- Postpones the next retention check of a pinned parent by `in_ms`, and counts the check.
 --! rows: id text, in_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.parent AS parent
@@ -239,7 +235,7 @@ FROM clock, unnest(:rows) AS input (id, in_ms)
 WHERE @parent_by_id
 RETURNING 1
 
--- name: parent_forget
+-- name: parent_unpin
 -- Deletes a parent's dependency rows and restores normal retention for its archive record.
 --! rows: id text
 WITH deleted_parents AS (
@@ -254,8 +250,7 @@ unpinned AS (
     keep_until = input.keep_until,
     output_until = input.output_until
   FROM deleted_parents AS input
-  WHERE input.state IS NOT NULL
-    AND @archive_by_id
+  WHERE input.state IS NOT NULL AND @archive_by_id
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency

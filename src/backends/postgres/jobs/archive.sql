@@ -1,4 +1,8 @@
--- The archive of finished jobs, and its retention.
+-- The archive of finished jobs, and its retention by age (`keep_until`) and by count.
+--
+-- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
+-- The table is partitioned by the day on which a record expires. `counter` has its size per queue and state, as rows of
+-- changes that a reader sums.
 
 -- name: archive_find
 -- Returns the states of archived jobs. The lateral subquery with LIMIT forces one index lookup per id.
@@ -37,7 +41,7 @@ LIMIT :limit
 
 -- name: archive_list_queue
 -- Lists a queue's archived jobs. For a state other than `completed`, it scans the queue index or the state index,
--- whichever has fewer records according to the counters. `|| ''` rules out the other index.
+-- whichever has fewer records according to the counters. `unindexed` rules out the other index.
 --! reversible
 --! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint
 WITH totals AS MATERIALIZED (
@@ -161,8 +165,7 @@ ORDER BY queue
 UPDATE holdfast.archive AS archive
 SET token = NULL
 FROM unnest(:rows) AS input (id, token)
-WHERE archive.token = input.token
-  AND @archive_by_id
+WHERE archive.token = input.token AND @archive_by_id
 
 -- name: archive_remove
 -- Deletes archived jobs, decrements the counters and frees the jobs' idempotency keys.
@@ -170,8 +173,7 @@ WHERE archive.token = input.token
 WITH deleted AS (
   DELETE FROM holdfast.archive AS archive
   USING unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE archive.state <> ''
-    AND @archive_by_id
+  WHERE archive.state <> '' AND @archive_by_id
   RETURNING
     archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key, input.i
 ),
@@ -320,8 +322,7 @@ FROM (
   ORDER BY expired.output_until
   LIMIT :limit
 ) AS input
-WHERE archive.output_until + 0 IS NOT NULL
-  AND @archive_by_id
+WHERE archive.output_until + 0 IS NOT NULL AND @archive_by_id
 RETURNING 1
 
 -- fragment: uncount_archived

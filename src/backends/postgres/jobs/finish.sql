@@ -1,4 +1,9 @@
 -- Ending an attempt: the job finishes, or returns to its queue.
+--
+-- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
+-- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
+-- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs. A write returns `i`, the
+-- 1-based position of each input row that it applied to.
 
 -- name: job_finish
 -- Deletes jobs from the `job` table and archives them with their attempts, unless their retention is zero.
@@ -107,9 +112,7 @@ SELECT i, now
 FROM retried
 
 -- name: job_requeue
--- Returns crashed jobs to the queue and records the attempt. Skips a job if its token has changed or its cancellation
--- was requested. The reaper sets `if_expired`, so that a lease that was renewed in the meantime is left alone.
--- Returns the input position (`i`) of each requeued job. `has_history` marks a job that has rows in `attempt`.
+-- Returns crashed jobs to the queue and records their attempts. Skips a job whose cancellation was requested.
 --! rows: id text, token text, failure json, crashes integer, if_expired integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 requeued AS (
@@ -133,7 +136,8 @@ requeued AS (
 ),
 recorded_attempts AS (
   --@include insert_attempt
-  SELECT seq, lease_epoch, started_at, now, NULL AS duration_ms, attempts, 'crashed' AS outcome, worker_id, failure::json
+  SELECT
+    seq, lease_epoch, started_at, now, NULL AS duration_ms, attempts, 'crashed' AS outcome, worker_id, failure::json
   FROM requeued
 )
 SELECT i, now
@@ -211,8 +215,7 @@ SET
   run_at = clock.now,
   updated_at = clock.now
 FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i)
-WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait')
-  AND @job_by_id
+WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait') AND @job_by_id
 RETURNING input.i, clock.now
 
 -- name: cancel_request
@@ -234,7 +237,7 @@ RETURNING input.i, 0 AS now
 
 -- fragment: archive_finished
 -- Archives the jobs in `finished` (the deleted job rows with their outcomes), updates the counters and frees unretained
--- keys. It copies the attempts and logs of `has_history` jobs by index. delete_history.sql deletes those rows in the
+-- keys. It copies the attempts and logs of `has_history` jobs by index. `delete_history` deletes those rows in the
 -- same statement, but they are still visible here.
 archived AS (
   INSERT INTO holdfast.archive (

@@ -1,4 +1,8 @@
 -- The progress, logs and attempts of jobs.
+--
+-- Each claim gives a job a higher `lease_epoch`, so the epoch identifies and orders its attempts. Log lines are
+-- numbered within an attempt. A worker's write applies only while its lease `token` matches. When a job finishes, its
+-- attempts and logs move into the JSON columns `history` and `log` of the archive.
 
 -- name: job_update
 -- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.
@@ -42,18 +46,14 @@ SELECT i, 0 AS now
 FROM updated
 
 -- name: job_progress
--- Returns the progress of a live or archived job, or no row if it has reported none.
+-- Returns the progress of an unfinished or archived job, or no row if it has reported none.
 --! rows: id text
-SELECT
-  job.id,
-  @value_as_text(job.progress) AS progress
+SELECT job.id, @value_as_text(job.progress) AS progress
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)
   AND @job_by_id
 UNION ALL
-SELECT
-  archived.id,
-  @value_as_text(archived.progress)
+SELECT archived.id, @value_as_text(archived.progress)
 FROM unnest(:id) AS input (id)
 CROSS JOIN LATERAL (
   SELECT archive.id, archive.progress, archive.progress_bytes
@@ -167,8 +167,7 @@ WITH locked AS MATERIALIZED (
       LIMIT 1 OFFSET :newest - 1
     ) AS newest_epoch
   FROM holdfast.job AS job, unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE job.has_history
-    AND @job_by_id
+  WHERE job.has_history AND @job_by_id
   FOR UPDATE OF job SKIP LOCKED
 ),
 deleted AS (
@@ -186,5 +185,4 @@ FROM (
   FROM deleted
   GROUP BY job_seq
 ) AS input
-WHERE job.has_history
-  AND @job_by_seq
+WHERE job.has_history AND @job_by_seq

@@ -1,7 +1,11 @@
--- Reading and listing jobs.
+-- Reading and listing jobs. A job is in the `job` table until it finishes, and in `archive` afterwards.
+--
+-- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
+-- filter matches all jobs, and `states` is a JSON array. Listings return the empty value, `\x`, in place of the
+-- payload.
 
 -- name: job_get
--- Reads a live or archived job in full. `waits` lists the parents that the job is waiting for.
+-- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
 --! rows: id text
 --@include select_unfinished,
   @value_as_text(payload) AS payload,
@@ -30,7 +34,7 @@ FROM holdfast.archive AS archive
 WHERE namespace_id + 0 = :ns AND id = ANY (:id)
 
 -- name: job_find
--- Returns the state, lease token and cancellation flag of a live or archived job.
+-- Returns the state, lease token and cancellation flag of an unfinished or archived job.
 --! rows: id text
 SELECT
   job.id, coalesce(batch_state, job.state) AS state, coalesce(batch_token, job.token) AS token,
@@ -47,6 +51,18 @@ CROSS JOIN LATERAL (
   WHERE archive.namespace_id + 0 = :ns AND archive.id = input.id
   LIMIT 1
 ) AS archived
+
+-- name: job_lock
+-- Locks a job before it is edited or gets a signal, so that a concurrent claim or suspend sees the whole change. After
+-- waiting for the lock, the statement sees a newer row but the same batch, so it compares their epochs again.
+--! rows: id text
+SELECT
+  job.seq, job.id, CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state, job.awaits,
+  coalesce(job.signals, 0) AS signals
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+JOIN holdfast.job AS job ON @job_by_id
+--@include batch_lease_of_job
+FOR NO KEY UPDATE OF job
 
 -- name: job_list
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
@@ -231,7 +247,7 @@ SELECT
     ) AS front
     WHERE front.priority > job.priority
       OR (front.priority = job.priority AND (front.run_at, front.seq) < (job.run_at, job.seq))
-  ) AS ahead
+  ) AS jobs_ahead
 FROM unnest(:rows) WITH ORDINALITY AS input (id, "limit", i)
 JOIN holdfast.job AS job ON @unindexed(job.state) = 'queued'
   AND job.concurrency_key IS NULL

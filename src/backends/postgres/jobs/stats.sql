@@ -1,14 +1,16 @@
--- Counting jobs by queue and state.
+-- Counting jobs by queue and state, at a cost that is bounded however long the queues are.
 
 -- name: stats_count
--- Counts jobs by queue and state, for the queues in `wanted` (a JSON array) or for all queues. A state may span several
--- rows. Running jobs are always few, and archived jobs are read from the counters.
--- `due` counts delayed jobs whose time has come. In a topic they have no age here, because only a head can start.
---! args: wanted text, limit bigint
+-- Counts the jobs of the queues in the array `queues_json`, or of all queues if that is NULL. A count may stop at
+-- `limit`. Each branch of the final UNION reads one index, and the caller combines the rows of each queue and state.
+-- - `oldest_ms` is how long the oldest ready job has waited. Topic jobs have no age here, because only the head of a
+--   partition can start.
+-- - `due` counts the delayed jobs whose time has come.
+--! args: queues_json text, limit bigint
 WITH RECURSIVE clock AS MATERIALIZED (SELECT @now_ms AS now),
 requested_queue AS MATERIALIZED (
   SELECT value COLLATE "C" AS queue
-  FROM json_array_elements_text(:wanted::json) AS queue_name (value)
+  FROM json_array_elements_text(:queues_json::json) AS queue_name (value)
 ),
 delayed_queue AS MATERIALIZED (
   --@include queues_to_count(holdfast.job, state IN ('scheduled', 'retry_wait'))
@@ -21,6 +23,7 @@ waiting_queue AS MATERIALIZED (
 SELECT queue, 'queued' AS state, jobs, oldest_ms, 0::bigint AS due
 FROM queued
 UNION ALL
+-- Delayed jobs and pending retries.
 SELECT delayed_queue.queue, listed.state, totals.jobs, NULL, 0
 FROM delayed_queue
 CROSS JOIN unnest(ARRAY['scheduled', 'retry_wait']) AS listed (state)
@@ -36,6 +39,7 @@ CROSS JOIN LATERAL (
   ) AS capped
 ) AS totals
 UNION ALL
+-- The delayed jobs that are due.
 SELECT delayed_queue.queue, totals.state, 0, totals.oldest_ms, totals.due
 FROM clock
 CROSS JOIN delayed_queue
@@ -56,6 +60,7 @@ CROSS JOIN LATERAL (
   GROUP BY capped.state
 ) AS totals
 UNION ALL
+-- Jobs that wait for their parents.
 SELECT waiting_queue.queue, 'waiting', totals.jobs, NULL, 0
 FROM waiting_queue
 CROSS JOIN LATERAL (
@@ -67,31 +72,31 @@ CROSS JOIN LATERAL (
   ) AS capped
 ) AS totals
 UNION ALL
+-- Running jobs are always few, so they are counted in full.
 SELECT queue, state, count(*), NULL, 0
 FROM holdfast.job
 WHERE namespace_id = :ns
   AND state = 'running'
-  AND (:wanted IS NULL OR queue IN (SELECT queue FROM requested_queue))
+  AND (:queues_json IS NULL OR queue IN (SELECT queue FROM requested_queue))
 GROUP BY queue, state
 UNION ALL
 -- The rows of batch members say `queued`, and were counted as such.
 SELECT queue, moved.state, moved.sign * count(*), NULL, 0
 FROM batch_leased, (VALUES ('running', 1), ('queued', -1)) AS moved (state, sign)
-WHERE :wanted IS NULL OR queue IN (SELECT queue FROM requested_queue)
+WHERE :queues_json IS NULL OR queue IN (SELECT queue FROM requested_queue)
 GROUP BY queue, moved.state, moved.sign
 UNION ALL
+-- Finished jobs.
 SELECT queue, state, sum(jobs)::bigint, NULL, 0
 FROM holdfast.counter
 WHERE namespace_id = :ns
-  AND (:wanted IS NULL OR queue IN (SELECT queue FROM requested_queue))
+  AND (:queues_json IS NULL OR queue IN (SELECT queue FROM requested_queue))
 GROUP BY queue, state
 HAVING sum(jobs) <> 0
 
 -- fragment: queued_jobs
--- Counts the queued jobs of the `requested_queue` queues, or of all queues, and finds the oldest.
--- - It skips from queue to queue in each index, and counts only up to the limit.
--- - Topic jobs are parked without a key. They have no age here, because most of them cannot start yet.
--- - The counts include the jobs in `batch_leased`, which the caller subtracts. The ages do not.
+-- Defines `queued`: the counts of ready jobs, their ages, and the same for parked jobs.
+-- - The counts include the jobs in `batch_leased`, which `stats_count` subtracts. The ages do not.
 -- - Each count has an ORDER BY so that the planner picks the intended index.
 -- - The oldest job is the first job of some priority. After 100 priorities, the remaining jobs are scanned instead.
 ready_queue AS MATERIALIZED (
@@ -100,6 +105,7 @@ ready_queue AS MATERIALIZED (
 parked_queue AS MATERIALIZED (
   --@include queues_to_count(holdfast.job, state = 'queued' AND parked)
 ),
+-- The highest priorities among each queue's ready jobs, with one index lookup each.
 priority_level (queue, priority, number) AS (
   SELECT ready_queue.queue, highest.priority, 1
   FROM ready_queue
@@ -130,9 +136,9 @@ priority_level (queue, priority, number) AS (
   WHERE priority_level.number <= 100
 ),
 -- Counting per queue reads an unvacuumed page once for each queue with a job on it. If the combined limits reach ten
--- jobs per page, all queues are counted in one unordered pass (`|| ''`) instead.
+-- jobs per page, all queues are counted in one unordered pass (`unindexed`) instead.
 strategy AS MATERIALIZED (
-  SELECT :wanted IS NULL AND count(queue) * :limit::numeric >= greatest(
+  SELECT :queues_json IS NULL AND count(queue) * :limit::numeric >= greatest(
     100000,
     10 * pg_relation_size('holdfast.job'::regclass) / 8192
   ) AS is_one_pass
@@ -142,7 +148,7 @@ strategy AS MATERIALIZED (
 one_pass AS MATERIALIZED (
   SELECT @unindexed(job.queue) AS queue, count(*) AS jobs
   FROM holdfast.job AS job
-  WHERE :wanted IS NULL
+  WHERE :queues_json IS NULL
     AND job.namespace_id = :ns
     AND job.state = 'queued'
     AND NOT job.parked
@@ -225,4 +231,4 @@ SELECT queue
 FROM requested_queue
 UNION ALL
 SELECT queue
-FROM (@scan_queues({table}, :wanted IS NULL AND {condition})) AS found
+FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found

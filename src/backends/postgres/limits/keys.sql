@@ -1,4 +1,8 @@
 -- The state of each concurrency key, for fair queues and per-key limits.
+--
+-- Such a queue parks its ready jobs under their keys. Claims serve the keys in the order of the three `rank_` columns,
+-- and skip a key while it has a `wake_at`. In a fair queue, `rank_seq` is the key's turn in a round-robin rotation.
+-- `KeyRow` in sql/limits/keys/key-table.ts describes the columns.
 
 -- name: key_find
 -- Reads the state of the given concurrency keys.
@@ -276,7 +280,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   is_rescanning = true,
   scan_after = ''
 
--- name: enqueue_limiter_fair
+-- name: enqueue_limiter_set_fair
 -- Sets whether enqueues park the jobs of a queue by key.
 --! args: queue text, fair integer
 UPDATE holdfast.enqueue_limiter

@@ -1,6 +1,10 @@
--- Claiming from a queue that has limits. A job whose key is at its limit is parked, so that claims skip it.
+-- Claiming from a queue that has limits.
+--
+-- The claim locks the queue's policy, counts the running jobs, and picks from the ready and parked jobs (see
+-- sql/limits/limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
+-- so later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
 
--- name: limit_lock
+-- name: queue_lock
 -- Locks the queues' policies, which serializes their claims until commit. The time is read after the lock is acquired.
 --! rows: queue text
 SELECT
@@ -17,7 +21,7 @@ FROM (
   ) AS locked
 ) AS policy
 
--- name: limit_use
+-- name: queue_save_limits
 -- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
 -- the next claim continues through the parked jobs (`parked_after`).
 --! rows: queue text, rate_debt bigint, rate_at bigint, parked_after text
@@ -29,15 +33,28 @@ SET
 FROM unnest(:rows) AS input (queue, rate_debt, rate_at, parked_after)
 WHERE queue.namespace_id = :ns AND queue.queue = input.queue
 
+-- name: running_count_by_key
+-- Counts running jobs per concurrency key. There is no separate counter, because running jobs are always few.
+--! rows: queue text
+SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
+FROM (
+  SELECT concurrency_key, own_key
+  FROM holdfast.job
+  WHERE namespace_id = :ns AND state = 'running' AND queue = ANY (:queue)
+  UNION ALL
+  SELECT job.concurrency_key, job.own_key
+  FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns) WHERE queues && :queue) AS input
+  JOIN holdfast.job AS job ON @unindexed(job.queue) = ANY (:queue)
+    AND job.lease_epoch < input.epoch
+    AND @job_by_seq
+) AS running
+GROUP BY 1
+
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. It leaves out parked jobs,
 -- which wait for a limit, a handler or their topic partition.
 --! args: queue text, limit bigint, offset bigint
-SELECT
-  seq, type,
-  @key_without_label AS key,
-  priority, run_at,
-  @payload_size AS bytes
+SELECT seq, type, @key_without_label AS key, priority, run_at, @payload_size AS bytes
 FROM holdfast.job AS job
 WHERE namespace_id = :ns
   AND queue = :queue
@@ -53,14 +70,14 @@ LIMIT :limit OFFSET :offset
 -- with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! rows: seq bigint, label text
 WITH
---@include batch_checked
+--@include batch_guard_off
 UPDATE holdfast.job AS job
 SET
   parked = true,
   concurrency_key = coalesce(input.label, @key_without_label),
   own_key = CASE WHEN input.label IS NOT NULL THEN @key_without_label END
 FROM unnest(:rows) AS input (seq, label)
-WHERE EXISTS (SELECT FROM batch_checked)
+WHERE EXISTS (SELECT FROM batch_guard_off)
   AND @unindexed(job.state) = 'queued'
   AND @job_by_seq
 
@@ -136,7 +153,7 @@ SELECT key
 FROM keys
 WHERE key IS NOT NULL
 
--- name: parked_old
+-- name: parked_overdue
 -- Locks the jobs parked under the labels of a type that became ready at or before `before`. Skips locked jobs.
 --! args: queue text, key text, before bigint, limit bigint
 SELECT id, token

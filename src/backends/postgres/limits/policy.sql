@@ -1,7 +1,12 @@
--- Queue policies, throttles and enqueue rate limiters.
+-- Queue policies (pauses and limits), throttle counters and enqueue rate limiters.
+--
+-- A queue without a pause, limits or parked jobs needs no policy row. `limited` tells claims to check the limits and
+-- the parked jobs. A rate limit allows `rate_limit` jobs per `rate_per_ms`, and `rate_debt` and `rate_at` are the state
+-- of its token bucket (see shared/limits.ts).
 
 -- name: queue_list
--- Lists queue policies. It adds a placeholder row for each topic, which saves the caller a second query.
+-- Lists the queue policies. It adds a placeholder row without limits for each topic (`is_topic`), which saves the
+-- caller a query to find out whether there are topics.
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   0 AS is_topic,
@@ -88,7 +93,7 @@ WHERE namespace_id = :ns AND queue = ANY (:queue)
 -- Waits for claims in flight and blocks new ones until commit, so that every later claim sees the new policy.
 LOCK TABLE holdfast.queue_policy IN EXCLUSIVE MODE
 
--- name: queue_mix
+-- name: queue_mark_limited
 -- Flags queues so that claims check their parked jobs. The row lock keeps the flag set until the jobs have been parked.
 --! rows: queue text
 INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited)
@@ -166,7 +171,7 @@ FROM (
 ) AS locked
 
 -- name: enqueue_limiter_set
--- Stores a queue's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
+-- Stores a queue's enqueue rate limiter.
 --! rows: queue text, rate_limit bigint, rate_per_ms bigint, rate_debt bigint, rate_at bigint
 INSERT INTO holdfast.enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at)
 SELECT :ns, queue, rate_limit, rate_per_ms, rate_debt, rate_at

@@ -1,10 +1,12 @@
--- The events of streams, and the receipts that make publishing idempotent.
+-- The events of streams, and the receipts that make a resent publish idempotent.
+--
+-- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
+-- the offsets of its oldest retained event and its newest event.
 
 -- name: event_publish (PostgreSQL only)
--- Publishes events and returns each partition's previous last offset. It writes nothing if a partition does not exist.
--- Unless forced, it also writes nothing if earlier committed events still need offsets. Counters are locked in a fixed
--- order, and the time is read afterwards. `partition_id` is a partition's id, and `nth` numbers the events of each
--- partition from 1. The row in `publish_receipt` is the receipt that makes a resend idempotent.
+-- Publishes events and returns each partition's previous last offset. `nth` numbers the events of each partition from
+-- 1. It writes nothing if a partition does not exist. Unless `force` is set, it also writes nothing if earlier
+-- committed events still need offsets. Partitions are locked in a fixed order, and the time is read afterwards.
 --! args: stream text, nonce text, force integer
 --! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (
@@ -13,11 +15,11 @@ WITH input AS MATERIALIZED (
 ),
 target AS MATERIALIZED (
   SELECT
-    part.partition_id, part.partition, part.stream_id, batch.events,
+    stream_partition.partition_id, stream_partition.partition, stream_partition.stream_id, batch.events,
     :force = 0
       AND EXISTS (
         SELECT FROM holdfast.event_waiting AS waiting
-        WHERE waiting.partition_id = part.partition_id
+        WHERE waiting.partition_id = stream_partition.partition_id
       ) AS is_waiting
   FROM holdfast.stream AS stream
   CROSS JOIN (
@@ -31,29 +33,30 @@ target AS MATERIALIZED (
     FROM holdfast.stream_partition AS stored
     WHERE stored.stream_id = stream.stream_id AND stored.partition = batch.partition
     LIMIT 1
-  ) AS part
+  ) AS stream_partition
   WHERE stream.namespace_id = :ns
     AND stream.stream = :stream
     AND stream.partitions > (SELECT max(partition) FROM input)
 ),
 locked AS MATERIALIZED (
-  SELECT part.partition_id, target.events
+  SELECT stream_partition.partition_id, target.events
   FROM (SELECT * FROM target ORDER BY partition_id) AS target
   CROSS JOIN LATERAL (
     SELECT stored.partition_id
     FROM holdfast.stream_partition AS stored
     WHERE stored.partition_id = target.partition_id
     FOR NO KEY UPDATE
-  ) AS part
+  ) AS stream_partition
   WHERE NOT EXISTS (SELECT FROM target WHERE is_waiting)
 ),
 reserved AS (
-  UPDATE holdfast.stream_partition AS part
-  SET last = part.last + locked.events
+  UPDATE holdfast.stream_partition AS stream_partition
+  SET last = stream_partition.last + locked.events
   FROM locked
-  WHERE part.partition_id = ANY (ARRAY[locked.partition_id])
+  WHERE stream_partition.partition_id = ANY (ARRAY[locked.partition_id])
   RETURNING
-    part.partition_id, part.partition, part.stream_id, part.last - locked.events AS before,
+    stream_partition.partition_id, stream_partition.partition, stream_partition.stream_id,
+    stream_partition.last - locked.events AS before,
     @now_ms AS at
 ),
 inserted_events AS (
@@ -83,14 +86,14 @@ LEFT JOIN reserved ON reserved.partition_id = target.partition_id
 -- Concurrent calls wait for the partition lock, and then see only the remaining events and the updated counter.
 --! rows: partition_id integer
 WITH locked AS MATERIALIZED (
-  SELECT part.partition_id, part.last
+  SELECT stream_partition.partition_id, stream_partition.last
   FROM (SELECT * FROM unnest(:partition_id) AS input (partition_id) ORDER BY partition_id) AS input
   CROSS JOIN LATERAL (
     SELECT stored.partition_id, stored.last
     FROM holdfast.stream_partition AS stored
     WHERE stored.partition_id = input.partition_id AND stored.namespace_id = :ns
     FOR NO KEY UPDATE
-  ) AS part
+  ) AS stream_partition
 ),
 waiting AS MATERIALIZED (
   SELECT locked.last, pending.*
@@ -120,10 +123,10 @@ added AS (
   FROM numbered
 ),
 advanced_counters AS (
-  UPDATE holdfast.stream_partition AS part
-  SET last = part.last + counts.events
+  UPDATE holdfast.stream_partition AS stream_partition
+  SET last = stream_partition.last + counts.events
   FROM counts
-  WHERE part.partition_id = ANY (ARRAY[counts.partition_id])
+  WHERE stream_partition.partition_id = ANY (ARRAY[counts.partition_id])
 )
 SELECT partition_id
 FROM counts
@@ -140,53 +143,54 @@ SELECT holdfast.event_publish_tx(:ns, :stream, :hash, :type, :key, :payload, :tr
 -- events still need offsets. With a byte limit, the event that reaches the limit is the last one returned.
 --! arrays
 --! rows: i integer, stream text, partition integer, after bigint, limit bigint, bytes bigint
-WITH part AS MATERIALIZED (
+WITH stream_partition AS MATERIALIZED (
   SELECT
-    input.i, input.max_events, input.bytes, part.partition_id, part.first, part.last,
-    greatest(input.after, part.first - 1) AS after,
+    input.i, input.max_events, input.bytes, stream_partition.partition_id, stream_partition.first,
+    stream_partition.last,
+    greatest(input.after, stream_partition.first - 1) AS after,
     CASE
       WHEN EXISTS (
         SELECT FROM holdfast.event_waiting AS waiting
-        WHERE waiting.partition_id = part.partition_id
+        WHERE waiting.partition_id = stream_partition.partition_id
       )
-        THEN part.partition_id
+        THEN stream_partition.partition_id
       ELSE 0
     END AS waiting
   FROM unnest(:rows) AS input (i, stream, partition, after, max_events, bytes)
   --@include stream_by_name
-  --@include part_of_stream
+  --@include partition_of_stream
 )
 SELECT
   i, NULL::bigint AS event_offset, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload,
   first, last, waiting, NULL::text AS trace
-FROM part
+FROM stream_partition
 UNION ALL
 SELECT
-  part.i, event.event_offset, event.at, event.type, event.key,
+  stream_partition.i, event.event_offset, event.at, event.type, event.key,
   CASE WHEN event.payload_bytes IS NULL THEN event.payload ELSE E'\\x' || encode(event.payload_bytes, 'hex') END,
   NULL::bigint, NULL::bigint, NULL::integer, event.trace
-FROM part
+FROM stream_partition
 CROSS JOIN LATERAL (
   SELECT page.*, sum(page.size) OVER (ORDER BY page.event_offset ROWS UNBOUNDED PRECEDING) AS bytes_so_far
   FROM (
     SELECT event.*, coalesce(octet_length(event.payload), octet_length(event.payload_bytes)) AS size
     FROM holdfast.event AS event
-    WHERE event.partition_id = part.partition_id AND event.event_offset > part.after
+    WHERE event.partition_id = stream_partition.partition_id AND event.event_offset > stream_partition.after
     ORDER BY event.event_offset
-    LIMIT part.max_events
+    LIMIT stream_partition.max_events
   ) AS page
 ) AS event
-WHERE part.bytes IS NULL OR event.bytes_so_far - event.size < part.bytes
+WHERE stream_partition.bytes IS NULL OR event.bytes_so_far - event.size < stream_partition.bytes
 
 -- name: event_first_unexpired
 -- For each partition, returns the offset of the oldest event that is newer than `older_ms`. The scan starts at the
 -- offset `first` and reads at most `limit` events. A partition has no row if all of them have expired.
 --! rows: partition_id integer, first bigint, limit bigint, older_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
-SELECT part.partition_id, first_recent.event_offset
+SELECT stream_partition.partition_id, first_recent.event_offset
 FROM clock
 CROSS JOIN unnest(:rows) AS input (partition_id, first, max_events, older_ms)
---@include part_by_id
+--@include partition_by_id
 CROSS JOIN LATERAL (
   SELECT scanned.event_offset
   FROM (
@@ -206,12 +210,12 @@ CROSS JOIN LATERAL (
 --! rows: partition_id integer, first bigint, until bigint
 DELETE FROM holdfast.event AS event
 USING unnest(:rows) AS input (partition_id, first, until)
---@include part_by_id
+--@include partition_by_id
 WHERE event.partition_id = ANY (ARRAY[input.partition_id]) AND event.event_offset >= input.first
   AND event.event_offset < input.until
 
 -- name: publish_receipt_drop
--- Deletes up to `limit` deduplication records of a stream.
+-- Deletes up to `limit` publish receipts of a stream.
 --! args: stream_id integer, limit bigint
 DELETE FROM holdfast.publish_receipt AS receipt
 WHERE receipt.ctid = ANY (ARRAY(
@@ -222,8 +226,8 @@ WHERE receipt.ctid = ANY (ARRAY(
 ))
 
 -- name: publish_receipt_find
--- Finds the deduplication record (`publish_receipt`) of an earlier publish with the same nonce. `first_offsets` holds
--- the first offset that the publish used in each partition.
+-- Finds the publish receipt of an earlier publish with the same nonce. `first_offsets` holds the first offset that the
+-- publish used in each partition.
 --! rows: stream_id integer, nonce text
 SELECT receipt.first_offsets
 FROM unnest(:rows) AS input (stream_id, nonce)
@@ -235,7 +239,7 @@ CROSS JOIN LATERAL (
 ) AS receipt
 
 -- name: publish_receipt_trim (PostgreSQL only)
--- Deletes expired deduplication records, skipping those that another session has locked.
+-- Deletes expired publish receipts, skipping those that another session has locked.
 --! args: keep_ms bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 DELETE FROM holdfast.publish_receipt AS receipt

@@ -1,4 +1,5 @@
--- Consumer groups: the offset and lease of each partition.
+-- Consumer groups. A group has one row per partition of its stream, with the last offset that it has acknowledged. One
+-- consumer at a time (`holder`) leases the partition, and `epoch` is the fencing token of that lease.
 
 -- name: group_ack_and_renew
 -- Acknowledges a consumer group's offset, renews its partition lease, or both. A request without an epoch applies only
@@ -7,11 +8,12 @@
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 request AS MATERIALIZED (
   SELECT
-    input.i, input.name, input.partition, input.epoch, input.acked_offset, input.holder, input.lease_ms, part.stream_id
+    input.i, input.name, input.partition, input.epoch, input.acked_offset, input.holder, input.lease_ms,
+    stream_partition.stream_id
   FROM unnest(:rows) WITH ORDINALITY AS input (stream, name, partition, epoch, acked_offset, holder, lease_ms, i)
   --@include stream_by_name
-  --@include part_of_stream
-  WHERE coalesce(input.acked_offset, 0) <= part.last
+  --@include partition_of_stream
+  WHERE coalesce(input.acked_offset, 0) <= stream_partition.last
 )
 UPDATE holdfast.stream_group AS stored
 SET
@@ -95,20 +97,3 @@ ON CONFLICT (stream_id, name, partition) DO UPDATE SET
   holder = excluded.holder,
   lease_expires_at = excluded.lease_expires_at,
   crash_record = excluded.crash_record
-
--- name: running_count_by_key
--- Counts running jobs per concurrency key. There is no separate counter, because running jobs are always few.
---! rows: queue text
-SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
-FROM (
-  SELECT concurrency_key, own_key
-  FROM holdfast.job
-  WHERE namespace_id = :ns AND state = 'running' AND queue = ANY (:queue)
-  UNION ALL
-  SELECT job.concurrency_key, job.own_key
-  FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns) WHERE queues && :queue) AS input
-  JOIN holdfast.job AS job ON @unindexed(job.queue) = ANY (:queue)
-    AND job.lease_epoch < input.epoch
-    AND @job_by_seq
-) AS running
-GROUP BY 1

@@ -1,4 +1,7 @@
--- Streams, their partitions, and the job event feed.
+-- Streams, their partitions, and the job event feed, which is the stream `$jobs`.
+--
+-- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
+-- the offsets of its oldest retained event and its newest event.
 
 -- name: stream_add
 -- Creates streams. It checks for an existing stream first, because a conflicting insert would use up a sequence value.
@@ -20,19 +23,15 @@ FROM added
 CROSS JOIN LATERAL generate_series(0, added.partitions - 1) AS number
 
 -- name: stream_find
--- Reads a stream's id, partition count and retention limits (`keep_ms`, `keep_events`).
+-- Reads a stream's id, partition count and retention limits.
 --! rows: stream text
-SELECT
-  stream.stream_id, stream.stream, stream.partitions, stream.keep_ms, stream.keep_events,
-  @now_ms AS now
+SELECT stream.stream_id, stream.stream, stream.partitions, stream.keep_ms, stream.keep_events, @now_ms AS now
 FROM unnest(:stream) AS input (stream)
 JOIN holdfast.stream AS stream ON stream.namespace_id = :ns AND stream.stream = input.stream
 
 -- name: stream_list
--- Lists the streams by name, with their partition counts and retention limits (`keep_ms`, `keep_events`).
-SELECT
-  stream_id, stream, partitions, keep_ms, keep_events,
-  @now_ms AS now
+-- Lists the streams by name, with their partition counts and retention limits.
+SELECT stream_id, stream, partitions, keep_ms, keep_events, @now_ms AS now
 FROM holdfast.stream
 WHERE namespace_id = :ns
 ORDER BY stream
@@ -40,9 +39,7 @@ ORDER BY stream
 -- name: stream_lock
 -- Locks streams, which serializes group changes and pruning until commit. The time is read after the lock is acquired.
 --! rows: stream text
-SELECT
-  stream_id, stream, partitions, keep_ms, keep_events,
-  @now_ms AS now
+SELECT stream_id, stream, partitions, keep_ms, keep_events, @now_ms AS now
 FROM (
   SELECT *
   FROM holdfast.stream
@@ -63,18 +60,18 @@ WHERE stream.namespace_id = :ns AND stream.stream = input.stream
 -- Deletes streams with their partitions, groups and remaining events. The caller must have locked the partitions, so
 -- that this statement sees the events of every publish that came before it.
 --! rows: stream_id integer
-WITH dropped_parts AS (
+WITH dropped_partitions AS (
   DELETE FROM holdfast.stream_partition
   WHERE stream_id = ANY (:stream_id) AND namespace_id = :ns
   RETURNING partition_id
 ),
 dropped_events AS (
   DELETE FROM holdfast.event
-  WHERE partition_id = ANY (ARRAY(SELECT partition_id FROM dropped_parts))
+  WHERE partition_id = ANY (ARRAY(SELECT partition_id FROM dropped_partitions))
 ),
 dropped_waiting_events AS (
   DELETE FROM holdfast.event_waiting
-  WHERE partition_id = ANY (ARRAY(SELECT partition_id FROM dropped_parts))
+  WHERE partition_id = ANY (ARRAY(SELECT partition_id FROM dropped_partitions))
 ),
 dropped_groups AS (
   DELETE FROM holdfast.stream_group
@@ -87,10 +84,11 @@ WHERE namespace_id = :ns AND stream_id = ANY (:stream_id)
 -- Lists a stream's partitions with their first and last offsets. `waiting` is 1 if events still need offsets.
 --! rows: stream_id integer
 SELECT
-  part.stream_id, part.partition_id, part.partition, part.first, part.last,
+  stream_partition.stream_id, stream_partition.partition_id, stream_partition.partition, stream_partition.first,
+  stream_partition.last,
   EXISTS (
     SELECT FROM holdfast.event_waiting AS waiting
-    WHERE waiting.partition_id = part.partition_id
+    WHERE waiting.partition_id = stream_partition.partition_id
   )::integer AS waiting
 FROM unnest(:stream_id) AS input (stream_id)
 CROSS JOIN LATERAL (
@@ -98,13 +96,13 @@ CROSS JOIN LATERAL (
   FROM holdfast.stream_partition AS stored
   WHERE stored.stream_id = input.stream_id AND stored.namespace_id = :ns
   ORDER BY stored.partition
-) AS part
+) AS stream_partition
 
 -- name: partition_lock (PostgreSQL only)
 -- Locks partitions, which blocks publishing to them until the transaction ends.
 --! args: stream text
 --! rows: partition integer
-SELECT part.stream_id, part.partition
+SELECT stream_partition.stream_id, stream_partition.partition
 FROM holdfast.stream AS stream
 CROSS JOIN (
   SELECT *
@@ -112,21 +110,21 @@ CROSS JOIN (
   ORDER BY partition
 ) AS input
 CROSS JOIN LATERAL (
-  SELECT part.*
-  FROM holdfast.stream_partition AS part
-  WHERE part.stream_id = stream.stream_id AND part.partition = input.partition
+  SELECT stream_partition.*
+  FROM holdfast.stream_partition AS stream_partition
+  WHERE stream_partition.stream_id = stream.stream_id AND stream_partition.partition = input.partition
   -- @guard postgres-publish-locks-partition
   FOR NO KEY UPDATE
-) AS part
+) AS stream_partition
 WHERE stream.namespace_id = :ns AND stream.stream = :stream
 
 -- name: partition_set_first_offset
 -- Sets the offset of each partition's oldest retained event.
 --! rows: partition_id integer, first bigint
-UPDATE holdfast.stream_partition AS part
+UPDATE holdfast.stream_partition AS stream_partition
 SET first = input.first
 FROM unnest(:rows) AS input (partition_id, first)
-WHERE part.partition_id = ANY (ARRAY[input.partition_id]) AND part.namespace_id + 0 = :ns
+WHERE stream_partition.partition_id = ANY (ARRAY[input.partition_id]) AND stream_partition.namespace_id + 0 = :ns
 
 -- name: feed_find
 -- Returns a row if the job event feed is enabled. `has_all_changes` is 1 if the feed reports every state change, and
@@ -157,9 +155,9 @@ DELETE FROM holdfast.event_waiting AS waiting
 WHERE waiting.key = ANY (:id)
   AND waiting.xmin = pg_current_xact_id()::xid
   AND waiting.partition_id = ANY (ARRAY(
-    SELECT part.partition_id
+    SELECT stream_partition.partition_id
     FROM holdfast.stream AS stream
-    JOIN holdfast.stream_partition AS part ON part.stream_id = stream.stream_id
+    JOIN holdfast.stream_partition AS stream_partition ON stream_partition.stream_id = stream.stream_id
     WHERE stream.namespace_id = :ns AND stream.stream = '$jobs'
   ))
 
@@ -168,7 +166,7 @@ WHERE waiting.key = ANY (:id)
 feed_events AS (
   INSERT INTO holdfast.event_waiting (at, partition_id, type, key, payload)
   SELECT
-    finished.now, part.partition_id, finished."to", finished.id,
+    finished.now, stream_partition.partition_id, finished."to", finished.id,
     json_strip_nulls(
       json_build_object(
         'id', finished.id, 'lane', finished.queue, 'type', finished.type, 'state', finished."to", 'attempt',
@@ -182,7 +180,7 @@ feed_events AS (
     FROM holdfast.stream_partition AS stored
     WHERE stored.stream_id = feed.stream_id AND stored.partition = finished.seq % feed.partitions
     LIMIT 1
-  ) AS part
+  ) AS stream_partition
 )
 
 -- fragment: feed
@@ -197,7 +195,7 @@ feed AS MATERIALIZED (
 )
 
 -- fragment: stream_by_name
--- Forces one index lookup per stream name (see part_by_id).
+-- Forces one index lookup per stream name (see partition_by_id).
 CROSS JOIN LATERAL (
   SELECT stored.*
   FROM holdfast.stream AS stored
@@ -205,20 +203,20 @@ CROSS JOIN LATERAL (
   LIMIT 1
 ) AS stream
 
--- fragment: part_by_id
+-- fragment: partition_by_id
 -- Forces one index lookup per partition. The planner can join a lateral subquery with LIMIT only by nested loop.
 CROSS JOIN LATERAL (
-  SELECT part.*
-  FROM holdfast.stream_partition AS part
-  WHERE part.partition_id = input.partition_id AND part.namespace_id = :ns
+  SELECT stream_partition.*
+  FROM holdfast.stream_partition AS stream_partition
+  WHERE stream_partition.partition_id = input.partition_id AND stream_partition.namespace_id = :ns
   LIMIT 1
-) AS part
+) AS stream_partition
 
--- fragment: part_of_stream
--- Forces one index lookup per partition of a stream (see part_by_id).
+-- fragment: partition_of_stream
+-- Forces one index lookup per partition of a stream (see partition_by_id).
 CROSS JOIN LATERAL (
-  SELECT part.*
-  FROM holdfast.stream_partition AS part
-  WHERE part.stream_id = stream.stream_id AND part.partition = input.partition
+  SELECT stream_partition.*
+  FROM holdfast.stream_partition AS stream_partition
+  WHERE stream_partition.stream_id = stream.stream_id AND stream_partition.partition = input.partition
   LIMIT 1
-) AS part
+) AS stream_partition

@@ -8,7 +8,7 @@ import type { LockedRow } from '../steps/checkpoints.ts'
 export const edit = (request: JobEdit): Plan<EditResult> =>
   atomically(function* (): Plan<EditResult> {
     const { id, payload = null, priority = null, metadata, runAt = null, delayMs = null } = request
-    const [job] = yield* read<LockedRow>('signal_lock', [{ id }])
+    const [job] = yield* read<LockedRow>('job_lock', [{ id }])
     if (job === undefined) {
       const [finished] = yield* read<FoundRow>('job_find', [{ id }])
       if (finished === undefined) return { outcome: 'not_found' }

@@ -96,7 +96,7 @@ export const dueDependencyWork = ({
       .sort(byParentAndChild)
     yield* change('dependency_notified', deliveries)
     yield* markNotified([...new Set(confirmed.map(({ parent }) => parent))].sort())
-    yield* change('parent_forget', byId([...forgotten].sort()))
+    yield* change('parent_unpin', byId([...forgotten].sort()))
     // The caller only reports results and does not want more work.
     if (limit === 0) return { pendingParents: [], polls: [], expiring: [] }
     return {

@@ -76,7 +76,7 @@ const readExpired = (row: ExpiredRow): ExpiredLease => ({
  */
 export function* alreadyClaimedBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]> {
   const tokenInfix = `:${workerId}:${nonce}.`
-  const rows = yield* read<ClaimRow>('lease_held', [{ worker_id: workerId }])
+  const rows = yield* read<ClaimRow>('lease_list_by_worker', [{ worker_id: workerId }])
   const jobs = rows.filter((row) => row[CLAIM_COLUMN.token]?.includes(tokenInfix)).map(readLeased)
   return jobs.sort((a, b) => ordinalOf(a.token) - ordinalOf(b.token))
 }

@@ -62,8 +62,8 @@ function* readChildren(
 /** Returns queue positions. Only the front of the queue is read, so a job with `limit` or more ahead gets null. */
 export function* positions({ ids, limit }: Request<'job.position'>): Plan<Reply<'job.position'>> {
   const lookups = [...new Set(ids)].map((id) => ({ id, limit }))
-  const rows = yield* read<{ id: string; ahead: number }>('job_position', lookups)
-  const positionById = new Map(rows.map((row) => [row.id, row.ahead]))
+  const rows = yield* read<{ id: string; jobs_ahead: number }>('job_position', lookups)
+  const positionById = new Map(rows.map((row) => [row.id, row.jobs_ahead]))
   return { positions: ids.map((id) => positionById.get(id) ?? null) }
 }
 

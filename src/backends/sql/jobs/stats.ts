@@ -53,5 +53,5 @@ interface CountRow {
 /** One state may have several rows. Counts that need a scan stop at `maxCount` per row. */
 export const countRows = (queues: readonly string[] | null, maxCount: number): Plan<readonly CountRow[]> =>
   read<CountRow>('stats_count', [
-    { wanted: queues === null ? null : JSON.stringify([...new Set(queues)]), limit: maxCount },
+    { queues_json: queues === null ? null : JSON.stringify([...new Set(queues)]), limit: maxCount },
   ])

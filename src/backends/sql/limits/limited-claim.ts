@@ -41,13 +41,13 @@ const EMPTY_RESULT: QueueClaimResult = { jobs: [], more: false, throttle: null, 
  * also check its parked jobs.
  */
 export function* claimMixed(queueClaim: QueueClaim, lease: Lease): Plan<QueueClaimResult> {
-  yield* change('queue_mix', [{ queue: queueClaim.queue }])
+  yield* change('queue_mark_limited', [{ queue: queueClaim.queue }])
   return yield* claimLimited(queueClaim, lease)
 }
 
 export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueClaimResult> {
   const { queue, requested } = queueClaim
-  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
   // The queue was paused or its limits were removed in the meantime. The next claim sees the new policy.
   if (row === undefined || row.paused === 1 || row.limited === 0) return { ...EMPTY_RESULT, more: row?.paused !== 1 }
   if (row.by_key === 1) return yield* claimByKey(queueClaim, row, lease)
@@ -68,7 +68,7 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   const staysLimited = limitsClaims(limits) || hasParked
   if (!staysLimited && !(yield* isAnyParked(queue))) yield* dropUnusedRows(queue)
   else if (bucket.at !== row.rate_at || bucket.debt !== row.rate_debt || keyCursor !== row.parked_after)
-    yield* change('limit_use', [{ queue, rate_debt: bucket.debt, rate_at: bucket.at, parked_after: keyCursor }])
+    yield* change('queue_save_limits', [{ queue, rate_debt: bucket.debt, rate_at: bucket.at, parked_after: keyCursor }])
   const inMs = reason === 'RATE_EXCEEDED' && limits.rate !== null ? nextTokenInMs(limits.rate, bucket, row.now) : null
   const throttle = reason === null ? null : { queue, reason, inMs }
   const isLimited = staysLimited || picker.hadKeys

@@ -99,7 +99,7 @@ export function* dropUnusedRows(queue: string): Plan<void> {
 
 function* changeQueue(requested: PolicyChange): Plan<void> {
   const { queue } = requested
-  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
   const [rateRow] = yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }])
   const before = storedLimits(row, rateRow)
   const after = applyLimitChange(before, requested)
@@ -122,7 +122,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
     const rate = after.enqueueRate
     const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, storedBucket(rateRow))
     yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [enqueueRateRow(queue, rate, bucket)])
-    if (mustRescan) yield* change('enqueue_limiter_fair', [{ queue, fair: Number(isFair) }])
+    if (mustRescan) yield* change('enqueue_limiter_set_fair', [{ queue, fair: Number(isFair) }])
   } else if (rateRow !== undefined) yield* change('enqueue_limiter_drop', [{ queue }])
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }

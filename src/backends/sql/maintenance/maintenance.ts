@@ -142,7 +142,7 @@ function* deadLetterType(
   selection: { readonly before: number; readonly limit: number },
 ): Plan<readonly JobId[]> {
   const query = { queue, key: typeLabel(type), ...selection }
-  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [query])
+  const parked = yield* read<{ id: JobId; token: string | null }>('parked_overdue', [query])
   const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= selection.before)
   const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, selection.limit)
   const failureIfNone = unknownTypeFailure(type)

@@ -140,7 +140,7 @@ export function* signal({ signals }: Request<'job.signal'>): Plan<Reply<'job.sig
 const SIGNAL_BYTES_MAX = 64 * 1024 * 1024
 
 function* storeSignal({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
-  const [job] = yield* read<LockedRow>('signal_lock', byId([id]))
+  const [job] = yield* read<LockedRow>('job_lock', byId([id]))
   if (job === undefined) return yield* signalFinished(id, key)
   const lookup = { seq: job.seq, key }
   const [inbox] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [lookup], lookup)
@@ -165,7 +165,7 @@ function* signalFinished(id: JobId, key: string): Plan<SignalOutcome> {
  * Sends suspended jobs an unnamed signal, which ends their current wait. Runs in the transaction that promotes them.
  */
 export function* wake(ids: readonly JobId[]): Plan<void> {
-  const jobs = yield* read<LockedRow>('signal_lock', byId(ids))
+  const jobs = yield* read<LockedRow>('job_lock', byId(ids))
   const suspended = jobs.filter(({ state, awaits }) => state === 'scheduled' && awaits !== null)
   const rows = suspended.map(({ seq, signals }): Row => {
     const number = signals + 1

@@ -62,7 +62,7 @@ export function* claimHeads(
   lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<HeadClaimResult> {
   const { claim, queue, requested, load } = queueClaim
-  const [policy] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const [policy] = yield* read<QueueRow>('queue_lock', [{ queue }])
   const topic = toTopicLayout((yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }]))[0])
   if (topic === null || policy?.paused === 1) return NOTHING_CLAIMED
   const types = typesIn(claim, queue)
@@ -102,7 +102,7 @@ export function* claimHeads(
     rate_at: bucketAfterClaim.at,
     parked_after: policy.parked_after,
   }
-  if (jobs.length > 0) yield* change('limit_use', [rateLimitRow])
+  if (jobs.length > 0) yield* change('queue_save_limits', [rateLimitRow])
   const inMs = reason === 'RATE_EXCEEDED' ? nextTokenInMs(limits.rate, bucketAfterClaim, topic.now) : null
   return { jobs, more, throttle: reason && { queue, reason, inMs } }
 }

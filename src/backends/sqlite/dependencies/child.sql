@@ -1,4 +1,8 @@
 -- Children, which are jobs that wait for other jobs, and their dependencies.
+--
+-- A waiting job has one `child` row, whose JSON `waits` lists its parents, and one `dependency` row per parent. A
+-- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents, next
+-- after `in_ms`. A trigger is a dependent that is not a job, such as a failure hook.
 
 -- name: child_block
 -- Makes a newly inserted job wait for its parents. Release 0.1.0 may have finished a job with the same id and left its
@@ -10,8 +14,8 @@ ON CONFLICT (namespace_id, id) DO UPDATE SET
   polls = 0,
   waits = excluded.waits;
 
--- A fair queue has set the job aside by key (`parked`), with character 1 standing for no key. Undo that, so that the
--- job is released into the ready index, where a claim finds it without a hint. Topic jobs are always parked.
+-- A fair queue has parked the job under its key, or under the label 0x01 if it has none. Undo that, so that the job is
+-- released into the ready index, where a claim finds it without a hint. Topic jobs are always parked.
 UPDATE holdfast_job
 SET
   state = 'waiting',
@@ -55,9 +59,8 @@ SET
 WHERE namespace_id = :ns AND id = :id AND state = 'waiting'
 
 -- name: child_poll
--- Lists the children that are due to poll their parents. `poll_at` is the time of the next poll, `polls` counts the
--- polls so far, and `waits` holds the child's dependencies as JSON.
--- Release 0.1.0 could finish a child and leave its row behind. `is_waiting` lets the caller detect such a row.
+-- Lists the children that are due to poll their parents. `is_waiting` is 0 for a stale row, which release 0.1.0 left
+-- behind if it finished the job.
 SELECT
   id, waits, polls,
   EXISTS (
@@ -96,8 +99,8 @@ FROM holdfast_dependency
 WHERE namespace_id = :ns AND parent = :id
 
 -- name: dependency_due
--- Returns a row if a notification is pending (`is_notifying`), a child is due to poll its parents, or a pinned parent
--- is due for a retention check.
+-- Returns a row if a notification is pending, a child is due to poll its parents, or a pinned parent is due for a
+-- retention check.
 SELECT 1 AS due
 WHERE EXISTS (
   SELECT 1
@@ -124,8 +127,7 @@ ORDER BY child
 LIMIT :limit
 
 -- name: dependency_notified
--- Records that a child has been notified, by copying the version of the parent's outcome to the dependency
--- (`dependency.notified_version`).
+-- Records that a child has been notified, by copying the version of the parent's outcome to the dependency.
 UPDATE holdfast_dependency
 SET notified_version = parent.outcome_version
 FROM holdfast_parent AS parent
@@ -136,8 +138,7 @@ WHERE parent.namespace_id = :ns
   AND holdfast_dependency.child = :child
 
 -- name: dependency_pending
--- Lists the children that have not been notified of a parent's latest outcome. `outcome_version` is the version of that
--- outcome, and `notified_version` is the last version that the child was notified of.
+-- Lists the children that have not been notified of a parent's latest outcome.
 SELECT parent, child
 FROM holdfast_dependency
 WHERE namespace_id = :ns AND parent = :id AND notified_version < :outcome_version

@@ -1,7 +1,11 @@
 -- Parents, which are jobs that other jobs wait for.
+--
+-- A parent's `outcome_version` is 1 when it has finished, and 2 once a replay has resolved its failure. `is_notifying`
+-- is set until every child has been notified of that version. A finished parent is pinned while children need it: its
+-- retention times move from the archive to its `parent` row, and maintenance checks at `check_at` whether to unpin it.
 
 -- name: parent_mark
--- Marks a live job as a parent, so that finishing it also notifies its children.
+-- Marks an unfinished job as a parent, so that finishing it also notifies its children.
 INSERT INTO holdfast_parent (namespace_id, id)
 SELECT namespace_id, id
 FROM holdfast_job
@@ -23,7 +27,8 @@ SET has_dependencies = 1
 WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_find
--- Finds a live job whose outcome affects other jobs: a job with dependencies or a deduplication key, or a replay.
+-- Finds an unfinished job whose outcome affects other jobs: a job with dependencies or a deduplication key, or a
+-- replay.
 SELECT
   id, replay_of, queue, type, deduplication,
   EXISTS (
@@ -37,7 +42,7 @@ WHERE namespace_id = :ns
   AND (has_dependencies = 1 OR replay_of IS NOT NULL)
 
 -- name: parent_states
--- Returns the status of a parent. `is_registered` is 1 if the live job or its archived record is registered as a
+-- Returns the status of a parent. `is_registered` is 1 if the unfinished job or its archived record is registered as a
 -- parent.
 -- `resolved_by` is the replay that resolved a failed job.
 SELECT job.id, job.state, job.replay_of, parent.id IS NOT NULL AS is_registered, NULL AS resolved_by
@@ -52,8 +57,8 @@ WHERE archive.namespace_id = :ns AND archive.id = :id
 LIMIT 1
 
 -- name: parent_finish
--- Records a finished parent's outcome as version 1, and whether it has children to notify (`is_notifying`). It also
--- stores when the job and its output would expire, and the time of the first retention check.
+-- Records a finished parent's outcome as version 1, and whether it has children to notify. It also stores when the job
+-- and its output would expire, and the time of the first retention check.
 INSERT INTO holdfast_parent (
   namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at
 )
@@ -86,7 +91,7 @@ ON CONFLICT (namespace_id, id) DO UPDATE SET
 
 -- name: parent_resolve
 -- Records the completed replay that resolved a failed parent. The version of the parent's outcome becomes 2 and its
--- pending flag (`is_notifying`) is set, so that its children are notified again.
+-- pending flag is set, so that its children are notified again.
 UPDATE holdfast_archive
 SET resolved_by = :by
 WHERE namespace_id = :ns AND id = :id AND state <> 'completed';
@@ -102,8 +107,7 @@ SET
 WHERE namespace_id = :ns AND id = :id AND state <> 'completed' AND outcome_version = 1
 
 -- name: parent_list_pending
--- Lists the finished parents that still have children to notify (`is_notifying`). `outcome_version` is the version of
--- the outcome: 1 when the parent finished, and 2 after a replay resolved it.
+-- Lists the finished parents that still have children to notify.
 SELECT id, state, outcome_version
 FROM holdfast_parent INDEXED BY holdfast_parent_notifying
 WHERE namespace_id = :ns AND is_notifying = 1
@@ -111,8 +115,8 @@ ORDER BY id
 LIMIT :limit
 
 -- name: parent_notified
--- Clears a parent's pending flag (`is_notifying`) if every child has been notified of its latest outcome, that is, if
--- no dependency's `notified_version` is below the parent's `outcome_version`.
+-- Clears a parent's pending flag if every child has been notified of its latest outcome, that is, if no dependency's
+-- `notified_version` is below the parent's `outcome_version`.
 UPDATE holdfast_parent
 SET is_notifying = 0
 WHERE namespace_id = :ns
@@ -127,8 +131,7 @@ WHERE namespace_id = :ns
 
 -- name: parent_pin
 -- Pins the record of a parent that has already finished, so that retention skips it. If release 0.1.0 finished the
--- parent, its children were not notified, and their notifications become pending. `outcome_version` is the version of
--- the outcome (2 if a replay resolved it), and `is_notifying` marks pending notifications.
+-- parent, its children were not notified, and their notifications become pending.
 INSERT INTO holdfast_parent (
   namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at
 )
@@ -168,12 +171,12 @@ ORDER BY check_at
 LIMIT :limit
 
 -- name: parent_defer
--- Postpones the next retention check of a pinned parent, and increments the check count.
+-- Postpones the next retention check of a pinned parent by `in_ms`, and counts the check.
 UPDATE holdfast_parent
 SET check_at = :now + :in_ms, checks = checks + 1
 WHERE namespace_id = :ns AND id = :id
 
--- name: parent_forget
+-- name: parent_unpin
 -- Unpins a parent: restores its retention times and deletes its dependency rows.
 UPDATE holdfast_archive
 SET

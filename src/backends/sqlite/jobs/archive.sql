@@ -1,4 +1,6 @@
--- The archive of finished jobs, and its retention.
+-- The archive of finished jobs, and its retention by age (`keep_until`) and by count.
+--
+-- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
 
 -- name: archive_find
 -- Returns the state of an archived job.
@@ -74,7 +76,6 @@ WHERE namespace_id = :ns AND id = :id AND token = :token
 -- name: archive_remove
 -- Deletes an archived job with its attempts, logs, checkpoints and signals. Only jobs marked `has_history` have such
 -- rows.
--- A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
 DELETE FROM holdfast_attempt
 WHERE job_seq = (
   SELECT seq
@@ -109,7 +110,7 @@ WHERE namespace_id = :ns AND id = :id
 
 -- name: archive_prune
 -- Deletes the archived jobs whose retention has expired, with their attempts, logs, checkpoints and signals. Only jobs
--- marked `has_history` have such rows. A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
+-- marked `has_history` have such rows.
 DELETE FROM holdfast_attempt
 WHERE job_seq IN (
   SELECT seq
@@ -171,8 +172,8 @@ LIMIT 1 OFFSET :count
 
 -- name: archive_trim
 -- Deletes the archived jobs that are over the retention count, up to sequence number `last`, with their attempts, logs,
--- checkpoints and signals. A checkpoint's key is the job's `seq << 14` plus the checkpoint number. Pinned parents are
--- not deleted. They are marked as expired and become due for a retention check.
+-- checkpoints and signals. Pinned parents are not deleted. They are marked as expired and become due for a retention
+-- check.
 UPDATE holdfast_parent
 SET keep_until = :now, check_at = :now
 WHERE namespace_id = :ns

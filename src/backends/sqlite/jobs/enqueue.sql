@@ -1,10 +1,11 @@
 -- Inserting jobs, and their idempotency keys.
+--
+-- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
+-- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit.
 
 -- name: job_enqueue
--- Inserts a job. The `enqueue_limiter` table holds the enqueue rate limiters and marks the topics. Hot path, so
--- parameters are bound by position. The new `seq` is higher than that of every live or archived job. Nothing is
--- inserted if a live or archived job has the same id or idempotency key, if the queue is a topic, or if the queue has
--- an enqueue rate limit and the job was not `admitted`.
+-- Inserts a job, with a `seq` above that of every unfinished or archived job. It inserts nothing if such a job has the
+-- same id or idempotency key, if the queue is a topic, or if the job must first pass the enqueue rate limit.
 --! positional
 INSERT INTO holdfast_job (
   seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
@@ -37,7 +38,7 @@ WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id
 ON CONFLICT DO NOTHING
 
 -- name: idempotency_key_find
--- Finds the live or archived job that owns an idempotency key, and reports whether its queue is a topic.
+-- Finds the unfinished or archived job that owns an idempotency key, and reports whether its queue is a topic.
 SELECT queue, idempotency_key AS key, id, state, is_topic
 FROM (
   SELECT queue, idempotency_key, id, state

@@ -1,18 +1,20 @@
 -- Ending an attempt: the job finishes, or returns to its queue.
+--
+-- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
+-- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
+-- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs.
 
 -- name: job_finish
--- Finishes a job. A retained job (`kept`) moves to the archive. Any other job (`dropped`) is deleted with its attempts,
--- logs, live output, checkpoints and signals. Only jobs marked `has_history` have such rows, and a checkpoint's key is
--- the job's `seq << 14` plus the checkpoint number.
--- The `has_dependencies` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise
--- jobs with dependencies and completed replays are skipped.
---! when: outcome, kept
+-- Finishes a job, which goes from state `from` to state `to`. A retained job moves to the archive. Any other job is
+-- deleted with its attempts, logs, live output, checkpoints and signals. `JobFinish` in sql/jobs/finish.ts describes
+-- the parameters.
+--! when: outcome, is_retained
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :attempt_failure
 FROM holdfast_job
 --@include where_job_may_finish;
 
---! when: kept
+--! when: is_retained
 INSERT INTO holdfast_archive (
   seq, namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts,
   crashes, idempotency_key, replay_of, token, lease_epoch, worker_id, started_at, finished_at, duration_ms,
@@ -42,7 +44,7 @@ WHERE namespace_id = :ns
   AND (:if_expired = 0 OR lease_expires_at <= :now)
   AND (:has_dependencies = 1 OR (has_dependencies IS NULL AND (replay_of IS NULL OR :to <> 'completed')));
 
---! when: dropped
+--! when: is_deleted
 DELETE FROM holdfast_attempt
 WHERE job_seq = (
   SELECT seq
@@ -51,7 +53,7 @@ WHERE job_seq = (
     AND has_history = 1
 );
 
---! when: dropped
+--! when: is_deleted
 DELETE FROM holdfast_job_log
 WHERE job_seq = (
   SELECT seq
@@ -60,7 +62,7 @@ WHERE job_seq = (
     AND has_history = 1
 );
 
---! when: dropped
+--! when: is_deleted
 DELETE FROM holdfast_job_chunk
 WHERE job_seq = (
   SELECT seq
@@ -69,7 +71,7 @@ WHERE job_seq = (
     AND has_history = 1
 );
 
---! when: dropped
+--! when: is_deleted
 DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
@@ -79,7 +81,7 @@ WHERE seq IN (
     AND job.has_history = 1
 );
 
---! when: dropped
+--! when: is_deleted
 DELETE FROM holdfast_job_signal
 WHERE job_seq = (
   SELECT seq
@@ -92,8 +94,8 @@ DELETE FROM holdfast_job
 --@include where_job_may_finish
 
 -- name: job_delete
--- Hot path. Deletes a job that is not retained, unless it has rows in other tables, has dependencies or is a replay.
--- RETURNING would double the cost.
+-- The fast path for finishing a job that is not retained. It skips a job that has rows in other tables, has
+-- dependencies or is a replay, which needs `job_finish`. RETURNING would double the cost.
 --! positional
 DELETE FROM holdfast_job
 WHERE namespace_id = :ns
@@ -125,7 +127,7 @@ SET
 --@include where_lease_held
 
 -- name: job_requeue
--- Returns a crashed job to the queue and stores the attempt.
+-- Returns a crashed job to the queue and records the attempt. Skips a job whose cancellation was requested.
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'crashed', worker_id, started_at, :now, NULL, :failure
 FROM holdfast_job
@@ -142,10 +144,9 @@ SET
 --@include where_lease_held
 
 -- name: job_release
--- Returns a running job to the queue without using an attempt. If the handler had started, the release is added to the
--- attempt history. `has_history` is then set, so that finishing the job also deals with its history rows. The reaper
--- sets `if_expired`, which releases the job only if its lease has expired.
--- A job with a delay is scheduled instead, and stops awaiting the signals of an earlier suspension.
+-- Returns a running job to the queue without using an attempt. If the handler had `started`, the release is added to
+-- the attempt history. A job with a delay is scheduled instead, and stops awaiting the signals of an earlier
+-- suspension.
 --! when: started
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'released', worker_id, started_at, :now, :duration_ms, NULL
@@ -205,9 +206,8 @@ SET cancel_requested = 1
 WHERE namespace_id = :ns AND id = :id AND state = 'running'
 
 -- fragment: where_job_may_finish
--- Matches the job if it still has the expected state (`from`) and token. The reaper sets `if_expired`, so that a
--- renewed lease does not match. A job with dependencies, or a replay that completes, matches only if `has_dependencies`
--- is 1.
+-- Matches the job if it still has the expected state and token. A job with dependencies, or a replay that completes,
+-- affects other jobs. It matches only if the caller sets `has_dependencies` to say that it updates those jobs.
 WHERE namespace_id = :ns
   AND id = :id
   AND state = :from

@@ -1,4 +1,7 @@
 -- The progress, logs and attempts of jobs.
+--
+-- Each claim gives a job a higher `lease_epoch`, so the epoch identifies and orders its attempts. Log lines are
+-- numbered within an attempt. A worker's write applies only while its lease `token` matches.
 
 -- name: job_update
 -- Stores a running job's progress, and deletes its oldest log lines to make room for new ones. Resent lines are not
@@ -28,7 +31,7 @@ SET
 WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 
 -- name: job_progress
--- Returns the progress of a live or archived job, or no row if it has reported none.
+-- Returns the progress of an unfinished or archived job, or no row if it has reported none.
 SELECT id, progress
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id AND progress IS NOT NULL
@@ -67,7 +70,7 @@ ORDER BY lease_epoch, number
 LIMIT :limit
 
 -- name: attempt_list
--- Lists the stored attempts of a live or archived job, oldest first.
+-- Lists the stored attempts of an unfinished or archived job, oldest first.
 SELECT :id AS id, attempt, outcome, worker_id, lease_epoch, started_at, finished_at, duration_ms, failure
 FROM holdfast_attempt
 WHERE job_seq = coalesce(

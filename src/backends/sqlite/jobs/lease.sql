@@ -1,7 +1,8 @@
--- The leases of running jobs.
+-- The leases of running jobs. A worker renews a lease while the job runs, and the reaper recovers the job if the lease
+-- expires. Each claim writes a new fencing `token`, which every later write of that worker must match.
 
--- name: lease_grant (SQLite only)
--- Leases a queued job to a worker. Hot path, so parameters are bound by position.
+-- name: lease_add (SQLite only)
+-- Leases a queued job to a worker. This is a hot path, so parameters are bound by position.
 --! positional
 UPDATE holdfast_job
 SET
@@ -26,9 +27,9 @@ WHERE namespace_id = :ns
   AND token = :token
 RETURNING id, token, cancel_requested
 
--- name: lease_held
--- Lists the jobs that are leased to a worker. Starts with the columns of `ready_list`, which `row.ts` reads by
--- position. `run_at` is shifted so that the job reports the same wait time as when it was first claimed.
+-- name: lease_list_by_worker
+-- Lists the jobs that are leased to a worker, so that a resent claim can return the same jobs. `run_at` is shifted so
+-- that a job reports the same wait time as when it was claimed.
 --! arrays
 SELECT @claim_columns(run_at + :now - started_at), :now AS now
 FROM holdfast_job INDEXED BY holdfast_job_lease

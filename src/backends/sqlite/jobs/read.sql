@@ -1,7 +1,10 @@
--- Reading and listing jobs.
+-- Reading and listing jobs. A job is in the `job` table until it finishes, and in `archive` afterwards.
+--
+-- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
+-- filter matches all jobs, and `states` is a JSON array.
 
 -- name: job_get
--- Reads a live or archived job in full. `waits` lists the parents that the job is waiting for.
+-- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
 --@include select_unfinished,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, payload, NULL AS output,
   (
@@ -29,7 +32,7 @@ WHERE namespace_id = :ns AND id = :id
 LIMIT 1
 
 -- name: job_find
--- Returns the state, lease token and cancellation flag of a live or archived job.
+-- Returns the state, lease token and cancellation flag of an unfinished or archived job.
 SELECT id, state, token, cancel_requested
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
@@ -38,6 +41,13 @@ SELECT id, state, token, cancel_requested
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
 LIMIT 1
+
+-- name: job_lock
+-- Reads a job's state, the signal names that it awaits and its signal count, before the job is edited or gets a signal.
+-- SQLite needs no row lock, because it allows only one write transaction at a time.
+SELECT seq, id, state, awaits, coalesce(signals, 0) AS signals
+FROM holdfast_job
+WHERE namespace_id = :ns AND id = :id
 
 -- name: job_list
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
@@ -56,9 +66,9 @@ ORDER BY seq DESC
 LIMIT :limit
 
 -- name: job_list_seqs
--- Uses the state indexes to find the live jobs in `states` and in the queues from `first` to `last`. Returns their
--- sequence numbers as a JSON array, or null if `limit` or more jobs are waiting. Running jobs are always few, so they
--- do not count towards the limit.
+-- Uses the state indexes to find the unfinished jobs in `states` and in the queues from `first` to `last`. Returns
+-- their sequence numbers as a JSON array, or null if `limit` or more jobs are waiting. Running jobs are always few, so
+-- they do not count towards the limit.
 WITH requested (state) AS (SELECT value FROM json_each(:states)),
 matching (seq) AS MATERIALIZED (
   SELECT seq
@@ -187,7 +197,7 @@ SELECT
     ) AS other
     WHERE other.priority > job.priority
       OR (other.priority = job.priority AND (other.run_at, other.seq) < (job.run_at, job.seq))
-  ) AS ahead
+  ) AS jobs_ahead
 FROM holdfast_job AS job
 WHERE job.namespace_id = :ns
   AND job.id = :id

@@ -1,23 +1,18 @@
--- Counting jobs by queue and state.
+-- Counting jobs by queue and state, at a cost that is bounded however long the queues are.
 
 -- name: stats_count
--- Counts jobs per queue and state, for the queues in the JSON array `wanted` or for all. One state may have several
--- rows. The query skips from queue to queue in each index and counts up to the limit. Running jobs are always few, so
--- they are counted in full. Without a limit, the states that can have millions of jobs are counted without a subquery,
--- which takes a third less time.
---
--- The oldest ready job is the first job of some priority. The 100 highest priorities are looked up one by one, and the
--- rest are scanned. Parked jobs are queued jobs that a limit or their order keeps out of the ready index. Topic jobs
--- are parked without a key, and most of them are not ready. `due` counts the delayed jobs whose time has come. In a
--- topic they have no age here, because only the first job of a partition can start.
---
--- `wanted` is NULL for all queues, and a `limit` of 9007199254740991 (2^53 - 1) means no limit.
+-- Counts the jobs of the queues in the array `queues_json`, or of all queues if that is NULL. A count may stop at
+-- `limit`. Each branch of the final UNION reads one index, and the caller combines the rows of each queue and state.
+-- - `oldest_ms` is how long the oldest ready job has waited. Topic jobs have no age here, because only the head of a
+--   partition can start.
+-- - `due` counts the delayed jobs whose time has come.
 WITH RECURSIVE ready_queue AS MATERIALIZED (
   --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_ready, state = 'queued' AND parked = 0)
 ),
 parked_queue AS MATERIALIZED (
   --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_parked, state = 'queued' AND parked = 1)
 ),
+-- The highest priorities among each queue's ready jobs, with one index lookup each.
 priority_level (queue, priority, level_number) AS (
   SELECT
     queue,
@@ -56,6 +51,7 @@ waiting_queue AS MATERIALIZED (
 archive_queue AS MATERIALIZED (
   --@include queues_to_count(holdfast_archive INDEXED BY holdfast_archive_by_queue, true)
 )
+-- Ready jobs. A limit of 2^53 - 1 means no limit, and counting without the subquery then takes a third less time.
 SELECT
   queue, 'queued' AS state,
   CASE
@@ -83,6 +79,7 @@ SELECT
   NULL AS oldest_ms, 0 AS due
 FROM ready_queue
 UNION ALL
+-- The oldest ready job is the first job of some priority. After 100 priorities, the remaining jobs are scanned.
 SELECT
   queue, 'queued', 0,
   :now - CASE
@@ -113,6 +110,7 @@ SELECT
 FROM priority_level
 WHERE priority IS NOT NULL
 UNION ALL
+-- Parked jobs, which are queued but wait for a limit, a handler or their topic partition.
 SELECT
   queue, 'queued',
   (
@@ -144,6 +142,7 @@ SELECT
   0
 FROM parked_queue
 UNION ALL
+-- Delayed jobs and pending retries: their number, the age of the oldest due one, and the number that are due.
 SELECT
   queue, each_state.value,
   (
@@ -185,6 +184,7 @@ SELECT
 FROM delayed_queue
 CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
 UNION ALL
+-- Jobs that wait for their parents.
 SELECT
   queue, 'waiting',
   (
@@ -199,6 +199,7 @@ SELECT
   NULL, 0
 FROM waiting_queue
 UNION ALL
+-- Finished jobs.
 SELECT
   queue, each_state.value,
   CASE
@@ -221,17 +222,18 @@ SELECT
 FROM archive_queue
 CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS each_state
 UNION ALL
+-- Running jobs are always few, so they are counted in full.
 SELECT queue, state, count(*), NULL, 0
 FROM holdfast_job INDEXED BY holdfast_job_lease
 WHERE namespace_id = :ns
   AND state = 'running'
-  AND (:wanted IS NULL OR queue IN (SELECT value FROM json_each(:wanted)))
+  AND (:queues_json IS NULL OR queue IN (SELECT value FROM json_each(:queues_json)))
 GROUP BY queue, state
 
 -- fragment: queues_to_count(table, condition)
 -- The requested queues, or else every queue that has a row that meets `condition`.
 SELECT value AS queue
-FROM json_each(:wanted)
+FROM json_each(:queues_json)
 UNION ALL
 SELECT queue
-FROM (@scan_queues({table}, :wanted IS NULL AND {condition})) AS found
+FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found

@@ -1,4 +1,8 @@
 -- The state of each concurrency key, for fair queues and per-key limits.
+--
+-- Such a queue parks its ready jobs under their keys. Claims serve the keys in the order of the three `rank_` columns,
+-- and skip a key while it has a `wake_at`. In a fair queue, `rank_seq` is the key's turn in a round-robin rotation.
+-- `KeyRow` in sql/limits/keys/key-table.ts describes the columns.
 
 -- name: key_find
 -- Reads the state of the given concurrency keys.
@@ -177,7 +181,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   is_rescanning = 1,
   scan_after = ''
 
--- name: enqueue_limiter_fair
+-- name: enqueue_limiter_set_fair
 -- Sets whether enqueues park the jobs of a queue by key.
 UPDATE holdfast_enqueue_limiter
 SET fair = :fair
@@ -190,9 +194,8 @@ SELECT queue
 FROM holdfast_enqueue_limiter INDEXED BY holdfast_enqueue_limiter_fair
 WHERE namespace_id = :ns AND fair = 1
 
--- name: job_index (SQLite only)
--- Parks a new job of a fair queue under its key, and announces the key. Character 1 is the label for jobs without a
--- key.
+-- name: job_park_fair (SQLite only)
+-- Parks a new job of a fair queue under its key, and adds a hint for the key. Jobs without a key get the label 0x01.
 --! positional
 UPDATE holdfast_job
 SET parked = 1, concurrency_key = coalesce(concurrency_key, char(1))

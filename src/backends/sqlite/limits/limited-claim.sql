@@ -1,6 +1,10 @@
--- Claiming from a queue that has limits. A job whose key is at its limit is parked, so that claims skip it.
+-- Claiming from a queue that has limits.
+--
+-- The claim locks the queue's policy, counts the running jobs, and picks from the ready and parked jobs (see
+-- sql/limits/limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
+-- so later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
 
--- name: limit_lock
+-- name: queue_lock
 -- Reads a queue's policy and the state of its limits. SQLite needs no row lock, because it allows only one write
 -- transaction at a time.
 SELECT
@@ -8,7 +12,7 @@ SELECT
 FROM holdfast_queue_policy
 WHERE namespace_id = :ns AND queue = :queue
 
--- name: limit_use
+-- name: queue_save_limits
 -- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
 -- the next claim continues through the parked jobs (`parked_after`).
 UPDATE holdfast_queue_policy
@@ -17,6 +21,13 @@ SET
   rate_at = :rate_at,
   parked_after = :parked_after
 WHERE namespace_id = :ns AND queue = :queue
+
+-- name: running_count_by_key
+-- Counts running jobs per concurrency key from their leases. There is no separate counter, as running jobs are few.
+SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
+FROM holdfast_job INDEXED BY holdfast_job_lease
+WHERE namespace_id = :ns AND state = 'running' AND queue = :queue
+GROUP BY 1
 
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
@@ -113,7 +124,7 @@ SELECT key
 FROM keys
 WHERE key IS NOT NULL
 
--- name: parked_old
+-- name: parked_overdue
 -- Lists the jobs parked under the labels of a type that have been ready since `before` or earlier.
 SELECT id, token
 FROM holdfast_job INDEXED BY holdfast_job_parked

@@ -1,4 +1,8 @@
--- Queue policies, throttles and enqueue rate limiters.
+-- Queue policies (pauses and limits), throttle counters and enqueue rate limiters.
+--
+-- A queue without a pause, limits or parked jobs needs no policy row. `limited` tells claims to check the limits and
+-- the parked jobs. A rate limit allows `rate_limit` jobs per `rate_per_ms`, and `rate_debt` and `rate_at` are the state
+-- of its token bucket (see shared/limits.ts).
 
 -- name: queue_find (SQLite only)
 -- Returns whether a queue is paused and until when, and whether its claims must check limits and parked jobs
@@ -8,7 +12,8 @@ FROM holdfast_queue_policy
 WHERE namespace_id = :ns AND queue = :queue
 
 -- name: queue_list
--- Lists the queue policies, plus a placeholder row per topic. This saves callers a query to see if there are topics.
+-- Lists the queue policies. It adds a placeholder row without limits for each topic (`is_topic`), which saves the
+-- caller a query to find out whether there are topics.
 SELECT
   0 AS is_topic,
   --@include policy_columns
@@ -69,7 +74,7 @@ WHERE namespace_id = :ns AND queue = :queue AND pause_until <= :now
 DELETE FROM holdfast_queue_policy
 WHERE namespace_id = :ns AND queue = :queue
 
--- name: queue_mix
+-- name: queue_mark_limited
 -- Marks the queue as `limited`, so that claims also check its parked jobs.
 INSERT INTO holdfast_queue_policy (namespace_id, queue, paused, limited)
 VALUES (:ns, :queue, 0, 1)
@@ -120,7 +125,7 @@ WHERE namespace_id = :ns AND queue = :queue AND topic IS NULL
 LIMIT 1
 
 -- name: enqueue_limiter_set
--- Stores a queue's enqueue rate limiter. `rate_debt` and `rate_at` are the state of its token bucket.
+-- Stores a queue's enqueue rate limiter.
 INSERT INTO holdfast_enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at)
 VALUES (:ns, :queue, :rate_limit, :rate_per_ms, :rate_debt, :rate_at)
 ON CONFLICT (namespace_id, queue) DO UPDATE SET

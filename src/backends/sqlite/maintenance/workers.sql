@@ -1,4 +1,7 @@
--- Worker heartbeats, and the time series that workers report.
+-- Worker heartbeats, and the metrics that they carry.
+--
+-- A worker expires `forget_ms` after its last heartbeat. A `series` row holds the counters (`numbers`) of one queue and
+-- job type for the `every_ms` milliseconds that start at `at`.
 
 -- name: worker_heartbeat
 -- Records a worker's heartbeat and deletes expired workers. It returns the store's time and the time of the next

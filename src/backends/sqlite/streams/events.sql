@@ -1,4 +1,8 @@
--- The events of streams, and the receipts that make publishing idempotent.
+-- The events of streams, and the receipts that make a resent publish idempotent.
+--
+-- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
+-- the offsets of its oldest retained event and its newest event. The key of an event (`seq`) is `partition_id << 40`
+-- plus its offset, so a partition is one range of keys.
 
 -- name: event_reserve_offsets (SQLite only)
 -- Reserves the next `events` offsets of a partition. Returns the partition's id and its last offset before the
@@ -9,15 +13,14 @@ WHERE stream_id = :stream_id AND partition = :partition
 RETURNING partition_id, last - :events AS before
 
 -- name: event_add (SQLite only)
--- Inserts an event. Its key is the partition's id shifted left by 40 bits, plus its offset.
+-- Inserts an event at an offset that `event_reserve_offsets` has reserved.
 --! positional
 INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
 VALUES ((:partition_id << 40) | :event_offset, :now, :type, :key, :payload, :trace)
 
 -- name: event_write
--- Publishes an event. Its key is the partition's id shifted left by 40 bits, plus its offset. Runs in a caller's
--- transaction, which holds the write lock from here on. Each statement returns rows with a single column, because
--- libraries expect rows and some of their plugins rename columns.
+-- Publishes an event. Runs in a caller's transaction, which holds the write lock from here on. Each statement returns
+-- rows with a single column, because libraries expect rows and some of their plugins rename columns.
 UPDATE holdfast_stream_partition
 SET last = last + 1
 WHERE (stream_id, partition) = (
@@ -28,40 +31,40 @@ WHERE (stream_id, partition) = (
 RETURNING 1 AS written;
 
 INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
-SELECT (part.partition_id << 40) | part.last, :now, :type, :key, :payload, :trace
+SELECT (stream_partition.partition_id << 40) | stream_partition.last, :now, :type, :key, :payload, :trace
 FROM holdfast_stream AS stream
-JOIN holdfast_stream_partition AS part
-  ON part.stream_id = stream.stream_id AND part.partition = :hash % stream.partitions
+JOIN holdfast_stream_partition AS stream_partition
+  ON stream_partition.stream_id = stream.stream_id AND stream_partition.partition = :hash % stream.partitions
 WHERE stream.namespace_id = :ns AND stream.stream = :stream
 RETURNING json_array(
   (SELECT partition FROM holdfast_stream_partition WHERE partition_id = seq >> 40), @event_offset
 ) AS placed
 
 -- name: event_list
--- Reads one page of a partition's events. An event's key is the partition's id shifted left by 40 bits, plus its
--- offset. The first row has no event and carries the partition's bounds. If `bytes` is set, the last event returned is
--- the one that reaches that total. Finding it takes half the time of a read, so this is done only if the page is too
--- large. The mask 1099511627775 (2^40 - 1) extracts the offset, and `i` is the index of the request.
+-- Reads up to `limit` events of a partition, after the offset `after`. The first row has no event and carries the
+-- partition's bounds. `i` is the index of the request.
+-- If `bytes` is set, the last event returned is the one that reaches that total. Finding it takes half the time of a
+-- read, so this is done only if the page is too large.
 --! arrays
-WITH part AS MATERIALIZED (
+WITH stream_partition AS MATERIALIZED (
   SELECT
-    part.partition_id << 40 AS base, part.first, part.last,
-    (part.partition_id << 40) | min(max(:after, part.first - 1), part.last) AS seq
+    stream_partition.partition_id << 40 AS base, stream_partition.first, stream_partition.last,
+    (stream_partition.partition_id << 40) | min(max(:after, stream_partition.first - 1), stream_partition.last) AS seq
   FROM holdfast_stream AS stream
-  JOIN holdfast_stream_partition AS part ON part.stream_id = stream.stream_id
-  WHERE stream.namespace_id = :ns AND stream.stream = :stream AND part.partition = :partition
+  JOIN holdfast_stream_partition AS stream_partition ON stream_partition.stream_id = stream.stream_id
+  WHERE stream.namespace_id = :ns AND stream.stream = :stream AND stream_partition.partition = :partition
 )
 SELECT
   :i AS i, NULL AS event_offset, NULL AS at, NULL AS type, NULL AS key, NULL AS payload, first, last, 0 AS waiting,
   NULL AS trace
-FROM part
+FROM stream_partition
 UNION ALL
 SELECT *
 FROM (
   SELECT :i, @event_offset, at, type, key, payload, NULL, NULL, NULL, trace
   FROM holdfast_event
-  WHERE seq > (SELECT seq FROM part)
-    AND seq <= (SELECT base | last FROM part)
+  WHERE seq > (SELECT seq FROM stream_partition)
+    AND seq <= (SELECT base | last FROM stream_partition)
     AND (
       :bytes IS NULL
       OR (
@@ -69,8 +72,8 @@ FROM (
         FROM (
           SELECT payload
           FROM holdfast_event
-          WHERE seq > (SELECT seq FROM part)
-            AND seq <= (SELECT base | last FROM part)
+          WHERE seq > (SELECT seq FROM stream_partition)
+            AND seq <= (SELECT base | last FROM stream_partition)
           ORDER BY seq
           LIMIT :limit
         )
@@ -82,8 +85,8 @@ FROM (
           FROM (
             SELECT seq, payload
             FROM holdfast_event
-            WHERE seq > (SELECT seq FROM part)
-              AND seq <= (SELECT base | last FROM part)
+            WHERE seq > (SELECT seq FROM stream_partition)
+              AND seq <= (SELECT base | last FROM stream_partition)
             ORDER BY seq
             LIMIT :limit
           )
@@ -96,8 +99,7 @@ FROM (
 )
 
 -- name: event_first_unexpired
--- Finds the first event that is too recent to prune, among the oldest `limit` events. The low 40 bits of an event's key
--- are its offset, and the others are the partition's id.
+-- Returns the offset of the oldest event that is newer than `older_ms`, among the `limit` events from offset `first`.
 SELECT :partition_id AS partition_id, @event_offset AS event_offset
 FROM (
   SELECT seq, at
@@ -111,13 +113,12 @@ ORDER BY seq
 LIMIT 1
 
 -- name: event_drop
--- Deletes a partition's events from offset `first` up to, but not including, `until`. An event's key is the partition's
--- id shifted left by 40 bits, plus its offset.
+-- Deletes a partition's events from offset `first` up to, but not including, `until`.
 DELETE FROM holdfast_event
 WHERE seq >= ((:partition_id << 40) | :first) AND seq < ((:partition_id << 40) | :until)
 
 -- name: publish_receipt_add (SQLite only)
--- Stores the deduplication record of a publish, with its first offset in each partition (`first_offsets`). Each new
+-- Stores the publish receipt of a publish, with its first offset in each partition (`first_offsets`). Each new
 -- record deletes up to three expired ones, so they do not accumulate.
 DELETE FROM holdfast_publish_receipt
 WHERE (stream_id, nonce) IN (
@@ -135,7 +136,7 @@ ON CONFLICT (stream_id, nonce) DO UPDATE SET
   first_offsets = excluded.first_offsets
 
 -- name: publish_receipt_drop
--- Deletes up to `limit` deduplication records of a stream.
+-- Deletes up to `limit` publish receipts of a stream.
 DELETE FROM holdfast_publish_receipt
 WHERE stream_id = :stream_id
   AND nonce IN (
@@ -146,8 +147,8 @@ WHERE stream_id = :stream_id
   )
 
 -- name: publish_receipt_find
--- Finds the deduplication record (`publish_receipt`) of an earlier publish with the same nonce. `first_offsets` holds
--- the first offset that the publish used in each partition.
+-- Finds the publish receipt of an earlier publish with the same nonce. `first_offsets` holds the first offset that the
+-- publish used in each partition.
 SELECT first_offsets
 FROM holdfast_publish_receipt
 WHERE stream_id = :stream_id AND nonce = :nonce

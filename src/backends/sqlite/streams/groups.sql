@@ -1,26 +1,27 @@
--- Consumer groups: the offset and lease of each partition.
+-- Consumer groups. A group has one row per partition of its stream, with the last offset that it has acknowledged. One
+-- consumer at a time (`holder`) leases the partition, and `epoch` is the fencing token of that lease.
 
 -- name: group_ack_and_renew
 -- Acknowledges a consumer group's offset, renews its partition lease, or both. A request without an epoch applies only
 -- to a partition that is not leased.
-UPDATE holdfast_stream_group AS group_row
+UPDATE holdfast_stream_group AS consumer_group
 SET
-  acked_offset = max(group_row.acked_offset, coalesce(:acked_offset, 0)),
-  lease_expires_at = coalesce(:now + :lease_ms, group_row.lease_expires_at)
+  acked_offset = max(consumer_group.acked_offset, coalesce(:acked_offset, 0)),
+  lease_expires_at = coalesce(:now + :lease_ms, consumer_group.lease_expires_at)
 FROM holdfast_stream AS stream
-JOIN holdfast_stream_partition AS part ON part.stream_id = stream.stream_id
+JOIN holdfast_stream_partition AS stream_partition ON stream_partition.stream_id = stream.stream_id
 WHERE stream.namespace_id = :ns
   AND stream.stream = :stream
-  AND part.partition = :partition
-  AND coalesce(:acked_offset, 0) <= part.last
-  AND group_row.stream_id = stream.stream_id
-  AND group_row.name = :name
-  AND group_row.partition = :partition
+  AND stream_partition.partition = :partition
+  AND coalesce(:acked_offset, 0) <= stream_partition.last
+  AND consumer_group.stream_id = stream.stream_id
+  AND consumer_group.name = :name
+  AND consumer_group.partition = :partition
   AND CASE
-    WHEN :epoch IS NULL THEN group_row.holder IS NULL OR group_row.lease_expires_at <= :now
-    ELSE group_row.epoch = :epoch
+    WHEN :epoch IS NULL THEN consumer_group.holder IS NULL OR consumer_group.lease_expires_at <= :now
+    ELSE consumer_group.epoch = :epoch
   END
-  AND (:holder IS NULL OR group_row.holder = :holder)
+  AND (:holder IS NULL OR consumer_group.holder = :holder)
 
 -- name: group_drop
 -- Deletes a consumer group's offsets and leases in all partitions of a stream.
@@ -30,12 +31,13 @@ WHERE stream_id = :stream_id AND name = :name
 -- name: group_find
 -- Reads a consumer group by stream name, with one row per partition.
 SELECT
-  group_row.stream_id, group_row.name, group_row.partition, group_row.acked_offset, group_row.epoch, group_row.holder,
-  group_row.lease_expires_at, group_row.crash_record, :now AS now
+  consumer_group.stream_id, consumer_group.name, consumer_group.partition, consumer_group.acked_offset,
+  consumer_group.epoch, consumer_group.holder,
+  consumer_group.lease_expires_at, consumer_group.crash_record, :now AS now
 FROM holdfast_stream AS stream
-JOIN holdfast_stream_group AS group_row ON group_row.stream_id = stream.stream_id
-WHERE stream.namespace_id = :ns AND stream.stream = :stream AND group_row.name = :name
-ORDER BY group_row.partition
+JOIN holdfast_stream_group AS consumer_group ON consumer_group.stream_id = stream.stream_id
+WHERE stream.namespace_id = :ns AND stream.stream = :stream AND consumer_group.name = :name
+ORDER BY consumer_group.partition
 
 -- name: group_list
 -- Lists all consumer groups of a stream, with one row per partition.
@@ -65,10 +67,3 @@ ON CONFLICT (stream_id, name, partition) DO UPDATE SET
   holder = excluded.holder,
   lease_expires_at = excluded.lease_expires_at,
   crash_record = excluded.crash_record
-
--- name: running_count_by_key
--- Counts running jobs per concurrency key from their leases. There is no separate counter, as running jobs are few.
-SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
-FROM holdfast_job INDEXED BY holdfast_job_lease
-WHERE namespace_id = :ns AND state = 'running' AND queue = :queue
-GROUP BY 1

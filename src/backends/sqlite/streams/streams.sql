@@ -1,4 +1,7 @@
--- Streams, their partitions, and the job event feed.
+-- Streams, their partitions, and the job event feed, which is the stream `$jobs`.
+--
+-- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
+-- the offsets of its oldest retained event and its newest event.
 
 -- name: stream_add
 -- Creates a stream and its partitions, unless the stream already exists.
@@ -21,18 +24,18 @@ WHERE namespace_id = :ns
   AND stream = :stream
   AND NOT EXISTS (
     SELECT 1
-    FROM holdfast_stream_partition AS part
-    WHERE part.stream_id = stream.stream_id
+    FROM holdfast_stream_partition AS stream_partition
+    WHERE stream_partition.stream_id = stream.stream_id
   )
 
 -- name: stream_find
--- Reads a stream's id, partition count and retention limits (`keep_ms`, `keep_events`).
+-- Reads a stream's id, partition count and retention limits.
 SELECT stream_id, stream, partitions, keep_ms, keep_events, :now AS now
 FROM holdfast_stream
 WHERE namespace_id = :ns AND stream = :stream
 
 -- name: stream_list
--- Lists the streams by name, with their partition counts and retention limits (`keep_ms`, `keep_events`).
+-- Lists the streams by name, with their partition counts and retention limits.
 SELECT stream_id, stream, partitions, keep_ms, keep_events, :now AS now
 FROM holdfast_stream
 WHERE namespace_id = :ns
@@ -52,14 +55,14 @@ SET keep_ms = :keep_ms, keep_events = :keep_events
 WHERE namespace_id = :ns AND stream = :stream
 
 -- name: stream_drop
--- Deletes a stream with its partitions, groups and remaining events. event_drop.sql describes the key of an event.
+-- Deletes a stream with its partitions, groups and remaining events. events.sql describes the key of an event.
 DELETE FROM holdfast_event
 WHERE seq IN (
   SELECT event.seq
-  FROM holdfast_stream_partition AS part
+  FROM holdfast_stream_partition AS stream_partition
   CROSS JOIN holdfast_event AS event
-  WHERE part.stream_id = :stream_id AND event.seq >= (part.partition_id << 40)
-    AND event.seq < ((part.partition_id + 1) << 40)
+  WHERE stream_partition.stream_id = :stream_id AND event.seq >= (stream_partition.partition_id << 40)
+    AND event.seq < ((stream_partition.partition_id + 1) << 40)
 );
 
 DELETE FROM holdfast_stream_group
@@ -104,7 +107,7 @@ WHERE (stream_id, partition) = (
 -- `json_patch` omits `code` if it is null.
 INSERT INTO holdfast_event (seq, at, type, key, payload)
 SELECT
-  (part.partition_id << 40) | part.last, :now, :to, job.id,
+  (stream_partition.partition_id << 40) | stream_partition.last, :now, :to, job.id,
   json_patch(
     json_object(
       'id', job.id, 'lane', job.queue, 'type', job.type, 'state', :to, 'attempt', job.attempts, 'at',
@@ -114,8 +117,8 @@ SELECT
   )
 FROM holdfast_job AS job
 JOIN holdfast_stream AS stream ON stream.namespace_id = job.namespace_id AND stream.stream = '$jobs'
-JOIN holdfast_stream_partition AS part
-  ON part.stream_id = stream.stream_id AND part.partition = job.seq % stream.partitions
+JOIN holdfast_stream_partition AS stream_partition
+  ON stream_partition.stream_id = stream.stream_id AND stream_partition.partition = job.seq % stream.partitions
 WHERE job.namespace_id = :ns
   AND job.id = :id
   AND job.state = :from

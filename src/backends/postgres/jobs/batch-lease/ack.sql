@@ -1,14 +1,18 @@
--- Completing the members of a batch lease.
+-- Completing the members of batch leases. There is one statement for each combination of archiving or deleting the
+-- jobs, and claiming more or not, so that no call pays for a part that it does not use.
+--
+-- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
+-- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
 
 -- name: batch_ack (PostgreSQL only)
--- Like `batch_ack_and_claim`, without the claim.
+-- Completes jobs and archives those that are retained. Returns their input positions (see claim/result.sql).
 --! arrays
 --@include batch_complete_and_archive
 SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/')
 FROM finished
 
 -- name: batch_delete (PostgreSQL only)
--- Like `batch_delete_and_claim`, without the claim.
+-- Like `batch_ack`, for jobs of which none is retained.
 --! arrays
 --@include batch_complete_and_delete
 SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/')
@@ -40,7 +44,7 @@ FROM finished
 --@include precise_clock,
 --@include fence,
 --@include feed,
---@include batch_checked,
+--@include batch_guard_off,
 --@include batch_acked,
 completion AS (
   SELECT *
@@ -74,7 +78,7 @@ finished AS (
 --@include precise_clock,
 --@include fence,
 --@include feed,
---@include batch_checked,
+--@include batch_guard_off,
 --@include batch_acked,
 completion AS (
   SELECT *
@@ -105,7 +109,7 @@ USING (
   FROM acked_batch
   CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
   -- All batches are locked before the first job.
-  WHERE (SELECT count(*) FROM acked_batch, batch_checked) > 0 AND NOT EXISTS (SELECT FROM feed)
+  WHERE (SELECT count(*) FROM acked_batch, batch_guard_off) > 0 AND NOT EXISTS (SELECT FROM feed)
   OFFSET 0
 ) AS input
 WHERE job.ctid = input.tid
@@ -139,15 +143,13 @@ remaining_batch AS MATERIALIZED (
 emptied_batch AS (
   DELETE FROM holdfast.batch_lease AS lease
   USING remaining_batch
-  WHERE remaining_batch.seqs IS NULL
-    AND @batch_by_token
+  WHERE remaining_batch.seqs IS NULL AND @batch_by_token
 ),
 reduced_batch AS (
   UPDATE holdfast.batch_lease AS lease
   SET seqs = remaining_batch.seqs
   FROM remaining_batch
-  WHERE remaining_batch.seqs IS NOT NULL
-    AND @batch_by_token
+  WHERE remaining_batch.seqs IS NOT NULL AND @batch_by_token
 )
 
 -- fragment: batch_acked

@@ -1,4 +1,12 @@
--- Claiming jobs under one batch lease. token.ts explains batch leases.
+-- Claiming jobs under one batch lease.
+--
+-- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
+-- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
+--
+-- The parameters are those of `job_claim`, and:
+-- - `batch_min`: the fewest jobs that are leased as a batch.
+-- - `lock_wait_ms`: how long to wait for the queue's claim lock, or NULL to claim without it.
+-- - `positions`: where this process last claimed in each queue, as `queue/priority/run_at/seq`.
 
 -- name: batch_claim (PostgreSQL only)
 -- Like `job_claim`, but can lease the jobs as a batch, and can start at a remembered position.
@@ -8,7 +16,7 @@
 --@include precise_clock,
 --@include fence,
 --@include feed,
---@include batch_checked,
+--@include batch_guard_off,
 --@include batch_claim_jobs
 --@include claim_result
 
@@ -105,13 +113,12 @@ selected AS (
 --@include lease_selected
 
 -- fragment: batch_scan_ranges
--- The ranges of the ready index that a claim scans, in order. Each has bounds on the priority and on (run_at, seq).
--- Usually a queue is one range. But members remain at the front of the index, so with many busy workers each claim
--- would read the jobs of all the others. A claim therefore starts after the last member if other workers have recently
--- opened four batches, or if it has waited for other claims. It reads the earlier jobs of that priority next, and lower
--- priorities last. About one claim in 16 reads the queue in order, so that a job which becomes ready among the members
--- does not wait for the backlog.
--- Without such contention, a claim starts after its entry in `positions`, if it has one (see `scan-position.ts`).
+-- The ranges of the ready index that a claim scans, in order. Members stay at the front of the index, so with many busy
+-- workers each claim would first read the jobs of all the others. A claim can therefore start after the job `last`:
+-- - Contention is high if other workers have recently opened four batches, or if the claim has waited for the claim
+--   lock. `last` is then the last member. About one such claim in 16 has no `last`, so that a job which becomes ready
+--   among the members does not wait for the backlog.
+-- - Otherwise `last` is the queue's entry in `positions`, if it has one (see `scan-position.ts`).
 contention AS MATERIALIZED (
   SELECT count(*) >= 4 OR (SELECT result = 'waited' FROM claim_lock) AS is_high
   FROM open_batch
@@ -139,9 +146,12 @@ scan_range AS MATERIALIZED (
   CROSS JOIN (SELECT -9000000000000000000 AS low, 9000000000000000000 AS high) AS extreme
   CROSS JOIN LATERAL (
     VALUES
+      -- Higher priorities than `last`, or the whole queue if there is no `last`.
       (high, coalesce(last.priority::bigint + 1, low), low, low, high, high),
+      -- The same priority: first the jobs after `last`, then those up to it.
       (last.priority, last.priority, last.run_at, last.seq, high, high),
       (last.priority, last.priority, low, low, last.run_at, last.seq),
+      -- Lower priorities.
       (last.priority::bigint - 1, low, low, low, high, high)
   ) AS bounds (max_priority, min_priority, after_run_at, after_seq, until_run_at, until_seq)
   WHERE bounds.max_priority IS NOT NULL AND (SELECT result <> 'timeout' FROM claim_lock)
@@ -225,9 +235,10 @@ late_member AS MATERIALIZED (
   FROM holdfast.batch_leases_now(:ns, :queues, ARRAY(SELECT token FROM open_batch), (SELECT jobs FROM picked_total))
 )
 
--- fragment: batch_checked
--- Turns off the guard trigger for this statement and for the rest of its transaction. The statement
--- must check the batches itself, or change only a queue that is locked as limited or shared and so has no batches.
-batch_checked AS MATERIALIZED (
+-- fragment: batch_guard_off
+-- A guard trigger spills a member's lease before its row is updated. This turns the trigger off for the rest of the
+-- transaction. The statement must check the batches itself, or change only a queue that is locked as limited or shared
+-- and so has no batches.
+batch_guard_off AS MATERIALIZED (
   SELECT set_config('holdfast_batch.checked', 'on', true)
 )

@@ -1,4 +1,8 @@
--- Reading batch leases, and spilling them: turning a batch lease into one lease per job.
+-- Reading batch leases, and spilling them. To spill a lease is to copy it into the job's own row, where the statements
+-- that know nothing of batches find it.
+--
+-- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
+-- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
 
 -- name: batch_spill (PostgreSQL only)
 -- Spills members of batches. The batches are locked in the order of the input.
@@ -13,7 +17,7 @@ FROM (
   WHERE NOT EXISTS (SELECT FROM fence)
   GROUP BY batch
   ORDER BY min(i)
-) AS wanted
+) AS requested
 
 -- name: batch_spill_expired (PostgreSQL only)
 -- Spills the batches whose leases have expired, so that the reaper finds their jobs.
@@ -35,9 +39,9 @@ FROM (
   FROM holdfast.batch_leases(:ns)
   WHERE worker_id = :worker_id
   ORDER BY epoch, token
-) AS held
+) AS leased
 
--- name: batch_touch (PostgreSQL only)
+-- name: batch_spill_in_transaction (PostgreSQL only)
 -- Makes the guard trigger write a member's lease into its row. It runs in the application's transaction, which must not
 -- lock the batch: that would block the acks of the other members.
 --! args: id text

@@ -1,21 +1,28 @@
--- Claiming ready jobs for a worker.
+-- Claiming ready jobs for a worker. Jobs are claimed by priority, then by run time, then in enqueue order (`seq`). A
+-- parked job is queued, but waits outside the ready index for a limit, a handler or its topic partition.
+--
+-- result.sql describes what the statements return. They share these parameters:
+-- - `queues`: the queues to claim from, in order of preference.
+-- - `limit` and `bytes`: the most jobs and payload bytes to claim.
+-- - `types`: the job types that the worker can handle, or NULL for all.
+-- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
+--   the number of jobs that its earlier statements have leased.
 
 -- name: job_claim (PostgreSQL only)
 -- Claims ready jobs. If a job is due or past its deadline, it claims nothing and reports that, unless `force` is set.
--- `claim-result.ts` reads the result by position.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
 --! args: types text[], bytes bigint
 --@include precise_clock,
 --@include fence,
---@include batch_checked,
+--@include batch_guard_off,
 --@include claim
 --@include claim_result
 
 -- name: job_ack_and_claim (PostgreSQL only)
--- Finishes completed jobs and claims ready ones in a single statement and commit. `claim-result.ts` reads the result by
--- position. Some jobs are left to job_finish, because handling them here would slow every call: jobs with stored
--- attempts or logs, jobs with dependencies, replays, and all jobs if the feed is enabled.
+-- Finishes completed jobs and claims ready ones in a single statement and commit. Some jobs are left to job_finish,
+-- because handling them here would slow every call: jobs with stored attempts or logs, jobs with dependencies, replays,
+-- and all jobs if the feed is enabled.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
 --! args: types text[], bytes bigint
@@ -23,7 +30,7 @@
 --@include precise_clock,
 --@include fence,
 --@include feed,
---@include batch_checked,
+--@include batch_guard_off,
 finished AS (
   DELETE FROM holdfast.job AS job
   USING clock, unnest(:rows) WITH ORDINALITY AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
@@ -57,10 +64,10 @@ finished AS (
 --! args: queue text, limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[]
 --! args: bytes bigint
 --@include precise_clock,
---@include batch_checked,
+--@include batch_guard_off,
 selected AS MATERIALIZED (
   SELECT *
-  FROM holdfast.shared_queue_pick(:ns, :queue, :types, (SELECT :limit FROM batch_checked), :bytes)
+  FROM holdfast.shared_queue_pick(:ns, :queue, :types, (SELECT :limit FROM batch_guard_off), :bytes)
 ),
 --@include lease_selected
 --@include claimed_jobs
@@ -81,7 +88,7 @@ FROM selected
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 --@include precise_clock,
---@include batch_checked,
+--@include batch_guard_off,
 selected AS (SELECT :seqs AS seqs),
 --@include lease_selected
 --@include claimed_jobs
@@ -94,8 +101,8 @@ WITH clock AS MATERIALIZED (
 )
 
 -- fragment: fence
--- Takes a table lock that conflicts with `queue_fence`, so that neither overlaps the other. No queue has an empty name,
--- so no row is locked.
+-- Makes a policy change wait for this statement, and the reverse: it takes a table lock that conflicts with
+-- `queue_fence`. No queue has an empty name, so no row is locked and `NOT EXISTS (SELECT FROM fence)` is always true.
 fence AS MATERIALIZED (
   SELECT 1
   FROM holdfast.queue_policy AS policy
@@ -138,10 +145,10 @@ selected AS (SELECT ARRAY(SELECT seq FROM taken) AS seqs),
 --@include lease_selected
 
 -- fragment: claimable_queues
--- The start of a claim, included after `clock` and `fence`. It finds the queues to claim from, and checks whether due
--- or expired jobs must be handled first.
--- The requested queues that are paused or limited. A parked job is ready, but waits outside the main index until its
--- concurrency key is below its limit. `is_separate` marks a queue that this statement cannot claim from.
+-- The start of a claim, included after `clock` and `fence`. It finds the queues to claim from (`claimable_queue`), and
+-- checks whether due or expired jobs must be handled first (`status`).
+--
+-- `policy` has the requested queues that are paused or limited. `is_separate` marks those that need a separate claim.
 policy AS MATERIALIZED (
   SELECT
     policy.queue, policy.paused, policy.pause_until, policy.by_key, limits.are_set AS has_limits,
@@ -264,8 +271,8 @@ taken AS NOT MATERIALIZED (
 )
 
 -- fragment: lease_selected
--- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic.
--- The lease token is `epoch:worker:nonce.ordinal`. `|| ''` stops the planner from scanning the index of all ready jobs.
+-- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic. The lease token
+-- is `epoch:worker:nonce.ordinal`.
 claimed AS (
   UPDATE holdfast.job AS job
   SET
@@ -282,7 +289,7 @@ claimed AS (
     token = greatest(job.lease_epoch + 1, clock.now_us)
       || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest((SELECT seqs FROM selected)) WITH ORDINALITY AS input (seq, i)
-  WHERE EXISTS (SELECT FROM batch_checked)
+  WHERE EXISTS (SELECT FROM batch_guard_off)
     AND @unindexed(job.state) = 'queued'
     AND @job_by_seq
   RETURNING

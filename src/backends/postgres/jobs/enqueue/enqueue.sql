@@ -1,10 +1,12 @@
 -- Inserting jobs, and their idempotency keys.
+--
+-- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
+-- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit. A write returns `i`, the
+-- 1-based position of each input row that it applied to.
 
 -- name: job_enqueue
 -- Inserts jobs. Idempotency keys are inserted first, and a job whose key is taken is skipped. Keys are sorted so that
 -- concurrent calls cannot deadlock. `job.state <> ''` rules out an index-only scan, which might read the whole index.
--- `enqueue_limiter` holds each queue's enqueue settings. `admitted` is 1 if the job has already passed the enqueue rate
--- limit.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
 --! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
 --! rows: deduplication json, is_parent integer
@@ -40,8 +42,7 @@ inserted_keys AS (
     AND NOT EXISTS (
       SELECT 1
       FROM holdfast.job AS job
-      WHERE job.state <> ''
-        AND @job_by_id
+      WHERE job.state <> '' AND @job_by_id
     )
   ORDER BY queue, key
   ON CONFLICT DO NOTHING
@@ -81,10 +82,10 @@ FROM input
 JOIN inserted_jobs ON inserted_jobs.id = input.id
 WHERE (SELECT count(*) FROM key_hints) >= 0
 
--- name: job_add (PostgreSQL only)
--- The enqueue fast path, for new jobs without keys that differ only in id and payload. It does not check for
--- duplicates, so an existing id fails the whole statement. It inserts nothing if the queue has an enqueue rate limit or
--- is a topic, that is, if it has a row in `enqueue_limiter`. A payload that starts with `\x` is hex-encoded bytes.
+-- name: job_enqueue_bulk (PostgreSQL only)
+-- The fast path for new jobs without keys that differ only in id and payload. It does not check for duplicates, so an
+-- existing id fails the whole statement. It inserts nothing into a queue that has a row in `enqueue_limiter`: a topic,
+-- a fair queue or a queue with an enqueue rate limit.
 --! args: queue text, type text, priority integer, run_at bigint, delay_ms bigint
 --! args: @each_bulk_option({column} {wire_type})
 --! rows: id text, payload value

@@ -52,10 +52,10 @@ function* addUniform(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
   const [firstJob] = jobs
   if (firstJob === undefined) return { results: [] }
   const rows = jobs.map(({ id, payload }) => ({ id, payload }))
-  const [added] = yield* read<{ now: number; written: number }>('job_add', rows, enqueueRow(firstJob, false))
+  const [added] = yield* read<{ now: number; written: number }>('job_enqueue_bulk', rows, enqueueRow(firstJob, false))
   if (added?.written === 0) return null
   if (added?.written !== jobs.length)
-    throw new HoldfastError('INTERNAL', `job_add wrote ${added?.written} of ${jobs.length} rows`)
+    throw new HoldfastError('INTERNAL', `job_enqueue_bulk wrote ${added?.written} of ${jobs.length} rows`)
   return { results: jobs.map((job) => createdAs(job, added.now)) }
 }
 

@@ -1,4 +1,5 @@
--- The leases of running jobs.
+-- The leases of running jobs. A worker renews a lease while the job runs, and the reaper recovers the job if the lease
+-- expires. Each claim writes a new fencing `token`, which every later write of that worker must match.
 
 -- name: lease_renew
 -- Extends the leases whose tokens still match, and returns whether cancellation was requested.
@@ -13,9 +14,9 @@ WHERE @unindexed(job.state) = 'running'
   AND @job_by_id
 RETURNING job.id, job.token, job.cancel_requested::integer
 
--- name: lease_held
--- Lists a worker's leased jobs, with `run_at` shifted as if they were claimed now. `row.ts` reads the columns by
--- position.
+-- name: lease_list_by_worker
+-- Lists the jobs that are leased to a worker, so that a resent claim can return the same jobs. `run_at` is shifted so
+-- that a job reports the same wait time as when it was claimed.
 --! arrays
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)

@@ -19,7 +19,7 @@ function* withKeyedQueue<T>(queue: string, fence: Fence, plan: (row: QueueRow) =
         if (fence !== null) yield* fence()
         yield* change('queue_rescan', [{ queue }])
       }
-      const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+      const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
       return row?.by_key === 1 ? { value: yield* plan(row) } : null
     })
     if (result !== null) return result.value

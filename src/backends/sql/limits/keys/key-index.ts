@@ -150,7 +150,7 @@ export class KeyIndex {
 
 /** Indexes one large batch of a queue that was just made fair. Returns true if there may be more. */
 export function* indexBacklog(queue: string): Plan<boolean> {
-  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
   if (row?.by_key !== 1) return false
   const index = new KeyIndex(row)
   // Hints are left to claims. Producers can add them as fast as they are taken, and the caller waits for the end.

@@ -1,4 +1,6 @@
--- Claiming ready jobs for a worker.
+-- Claiming ready jobs for a worker. Jobs are claimed by priority, then by run time, then in enqueue order (`seq`). A
+-- parked job is queued, but waits outside the ready index for a limit, a handler or its topic partition.
+-- These statements only read. claim.ts then leases each job with `lease_add`, in the same transaction.
 
 -- name: occupied_queues (SQLite only)
 -- Lists the queues in which a claim has work, possibly with duplicates. Each index needs one lookup per queue, however
@@ -17,8 +19,7 @@ FROM (@scan_queues(holdfast_job INDEXED BY holdfast_job_deadline, deadline_at IS
 LIMIT :limit
 
 -- name: ready_first (SQLite only)
--- Returns the run time of the job that would be claimed next from a queue. Ignores the jobs that were set aside
--- (`parked`), for example by a limit on their concurrency key.
+-- Returns the run time of the job that would be claimed next from a queue.
 SELECT run_at
 FROM holdfast_job INDEXED BY holdfast_job_ready
 WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
@@ -26,7 +27,7 @@ ORDER BY priority DESC, run_at, seq
 LIMIT 1
 
 -- name: ready_list (SQLite only)
--- Lists a queue's ready jobs in claim order. Hot path, so parameters are bound by position.
+-- Lists a queue's ready jobs in claim order. This is a hot path, so parameters are bound by position.
 --! positional
 --! arrays
 SELECT @claim_columns(run_at)

@@ -193,7 +193,7 @@ function* lease(
       })
     }
   }
-  yield* write('lease_grant', leases)
+  yield* write('lease_add', leases)
 }
 
 /** Returns the job, or an error message if its row is corrupt. */
