@@ -3,6 +3,7 @@
 -- The values of a job are numbered, and stored in chunks. `last_number` is the number of a chunk's last value.
 -- `job_emitter` lists jobs with chunks, so that maintenance can find the chunks of deleted jobs. A read returns its
 -- `query` parameter, which tells the caller which request a row answers.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: chunk_add
 -- Appends chunks of live output, and skips those that are not after the job's last chunk. The lock on the job's row

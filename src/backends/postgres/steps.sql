@@ -3,6 +3,7 @@
 -- A checkpoint stores which step ran (`head`) and its result (`value`), so that a resumed job does not run the step
 -- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
 -- caller which request a row answers.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: step_add
 -- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.

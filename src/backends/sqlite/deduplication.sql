@@ -2,6 +2,7 @@
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
 -- stores the key. `name` identifies a key within its namespace.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: deduplication_lock
 -- Returns the key if another transaction has locked it. That never happens, because SQLite has a single writer.

@@ -3,6 +3,7 @@
 -- A job's `key_hash` selects its partition. The jobs of partition N wait in partition queue `first_partition_queue` +
 -- N, and only the first one, the head, can run. They are always parked, so ordinary claims skip them. A repartition
 -- starts a new range of 256 partition queues, and `partitions_before` has the old count until the old range is empty.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: topic_add
 -- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A

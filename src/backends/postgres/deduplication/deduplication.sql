@@ -2,6 +2,7 @@
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
 -- stores the key. `name` identifies a key within its namespace.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: deduplication_lock
 -- Locks keys, and then the unclaimed debounced jobs of the keys marked `replaces`. A missing key is inserted with

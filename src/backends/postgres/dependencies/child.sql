@@ -3,6 +3,7 @@
 -- A waiting job has one `child` row, whose JSON `waits` lists its parents, and one `dependency` row per parent. A
 -- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents, next
 -- after `in_ms`. A trigger is a dependent that is not a job, such as a failure hook.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: child_block
 -- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.

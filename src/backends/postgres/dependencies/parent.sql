@@ -3,6 +3,7 @@
 -- A parent's `outcome_version` is 1 when it has finished, and 2 once a replay has resolved its failure. `is_notifying`
 -- is set until every child has been notified of that version. A finished parent is pinned while children need it: its
 -- retention times move from the archive to its `parent` row, and maintenance checks at `check_at` whether to unpin it.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: parent_mark
 -- Marks jobs as parents, so that finishing them notifies their children. If `waits` is 0, locked jobs are skipped. This
@@ -48,10 +49,7 @@ RETURNING 1
 --! rows: id text, token text
 SELECT
   job.id, job.replay_of, job.queue, job.type, job.deduplication,
-  EXISTS (
-    SELECT FROM holdfast.parent AS parent
-    WHERE @parent_by_id
-  )::integer AS is_parent
+  EXISTS (SELECT FROM holdfast.parent AS parent WHERE @parent_by_id)::integer AS is_parent
 FROM unnest(:rows) WITH ORDINALITY AS input (id, token, i)
 JOIN holdfast.job AS job ON (job.has_dependencies OR job.replay_of IS NOT NULL)
   AND @job_by_id
@@ -99,10 +97,7 @@ SELECT
     WHERE @archive_by_id
   ),
   1,
-  EXISTS (
-    SELECT FROM holdfast.dependency AS dependency
-    WHERE @dependency_by_parent
-  ),
+  EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent),
   now, now + input.keep_ms, now + input.keep_output_ms, now + input.check_in_ms
 FROM clock, unnest(:rows) AS input (id, queue, state, keep_ms, keep_output_ms, check_in_ms)
 ON CONFLICT (id, namespace_id) DO UPDATE SET
@@ -130,10 +125,7 @@ WITH resolved AS (
 UPDATE holdfast.parent AS parent
 SET
   outcome_version = 2,
-  is_notifying = EXISTS (
-    SELECT FROM holdfast.dependency AS dependency
-    WHERE @dependency_by_parent
-  )
+  is_notifying = EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent)
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 WHERE parent.state <> 'completed'
   AND parent.outcome_version = 1

@@ -3,6 +3,7 @@
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
 -- The table is partitioned by the day on which a record expires. `counter` has its size per queue and state, as rows of
 -- changes that a reader sums.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: archive_find
 -- Returns the states of archived jobs. The lateral subquery with LIMIT forces one index lookup per id.

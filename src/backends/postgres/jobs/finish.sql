@@ -4,6 +4,7 @@
 -- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
 -- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs. A write returns `i`, the
 -- 1-based position of each input row that it applied to.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish
 -- Deletes jobs from the `job` table and archives them with their attempts, unless their retention is zero.

@@ -3,6 +3,7 @@
 -- Each claim gives a job a higher `lease_epoch`, so the epoch identifies and orders its attempts. Log lines are
 -- numbered within an attempt. A worker's write applies only while its lease `token` matches. When a job finishes, its
 -- attempts and logs move into the JSON columns `history` and `log` of the archive.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_update
 -- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.

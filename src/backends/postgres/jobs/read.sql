@@ -3,6 +3,7 @@
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
 -- filter matches all jobs, and `states` is a JSON array. Listings return the empty value, `\x`, in place of the
 -- payload.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_get
 -- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.

@@ -3,6 +3,7 @@
 -- Such a queue parks its ready jobs under their keys. Claims serve the keys in the order of the three `rank_` columns,
 -- and skip a key while it has a `wake_at`. In a fair queue, `rank_seq` is the key's turn in a round-robin rotation.
 -- `KeyRow` in sql/limits/keys/key-table.ts describes the columns.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: key_find
 -- Reads the state of the given concurrency keys.

@@ -3,6 +3,7 @@
 -- The claim locks the queue's policy, counts the running jobs, and picks from the ready and parked jobs (see
 -- sql/limits/limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
 -- so later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_lock
 -- Locks the queues' policies, which serializes their claims until commit. The time is read after the lock is acquired.

@@ -3,6 +3,7 @@
 -- A queue without a pause, limits or parked jobs needs no policy row. `limited` tells claims to check the limits and
 -- the parked jobs. A rate limit allows `rate_limit` jobs per `rate_per_ms`, and `rate_debt` and `rate_at` are the state
 -- of its token bucket (see shared/limits.ts).
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_list
 -- Lists the queue policies. It adds a placeholder row without limits for each topic (`is_topic`), which saves the

@@ -2,6 +2,7 @@
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: event_publish (PostgreSQL only)
 -- Publishes events and returns each partition's previous last offset. `nth` numbers the events of each partition from
@@ -226,8 +227,7 @@ WHERE receipt.ctid = ANY (ARRAY(
 ))
 
 -- name: publish_receipt_find
--- Finds the publish receipt of an earlier publish with the same nonce. `first_offsets` holds the first offset that the
--- publish used in each partition.
+-- Finds the receipt of an earlier publish with the same nonce, which has its first offset in each partition.
 --! rows: stream_id integer, nonce text
 SELECT receipt.first_offsets
 FROM unnest(:rows) AS input (stream_id, nonce)

@@ -2,6 +2,7 @@
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: stream_add
 -- Creates streams. It checks for an existing stream first, because a conflicting insert would use up a sequence value.

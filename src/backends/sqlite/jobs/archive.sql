@@ -1,6 +1,7 @@
 -- The archive of finished jobs, and its retention by age (`keep_until`) and by count.
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: archive_find
 -- Returns the state of an archived job.

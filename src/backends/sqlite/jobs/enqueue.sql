@@ -2,6 +2,7 @@
 --
 -- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
 -- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_enqueue
 -- Inserts a job, with a `seq` above that of every unfinished or archived job. It inserts nothing if such a job has the

@@ -3,6 +3,7 @@
 -- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
 -- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
 -- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish
 -- Finishes a job, which goes from state `from` to state `to`. A retained job moves to the archive. Any other job is

@@ -1,5 +1,6 @@
 -- The leases of running jobs. A worker renews a lease while the job runs, and the reaper recovers the job if the lease
 -- expires. Each claim writes a new fencing `token`, which every later write of that worker must match.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: lease_add (SQLite only)
 -- Leases a queued job to a worker. This is a hot path, so parameters are bound by position.

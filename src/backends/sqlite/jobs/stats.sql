@@ -1,4 +1,5 @@
 -- Counting jobs by queue and state, at a cost that is bounded however long the queues are.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: stats_count
 -- Counts the jobs of the queues in the array `queues_json`, or of all queues if that is NULL. A count may stop at

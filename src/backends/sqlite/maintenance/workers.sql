@@ -2,6 +2,7 @@
 --
 -- A worker expires `forget_ms` after its last heartbeat. A `series` row holds the counters (`numbers`) of one queue and
 -- job type for the `every_ms` milliseconds that start at `at`.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: worker_heartbeat
 -- Records a worker's heartbeat and deletes expired workers. It returns the store's time and the time of the next

@@ -3,6 +3,7 @@
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event. The key of an event (`seq`) is `partition_id << 40`
 -- plus its offset, so a partition is one range of keys.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: event_reserve_offsets (SQLite only)
 -- Reserves the next `events` offsets of a partition. Returns the partition's id and its last offset before the
@@ -118,8 +119,8 @@ DELETE FROM holdfast_event
 WHERE seq >= ((:partition_id << 40) | :first) AND seq < ((:partition_id << 40) | :until)
 
 -- name: publish_receipt_add (SQLite only)
--- Stores the publish receipt of a publish, with its first offset in each partition (`first_offsets`). Each new
--- record deletes up to three expired ones, so they do not accumulate.
+-- Stores the receipt of a publish, with its first offset in each partition. Each new receipt deletes up to three
+-- expired ones, so they do not accumulate.
 DELETE FROM holdfast_publish_receipt
 WHERE (stream_id, nonce) IN (
   SELECT stream_id, nonce
@@ -147,8 +148,7 @@ WHERE stream_id = :stream_id
   )
 
 -- name: publish_receipt_find
--- Finds the publish receipt of an earlier publish with the same nonce. `first_offsets` holds the first offset that the
--- publish used in each partition.
+-- Finds the receipt of an earlier publish with the same nonce, which has its first offset in each partition.
 SELECT first_offsets
 FROM holdfast_publish_receipt
 WHERE stream_id = :stream_id AND nonce = :nonce

@@ -3,6 +3,7 @@
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_ack (PostgreSQL only)
 -- Completes jobs and archives those that are retained. Returns their input positions (see claim/result.sql).

@@ -7,6 +7,7 @@
 -- - `batch_min`: the fewest jobs that are leased as a batch.
 -- - `lock_wait_ms`: how long to wait for the queue's claim lock, or NULL to claim without it.
 -- - `positions`: where this process last claimed in each queue, as `queue/priority/run_at/seq`.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_claim (PostgreSQL only)
 -- Like `job_claim`, but can lease the jobs as a batch, and can start at a remembered position.

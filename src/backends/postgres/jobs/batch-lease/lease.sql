@@ -3,6 +3,7 @@
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_spill (PostgreSQL only)
 -- Spills members of batches. The batches are locked in the order of the input.

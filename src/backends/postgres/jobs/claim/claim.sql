@@ -7,6 +7,7 @@
 -- - `types`: the job types that the worker can handle, or NULL for all.
 -- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
 --   the number of jobs that its earlier statements have leased.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_claim (PostgreSQL only)
 -- Claims ready jobs. If a job is due or past its deadline, it claims nothing and reports that, unless `force` is set.

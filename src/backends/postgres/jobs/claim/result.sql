@@ -4,6 +4,7 @@
 -- - 1: a claimed job, with its ordinal in the claim.
 -- - 2: a JSON summary of the claim, and the members of a new batch lease.
 -- Kinds 0 and 2 put their texts in the columns of a job's id and type, and NULL in the others.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- fragment: ack_and_claim_result
 -- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the

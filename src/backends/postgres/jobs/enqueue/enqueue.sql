@@ -3,6 +3,7 @@
 -- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
 -- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit. A write returns `i`, the
 -- 1-based position of each input row that it applied to.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_enqueue
 -- Inserts jobs. Idempotency keys are inserted first, and a job whose key is taken is skipped. Keys are sorted so that

@@ -1,6 +1,7 @@
 -- Claiming ready jobs for a worker. Jobs are claimed by priority, then by run time, then in enqueue order (`seq`). A
 -- parked job is queued, but waits outside the ready index for a limit, a handler or its topic partition.
 -- These statements only read. claim.ts then leases each job with `lease_add`, in the same transaction.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: occupied_queues (SQLite only)
 -- Lists the queues in which a claim has work, possibly with duplicates. Each index needs one lookup per queue, however
