@@ -135,6 +135,27 @@ test('uses the same indexes after ANALYZE on skewed data', () => {
   store.close()
 })
 
+test('skips from queue to queue in an index, and stops at the limit', () => {
+  const store = openStore()
+  const scans = {
+    archive_queues: 1,
+    deadline_queues: 1,
+    due_queues: 1,
+    hint_queues: 1,
+    occupied_queues: 4,
+    stats_count: 5,
+  }
+  for (const [name, count] of Object.entries(scans)) {
+    const plan = planOf(store, name as StatementName)
+    expect(
+      plan.filter((line) => line.endsWith('(namespace_id=? AND queue>?)')),
+      name,
+    ).toHaveLength(count)
+    expect(plan, name).not.toContain('MATERIALIZE visited')
+  }
+  store.close()
+})
+
 test('checks the full lease token in every write after a claim', () => {
   const guarded: readonly StatementName[] = [
     'chunk_add',
