@@ -1,4 +1,4 @@
-/** The type names of releases before 0.3.0, which called a queue a lane. */
+/** The type names of releases up to 0.2.0, which called a queue a lane. */
 import type { QueueStats } from './client/store-operations.ts'
 import type { QueuePolicy, QueuePolicyOptions, QueuePolicyReport } from './definitions/queue-policy.ts'
 import type { QueueRetention, QueueRetentionOptions } from './definitions/retention.ts'

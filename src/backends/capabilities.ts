@@ -54,7 +54,7 @@ export interface Capabilities {
   readonly rateLimits: boolean
 }
 
-/** The feature flags of a backend that supports every feature. */
+/** Every backend must support these features, so only applications read their flags. */
 export const ALL_FEATURES = {
   schedules: true,
   continuations: true,
@@ -90,13 +90,12 @@ export function requireCapabilities(available: Capabilities, required: Partial<C
   throw new HoldfastError('CAPABILITY_MISSING', problem, { details: { missing: names } })
 }
 
-/** Throws UNSUPPORTED naming the capability that a call needs. */
-export function requireFeature(
-  name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps' | 'transactionalEnqueue' | 'rateLimits',
+/** Throws UNSUPPORTED if the store cannot write inside the caller's transaction. */
+export function requireTransactions(
   store: { readonly name: string; readonly capabilities: Capabilities },
   feature: string,
 ): void {
-  if (store.capabilities[name]) return
+  if (store.capabilities.transactionalEnqueue) return
   const problem = `the store ${store.name} does not support ${feature}`
-  throw new HoldfastError('UNSUPPORTED', problem, { details: { capability: name } })
+  throw new HoldfastError('UNSUPPORTED', problem, { details: { capability: 'transactionalEnqueue' } })
 }

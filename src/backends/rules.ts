@@ -79,7 +79,7 @@ export const DEADLINE_FAILURE: Failure = {
   message: 'the deadline passed while the job was waiting to start or resume',
 }
 
-/** Also recognizes the message that releases up to 0.3.0 have stored. */
+/** Also recognizes the message that releases up to 0.2.0 have stored. */
 export const isDeadlineWhileWaiting = (failure: Failure | null): boolean =>
   failure?.message === DEADLINE_FAILURE.message || failure?.message === 'the deadline passed before the job could start'
 

@@ -299,7 +299,7 @@ function createServices(platform: Platform) {
     feeds.notify(id)
     outputs.notify(id)
   }
-  const definition = definitionContext({ middleware: options.middleware, backend, clock, random, payloadBytesMax })
+  const definition = definitionContext({ middleware: options.middleware, clock, random, payloadBytesMax })
   const unpin = (ids: readonly JobId[], count: number): void => dependencyResolver.unpin(ids, count)
   const hooks: HookTrigger = new HookTrigger({
     backend,

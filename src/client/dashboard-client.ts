@@ -26,7 +26,7 @@ export const dataSourceOf = (
 ): DataSource => ({
   ...calls,
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, ...resuming }),
-  stepHeads: async (job) => (calls.capabilities.steps ? toRecords((await readHeads(job, backend)).steps) : []),
+  stepHeads: async (job) => toRecords((await readHeads(job, backend)).steps),
   linkedJobs: (ids) => readLinkedJobs(ids, backend),
   states: (ids) => readStates(ids, backend),
   childIds: (id, limit) => readChildIds(id, limit, backend),
@@ -42,10 +42,7 @@ export const dataSourceOf = (
   },
   now: () => clock.now(),
   stats: polledCounts(backend, clock),
-  usage: async (queue) => {
-    if (!backend.backend.capabilities.rateLimits) return null
-    return (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null
-  },
+  usage: async (queue) => (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null,
   pausedKeys: (query) => backend.ask('key.list', { ...query, keys: null, onlyPaused: true }),
   publishedAfter: async (positions) => {
     if (positions.length === 0) return []

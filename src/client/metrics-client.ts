@@ -40,8 +40,8 @@ export function createMetrics(context: MetricsContext): Metrics {
     queues: polledCounts(backend, clock),
     keyBlockedJobs: (queues: readonly string[]) => countKeyBlockedJobs(queues, backend),
     workers: () => listWorkers(backend),
-    topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
-    streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
+    topics: () => topics.list(),
+    streams: () => streams.list(),
     handled: () => [...runtimes].flatMap(({ settings }) => handledTypes(settings)),
     viewers: () => context.outputs.viewerCount,
     slots: () => [...runtimes].map(({ currentStatus, lostSlots }) => ({ ...currentStatus, lostSlots })),
@@ -55,7 +55,7 @@ async function countKeyBlockedJobs(
   backend: Engine['backend'],
 ): Promise<Map<string, number>> {
   const blockedJobs = new Map<string, number>()
-  if (queues.length === 0 || !backend.backend.capabilities.rateLimits) return blockedJobs
+  if (queues.length === 0) return blockedJobs
   const { policies, usage } = await backend.ask('queue.policy', { changes: [], usage: queues })
   for (const { queue, parked } of usage) {
     // Listing keys scans the backlog, so skip queues in which no claim has parked (deferred) a job. Fair queues do not

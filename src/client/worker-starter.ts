@@ -4,7 +4,7 @@ import { invalidArgument } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
 import { Runtime } from '../worker/runtime.ts'
 import { type AnyWorkerOptions, toSettings, Worker } from '../worker/worker.ts'
-import { requirePartitions, type TopicOperations } from './topics/topic-operations.ts'
+import type { TopicOperations } from './topics/topic-operations.ts'
 
 interface StarterContext {
   readonly engine: Engine
@@ -26,7 +26,6 @@ export const workerStarter =
   async (options, isOneShot) => {
     if (isClosing()) throw closedError()
     const settings = toSettings(options, engine.random, { topics: topics.named, isOneShot })
-    if (settings.topics.length > 0) requirePartitions(engine.backend)
     if ([...runtimes].some(({ currentStatus }) => currentStatus.id === settings.id))
       throw invalidArgument('id', `another worker of this client has the id ${settings.id}; ids must be unique`)
     const runtime = new Runtime(engine, settings)

@@ -1,5 +1,5 @@
 /**
- * Releases before 0.3.0 called a queue a lane. The old names remain as deprecated aliases in the API, and as keys in stored
+ * Releases up to 0.2.0 called a queue a lane. The old names remain as deprecated aliases in the API, and as keys in stored
  * records. This module converts between the two at those boundaries. All other code says `queue`.
  */
 

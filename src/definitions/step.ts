@@ -38,10 +38,7 @@ export interface WaitForOptions {
   readonly signal?: string
 }
 
-/**
- * Durable steps inside a job. A step whose result is stored does not run again after a crash or retry. These methods
- * reject with UNSUPPORTED if `capabilities.steps` is false.
- */
+/** Durable steps inside a job. A step whose result is stored does not run again after a crash or retry. */
 export interface StepContext {
   /**
    * Calls `run`, stores its result as a checkpoint, and returns it. Later runs of the job return the checkpoint without

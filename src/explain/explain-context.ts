@@ -96,7 +96,6 @@ async function readBlockers(id: JobId, reader: ExplainReader, levels: number): P
 }
 
 async function readStepStatus(job: StoredJob, backend: BackendActor, runs: Runs) {
-  if (!backend.backend.capabilities.steps) return {}
   const steps = await orNull(readHeads(job, backend).then((heads) => stepStatus(job, heads, runs)))
   return steps === null ? {} : { steps }
 }

@@ -28,7 +28,6 @@ export function requireDurableStore({ capabilities }: Holdfast): void {
 
 /** Throws if a target queue is a topic. A topic needs an ordering key, and BullMQ jobs have none. */
 export async function requireOrdinaryQueues(store: Holdfast, names: readonly string[]): Promise<void> {
-  if (!store.capabilities.partitions) return
   const topics = new Set((await store.topics()).map(({ topic }) => topic))
   const name = names.find((each) => topics.has(toQueueName(each)))
   if (name === undefined) return

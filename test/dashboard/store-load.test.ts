@@ -44,19 +44,20 @@ test.each<[string, readonly number[], number | null, number | null]>([
 })
 
 test('the overview makes less than one store call per second, however often it is polled', async () => {
-  let [now, calls] = [0, 0]
+  let [now, calls, keyChecks] = [0, 0, 0]
   const answers = {
     stats: [{ ...statsOf(5), paused: true }],
     policies: [{ queue: 'mail', paused: true, maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null }],
     series: { buckets: [], nowMs: 0 },
     list: { jobs: [], cursor: null },
+    pausedKeys: { keys: [], cursor: null },
   }
   const source = new Proxy({} as DataSource, {
     get: (_, name: string) => {
       if (name === 'now') return () => now
-      if (name === 'capabilities') return { schedules: true, partitions: true }
       return async () => {
-        calls += 1
+        if (name === 'pausedKeys') keyChecks += 1
+        else calls += 1
         return name in answers ? answers[name as keyof typeof answers] : []
       }
     },
@@ -66,6 +67,8 @@ test('the overview makes less than one store call per second, however often it i
   for (; now < 300_000; now += 200) await overview?.({ ...ctx, redact: (value) => value, audit: () => {} })
   expect(calls).toBeGreaterThan(200)
   expect(calls).toBeLessThan(300)
+  // In addition, each queue with a backlog is checked for paused keys every 10 s.
+  expect(keyChecks).toBe(30)
 })
 
 test('viewers of the same job list share one query, which a write invalidates', async () => {
@@ -74,7 +77,7 @@ test('viewers of the same job list share one query, which a write invalidates', 
     calls += 1
     return { jobs: [], cursor: null }
   }
-  const source = { now: () => now, capabilities: {}, list, stats: async () => [statsOf(5)] } as unknown as DataSource
+  const source = { now: () => now, list, stats: async () => [statsOf(5)] } as unknown as DataSource
   const query = new URLSearchParams('state=dlq&watched')
   const ctx = { source, access: FULL_ACCESS, params: {}, query, body: null, traceUrl: null }
   const poll = () => listJobs({ ...ctx, redact: (value) => value, audit: () => {} })
@@ -92,7 +95,6 @@ test('counts a large queue in full periodically, in the background', async () =>
   const caps: number[] = []
   const source = {
     now: () => now,
-    capabilities: {},
     stats: async ({ atMost }: { readonly atMost: number }) => {
       caps.push(atMost)
       return [statsOf(Math.min(queued, atMost + 1))]
@@ -122,9 +124,11 @@ test('caps the first queries of a large store, and does not immediately retry a 
   const none = async () => []
   const source = {
     now: () => now,
-    capabilities: {},
     workers: none,
     policies: none,
+    topics: none,
+    schedules: none,
+    pausedKeys: async () => ({ keys: [], cursor: null }),
     storeBytes: async () => null,
     series: async () => ({ buckets: [], nowMs: now }),
     list: async (options: object) => {

@@ -73,7 +73,6 @@ export class RateLimitPauses {
 
   async #isTopic(queue: string): Promise<boolean> {
     const { backend } = this.#options
-    if (!backend.backend.capabilities.partitions) return false
     const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [] })
     return topics.some(({ topic }) => topic === queue)
   }

@@ -128,8 +128,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
   }
 
   private fireIfDue(): void {
-    const { backend } = this.options.backend
-    if (this.inFlight !== null || this.state !== 'active' || !backend.capabilities.schedules) return
+    if (this.inFlight !== null || this.state !== 'active') return
     if (!this.isDue && this.unblocked.size === 0) return
     this.inFlight = this.fire().then(
       (inMs) => void this.tell({ type: 'finished', inMs }),

@@ -35,7 +35,7 @@ async function childrenByParent(
   backend: BackendActor,
   finishedIds: readonly JobId[],
 ): Promise<ReadonlyMap<JobId, readonly JobId[]>> {
-  if (finishedIds.length === 0 || !backend.backend.capabilities.continuations) return new Map()
+  if (finishedIds.length === 0) return new Map()
   const { jobs } = await backend.ask('job.get', { ids: finishedIds })
   const existingJobs = jobs.filter((job) => job !== null)
   return new Map(await Promise.all(existingJobs.map(async (job) => [job.id, await childrenOf(job, backend)] as const)))

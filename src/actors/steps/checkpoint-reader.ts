@@ -2,7 +2,7 @@
  * Reads the checkpoints of jobs from the store. The reads that a worker's jobs request in one tick of the event loop
  * share one call.
  */
-import { requireFeature } from '../../backends/capabilities.ts'
+import { requireTransactions } from '../../backends/capabilities.ts'
 import type { JobSteps, LeaseRef, StepQuery } from '../../backends/protocol/index.ts'
 import type { RecordWrite } from '../../backends/transactional.ts'
 import type { Timers } from '../../core/clock.ts'
@@ -40,18 +40,13 @@ export class CheckpointReader {
     this.isStopping = options.isStopping
   }
 
-  /** Throws UNSUPPORTED if the backend does not support steps. */
-  requireSupported(): void {
-    requireFeature('steps', this.#options.backend.backend, 'steps')
-  }
-
   /**
    * Returns the write that stores a checkpoint inside the caller's transaction. Throws UNSUPPORTED if the backend
    * cannot do that.
    */
   recordWrite(lease: LeaseRef): RecordWrite {
     const { backend } = this.#options
-    requireFeature('transactionalEnqueue', backend.backend, 'ctx.transaction')
+    requireTransactions(backend.backend, 'ctx.transaction')
     return backend.transactional().recordWrite(lease)
   }
 

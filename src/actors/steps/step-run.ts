@@ -252,7 +252,6 @@ export class StepRun implements RunningSteps {
    */
   async #lookUpStep(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<NamedCheckpoints | null> {
     const { cache, order } = this.#checkpoints
-    this.#owner.env.steps.requireSupported()
     requireNotNested(this.#owner, name)
     await this.#requireRunnable()
     const loading = this.#checkpoints.load(isLoadNeeded)

@@ -91,9 +91,9 @@ export class PartitionAssignment {
 
   /** Rereads topics and workers. Never rejects: on an error, the old assignment stays. */
   refresh(): Promise<void> {
-    const { backend, clock, warn } = this.options
+    const { clock, warn } = this.options
     const isDue = !this.hasReadTopics || this.topics.length > 0 || clock.monotonic() - this.refreshedAt >= DISCOVERY_MS
-    if (!backend.backend.capabilities.partitions || !isDue) return Promise.resolve()
+    if (!isDue) return Promise.resolve()
     this.inFlight ??= this.reassign()
       .catch((error: HoldfastError) => {
         if (error.code !== 'CLOSED') warn({ code: error.code }, "could not refresh the worker's topic partitions")

@@ -37,7 +37,7 @@ export const jobCommand: Command = {
     if (context.flags.graph === true) return showGraph(context)
     const { job, history, steps } = await withJob(context, async (store, id) => {
       const found = await requireJob(store, id)
-      const steps = store.capabilities.steps ? await loadSteps(store, found) : null
+      const steps = await loadSteps(store, found)
       return { job: found, history: await store.attempts(id), steps }
     })
     const dates = datePaths(jsonable(job))

@@ -22,9 +22,7 @@ export function checkWork(store: Holdfast, now: number, runCheck: CheckRunner): 
     runCheck('workers', async () => checkWorkers(await workers)),
     runCheck('versions', async () => checkVersions(await workers)),
     runCheck('lanes', async () => checkQueues(await store.queues(), await workers)),
-    ...(store.capabilities.schedules
-      ? [runCheck('schedules', async () => checkSchedules(await store.schedules(), await workers, now))]
-      : []),
+    runCheck('schedules', async () => checkSchedules(await store.schedules(), await workers, now)),
     runCheck('leases', () => checkLeases(store, now)),
     runCheck('newest job', () => checkNewest(store, now)),
     runCheck('dead letters', () => checkDeadLetters(store)),

@@ -49,7 +49,6 @@ export async function findQueue(
 
 /** `pause nightly` pauses a queue, even if the user meant the schedule `nightly`. */
 async function scheduleHint(store: Holdfast, name: string): Promise<string> {
-  if (!store.capabilities.schedules) return ''
   const isSchedule = (await store.schedules({ next: 0 })).some(({ id }) => id === name)
   return isSchedule ? `; to manage the schedule ${name}, use holdfast schedule` : ''
 }

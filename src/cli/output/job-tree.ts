@@ -48,7 +48,7 @@ export async function loadTree(store: Holdfast, job: JobDetail): Promise<JobTree
   }
   const loadNode = async ({ id, type, state, children }: JobDetail): Promise<JobNode> => {
     const subJobs: CallNode[] = []
-    for (const { step, type, ids } of store.capabilities.steps ? await store.subJobs(id) : []) {
+    for (const { step, type, ids } of await store.subJobs(id)) {
       const jobs = await loadNodes(ids.slice(0, SUB_JOBS_PER_CALL).map((id) => ({ id, state: null })))
       subJobs.push({ step, type, jobs, more: ids.length - jobs.length })
     }

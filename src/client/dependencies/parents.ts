@@ -5,7 +5,6 @@
 
 import type { DependencyResolver } from '../../actors/dependencies/dependency-resolver.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { requireFeature } from '../../backends/capabilities.ts'
 import type { Dependency, ParentStatus } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '../../core/job.ts'
@@ -21,10 +20,6 @@ export interface ParentsContext {
 
 /** Maximum number of dependencies per store call. */
 const DEPENDENCY_BATCH = 1_000
-
-/** Throws UNSUPPORTED if the store does not support dependencies. */
-export const requireContinuations = ({ backend }: BackendActor): void =>
-  requireFeature('continuations', backend, 'job dependencies')
 
 /** Throws if `after` contains an entry name. Names are valid only in `enqueueMany`. */
 export function requireIds({ after }: JobDefinition): void {

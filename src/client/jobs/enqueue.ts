@@ -41,10 +41,6 @@ export interface DefinitionContext {
   readonly payloadBytesMax: number
   /** The middleware that has an `enqueue` hook, in order. */
   readonly middleware: readonly Middleware[]
-  /** Throws if the store does not support topics. */
-  readonly requireTopics: () => void
-  /** Throws if the store does not support dependencies. */
-  readonly requireContinuations: () => void
 }
 
 /** Appends the middleware of a worker, for the jobs that its handlers enqueue. */
@@ -190,8 +186,7 @@ function toDefinition(
     keepResultMs: keepResult === undefined ? target.keepResultMs : parseDuration(keepResult, 'keepResult'),
     replayOf: null,
   }
-  const withParents = withAfter(withHooks(withOverrides(definition, target, options), target), options, context)
-  if (keyHash !== undefined) context.requireTopics()
+  const withParents = withAfter(withHooks(withOverrides(definition, target, options), target), options)
   const job = keyHash === undefined ? withParents : Object.assign(withParents, { keyHash })
   const deduplication = resolveDeduplication(target, input, options)
   return deduplication === null ? job : withDeduplication(job, deduplication, options, context.sender)
@@ -212,11 +207,9 @@ function withOverrides(job: JobDefinition, target: EnqueueTarget, options: Enque
 const withHooks = (job: JobDefinition, { hooks }: EnqueueTarget): JobDefinition =>
   hooks === undefined ? job : withHookTrigger({ ...job, metadata: withOrigin(job.metadata, { hooks }) })
 
-function withAfter(job: JobDefinition, options: EnqueueOptions, context: DefinitionContext): JobDefinition {
+function withAfter(job: JobDefinition, options: EnqueueOptions): JobDefinition {
   const after = parseAfter(options)
-  if (after === null) return job
-  context.requireContinuations()
-  return Object.assign(job, { after })
+  return after === null ? job : Object.assign(job, { after })
 }
 
 function parseJobRetry(value: unknown): RetryPolicy {

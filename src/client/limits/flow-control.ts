@@ -3,7 +3,6 @@
  * the workers of this process release the jobs that they have prefetched but not started.
  */
 import { recallJobs } from '../../actors/dispatch/recall.ts'
-import { requireFeature } from '../../backends/capabilities.ts'
 import type { KeyChange, PolicyChange } from '../../backends/protocol/index.ts'
 import { NO_LIMITS } from '../../backends/shared/limits.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -94,7 +93,6 @@ async function setPaused(context: Context, { queue, key, change }: PauseRequest)
 
 async function setPolicy(context: Context, change: PolicyChange): Promise<void> {
   const { queue, fair = false, ratePerKey = null } = change
-  requireLimitSupport(context)
   if (fair || ratePerKey !== null) {
     const field = fair ? 'fair' : 'ratePerKey'
     await requireKeySupport(context, queue, { field, feature: field, fix: USE_A_QUEUE })
@@ -112,16 +110,12 @@ async function setKeyPolicy(context: Context, queue: string, change: KeyChange):
 }
 
 async function readPolicy(context: Context, queue: string): Promise<QueuePolicyReport> {
-  requireLimitSupport(context)
   const { policies, usage } = await context.backend.ask('queue.policy', { changes: [], usage: [queue] })
   const policy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
   const [queueUsage] = usage
   if (queueUsage === undefined) throw new HoldfastError('INTERNAL', 'the store returned no usage for the queue')
   return withLane({ ...policy, ...queueUsage })
 }
-
-const requireLimitSupport = ({ backend }: Context): void =>
-  requireFeature('rateLimits', backend.backend, 'queue limits')
 
 const USE_A_QUEUE = 'A topic runs the jobs of a partition in order, whatever their key. Use an ordinary queue'
 
@@ -134,8 +128,6 @@ interface KeyFeature {
 /** Throws unless the queue supports flow control per key. Topics do not. */
 async function requireKeySupport(context: Context, queue: string, keyFeature: KeyFeature): Promise<void> {
   const { field, feature, fix } = keyFeature
-  requireLimitSupport(context)
-  if (!context.backend.backend.capabilities.partitions) return
   const { topics } = await context.backend.ask('topic.describe', { changes: [], backlogs: [] })
   if (topics.some(({ topic }) => topic === queue))
     throw invalidArgument(field, `${queue} is a topic, and topics do not support ${feature}. ${fix}`)

@@ -7,7 +7,7 @@ import type { Scheduled, ScheduleListOptions, ScheduleOperations } from './sched
 
 type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>
 
-/** The schedule methods of a client. They reject with UNSUPPORTED if `capabilities.schedules` is false. */
+/** The schedule methods of a client. */
 export interface ScheduleClient {
   /**
    * Creates or updates a schedule. While at least one worker is running, the schedule enqueues one job at each

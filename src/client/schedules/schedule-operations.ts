@@ -6,7 +6,6 @@
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { readSchedule, type ScheduleWithRevision } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
-import { requireFeature } from '../../backends/capabilities.ts'
 import type { Reply, Request } from '../../backends/protocol/index.ts'
 import { requireReadable, unwrapPayload } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -91,7 +90,6 @@ export class ScheduleOperations {
 
   async schedule(id: string, job: JobContract | string, input: unknown, options: ScheduleOptions): Promise<Scheduled> {
     const name = parseId(id)
-    this.#requireSchedules()
     checkNames(options, ENQUEUE_OPTIONS)
     const cron = options.cron === undefined ? undefined : await this.#parseCron(name, options.cron)
     const behaviour = parseBehaviour(options, parseTiming(options, 0, cron))
@@ -164,7 +162,6 @@ export class ScheduleOperations {
 
   /** Lists all schedules, ordered by id. */
   async list(options: ScheduleListOptions = {}): Promise<readonly ScheduleInfo[]> {
-    this.#requireSchedules()
     refuseUnknown(options, LIST_OPTIONS, 'options')
     const count = options.next === undefined ? 1 : parseInteger(options.next, 'next', 0, UPCOMING_TICKS_MAX)
     const infos: ScheduleInfo[] = []
@@ -231,7 +228,6 @@ export class ScheduleOperations {
 
   /** Fires the ticks that are due at the start of the call. Ticks that become due during the call are not fired. */
   async fireDue(): Promise<number> {
-    if (!this.#context.backend.backend.capabilities.schedules) return 0
     let { jobs, due, nowMs: until } = await fireDue(this.#context)
     while (due > 0) {
       const nextRound = await fireDue(this.#context, { until })
@@ -241,16 +237,11 @@ export class ScheduleOperations {
     return jobs
   }
 
-  #requireSchedules(): void {
-    requireFeature('schedules', this.#context.backend.backend, 'schedules')
-  }
-
   /** Updates a schedule with compare-and-set. After a conflict, it reads the schedule and calls `decide` again. */
   async #compareAndSet<T>(
     id: string,
     decide: (current: ScheduleWithRevision | null, now: number) => ScheduleUpdate<T> | Promise<ScheduleUpdate<T>>,
   ): Promise<ScheduleUpdate<T> & { readonly isRefused: boolean }> {
-    this.#requireSchedules()
     const { backend, random, onChanged } = this.#context
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
       const { found: current, nowMs } = await readSchedule(backend, id)

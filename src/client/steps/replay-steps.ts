@@ -4,7 +4,6 @@
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
-import { requireFeature } from '../../backends/capabilities.ts'
 import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
@@ -28,7 +27,6 @@ export async function inheritedSteps(
   const isResumed = parseFlag(resume, 'resume')
   if (fromStep === undefined && !isResumed) return {}
   if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'cannot be combined with fromStep')
-  requireFeature('steps', backend.backend, 'steps')
   // Receipts record the enqueues inside a step. They are keyed by the id of the source, so the replay cannot use them.
   const checkpoints = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const selected = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)

@@ -1,7 +1,6 @@
 /** Client operations on durable steps: sending signals to jobs and reading their checkpoints. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
-import { requireFeature } from '../../backends/capabilities.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -29,7 +28,7 @@ export interface StepClient {
    * Sends a signal to a job, which receives it with `ctx.waitFor`. Returns `delivered` if the signal woke the job.
    * Returns `stored` if Holdfast buffered the signal for a later `ctx.waitFor`. If the job has finished, Holdfast
    * forwards the signal to any replay of it that was created with `resume` or `fromStep`. Rejects with JOB_NOT_FOUND or
-   * SIGNALS_FULL, and with UNSUPPORTED if `capabilities.steps` is false.
+   * SIGNALS_FULL.
    */
   signal(
     id: JobId,
@@ -57,10 +56,8 @@ const SIGNAL_OPTIONS = new Set(['key'])
 export function stepCalls(context: StepOperationsContext, sent: SentSignals): StepClient {
   const { backend, clock, random } = context
   const ulid = createUlidFactory(clock, random)
-  const requireSteps = (): void => requireFeature('steps', backend.backend, 'steps')
   return {
     signal: async (id, name, value, options = {}) => {
-      requireSteps()
       refuseUnknown(options, SIGNAL_OPTIONS, 'options')
       const signal = {
         id,
@@ -73,12 +70,8 @@ export function stepCalls(context: StepOperationsContext, sent: SentSignals): St
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
       return requireAccepted(await sendSignal(signal, backend, sent), id, context.namespace)
     },
-    steps: async (id) => {
-      requireSteps()
-      return isJobId(id) ? toRecords(await readSteps(id, backend)) : []
-    },
+    steps: async (id) => (isJobId(id) ? toRecords(await readSteps(id, backend)) : []),
     subJobs: async (id) => {
-      requireSteps()
       const calls = isJobId(id) ? storedCalls(id, await readSteps(id, backend)) : []
       return calls.map((call) => {
         const { type, queue } = call.head

@@ -1,6 +1,5 @@
 /** Enables or disables the job event feed. The setting is stored with the namespace, so it applies to all processes. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { requireFeature } from '../../backends/capabilities.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import type { ParsedFeed } from '../../definitions/feed.ts'
 
@@ -14,8 +13,6 @@ export async function switchFeed(
   backend: BackendActor,
   { isOn, changes, retentionMs, max }: ParsedFeed,
 ): Promise<void> {
-  if (isOn) requireFeature('streams', backend.backend, 'streams')
-  else if (!backend.backend.capabilities.streams) return
   const { streams } = await backend.ask('stream.describe', { changes: [], names: [FEED] })
   const storedRetention = streams[0]?.keep
   if (!isOn && storedRetention === undefined) return

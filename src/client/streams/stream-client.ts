@@ -120,8 +120,7 @@ export interface StreamClient {
   /**
    * Returns an event stream, a durable log that can be read repeatedly. The type parameter declares its events:
    * `stream<{ created: { id: string } }>('orders')`. The store is not called until the first operation. Throws
-   * INVALID_NAME, INVALID_ARGUMENT or INVALID_DURATION for an invalid name or option. Throws UNSUPPORTED if
-   * `capabilities.streams` is false.
+   * INVALID_NAME, INVALID_ARGUMENT or INVALID_DURATION for an invalid name or option.
    */
   stream(name: typeof FEED, options?: StreamOptions): EventStream<Readonly<Record<TerminalState, EndedJob>>>
   stream<const Schemas extends EventSchemas>(
@@ -150,7 +149,7 @@ export interface StreamClient {
     stream: string,
     events: readonly NewStreamEvent[],
   ): Promise<readonly { readonly partition: number; readonly offset: number | null }[]>
-  /** Lists all streams with their groups. Rejects with UNSUPPORTED if `capabilities.streams` is false. */
+  /** Lists all streams with their groups. */
   streams(): Promise<readonly StreamInfo[]>
   /**
    * Deletes a stream with its events, consumer groups and settings. Returns false if the stream does not exist. If the

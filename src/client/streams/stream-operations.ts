@@ -1,6 +1,5 @@
 /** Client operations on streams: opening, listing and publishing. */
 
-import { requireFeature } from '../../backends/capabilities.ts'
 import { decodeForDisplay, decodeValue } from '../../backends/codec.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -57,12 +56,7 @@ export class StreamOperations {
     this.#context = context
   }
 
-  #requireStreams(): void {
-    requireFeature('streams', this.#context.backend.backend, 'streams')
-  }
-
   #open(name: string, options: StreamOptions): OpenedStream {
-    this.#requireStreams()
     const stream = name === FEED ? name : parseName(name, 'stream')
     const parsed = parseStream(options)
     if (stream === FEED && (parsed.partitions !== null || parsed.keep !== null))
@@ -163,7 +157,6 @@ export class StreamOperations {
   }
 
   async list(): Promise<readonly StreamInfo[]> {
-    this.#requireStreams()
     const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: null })
     return streams.map((described) => ({
       stream: described.stream,

@@ -5,7 +5,6 @@
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { countOf, membersOf } from '../../actors/topics/partition-assignment.ts'
-import { requireFeature } from '../../backends/capabilities.ts'
 import type { PartitionBacklog, Topic, TopicChange } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -58,7 +57,6 @@ export class TopicOperations {
 
   async #describe(changes: readonly TopicChange[], backlogsOf: readonly string[] | null): Promise<readonly Topic[]> {
     const { backend } = this.#context
-    requirePartitions(backend)
     const { topics } = await backend.ask('topic.describe', { changes, backlogs: backlogsOf })
     for (const { topic } of topics) this.#confirmedTopics.add(topic)
     return topics
@@ -181,14 +179,11 @@ export class TopicOperations {
   }
 }
 
-/** Throws UNSUPPORTED if the store does not support topics. */
-export const requirePartitions = ({ backend }: BackendActor): void => requireFeature('partitions', backend, 'topics')
-
 /** The topic methods of a client. */
 export interface TopicClient {
   /**
    * Lists all topics. For each partition, the result includes the number of unfinished jobs, the first job (the head)
-   * and the worker that owns it. Rejects with UNSUPPORTED if `capabilities.partitions` is false.
+   * and the worker that owns it.
    */
   topics(): Promise<readonly TopicInfo[]>
   /**

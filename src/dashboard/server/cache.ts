@@ -74,7 +74,6 @@ export class DashboardCache {
       new SharedQuery(load, everyMs, () => source.now())
     const slowInterval = ({ length }: readonly unknown[]): number =>
       length > 0 ? SLOW_REFRESH_MS.inUse : SLOW_REFRESH_MS.unused
-    const { schedules: hasSchedules, partitions: hasTopics } = source.capabilities
     this.queues = query<readonly CountedQueue[]>(
       (previous) => (previous === null ? this.#loadInitialCounts() : this.#loadQueues()),
       REFRESH_MS.queues,
@@ -87,8 +86,8 @@ export class DashboardCache {
       async () => (await source.list({ state: 'running', limit: RUNNING_MAX })).jobs,
       REFRESH_MS.running,
     )
-    this.topics = query(async () => (hasTopics ? source.topics() : []), slowInterval)
-    this.schedules = query(async () => (hasSchedules ? source.schedules({ next: 5 }) : []), slowInterval)
+    this.topics = query(() => source.topics(), slowInterval)
+    this.schedules = query(() => source.schedules({ next: 5 }), slowInterval)
     // The size is optional, so a failure waits for the normal interval instead of being retried soon.
     this.storeBytes = query(() => source.storeBytes().catch(() => null), SLOW_REFRESH_MS.unused)
     this.#minuteBuckets = query((previous) => this.#loadSeries(previous, 60_000, 2 * HOUR_MS), REFRESH_MS.series)
@@ -185,7 +184,6 @@ export class DashboardCache {
   }
 
   async #loadPausedKeys(): Promise<readonly PausedKeys[]> {
-    if (!this.#source.capabilities.rateLimits) return []
     const [queues, topics] = await Promise.all([this.queues.latest(), this.topics.latest()])
     const ordinaryQueues = queues.value.filter(({ queue }) => !topics.value.some(({ topic }) => topic === queue))
     return readPausedKeys(this.#source, ordinaryQueues)

@@ -80,7 +80,7 @@ export function readInput(input: unknown): OperationInput {
 type StoredInput = OperationInput & { readonly partitionFilter?: JobFilter }
 
 /**
- * A dashboard of release 0.3.0 may run the operation. It would ignore `filter.partition` and change the whole topic, so
+ * A dashboard of release 0.2.0 may run the operation. It would ignore `filter.partition` and change the whole topic, so
  * such a filter is stored in another field, and `filter` matches no job.
  */
 export const toStoredInput = (task: OperationInput): StoredInput =>
