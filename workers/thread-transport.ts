@@ -168,8 +168,6 @@ async function validateAsClient(job: JobContract | string, input: unknown, optio
     now: () => systemClock.now(),
     payloadBytesMax: Number.POSITIVE_INFINITY,
     middleware: [],
-    requireTopics: NOOP,
-    requireContinuations: NOOP,
   })
 }
 

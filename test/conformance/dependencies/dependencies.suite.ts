@@ -55,9 +55,7 @@ const maintain = (raw: Backend, overrides: Partial<Request<'store.maintain'>> = 
 const dependenciesDue = async (raw: Backend): Promise<boolean> =>
   (await raw.call('lease.reap', { decisions: [], limit: 10 })).dependenciesDue === true
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
-
-export function dependenciesSuite({ capabilities, harness }: SuiteContext): void {
+export function dependenciesSuite({ harness }: SuiteContext): void {
   describe('dependency protocol', () => {
     // Guarantees: G1.
     it('neither claims nor promotes a waiting job, and lists its open parents', async () => {
@@ -478,31 +476,28 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       expect(notified.sort()).toEqual(ids)
     })
 
-    if (capabilities.partitions) {
-      it('blocks a partition while its head waits for a parent', async () => {
-        const raw = await harness().raw()
-        await raw.call('topic.describe', {
-          changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
-          backlogs: null,
-        })
-        const topic = { queue: 'orders', keyHash: 7 }
-        const heads = { queues: ['orders'], partitions: { orders: [0] }, limit: 5 }
-        const parent = await put(raw)
-        const head = await putAfter(raw, [parent], topic)
-        const follower = await put(raw, topic)
-        expect(await claim(raw, heads)).toEqual([])
-        const [line] =
-          (await raw.call('topic.describe', { changes: [], backlogs: ['orders'] })).topics[0]?.backlogs ?? []
-        expect(line).toMatchObject({ depth: 2, head: { id: head.id, state: 'waiting' } })
-        expect(await tell(raw, parent.id, head.id, 'completed')).toBe('released')
-        expect((await claim(raw, heads)).map(({ id }) => id)).toEqual([head.id])
-        const { position = 0 } = (await raw.call('job.get', { ids: [head.id] })).jobs[0] ?? {}
-        const other = await putAfter(raw, [parent], { ...topic, replayOf: head.id, position })
-        expect(await tell(raw, parent.id, other.id, 'failed')).toBe('cancelled')
-        expect(await claim(raw, heads)).toEqual([])
-        expect(await stateOf(raw, follower)).toBe('queued')
+    it('blocks a partition while its head waits for a parent', async () => {
+      const raw = await harness().raw()
+      await raw.call('topic.describe', {
+        changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
+        backlogs: null,
       })
-    }
+      const topic = { queue: 'orders', keyHash: 7 }
+      const heads = { queues: ['orders'], partitions: { orders: [0] }, limit: 5 }
+      const parent = await put(raw)
+      const head = await putAfter(raw, [parent], topic)
+      const follower = await put(raw, topic)
+      expect(await claim(raw, heads)).toEqual([])
+      const [line] = (await raw.call('topic.describe', { changes: [], backlogs: ['orders'] })).topics[0]?.backlogs ?? []
+      expect(line).toMatchObject({ depth: 2, head: { id: head.id, state: 'waiting' } })
+      expect(await tell(raw, parent.id, head.id, 'completed')).toBe('released')
+      expect((await claim(raw, heads)).map(({ id }) => id)).toEqual([head.id])
+      const { position = 0 } = (await raw.call('job.get', { ids: [head.id] })).jobs[0] ?? {}
+      const other = await putAfter(raw, [parent], { ...topic, replayOf: head.id, position })
+      expect(await tell(raw, parent.id, other.id, 'failed')).toBe('cancelled')
+      expect(await claim(raw, heads)).toEqual([])
+      expect(await stateOf(raw, follower)).toBe('queued')
+    })
 
     for (const isLossy of [false, true]) {
       it(`leaves none of 1,000 children waiting for a finished parent${isLossy ? ', even if messages are lost' : ''}`, async () => {

@@ -16,8 +16,6 @@ const handlers = [
   handle(childJob, async (_, ctx) => (await ctx.parents()).map(({ output }) => output)),
 ]
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
-
 export function graphWarningsSuite({ harness }: SuiteContext): void {
   async function connect(options: ConnectOptions = {}) {
     const { logger, warnings } = recordWarnings()

@@ -53,16 +53,6 @@ async function run(hf: Holdfast): Promise<readonly string[]> {
 }
 
 export function graphSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.continuations) {
-    it('rejects dependencies with UNSUPPORTED on a store without them', async () => {
-      const hf = await harness().connect()
-      const { id } = await hf.enqueue(fetchPage, 'a')
-      expect(await codeOf(hf.enqueue(fetchPage, 'b', { after: id }))).toBe('UNSUPPORTED')
-      expect((await hf.stats()).total).toBe(1)
-    })
-    return
-  }
-
   describe('graph', () => {
     it('starts a child after its parent completes, and passes it the output', async () => {
       const hf = await harness().connect()

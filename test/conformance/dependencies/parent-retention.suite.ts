@@ -14,8 +14,6 @@ const SETTINGS: Readonly<Record<string, readonly [ConnectOptions, EnqueueOptions
   'a retention count': [{ retention: { completed: { count: 1 } } }, {}],
 }
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
-
 export function parentRetentionSuite({ harness }: SuiteContext): void {
   describe('parent retention', () => {
     for (const [name, [settings, options]] of Object.entries(SETTINGS))

@@ -60,8 +60,6 @@ class Graph {
   }
 }
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
-
 export function replayJoinSuite({ harness }: SuiteContext): void {
   async function failed(shape: Shape, down: readonly string[], options: ConnectOptions = {}): Promise<Graph> {
     const graph = new Graph(await harness().connect(options), down)

@@ -174,11 +174,9 @@ async function checkFinish(scene: Scene, job: JobDefinition, { state, isRemoval,
 const triggersOnCancel = async (raw: Backend, id: JobId) =>
   sorted((await cancel(raw, id, true)).finishedParents).flatMap(({ children }) => children)
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
-
-export function triggerSuite({ capabilities, harness }: SuiteContext): void {
+export function triggerSuite({ harness }: SuiteContext): void {
   describe('triggers', () => {
-    for (const isTopic of capabilities.partitions ? [false, true] : [false])
+    for (const isTopic of [false, true])
       it(`reports triggers and pins their job however it finishes in a ${isTopic ? 'topic' : 'queue'}`, async () => {
         const raw = await harness().raw()
         const changes = [{ topic: 'default', partitions: 1, kind: 'register' }] as const

@@ -11,7 +11,7 @@ const failing = handle(task, (_input, ctx) => {
 })
 const INPUT = { text: 'é\u0000😀', list: [1, { deep: [null, true] }], at: new Date(5), bytes: new Uint8Array([0, 255]) }
 
-export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
+export function deadLetterSuite({ harness }: SuiteContext): void {
   const deadJob = async (options: object = {}) => {
     const hf = await harness().connect()
     const { id } = await hf.enqueue(task, INPUT, { retry: retry.immediate(2), ...options })
@@ -192,8 +192,6 @@ export function deadLetterSuite({ harness, capabilities }: SuiteContext): void {
       await harness().advance(7 * 86_400_000 - 60_000)
       expect(await hf.runUntilEmpty({ handlers: [handle(task, () => 'again')] })).toBe(0)
       expect((await hf.stats()).total).toBe(2)
-      if (!capabilities.schedules)
-        expect(await codeOf(() => hf.require({ schedules: true }))).toBe('CAPABILITY_MISSING')
     })
   })
 }

@@ -67,7 +67,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       const [plain, later] = [await hf.enqueue(task, null), await hf.enqueue(task, null, { delay: '10s' })]
       const failing = defineJob<unknown>('failing', { retry: retry.none() })
       const fails = await hf.enqueue(failing, null, { delay: '10s' })
-      const child = hf.capabilities.continuations ? await hf.enqueue(task, null, { after: plain.id }) : null
+      const child = await hf.enqueue(task, null, { after: plain.id })
       const fail = (): never => {
         throw new Error('no')
       }
@@ -78,7 +78,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect((await hf.get(fails.id))?.state).toBe('dlq')
       expect(await firstOf(plain.id)).toMatchObject({ kind: 'enqueued', state: 'queued' })
       for (const { id } of [later, fails]) expect(await firstOf(id)).toMatchObject({ state: 'scheduled' })
-      if (child !== null) expect(await firstOf(child.id)).toMatchObject({ state: 'waiting' })
+      expect(await firstOf(child.id)).toMatchObject({ state: 'waiting' })
     })
 
     it('names the worker and lease expiry of a running job', async () => {

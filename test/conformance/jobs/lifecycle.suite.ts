@@ -90,7 +90,7 @@ const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef
 
 const REFUSALS: readonly unknown[] = ['leaseLost', 'alreadyApplied', 'invalid_state', 'already_terminal', 0]
 
-export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
+export function lifecycleSuite({ harness }: SuiteContext): void {
   describe('lifecycle', () => {
     it('completes a job with exactly one succeeded attempt when its handler resolves', async () => {
       const hf = await harness().connect()
@@ -141,7 +141,6 @@ export function lifecycleSuite({ harness, capabilities }: SuiteContext): void {
     })
 
     for (const from of JOB_STATES) {
-      if (from === 'waiting' && !capabilities.continuations) continue
       it(`makes no illegal transition from ${from}`, async () => {
         const raw = await harness().raw()
         for (const to of JOB_STATES) {

@@ -10,8 +10,6 @@ import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<number, number>('task')
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.rateLimits
-
 export function policyWorkerSuite(context: SuiteContext): void {
   const { harness } = context
   describe('queue limits with workers', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { PolicyChange, QueueUsage } from '#dist/src/backends/protocol/index.js'
-import { codeOf, rejection } from '../../support/event.ts'
+import { rejection } from '../../support/event.ts'
 import {
   cancelled,
   claim,
@@ -54,15 +54,8 @@ async function claimAll(stores: readonly Backend[], limitOfEach = 3): Promise<re
   }
 }
 
-export function policySuite({ harness, capabilities }: SuiteContext): void {
+export function policySuite({ harness }: SuiteContext): void {
   const raws = (count: number) => Promise.all(Array.from({ length: count }, () => harness().raw()))
-  if (!capabilities.rateLimits) {
-    it('rejects queue limits with UNSUPPORTED on a store without them', async () => {
-      const hf = await harness().connect()
-      expect(await codeOf(hf.setPolicy(QUEUE, { maxInFlight: 1 }))).toBe('UNSUPPORTED')
-    })
-    return
-  }
   describe('queue limits', () => {
     // Guarantees: Q1.
     it('never exceeds maxInFlight under concurrent claims', async () => {

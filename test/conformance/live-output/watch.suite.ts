@@ -163,7 +163,7 @@ function scaleTests(context: SuiteContext): void {
   })
 }
 
-function laterRunTests({ harness, capabilities }: SuiteContext): void {
+function laterRunTests({ harness }: SuiteContext): void {
   // Guarantees: O14.
   it('continues the output with a new attempt after a failure and after a snooze', async () => {
     const hf = await harness().connect()
@@ -179,14 +179,13 @@ function laterRunTests({ harness, capabilities }: SuiteContext): void {
     expect(await attemptsAndValues(hf, job.id)).toEqual(['1:a', '1:b', '2:a', '2:b', '3:a', '3:b'])
   })
 
-  if (capabilities.steps)
-    // Guarantees: O14.
-    it('does not repeat values when a suspended job resumes', async () => {
-      const hf = await harness().connect()
-      const id = await runWorkflow(hf)
-      expect(await attemptsAndValues(hf, id)).toEqual(WORKFLOW_OUTPUT)
-      expect((await hf.liveOutput(id)).entries).toEqual(await collect(hf.watch(id)))
-    })
+  // Guarantees: O14.
+  it('does not repeat values when a suspended job resumes', async () => {
+    const hf = await harness().connect()
+    const id = await runWorkflow(hf)
+    expect(await attemptsAndValues(hf, id)).toEqual(WORKFLOW_OUTPUT)
+    expect((await hf.liveOutput(id)).entries).toEqual(await collect(hf.watch(id)))
+  })
 }
 
 function retentionTests({ harness }: SuiteContext): void {

@@ -32,7 +32,7 @@ function pauses({ harness }: SuiteContext): void {
     expect(pause).toEqual({ by: 'änna', reason: 'provider "down": 50 % \\ {1}', since: expect.any(Number) })
     expect(Math.abs((pause?.since ?? 0) - from)).toBeLessThan(5_000)
     expect(await hf.policies()).toEqual([expect.objectContaining({ queue: QUEUE, paused: true, pause })])
-    if (hf.capabilities.rateLimits) expect(await hf.policy(QUEUE)).toMatchObject({ paused: true, pause })
+    expect(await hf.policy(QUEUE)).toMatchObject({ paused: true, pause })
     await harness().advance(3 * 3_600_000)
     const explained = await hf.explain(id)
     expect(explained?.blockers[0]).toMatchObject({ kind: 'paused', ...pause })

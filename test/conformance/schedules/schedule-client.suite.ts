@@ -32,21 +32,6 @@ const ticksOf = (seen: readonly Seen[], start: number, distance = HOUR): readonl
   seen.map(({ at }) => (at - start) / distance)
 
 export function scheduleClientSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.schedules) {
-    it('rejects the schedule API with UNSUPPORTED on a store without schedules', async () => {
-      const hf = await harness().connect()
-      for (const call of [
-        () => hf.schedule('a', report, input, hourly),
-        () => hf.schedules(),
-        () => hf.unschedule('a'),
-        () => hf.runSchedule('a'),
-      ])
-        expect(await codeOf(call)).toBe('UNSUPPORTED')
-      expect((await hf.maintain()).fired).toBe(0)
-    })
-    return
-  }
-
   /** Registers a new schedule and returns the time from which `every` counts. */
   const begin = async (hf: Holdfast, options: ScheduleOptions = hourly, id = 'a'): Promise<number> => {
     const { nextAt, outcome } = await hf.schedule(id, report, input, options)
@@ -74,11 +59,7 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
         [{ ...hourly, after: 'default/1' }, 'INVALID_ARGUMENT', 'after'],
         [{ ...hourly, timezone: 'UTC' }, 'INVALID_ARGUMENT', 'timezone'],
         [{ ...hourly, queue: 'no spaces' }, 'INVALID_NAME', 'queue'],
-        [
-          { ...hourly, topic: 'nobody', key: 'k' },
-          capabilities.partitions ? 'INVALID_ARGUMENT' : 'UNSUPPORTED',
-          'topic',
-        ],
+        [{ ...hourly, topic: 'nobody', key: 'k' }, 'INVALID_ARGUMENT', 'topic'],
       ]
       for (const [options, code, message] of wrong) {
         const refusal = await hf
@@ -303,28 +284,24 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(await runAfter(30 * MINUTE)).toHaveLength(4)
     })
 
-    if (capabilities.continuations) {
-      it('starts a replay that a chained job of the same schedule waits for', async () => {
-        const hf = await harness().connect()
-        const dead = await failFirstRun(hf, { overlap: 'skip' })
-        const child = await hf.enqueue(report, input, { after: dead, onParentFailure: 'wait' })
-        const replay = await hf.replay(dead)
-        expect((await runs(hf)).map(({ id }) => id).sort()).toEqual([child.id, replay.id].sort())
-      })
-    }
+    it('starts a replay that a chained job of the same schedule waits for', async () => {
+      const hf = await harness().connect()
+      const dead = await failFirstRun(hf, { overlap: 'skip' })
+      const child = await hf.enqueue(report, input, { after: dead, onParentFailure: 'wait' })
+      const replay = await hf.replay(dead)
+      expect((await runs(hf)).map(({ id }) => id).sort()).toEqual([child.id, replay.id].sort())
+    })
 
-    if (capabilities.partitions) {
-      it('starts a replay that is ahead of a tick in the same partition', async () => {
-        const hf = await harness().connect({ topics: { reports: { partitions: 1 } } })
-        const job = defineJob<{ readonly to: string }, string>('report', { topic: 'reports', key: ({ to }) => to })
-        const dead = await failFirstRun(hf, { overlap: 'skip' }, job)
-        const manual = await hf.runSchedule('a')
-        const replay = await hf.replay(dead)
-        const ids: string[] = []
-        await hf.runUntilEmpty({ handlers: [handle(job, (_, ctx) => String(ids.push(ctx.jobId)))] })
-        expect(ids).toEqual([replay.id, manual.id])
-      })
-    }
+    it('starts a replay that is ahead of a tick in the same partition', async () => {
+      const hf = await harness().connect({ topics: { reports: { partitions: 1 } } })
+      const job = defineJob<{ readonly to: string }, string>('report', { topic: 'reports', key: ({ to }) => to })
+      const dead = await failFirstRun(hf, { overlap: 'skip' }, job)
+      const manual = await hf.runSchedule('a')
+      const replay = await hf.replay(dead)
+      const ids: string[] = []
+      await hf.runUntilEmpty({ handlers: [handle(job, (_, ctx) => String(ids.push(ctx.jobId)))] })
+      expect(ids).toEqual([replay.id, manual.id])
+    })
 
     it('skips ticks for a job of a removed schedule with the same id, but not for jobs of other schedules', async () => {
       const hf = await harness().connect()
@@ -337,22 +314,20 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect((await hf.schedules()).map(({ skipped }) => skipped)).toEqual([1, 0])
     })
 
-    if (capabilities.continuations) {
-      // Guarantees: N3.
-      it('runs the jobs chained to a scheduled job before the next tick', async () => {
-        const hf = await harness().connect()
-        const start = await begin(hf, { ...hourly, overlap: 'queue', catchUp: 'all' })
-        await harness().advance(3.5 * HOUR)
-        const seen: unknown[] = []
-        const handler = handle(report, async (_, ctx) => {
-          seen.push(ctx.scheduledFor === null ? 'chained' : (ctx.scheduledFor.getTime() - start) / HOUR)
-          if (seen.length <= 2) await ctx.enqueue(report, input, { after: ctx.jobId, queue: 'chained' })
-          return 'done'
-        })
-        await hf.runUntilEmpty({ handlers: [handler], queues: ['default', 'chained'] })
-        expect(seen).toEqual([1, 'chained', 'chained', 2, 3])
+    // Guarantees: N3.
+    it('runs the jobs chained to a scheduled job before the next tick', async () => {
+      const hf = await harness().connect()
+      const start = await begin(hf, { ...hourly, overlap: 'queue', catchUp: 'all' })
+      await harness().advance(3.5 * HOUR)
+      const seen: unknown[] = []
+      const handler = handle(report, async (_, ctx) => {
+        seen.push(ctx.scheduledFor === null ? 'chained' : (ctx.scheduledFor.getTime() - start) / HOUR)
+        if (seen.length <= 2) await ctx.enqueue(report, input, { after: ctx.jobId, queue: 'chained' })
+        return 'done'
       })
-    }
+      await hf.runUntilEmpty({ handlers: [handler], queues: ['default', 'chained'] })
+      expect(seen).toEqual([1, 'chained', 'chained', 2, 3])
+    })
 
     it("runs missed ticks one at a time with overlap 'queue', without a topic", async () => {
       const hf = await harness().connect()
@@ -421,20 +396,16 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
       expect(await hf.get(run?.id ?? '')).toBeNull()
     })
 
-    if (capabilities.partitions) {
-      it('enqueues scheduled jobs to a topic', async () => {
-        const hf = await harness().connect({ topics: { reports: { partitions: 4 } } })
-        const byReader = defineJob<{ readonly to: string }, string>('report', { topic: 'reports', key: ({ to }) => to })
-        await hf.schedule('a', byReader, input, { every: '1h' })
-        expect(await codeOf(hf.schedule('b', report, input, { every: '1h', queue: 'reports' }))).toBe(
-          'INVALID_ARGUMENT',
-        )
-        await harness().advance(HOUR)
-        expect((await hf.maintain()).fired).toBe(1)
-        expect((await hf.list({ queue: 'reports' })).jobs).toMatchObject([
-          { scheduleId: 'a', partition: expect.any(Number) },
-        ])
-      })
-    }
+    it('enqueues scheduled jobs to a topic', async () => {
+      const hf = await harness().connect({ topics: { reports: { partitions: 4 } } })
+      const byReader = defineJob<{ readonly to: string }, string>('report', { topic: 'reports', key: ({ to }) => to })
+      await hf.schedule('a', byReader, input, { every: '1h' })
+      expect(await codeOf(hf.schedule('b', report, input, { every: '1h', queue: 'reports' }))).toBe('INVALID_ARGUMENT')
+      await harness().advance(HOUR)
+      expect((await hf.maintain()).fired).toBe(1)
+      expect((await hf.list({ queue: 'reports' })).jobs).toMatchObject([
+        { scheduleId: 'a', partition: expect.any(Number) },
+      ])
+    })
   })
 }

@@ -16,9 +16,7 @@ const countOf = async (raw: Backend): Promise<number> => {
   return queues.reduce((sum, { counts }) => sum + (counts.queued ?? 0), 0)
 }
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.schedules
-
-export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void {
+export function scheduleFireSuite({ harness }: SuiteContext): void {
   it('creates 1,000 jobs when two clients fire the same 1,000 ticks', async () => {
     const raws = [await harness().raw(), await harness().raw()] as const
     const [raw] = raws
@@ -32,12 +30,11 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
 
   it("enqueues a tick's jobs to several queues and a topic, deduplicating by id and key", async () => {
     const raw = await harness().raw()
-    if (capabilities.partitions)
-      await raw.call('topic.describe', {
-        changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
-        backlogs: null,
-      })
-    const placed = capabilities.partitions ? [jobOf('s', 1, { queue: 'orders', keyHash: 0 })] : []
+    await raw.call('topic.describe', {
+      changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
+      backlogs: null,
+    })
+    const placed = [jobOf('s', 1, { queue: 'orders', keyHash: 0 })]
     const known = jobOf('s', 2, { idempotencyKey: 'k' })
     await raw.call('job.enqueue', { jobs: [known] })
     const same = jobOf('s', 3, { idempotencyKey: 'k' })

@@ -8,7 +8,6 @@ import type {
   ScheduleRecord,
   StoredSchedule,
 } from '#dist/src/backends/protocol/index.js'
-import { codeOf } from '../../support/event.ts'
 import { announce, beatOf, claimOne, complete, definition, settle, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -38,16 +37,7 @@ const jobsIn = async (raw: Backend): Promise<number> => {
   return queues.reduce((sum, { counts }) => sum + Object.values(counts).reduce((all, count) => all + count, 0), 0)
 }
 
-export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.schedules) {
-    it('rejects schedule requests with UNSUPPORTED on a store without schedules', async () => {
-      const raw = await harness().raw()
-      expect(await codeOf(change(raw))).toBe('UNSUPPORTED')
-      expect(await codeOf(list(raw))).toBe('UNSUPPORTED')
-    })
-    return
-  }
-
+export function scheduleSuite({ harness }: SuiteContext): void {
   describe('schedule', () => {
     it('stores a record verbatim and replaces it only from the latest revision', async () => {
       const raw = await harness().raw()

@@ -23,8 +23,6 @@ const run = (hf: Holdfast, failAfter: number | null = null) =>
     ],
   })
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.steps
-
 export function resumeSignalSuite({ harness }: SuiteContext): void {
   describe('signals of a replayed job', () => {
     it('gives the replay the unconsumed signals in order, and not the consumed ones', async () => {

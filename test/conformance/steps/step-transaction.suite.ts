@@ -46,7 +46,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       const hf = await harness().connect()
       const job = await hf.enqueue(task, 1)
       await hf.runUntilEmpty({ handlers: [handle(task, (_, context) => handler(context))], ...options })
-      return { output: await job.result(), steps: capabilities.steps ? await hf.steps(job.id) : [] }
+      return { output: await job.result(), steps: await hf.steps(job.id) }
     }
     const refusalOf = async (work: Promise<unknown>): Promise<string> => {
       const { code, message } = await rejection(work)

@@ -8,8 +8,6 @@ const DAY = 86_400_000
 const task = defineJob<unknown>('task', { retry: retry.immediate(50) })
 type Run = (context: JobContext) => unknown
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.steps
-
 export function stepWaitSuite({ harness }: SuiteContext): void {
   describe('handler sleeps and signal waits', () => {
     const connect = (): Promise<Holdfast> => harness().connect()

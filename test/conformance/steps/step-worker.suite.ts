@@ -27,28 +27,12 @@ class Calls {
 }
 
 export function stepWorkerSuite(context: SuiteContext): void {
-  const { capabilities, harness } = context
+  const { harness } = context
   describe('handler steps', () => {
     const connect = (): Promise<Holdfast> => harness().connect()
     /** Runs all ready jobs, including their immediate retries. */
     const runAll = async (hf: Holdfast, run: Run): Promise<void> => {
       await hf.runUntilEmpty(running(run))
-    }
-
-    if (!capabilities.steps) {
-      it('rejects the step API with UNSUPPORTED on a store without steps', async () => {
-        const hf = await connect()
-        const { id } = await hf.enqueue(task, 1, { maxAttempts: 1 })
-        expect(await codeOf(hf.signal(id, 'go'))).toBe('UNSUPPORTED')
-        expect(await codeOf(hf.steps(id))).toBe('UNSUPPORTED')
-        const codes: unknown[] = []
-        await runAll(hf, async (context) => {
-          codes.push(await codeOf(context.step('a', () => 1)))
-          codes.push(await codeOf(context.sleep('b', 1)), await codeOf(context.waitFor('c', { timeout: 1 })))
-        })
-        expect(codes).toEqual(['UNSUPPORTED', 'UNSUPPORTED', 'UNSUPPORTED'])
-      })
-      return
     }
 
     // Guarantees: M1.

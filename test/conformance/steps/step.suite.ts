@@ -65,8 +65,6 @@ const signalTo = async (raw: Backend, id: string, signal: Partial<NewSignal> = {
   return (await raw.call('job.signal', { signals })).outcomes[0]
 }
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.steps
-
 export function stepSuite({ harness }: SuiteContext): void {
   describe('step protocol', () => {
     const claimed = async (more: Parameters<typeof put>[1] = {}): Promise<{ raw: Backend; job: ClaimedJob }> => {

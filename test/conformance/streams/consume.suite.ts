@@ -23,8 +23,6 @@ const next = <E extends keyof ConsumerEvents>(consumer: Consumer, event: E): Pro
     `event ${event}`,
   )
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
-
 export function consumeSuite(context: SuiteContext): void {
   const { harness } = context
 

@@ -7,8 +7,6 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { codeOf, eventually, gate } from '../../support/event.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
-
 export function consumerProtectionSuite(context: SuiteContext): void {
   const { harness } = context
 

@@ -28,8 +28,6 @@ async function ways(hf: Holdfast): Promise<Record<string, string>> {
   return found
 }
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
-
 export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
   // Guarantees: E7.
   for (const [where, job] of [
@@ -107,17 +105,16 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
       expect(await ways(hf)).toEqual({ [id]: 'queued 0' })
     })
 
-  if (capabilities.steps)
-    it('writes to the feed when a job suspends for a signal and resumes', async () => {
-      const hf = await harness().connect(ALL)
-      const handlers = [handle(task, async (_input, ctx) => void (await ctx.waitFor('go', { timeout: '1h' })))]
-      const { id } = await hf.enqueue(task, 'x')
-      await hf.runUntilEmpty({ handlers })
-      await hf.signal(id, 'other')
-      await hf.signal(id, 'go')
-      await hf.runUntilEmpty({ handlers })
-      expect(await ways(hf)).toEqual({ [id]: `queued 0, running 1, scheduled 0, ${WELL}` })
-    })
+  it('writes to the feed when a job suspends for a signal and resumes', async () => {
+    const hf = await harness().connect(ALL)
+    const handlers = [handle(task, async (_input, ctx) => void (await ctx.waitFor('go', { timeout: '1h' })))]
+    const { id } = await hf.enqueue(task, 'x')
+    await hf.runUntilEmpty({ handlers })
+    await hf.signal(id, 'other')
+    await hf.signal(id, 'go')
+    await hf.runUntilEmpty({ handlers })
+    expect(await ways(hf)).toEqual({ [id]: `queued 0, running 1, scheduled 0, ${WELL}` })
+  })
 
   it("writes all changes from every client until the feed is set to 'ends' or disabled", async () => {
     const other = await harness().connect()

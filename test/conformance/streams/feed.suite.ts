@@ -25,8 +25,6 @@ async function news(hf: Holdfast, group = 'audit') {
   }
 }
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
-
 export function feedSuite({ harness }: SuiteContext): void {
   // Guarantees: E7.
   for (const keep of ['forever', 0] as const)

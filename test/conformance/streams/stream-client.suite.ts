@@ -29,17 +29,6 @@ const ordersOf = (hf: Holdfast, partitions = 1): EventStream<Orders> => hf.strea
 
 export function streamClientSuite(context: SuiteContext): void {
   const { capabilities, harness } = context
-  if (!capabilities.streams) {
-    it('rejects the stream API with UNSUPPORTED on a store without streams', async () => {
-      const hf = await harness().connect()
-      expect(await rejection(() => void hf.stream('orders'))).toMatchObject({
-        code: 'UNSUPPORTED',
-        details: { capability: 'streams' },
-      })
-      expect(await codeOf(hf.streams())).toBe('UNSUPPORTED')
-    })
-    return
-  }
 
   // Guarantees: E1.
   it("assigns gapless offsets to the events of several producers, in each producer's order", async () => {

@@ -8,14 +8,7 @@ import type { SuiteContext } from '../harness.ts'
 
 const EVENTS = [...'abcdefgh'].map((key) => ({ type: 'created', value: 'old', key }))
 
-export function streamDeleteSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.streams) {
-    it('rejects deleteStream with UNSUPPORTED on a store without streams', async () => {
-      expect(await codeOf((await harness().connect()).deleteStream('orders'))).toBe('UNSUPPORTED')
-    })
-    return
-  }
-
+export function streamDeleteSuite({ harness }: SuiteContext): void {
   it('deletes only the named stream, and starts a new stream at the next publish', async () => {
     const hf = await harness().connect()
     const others = hf.stream('others')

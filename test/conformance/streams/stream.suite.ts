@@ -57,8 +57,6 @@ const upTo = (last: number, from = 1): readonly number[] =>
   Array.from({ length: last + 1 - from }, (_, index) => from + index)
 const offsetsOf = (events: readonly StoredEvent[]): readonly number[] => events.map(({ offset }) => offset)
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
-
 export function streamSuite({ capabilities, harness }: SuiteContext): void {
   // Guarantees: E1.
   it('numbers the events of each partition consecutively, and never reuses pruned offsets', async () => {

@@ -38,9 +38,6 @@ async function starts(hf: Holdfast): Promise<readonly string[]> {
   return started
 }
 
-export const appliesTo = ({ capabilities }: SuiteContext): boolean =>
-  capabilities.partitions && capabilities.continuations
-
 export function topicReplaySuite({ harness }: SuiteContext): void {
   /** Returns a client that runs `interrupt` once, after it has read the jobs and before it stores their replays. */
   function interruptedClient(interrupt: (backend: Backend) => Promise<void>): Promise<Holdfast> {

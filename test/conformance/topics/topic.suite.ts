@@ -71,18 +71,6 @@ async function sharedTopic(harness: Harness, ids: readonly string[]) {
 }
 
 export function topicSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.partitions) {
-    it('rejects topics with UNSUPPORTED on a store without them', async () => {
-      const hf = await harness().connect()
-      expect(await codeOf(harness().connect({ topics }))).toBe('UNSUPPORTED')
-      expect(await codeOf(hf.enqueue(order, { customer: a, n: 1 }))).toBe('UNSUPPORTED')
-      expect(await codeOf(hf.topics())).toBe('UNSUPPORTED')
-      expect(await codeOf(hf.worker({ handlers: [handle(order, () => 'done')] }))).toBe('UNSUPPORTED')
-      expect((await hf.stats()).total).toBe(0)
-    })
-    return
-  }
-
   describe('topic', () => {
     it('lists the finished and unfinished jobs of one partition, page by page', async () => {
       const hf = await harness().connect({ topics })
