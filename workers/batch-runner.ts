@@ -1,6 +1,11 @@
 /** Calls a batch handler in a thread or process. `module-runner.ts` sends the outcome as the output of the run. */
-import { type BatchItem, type BatchOutcome, callBatch, type Mark } from '../src/actors/batches/batch-arguments.ts'
-import type { ItemMessage } from '../src/actors/batches/batch-message.ts'
+import {
+  type BatchItem,
+  type BatchOutcome,
+  callBatch,
+  type ItemMessage,
+  type Mark,
+} from '../src/actors/batches/batch-arguments.ts'
 import type { Failure } from '../src/core/job.ts'
 import type { JobContext } from '../src/definitions/job-context.ts'
 import { decodeInput, prepareOutput, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'

@@ -5,7 +5,7 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import type { ItemMessage } from '../src/actors/batches/batch-message.ts'
+import type { ItemMessage } from '../src/actors/batches/batch-arguments.ts'
 import type { RunRequest } from '../src/actors/pool/run-message.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'

@@ -3,7 +3,7 @@
  *
  * `app.all('/jobs/*', dashboard(hf, { authorize: (_, c) => (c.get('user')?.isAdmin ? 'act' : null) }))`
  */
-import { BODY_FORM_HEADER, type BodyForm } from '../core/parsed-body.ts'
+import { BODY_FORM_HEADER, type BodyForm } from '../core/http.ts'
 import { beforeWildcard, type HasDashboard, type MountOptions, mount } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'

@@ -1,9 +1,12 @@
 /** Adapts a Fetch API handler to `node:http` and compatible servers. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Server } from 'node:net'
 import { isHoldfastError } from '../core/errors.ts'
-import { RESUMABLE_HEADER, reconnectResponse } from '../core/event-stream.ts'
+import { RESUMABLE_HEADER, reconnectResponse } from '../core/http.ts'
 import { callHandler, disconnectSignal, send, type WebHandler } from './http-exchange.ts'
-import { endWithServer } from './server-close.ts'
+
+/** A server emits no event when it starts to close. */
+const CLOSE_CHECK_MS = 500
 
 export type { WebHandler } from './http-exchange.ts'
 
@@ -43,4 +46,20 @@ async function respond(handler: WebHandler, incoming: IncomingMessage, outgoing:
   await send(response, outgoing, signal)
   // Unread body bytes would block the next request on this connection.
   incoming.resume()
+}
+
+/**
+ * Ends a live output stream when its server closes. `server.close()` would otherwise wait until the job finishes.
+ * Aborts `request` when the server closes, and drops a viewer that has not read the rest by the next check.
+ */
+function endWithServer({ socket }: IncomingMessage, outgoing: ServerResponse, request: AbortController): void {
+  const { server } = socket as { readonly server?: Partial<Server> }
+  if (server === undefined || request.signal.aborted) return
+  const timer = setInterval(() => {
+    if (request.signal.aborted) outgoing.destroy()
+    // A server that only receives its sockets from another server never listens, and counts no connections.
+    else if (server?.listening === false) server.getConnections?.((_, count) => count > 0 && request.abort())
+  }, CLOSE_CHECK_MS)
+  timer.unref?.()
+  outgoing.once('close', () => clearInterval(timer))
 }

@@ -1,5 +1,6 @@
 /** The interface that every command implements, and helpers that open the store named on the command line. */
 
+import { userInfo } from 'node:os'
 import { resolve } from 'node:path'
 import { type ConnectOptions, connect, type Holdfast, HoldfastError, isHoldfastError, type JobId } from '../index.ts'
 import { type ArgumentRule, defined, nameFlag, type ParsedArguments, textFlag, UsageError } from './input/arguments.ts'
@@ -118,3 +119,15 @@ const withStoreUrl = (cause: HoldfastError, url: string): HoldfastError =>
 /** Like `withStore`, for a command whose first argument is a job ID. */
 export const withJob = <T>(context: CommandContext, work: (store: Holdfast, id: JobId) => Promise<T>): Promise<T> =>
   withStore(context, async (store) => work(store, await findJob(store, context.words[0] ?? '')))
+
+/**
+ * The name of the user who runs the command. It is recorded with actions such as pausing a queue. Returns undefined if
+ * the user has no name, which is common in containers.
+ */
+export function userName(): string | undefined {
+  try {
+    return userInfo().username || undefined
+  } catch {
+    return undefined
+  }
+}

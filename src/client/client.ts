@@ -2,8 +2,11 @@
  * `connect()` opens a store and assembles the client from its parts. A client without workers runs no handlers and
  * holds no leases. Closing a client stops the workers that it started.
  */
-
-import { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
+import {
+  DependencyResolver,
+  type DependencyResolverOptions,
+  flushBriefly,
+} from '../actors/dependencies/dependency-resolver.ts'
 import { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
@@ -41,25 +44,22 @@ import {
 } from '../worker/worker.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import { registerInternals } from './client-internals.ts'
-import { closeStore } from './close-store.ts'
 import { type ConnectOptions, parseConnectOptions, type StoreClient, type StorePool } from './connect-options.ts'
 import { finalizeClient } from './dashboard-client.ts'
 import { type DeduplicationClient, deduplicationCalls } from './deduplication/deduplication-client.ts'
-import { reportChildFinished } from './dependencies/child-events.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
 import { HookTrigger } from './hooks/hook-trigger.ts'
 import { LateHooks } from './hooks/late-hooks.ts'
 import { WorkerDefinitions } from './hooks/worker-definitions.ts'
-import { definitionContext } from './jobs/definition-context.ts'
+import { definitionContext } from './jobs/enqueue.ts'
+import { warnOfUnsafeResend } from './jobs/enqueue-errors.ts'
 import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
 import { type PurgeOptions, purgeJobs, removeJob } from './jobs/removal.ts'
-import { warnOfUnsafeResend } from './jobs/resend-warning.ts'
 import { type FlowControlClient, flowControlCalls } from './limits/flow-control.ts'
-import { type LiveOutputClient, liveOutputCalls } from './live-output/live-output-client.ts'
+import { type LiveOutputClient, liveOutputCalls, outputTrigger } from './live-output/live-output-client.ts'
 import { OutputReader } from './live-output/output-reader.ts'
-import { outputTrigger } from './live-output/output-trigger.ts'
 import { createMetrics, type MetricsClient } from './metrics-client.ts'
 import { type Platform, toWarn } from './platform.ts'
 import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
@@ -444,4 +444,34 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
       await Promise.all([closing, stopped])
     },
   }) as Holdfast
+}
+
+/** Closes a client: rejects pending waits, lets dependency notifications finish, and closes the store. */
+async function closeStore(
+  { backend, warn, dependencyResolver, timers }: Engine,
+  runtimes: Set<Runtime>,
+  waiters: readonly { close(): void }[],
+): Promise<void> {
+  for (const each of waiters) each.close()
+  runtimes.clear()
+  if (dependencyResolver.isBusy) await flushBriefly(dependencyResolver, timers)
+  try {
+    await backend.close()
+  } catch (error) {
+    if (!(error instanceof HoldfastError) || error.code !== 'STORE_TIMEOUT') throw error
+    warn({ code: error.code, err: error.message }, 'timed out while closing the store')
+  }
+}
+
+/** Reports jobs that finished because a parent failed. If the client has a worker, that worker emits their events. */
+function reportChildFinished(
+  runtimes: ReadonlySet<Runtime>,
+  onFinished: (id: JobId) => void,
+): DependencyResolverOptions['onFinished'] {
+  return (id, state, failure) => {
+    const unattended = [...runtimes].find(({ fatal }) => fatal === null)?.unattended
+    if (unattended === undefined) onFinished(id)
+    else if (state === 'dlq') unattended.deadLettered([id], failure)
+    else unattended.cancelled(id, failure)
+  }
 }

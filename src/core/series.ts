@@ -9,7 +9,7 @@ export const SERIES_OUTCOMES = ['completed', 'failed', 'dlq', 'cancelled'] as co
 export type SeriesOutcome = (typeof SERIES_OUTCOMES)[number]
 
 /** The upper bounds of the buckets, in milliseconds. One extra bucket counts longer durations. */
-export const BUCKET_BOUNDS_MS: readonly number[] = [
+const BUCKET_BOUNDS_MS: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 300_000, 1_800_000, 7_200_000,
 ]
 const BUCKET_COUNT = BUCKET_BOUNDS_MS.length + 1

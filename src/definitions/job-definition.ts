@@ -2,8 +2,8 @@
  * Job definitions, and the options that override them for one job. A job definition does not import its handler, so
  * producers and workers can share it.
  */
-
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { invalidArgument } from '../core/errors.ts'
 import type { RetryPolicy } from '../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseJobType, parseName, refuseUnknown } from '../core/options/config.ts'
 import type { FailureHooks } from '../core/origin.ts'
@@ -20,7 +20,6 @@ import {
 import type { AfterChoice } from './dependencies.ts'
 import { type HookContract, parseHookContract } from './failure-hooks.ts'
 import { parseRetryPolicy, type RetryOption } from './retry-policy.ts'
-import { parseSchema } from './schema.ts'
 import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey } from './topic.ts'
 
 /**
@@ -234,4 +233,13 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
   readonly traceId?: string
   /** How long the output is retained. 0 stores no output. Default: as long as the job. */
   readonly keepResult?: Duration
+}
+
+/**
+ * Checks that a schema from any validation library implements Standard Schema v1. Throws INVALID_ARGUMENT naming
+ * `field`.
+ */
+export function parseSchema(schema: StandardSchemaV1, field: string): StandardSchemaV1 {
+  if (typeof schema?.['~standard']?.validate === 'function') return schema
+  throw invalidArgument(field, 'expected a Standard Schema v1, such as a zod, valibot or arktype schema')
 }

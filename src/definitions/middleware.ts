@@ -57,7 +57,7 @@ export interface RunningJob {
   readonly isSuspended: boolean
 }
 
-export const NO_MIDDLEWARE: readonly Middleware[] = []
+const NO_MIDDLEWARE: readonly Middleware[] = []
 
 const HOOKS = ['enqueue', 'run'] as const
 const READ_ONLY_FIELDS = ['type', 'queue', 'input'] as const

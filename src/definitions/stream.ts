@@ -8,7 +8,7 @@ import type { LaneAlias } from '../core/lane-aliases.ts'
 import { LIMITS, parseInteger, parseJobType, parseText, refuseUnknown } from '../core/options/config.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { PARTITIONS_MAX } from '../partitions/partition.ts'
-import { parseSchema } from './schema.ts'
+import { parseSchema } from './job-definition.ts'
 import { parseTopicKey, type TopicKey } from './topic.ts'
 
 /** Options of `hf.stream()`. */

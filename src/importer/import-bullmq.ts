@@ -2,11 +2,10 @@
 import type { Redis } from 'ioredis'
 import type { Holdfast } from '../client/client.ts'
 import { clientInternals } from '../client/client-internals.ts'
-import { HoldfastError, isHoldfastError } from '../core/errors.ts'
+import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { parseTimeZone } from '../schedules/cron.ts'
 import { type BullmqPackage, loadBullmq } from './bullmq-package.ts'
-import { requireDistinctQueues, requireDurableStore, requireOrdinaryQueues } from './check-target.ts'
 import { importJobs } from './import-jobs.ts'
 import { type Finding, QueueFindings, type QueueReport, SKIP_REASONS } from './import-report.ts'
 import { importSchedules } from './import-schedules.ts'
@@ -56,6 +55,7 @@ export async function importBullmq(options: ImportOptions): Promise<ImportResult
   const redis = await connectSource(options.from, bullmq)
   try {
     const found = await findQueues(redis, options.prefix, options.queues)
+    // All checks run before the first write, so that a rejected import leaves both systems unchanged.
     requireDistinctQueues(found.names)
     return await options.withStore((store) =>
       importQueues({ bullmq, redis, ...found }, store, options).catch((cause: unknown) => {
@@ -127,4 +127,36 @@ async function importSettings({ source, store, report, findings }: QueueImport, 
   if (paused === undefined || options.ignoresPause) return
   await store.pause(report.queue)
   findings.add('paused')
+}
+
+/** Throws if two BullMQ queues would become one Holdfast queue. */
+function requireDistinctQueues(names: readonly string[]): void {
+  const sourceByQueue = new Map<string, string>()
+  for (const name of names) {
+    const queue = toQueueName(name)
+    const other = sourceByQueue.get(queue)
+    if (other !== undefined) {
+      const problem = `the BullMQ queues '${other}' and '${name}' would both become the queue '${queue}'`
+      const fix = 'Select only one of them with --queue. To merge them, import the other one afterwards'
+      throw invalidArgument('--queue', `${problem}. ${fix}`)
+    }
+    sourceByQueue.set(queue, name)
+  }
+}
+
+/** Throws if the store would lose the jobs, because it does not write them to disk. */
+function requireDurableStore({ capabilities }: Holdfast): void {
+  if (capabilities.durableJobs) return
+  const fix =
+    'Use a SQLite file, PostgreSQL, or Redis with appendonly yes and no eviction. For a report, pass --dry-run'
+  throw invalidArgument('--url', `the store is not durable, so the imported jobs could be lost. ${fix}`)
+}
+
+/** Throws if a target queue is a topic. A topic needs an ordering key, and BullMQ jobs have none. */
+async function requireOrdinaryQueues(store: Holdfast, names: readonly string[]): Promise<void> {
+  const topics = new Set((await store.topics()).map(({ topic }) => topic))
+  const name = names.find((each) => topics.has(toQueueName(each)))
+  if (name === undefined) return
+  const problem = `cannot import the BullMQ queue '${name}', because '${toQueueName(name)}' is a topic in Holdfast`
+  throw invalidArgument('--queue', `${problem}. Select the other queues with --queue, and let BullMQ finish this one`)
 }

@@ -16,7 +16,7 @@ export const SKIP_REASONS = {
 } as const
 
 /** How something that was imported differs from the original. */
-export const WARNING_REASONS = {
+const WARNING_REASONS = {
   customBackoff: "its custom backoff strategy is replaced by the worker's retry policy",
   deduplication: 'its deduplication id is not carried over',
   renamed: 'the name is not valid in Holdfast',

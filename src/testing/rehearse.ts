@@ -3,14 +3,21 @@
  * detects behaviour that would change after a crash.
  */
 import { inspect, isDeepStrictEqual } from 'node:util'
+import { systemClock } from '../core/clock.ts'
 import { invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
+import { createLogger } from '../core/telemetry.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import type { InlineHandler } from '../definitions/handler.ts'
+import type { StepRecord } from '../definitions/step.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import { mismatchError, Pass } from './pass.ts'
 import type { Invocation, Rehearsal, RehearseOptions, SubJobStub } from './rehearsal.ts'
-import { warnOfTimedNames } from './timed-names.ts'
+
+/** An ISO date, or a Unix time in seconds or milliseconds. */
+const TIMES = /\d{4}-\d\d-\d\d|(?<!\d)\d{10}(?=(?:\d{3})?(?!\d))/g
+/** A date in any time zone starts within this time of now. */
+const NEAR_MS = 2 * 86_400_000
 
 export type { Invocation, Rehearsal, RehearseOptions, SubJobStub }
 
@@ -125,4 +132,27 @@ function checkOptions(options: RehearseOptions<unknown>): void {
   if (Array.isArray(signals) && !signals.every(Array.isArray))
     throw invalidArgument('signals', 'expected values by name, or pairs [name, value]')
   parseOpenTransaction(transaction)
+}
+
+const containsCurrentTime = (text: string): boolean =>
+  (text.match(TIMES) ?? []).some(
+    (time) => Math.abs((time.includes('-') ? Date.parse(time) : Number(time) * 1_000) - systemClock.now()) < NEAR_MS,
+  )
+
+/**
+ * Warns about a step name that contains the current date or time. The passes of a rehearsal run within the same second,
+ * so comparing them cannot show that such a name changes when the job resumes later. This is only a warning, because
+ * the name may have reached the handler in a way that is not visible here.
+ */
+function warnOfTimedNames(input: unknown, steps: readonly StepRecord[]): void {
+  const index = steps.findIndex(({ name }) => containsCurrentTime(name))
+  const step = steps[index]?.name
+  if (step === undefined) return
+  // A time from the input or from an earlier step is the same in every run.
+  const storedValues = [input, ...steps.slice(0, index).map(({ value }) => value)]
+  if (containsCurrentTime(inspect(storedValues, { depth: null, maxArrayLength: null, maxStringLength: null }))) return
+  createLogger().warn(
+    { code: 'STEP_NAME_HAS_TIME', step },
+    `the step name '${step}' contains the current time, so the step may run again when the job resumes. Read the time inside an earlier step`,
+  )
 }

@@ -1,15 +1,13 @@
 /** Selects the adapter for a caller's transaction. Libraries are detected by the shape of their objects. */
 import type { TransactionHandle, TransactionRows, TransactionValue } from '../backends/transactional.ts'
 import { show } from '../core/options/config.ts'
-import { adaptBetterSqlite3 } from './better-sqlite3.ts'
 import { type Adapter, type CallerTransaction, memberOf, methodOf, refuse } from './caller-transaction.ts'
-import { adaptDrizzle } from './drizzle.ts'
 import { adaptKnex } from './knex.ts'
 import { adaptKysely } from './kysely.ts'
-import { adaptNodeSqlite } from './node-sqlite.ts'
 import { adaptPg } from './pg.ts'
 import { adaptPostgresJs } from './postgres-js.ts'
 import { adaptPrisma } from './prisma.ts'
+import { adaptBetterSqlite3, adaptNodeSqlite } from './sqlite.ts'
 
 const DRIVER_ADAPTERS: readonly Adapter[] = [adaptPg, adaptPostgresJs, adaptBetterSqlite3, adaptNodeSqlite]
 const WRAPPER_ADAPTERS: readonly Adapter[] = [adaptHandle, adaptPrisma, adaptKysely, adaptKnex]
@@ -53,4 +51,20 @@ function adaptHandle(value: unknown): CallerTransaction | null {
 function requireSynchronous(rows: ReturnType<TransactionHandle['execute']>): TransactionRows {
   if (!('then' in rows)) return rows
   throw refuse('isSynchronous is true, but execute returned a promise')
+}
+
+/**
+ * The adapter for Drizzle transactions. It writes through the underlying driver's transaction in the Drizzle session.
+ * `adaptClient` adapts the drivers that Drizzle can run on.
+ */
+function adaptDrizzle(
+  value: unknown,
+  adaptClient: (client: unknown) => CallerTransaction | null,
+): CallerTransaction | null {
+  const session = memberOf(value, 'session')
+  if (memberOf(value, 'dialect') === undefined || memberOf(value, '_') === undefined || session === undefined)
+    return null
+  const adapted = adaptClient(memberOf(session, 'client'))
+  if (adapted === null) throw refuse('unsupported Drizzle driver; use pg, postgres or better-sqlite3')
+  return adapted
 }

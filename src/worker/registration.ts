@@ -3,8 +3,12 @@
  * none of the queues that its job definitions use.
  */
 import { hostname } from 'node:os'
-import { type HeartbeatOptions, HeartbeatSender, type WorkerIdentity } from '../actors/maintenance/heartbeat.ts'
-import { SharedIdCheck } from '../actors/maintenance/shared-id-check.ts'
+import {
+  type HeartbeatOptions,
+  HeartbeatSender,
+  SharedIdCheck,
+  type WorkerIdentity,
+} from '../actors/maintenance/heartbeat.ts'
 import type { Heartbeat, PublishedDefinition } from '../backends/protocol/index.ts'
 import { hookTargets } from '../core/hooks.ts'
 import { DEFAULTS } from '../core/options/config.ts'

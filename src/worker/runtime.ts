@@ -2,7 +2,6 @@
  * The runtime of one worker. It builds the tree of actors that claim, run and acknowledge jobs, and stops them in
  * order. `start` resolves only when every actor is ready.
  */
-
 import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
@@ -28,8 +27,7 @@ import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
 import { Scheduler } from '../actors/schedules/scheduler.ts'
 import { CheckpointReader } from '../actors/steps/checkpoint-reader.ts'
 import { UnreadSignals } from '../actors/steps/unread-signals.ts'
-import { warnOfBlockedPartitions } from '../actors/topics/blocked-partitions.ts'
-import { PartitionAssignment } from '../actors/topics/partition-assignment.ts'
+import { PartitionAssignment, warnOfBlockedPartitions } from '../actors/topics/partition-assignment.ts'
 import { decodeValue } from '../backends/codec.ts'
 import type { Ack, AckResult, Heartbeat } from '../backends/protocol/index.ts'
 import { delay } from '../core/clock.ts'
@@ -40,8 +38,8 @@ import { DEFAULTS } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
 import { logAttempt } from '../core/telemetry.ts'
 import type { ThreadHandler } from '../definitions/handler.ts'
+import type { RetryOption } from '../definitions/retry-policy.ts'
 import { bindEngine, bindMiddleware, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
-import { prefetchLimitOf } from './prefetch-limit.ts'
 import { publishDefinitions, registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { WaitingSlots } from './waiting-slots.ts'
@@ -53,6 +51,8 @@ import { assessWorkerHealth, type WorkerHealth } from './worker-health.ts'
  * quarantine.
  */
 const QUIET_POLLS = 5
+/** With fewer attempts, one crash dead-letters a job or makes it a suspected poison job. */
+const PREFETCH_ATTEMPTS_MIN = 3
 
 export class Runtime {
   readonly events = new WorkerListeners((event, error) => {
@@ -475,4 +475,20 @@ async function untilEmpty({ dispatcher, makeJobsReady, isOver }: UntilEmptyOptio
     if (!hasNewJobs && dispatcher.isIdle && dispatcher.counts.started === started) break
   }
   dispatcher.drain()
+}
+
+const hasFewAttempts = (retry: RetryOption | null | undefined): boolean =>
+  typeof retry === 'object' && retry !== null && retry.attempts < PREFETCH_ATTEMPTS_MIN
+
+/**
+ * Chooses how many jobs a worker may prefetch. By default, a worker does not prefetch if one of its retry policies has
+ * few attempts, or a definition has a low `maxCrashes`. A job can inherit these limits without the store knowing, and
+ * the reaper would then charge the job for a crash although it had not started.
+ */
+function prefetchLimitOf(settings: WorkerSettings, storeDefault: number = DEFAULTS.prefetch): number {
+  const { prefetch, retry, queueRetry, handlers } = settings
+  if (prefetch !== null) return prefetch
+  const policies = [retry, ...queueRetry.values(), ...handlers.values().map(({ contract }) => contract.retry)]
+  const hasFewCrashes = handlers.values().some(({ contract }) => contract.maxCrashes < DEFAULTS.maxCrashes)
+  return policies.some(hasFewAttempts) || hasFewCrashes ? 0 : storeDefault
 }

@@ -1,7 +1,7 @@
 /** Parsing of JSON input, and the round trip of values that the CLI prints. */
 import { describe, expect, it } from 'vitest'
+import { decodeText } from '#dist/src/cli/input/job-input.js'
 import { datePaths, parseJson, restoreDates, revive, reviveWithSource } from '#dist/src/cli/input/json.js'
-import { decodeText } from '#dist/src/cli/input/read-text.js'
 import { maskUrls } from '#dist/src/cli/output/text.js'
 import { toJson } from '#dist/src/core/values/json-value.js'
 

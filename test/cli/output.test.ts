@@ -1,7 +1,6 @@
 import { connect, defineJob, handle, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { lineLogger } from '#dist/src/cli/output/line-logger.js'
-import { mayColour, Output } from '#dist/src/cli/output/output.js'
+import { lineLogger, mayColour, Output } from '#dist/src/cli/output/output.js'
 import { ProgressBar } from '#dist/src/cli/output/progress-bar.js'
 
 function capture(options: { readonly hasColour?: boolean; readonly isJson?: boolean } = {}) {

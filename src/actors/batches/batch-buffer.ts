@@ -5,10 +5,10 @@
  * attempts. The buffer holds a bounded number of jobs, so that one worker cannot take a whole backlog.
  */
 import { isLastChance, mayPrefetch } from '../../backends/prefetch-rules.ts'
+import type { AttemptCounts } from '../../backends/rules.ts'
 import type { BatchSettings } from '../../definitions/batch-options.ts'
 import { type AttemptEnvironment, crashCountsOf } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
-import { batchSizeOf } from './batch-size.ts'
 import { OpenBatch } from './open-batch.ts'
 
 /** With `byKey`, the open batches may hold this many jobs, because no batch fills until many keys have been claimed. */
@@ -133,4 +133,20 @@ export class BatchBuffer {
     this.open.delete(key)
     this.readyBatches.push(batch)
   }
+}
+
+/**
+ * Decides how many jobs may share a batch. A thrown error or a crash fails the whole batch, so retries run in smaller
+ * batches until the job that causes it is alone. A first attempt gets the full `size`. From there the size falls
+ * geometrically, and at least by half, to 1 for the last attempt: 500 becomes 22 and 1 with three attempts.
+ */
+export function batchSizeOf(size: number, { attempt, maxAttempts, crashes, maxCrashes }: AttemptCounts): number {
+  const failures = attempt - 1
+  if (failures === 0) return size
+  const crashesLeft = maxCrashes - crashes - 1
+  // The crash limit counts only for a job that has crashed, or that a single crash would dead-letter.
+  const isCrashLimited = crashes > 0 || crashesLeft <= 0
+  const retriesLeft = Math.max(0, Math.min(maxAttempts - attempt, isCrashLimited ? crashesLeft : maxAttempts))
+  const geometric = size ** (retriesLeft / (retriesLeft + failures))
+  return Math.max(1, Math.floor(Math.min(geometric, size / 2 ** failures)))
 }

@@ -23,9 +23,8 @@ import { AttemptServices } from '../attempt/thread-services.ts'
 import { failureOf } from '../attempt/user-values.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
 import type { ThreadOutcome, ThreadRun, ThreadTask } from '../pool/thread-run.ts'
-import { type BatchItem, type BatchOutcome, callBatch, type Mark } from './batch-arguments.ts'
+import { type BatchItem, type BatchOutcome, callBatch, type ItemMessage, type Mark } from './batch-arguments.ts'
 import type { BatchMember } from './batch-member.ts'
-import type { ItemMessage } from './batch-message.ts'
 import { BatchTransport } from './batch-transport.ts'
 
 export type Members = readonly [BatchMember, ...BatchMember[]]

@@ -11,8 +11,8 @@ import { DEFAULTS } from '../../core/options/config.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import { listWorkers } from '../kernel/store-reads.ts'
 import type { BufferAccess } from './batch-buffer.ts'
-import { readRestrictions } from './batch-restrictions.ts'
 import type { OpenBatch } from './open-batch.ts'
+import { readRestrictions } from './pause-check.ts'
 
 /** How long a ready batch waits for a slot before it is offered to other workers. */
 const SHARE_AFTER_MS = 250

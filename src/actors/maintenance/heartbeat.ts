@@ -4,7 +4,6 @@
  *
  * The sender alternates between waiting for its timer and having one heartbeat in flight.
  */
-
 import type { Heartbeat, Reply, SeriesPoint } from '../../backends/protocol/index.ts'
 import { type TimerHandle, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -12,12 +11,13 @@ import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
+import { listWorkers } from '../kernel/store-reads.ts'
 import type { AttemptCounts } from './attempt-counts.ts'
-import type { SharedIdCheck } from './shared-id-check.ts'
 
 const JITTER = 0.1
 /** The maximum number of queue names, and of type names, in a heartbeat. */
 const NAMES_MAX = 200
+const SHARED_ID_CHECK_MS = 60_000
 
 /** The heartbeat fields that never change during a worker's life. */
 export interface WorkerIdentity
@@ -161,3 +161,29 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
 
 const deregisterTimeout = (): HoldfastError =>
   new HoldfastError('STORE_TIMEOUT', 'timed out while deregistering the worker')
+
+/**
+ * Warns if another process uses this worker's id. Both would overwrite one heartbeat record, so the worker list,
+ * `explain` and the detection of crashes and unknown job types would be wrong. The check reads the record just before
+ * the worker overwrites it. Only a worker that has just started checks, because one of the two always starts later.
+ */
+export class SharedIdCheck {
+  private hasWarned = false
+
+  constructor(private readonly services: Pick<ActorServices, 'backend' | 'warn'>) {}
+
+  /** Call this only after a heartbeat was stored. Until then, the record may be that of a dead predecessor. */
+  async run({ id, host, pid, upMs }: Heartbeat): Promise<void> {
+    if (this.hasWarned || upMs > SHARED_ID_CHECK_MS) return
+    const { backend, warn } = this.services
+    // The heartbeat already reports an unavailable store.
+    const { workers } = await listWorkers(backend, DEFAULTS.workerForgetMs).catch(() => ({ workers: [] }))
+    const other = workers.find((worker) => worker.id === id && (worker.host !== host || worker.pid !== pid))
+    if (other === undefined) return
+    this.hasWarned = true
+    warn(
+      { code: 'WORKER_ID_SHARED', worker_id: id, other_host: other.host, other_pid: other.pid },
+      'another process uses the same worker id, so both appear as one worker. Omit the id option, or make it unique',
+    )
+  }
+}

@@ -5,9 +5,15 @@
  * Any number of reapers can run at once. Each recovery is guarded by the lease token that the reaper read, so only one
  * of them takes effect.
  */
-
 import { isProvenUnstarted } from '../../backends/prefetch-rules.ts'
-import type { AckResult, ExpiredLease, ReapDecision, TypeReport } from '../../backends/protocol/index.ts'
+import type {
+  AckResult,
+  ExpiredLease,
+  QueueType,
+  ReapDecision,
+  StoredWorker,
+  TypeReport,
+} from '../../backends/protocol/index.ts'
 import { type AttemptCounts, decideExpiry, expiryFailure } from '../../backends/rules.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import type { TimerHandle } from '../../core/clock.ts'
@@ -15,12 +21,12 @@ import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
+import { mayRun } from '../../core/worker-handlers.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { loadCrashDetector } from './crash-detector.ts'
 import { deadRetentionOf, retentionCountsOf } from './retention-request.ts'
-import { classifyTypes } from './unknown-types.ts'
 import { findWaiting } from './waiting-leases.ts'
 
 export interface Reaped {
@@ -235,5 +241,25 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
     const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
     const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit })
     typeReport = classifyTypes(deferred, workers, unknownTypeMs)
+  }
+}
+
+/**
+ * Finds the waiting job types that no live worker handles, from the queues and types in the workers' heartbeats. The
+ * store dead-letters such jobs once their type has had no handler for long enough. `workers` holds at most
+ * `DEFAULTS.workerListMax` live workers. A full list may be incomplete, so every type then counts as known.
+ */
+function classifyTypes(
+  waitingTypes: readonly QueueType[],
+  workers: readonly StoredWorker[],
+  deadAfterMs: number,
+): TypeReport {
+  const isComplete = workers.length < DEFAULTS.workerListMax
+  const isKnown = (queueType: QueueType): boolean => !isComplete || workers.some((worker) => mayRun(worker, queueType))
+  return {
+    known: waitingTypes.filter(isKnown),
+    unknown: waitingTypes.filter((queueType) => !isKnown(queueType)),
+    maxReportGapMs: DEFAULTS.unknownTypeGapMs,
+    deadAfterMs,
   }
 }

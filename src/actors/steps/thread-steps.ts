@@ -6,6 +6,7 @@ import type {
   MainMessage,
   StepCallRef,
   StepReply,
+  ThreadEnqueue,
   ThreadInvoke,
   ThreadStep,
   ThreadSubJobs,
@@ -15,7 +16,9 @@ import { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
+import type { StepEnqueue } from '../../steps/key.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import type { AbortReason } from '../pool/run-message.ts'
 import { ThreadError } from '../pool/thread-error.ts'
@@ -23,7 +26,6 @@ import { inScope, runInStep, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 import type { Commit } from './step-transaction.ts'
 import type { PreparedSubJobs } from './sub-job-service.ts'
-import { restoreEnqueue } from './thread-enqueue.ts'
 
 type Post = (message: MainMessage) => void
 
@@ -190,4 +192,16 @@ export class ThreadSteps {
 function toAbortReason({ reason }: AbortSignal): AbortReason {
   const { code, message } = reason as HoldfastError
   return { code, message }
+}
+
+/** Restores the arguments of an enqueue that a handler in a thread or process has sent to the main thread. */
+export function restoreEnqueue(type: string, input: unknown, request: ThreadEnqueue): StepEnqueue {
+  const { contract } = request
+  // Schemas cannot be cloned, so the thread has already validated the input. `leaseMs` matters only to workers.
+  const job: JobContract | string =
+    contract === null ? type : { type, input: null, output: null, leaseMs: null, ...contract }
+  const options = (fromCloneable(request.options) as EnqueueOptions | null) ?? {}
+  if (!('metadata' in request)) return { job, input, options }
+  const metadata = fromCloneable(request.metadata) as NonNullable<EnqueueOptions['metadata']>
+  return { job, input, options: { ...options, metadata }, handlerOptions: options }
 }

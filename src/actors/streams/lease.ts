@@ -4,7 +4,6 @@
  *
  * A lease is valid until the store rejects a renewal or an ack. It is then lost and cannot be used again.
  */
-
 import type { Backend, LeaseTracking } from '../../backends/backend.ts'
 import { heartbeatEveryMs, type LeaseTerms } from '../../backends/lease/lease-policy.ts'
 import { LeaseTable } from '../../backends/lease/lease-table.ts'
@@ -14,10 +13,12 @@ import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { GroupCalls } from './group-calls.ts'
 
+const STOPPED = '#stopped'
+
 export interface LeaseInfo {
   readonly partition: number
   readonly epoch: number
-  /** The holder as stored: a working or a stopped consumer (see `holder.ts`). */
+  /** The holder as stored: a working or a stopped consumer. */
   readonly holder: string
   readonly leaseMs: number
   /** The expiry time on the monotonic clock. */
@@ -162,4 +163,20 @@ export class LeaseGuard {
     this.timers.clear(this.timer)
     this.registration?.stop()
   }
+}
+
+export interface Holder {
+  readonly consumer: string | null
+  readonly isStopped: boolean
+}
+
+/**
+ * Encodes the holder of a group's partition for the store. The holder is either a working consumer, or a consumer that
+ * has stopped at an event that keeps failing. The suffix is unambiguous, because a consumer id cannot contain `#`.
+ */
+export const stoppedHolder = (consumer: string): string => `${consumer}${STOPPED}`
+
+export function readHolder(holder: string | null): Holder {
+  const isStopped = holder?.endsWith(STOPPED) === true
+  return { consumer: isStopped ? (holder?.slice(0, -STOPPED.length) ?? null) : holder, isStopped }
 }

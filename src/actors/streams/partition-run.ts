@@ -24,8 +24,7 @@ import {
   withSuspect,
 } from './crash-record.ts'
 import { EVENTS_MAX, type GroupCalls } from './group-calls.ts'
-import { stoppedHolder } from './holder.ts'
-import { Lease, type LeaseGuard } from './lease.ts'
+import { Lease, type LeaseGuard, stoppedHolder } from './lease.ts'
 import { Pause } from './partition-wait.ts'
 
 /** Reading pauses above this many unacknowledged events. A crash redelivers at most this many events plus one read. */

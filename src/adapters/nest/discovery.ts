@@ -1,11 +1,10 @@
 /** Finds the decorated methods of an application, and turns them into handlers. */
-import type { ModulesContainer } from '@nestjs/core'
+import type { ContextId, ModuleRef, ModulesContainer } from '@nestjs/core'
 import { HoldfastError } from '../../core/errors.ts'
 import { handleBatch } from '../../definitions/batch-handler.ts'
 import { type Handler, handle, inThread } from '../../definitions/handler.ts'
 import { type Declaration, findDeclarations, findEnhancers } from './decorators.ts'
 import type { Nest } from './load-nest.ts'
-import { type NestModule, scopedResolver, type Wrapper } from './request-scope.ts'
 
 type Methods = Record<string | symbol, (input: unknown, context: object) => unknown>
 
@@ -82,4 +81,47 @@ export function toHandler(method: HandlerMethod): Handler {
   if (method.thread === undefined) return toInlineHandler(method)
   const { module, ...isolation } = method.thread
   return inThread(method.contract, module, { ...isolation, ...(method.batch !== undefined && { batch: method.batch }) })
+}
+
+type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>
+type Wrapper = ReturnType<NestModule['getProviderByKey']>
+
+/**
+ * Creates the request-scoped providers of a handler for one job, as Nest does for one HTTP request. Returns a function
+ * that resolves the provider for a job's `ctx`.
+ */
+function scopedResolver(nest: Nest, module: NestModule, wrapper: Wrapper): (ctx: object) => Promise<unknown> {
+  const moduleRef = module.getProviderByKey<ModuleRef>(nest.core.ModuleRef).instance
+  return (ctx) => {
+    const contextId = contextIdFor(nest, ctx)
+    moduleRef.registerRequestByContextId(requestFor(wrapper, contextId, ctx), contextId)
+    return moduleRef.resolve(wrapper.token, contextId, { strict: true })
+  }
+}
+
+/** Applies the application's `ContextIdStrategy`. If it throws, only the jobs that need a durable provider fail. */
+function contextIdFor({ core: { ContextIdFactory } }: Nest, ctx: object): ContextId {
+  try {
+    return ContextIdFactory.getByRequest(ctx)
+  } catch (cause) {
+    const contextId = ContextIdFactory.create()
+    contextId.getParent = ({ isTreeDurable }) => {
+      if (isTreeDurable) throw cause instanceof TypeError ? expectsHttpRequest(cause) : cause
+      return contextId
+    }
+    return contextId
+  }
+}
+
+function expectsHttpRequest(cause: TypeError): HoldfastError {
+  const problem = `the handler needs a durable provider, but the ContextIdStrategy failed: ${cause.message}`
+  const fix = "For a job, attach() receives the job's ctx as its request. Read the tenant from request.metadata"
+  return new HoldfastError('INVALID_STATE', `${problem}. ${fix}`, { cause })
+}
+
+/** The value of `REQUEST`. A durable provider outlives the job, so it gets only the payload of the strategy. */
+function requestFor(wrapper: Wrapper, { getParent, payload }: ContextId, ctx: object): unknown {
+  if (getParent === undefined) return ctx
+  if (wrapper.isDependencyTreeDurable()) return payload
+  return Object.assign(ctx, Object.fromEntries(Object.entries(payload ?? {}).filter(([key]) => !(key in ctx))))
 }

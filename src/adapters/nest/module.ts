@@ -5,10 +5,10 @@ import type { ModulesContainer } from '@nestjs/core'
 import { connect, type Holdfast } from '../../client/client.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
+import { createLogger, type Logger } from '../../core/telemetry.ts'
 import { HoldfastHealthIndicator } from './health-indicator.ts'
 import { createHookModules, Lifecycle } from './lifecycle.ts'
-import { loadNest } from './load-nest.ts'
-import { createNestLogger } from './logger.ts'
+import { loadNest, type Nest } from './load-nest.ts'
 import {
   HOLDFAST,
   HOLDFAST_OPTIONS,
@@ -20,6 +20,8 @@ import {
 import { HoldfastWorkers } from './workers.ts'
 
 const ASYNC_OPTIONS = new Set(['imports', 'inject', 'useFactory', 'useClass', 'useExisting'])
+/** Nest's methods for pino's levels 10 to 60. Early releases of Nest 10 have no `fatal`. */
+const LOG_METHODS = ['verbose', 'debug', 'log', 'warn', 'error', 'error'] as const
 
 /**
  * A global Nest module that connects to a store, and runs the `@JobHandler()` methods of all providers. Import it once,
@@ -92,4 +94,20 @@ async function createModule(
     providers: [...optionsProviders, ...providers, { provide: 'registration', useValue: randomUUID() }],
     exports: providers.map(({ provide }) => provide),
   }
+}
+
+/**
+ * Forwards Holdfast's log lines to Nest's logger. `HOLDFAST_LOG` sets the level, as for the default logger. Nest then
+ * applies its own log levels.
+ */
+function createNestLogger({ common }: Nest): Logger {
+  const logger = new common.Logger('Holdfast')
+  const write = (line: string): void => {
+    const { level, msg = '', time: _time, pid: _pid, hostname: _hostname, name: _name, ...fields } = JSON.parse(line)
+    // JSON escapes line breaks, so text from a job cannot forge a log line.
+    const message = JSON.stringify(String(msg)).slice(1, -1)
+    const details = Object.keys(fields).length === 0 ? '' : ` ${JSON.stringify(fields)}`
+    logger[LOG_METHODS[level / 10 - 1] ?? 'log'](message + details)
+  }
+  return createLogger(undefined, { write })
 }

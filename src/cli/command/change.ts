@@ -5,7 +5,7 @@ import { defined, durationFlag, instantFlag, nameFlag, statesFlag, textFlag, Usa
 import { findQueue, warnOfCaseTypo } from '../input/find-queue.ts'
 import { readJson, replacementInput, requireUtf8Arguments } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
-import { lineLogger } from '../output/line-logger.ts'
+import { lineLogger } from '../output/output.ts'
 import { showNumber } from '../output/text.ts'
 
 const CANCEL_LINES = {

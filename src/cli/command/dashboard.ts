@@ -8,11 +8,10 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { toNodeHandler } from '../../adapters/node.ts'
 import type { DashboardHandler, Holdfast } from '../../index.ts'
-import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
+import { type Command, type CommandContext, type ExitCode, userName, withStore } from '../command.ts'
 import { textFlag, UsageError } from '../input/arguments.ts'
 import { portFlag } from '../metrics-server.ts'
 import { catchSignals } from '../signals.ts'
-import { userName } from '../user-name.ts'
 
 const DEFAULT_PORT = 3_003
 /** How many consecutive ports are tried when `--port` is not set. */

@@ -10,7 +10,7 @@ import {
   type JobState,
   type ListOptions,
 } from '../../index.ts'
-import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
+import { type Command, type CommandContext, type ExitCode, userName, withStore } from '../command.ts'
 import {
   defined,
   durationFlag,
@@ -26,7 +26,6 @@ import { findQueue } from '../input/find-queue.ts'
 import { stateCell } from '../output/explanation.ts'
 import type { Cell } from '../output/output.ts'
 import { shorten, showNumber, showSpan } from '../output/text.ts'
-import { userName } from '../user-name.ts'
 
 const ORIGIN = 'http://localhost'
 const POLL_MS = 100

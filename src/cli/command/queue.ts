@@ -7,14 +7,13 @@ import {
   type QueuePolicy,
   type QueueStats,
 } from '../../index.ts'
-import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
+import { type Command, type CommandContext, type ExitCode, userName, withStore } from '../command.ts'
 import { defined, durationFlag, nameFlag, textFlag } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
 import { stateCell } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { limitsLine, pauseText, showPolicy } from '../output/policy.ts'
 import { shorten, showExactSpan, showNumber, showSpan } from '../output/text.ts'
-import { userName } from '../user-name.ts'
 
 const PAUSE_CHARS = 80
 const KEY_PAGE = { limit: 500 }

@@ -7,7 +7,6 @@ import { type CommandContext, OpenError, openStore, requireExistingFile } from '
 import { describeError } from '../failure.ts'
 import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
 import { type Check, type CheckRunner, note, ok, wrong } from './check.ts'
-import { checkRights } from './rights.ts'
 import { checkWork, PROBE_QUEUE } from './work.ts'
 
 /**
@@ -150,4 +149,36 @@ async function checkWritable(store: Holdfast): Promise<Check> {
   const probe = await store.enqueue('holdfast.doctor', null, { queue: PROBE_QUEUE, delay: '1d' })
   await store.cancel(probe.id)
   return ok('writable', 'a test job was stored and removed')
+}
+
+/** Redis permissions that jobs run without. */
+const OPTIONAL_RIGHTS = [
+  { detail: 'missingStreamRights', name: 'rights for streams', purpose: 'only needed for streams' },
+  {
+    detail: 'missingNotificationRights',
+    name: 'rights for notifications',
+    purpose: 'results and live output are polled without these',
+  },
+] as const
+
+/** Checks the store user's permissions. Each check gives the command that grants the missing ones. */
+function checkRights({ store: { details } }: Health, url: string): readonly Check[] {
+  const { missingRights } = details
+  if (typeof missingRights !== 'string') return []
+  const required =
+    missingRights === ''
+      ? ok('rights', 'all required permissions granted')
+      : wrong('rights', `missing: ${missingRights}`, grantAdvice(url, missingRights))
+  const optional = OPTIONAL_RIGHTS.flatMap(({ detail, name, purpose }) => {
+    const missing = String(details[detail] ?? '')
+    return missing === '' ? [] : [note(name, `missing: ${missing}`, `${purpose}: ${grantAdvice(url, missing)}`)]
+  })
+  return [required, ...optional]
+}
+
+function grantAdvice(url: string, missing: string): string {
+  const user = /^[^/]*\/\/([\w.-]+)(?::[^/]*)?@/.exec(url)?.[1] ?? 'NAME'
+  return url.startsWith('redis')
+    ? `run ACL SETUSER ${user} ${missing.replaceAll(', ', ' ')}`
+    : `run holdfast migrate --role ${user} as the owner of the schema`
 }

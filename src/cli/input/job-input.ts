@@ -2,15 +2,15 @@
  * Reads the input of a new job from an argument, standard input or a file. If the JSON is a whole job record of the
  * same type, as printed by `job ID --json`, the record's input is used.
  */
-
 import { existsSync } from 'node:fs'
-import type { Holdfast, JobDetail } from '../../index.ts'
-import { EncryptedValue } from '../../index.ts'
+import { readFile } from 'node:fs/promises'
+import { buffer } from 'node:stream/consumers'
+import { decodeUnicode } from '../../core/values/unicode-text.ts'
+import { EncryptedValue, type Holdfast, type JobDetail } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
 import { shorten } from '../output/text.ts'
 import { UsageError } from './arguments.ts'
 import { parseJson, restoreDates, revive, reviveWithSource } from './json.ts'
-import { readStandardInput, readTextFile } from './read-text.ts'
 
 /** Node replaces the bytes of an argument that are not UTF-8, so a value would be garbled and two keys could collide. */
 export function requireUtf8Arguments({ words, flags }: CommandContext): void {
@@ -78,4 +78,25 @@ function inputFromSource(source: JobDetail | null, printed: Omit<PrintedJob, 'id
   if (source !== null) return reviveWithSource(printed.input, source.input)
   restoreDates(printed, printed.dates)
   return revive(printed.input)
+}
+
+const readStandardInput = async (): Promise<string> => decodeText(await buffer(process.stdin), 'standard input')
+
+async function readTextFile(path: string): Promise<string> {
+  const bytes = await readFile(path).catch((error: Error) => {
+    throw new UsageError(`${path}: the file cannot be read: ${error.message}`)
+  })
+  return decodeText(bytes, path)
+}
+
+/**
+ * Accepts UTF-8 and UTF-16, which PowerShell writes, with or without a byte order mark. Other encodings are rejected
+ * rather than decoded incorrectly.
+ */
+export function decodeText(bytes: Buffer, subject: string): string {
+  const text = decodeUnicode(bytes)
+  if (text !== null) return text
+  throw new UsageError(
+    `${subject}: the text is neither UTF-8 nor UTF-16; save it as UTF-8, or convert it, for example with iconv -f latin1 -t utf-8`,
+  )
 }

@@ -4,8 +4,10 @@
  */
 import { withLaneKeys } from '../../core/lane-aliases.ts'
 import { toJson } from '../../core/values/json-value.ts'
-import { maskUrls, plain } from './text.ts'
-import { TextStream } from './text-stream.ts'
+import type { ConnectOptions } from '../../index.ts'
+import { maskUrls, plain, plainLines } from './text.ts'
+
+const TRAILING_HIGH_SURROGATE = /[\ud800-\udbff]$/
 
 /** The ANSI codes that turn each style on and off. */
 const STYLES = {
@@ -104,4 +106,63 @@ const safeText = (cell: Cell): string => maskUrls(plain(typeof cell === 'string'
 /** Whether a stream may be coloured. */
 export function mayColour(stream: { readonly isTTY?: boolean }, env: NodeJS.ProcessEnv): boolean {
   return stream.isTTY === true && (env.NO_COLOR ?? '') === '' && env.TERM !== 'dumb'
+}
+
+/**
+ * Prints text that arrives in pieces. A pipe or a file receives the text unchanged. A terminal receives it without
+ * control characters other than line breaks and tabs.
+ */
+class TextStream {
+  readonly #write: (text: string) => void
+  readonly #isTerminal: boolean
+  /** The first half of a character whose second half may be in the next piece. */
+  #incomplete = ''
+  #isAtLineStart = true
+
+  constructor(write: (text: string) => void, { isTerminal }: { readonly isTerminal: boolean }) {
+    this.#write = write
+    this.#isTerminal = isTerminal
+  }
+
+  write(piece: string): void {
+    const text = this.#incomplete + piece
+    this.#incomplete = TRAILING_HIGH_SURROGATE.test(text) ? text.slice(-1) : ''
+    const complete = text.slice(0, text.length - this.#incomplete.length)
+    const printed = this.#isTerminal ? plainLines(complete) : complete
+    if (printed === '') return
+    this.#isAtLineStart = printed.endsWith('\n')
+    this.#write(printed)
+  }
+
+  /** Prints the text on a line of its own. */
+  writeLine(text: string): void {
+    this.endLine()
+    this.write(`${text}\n`)
+  }
+
+  endLine(): void {
+    if (!this.#isAtLineStart) this.write('\n')
+  }
+
+  /** Leaves a terminal's cursor at the start of a line, for the shell's prompt. */
+  close(): void {
+    if (this.#isTerminal) this.endLine()
+  }
+}
+
+type Logger = NonNullable<ConnectOptions['logger']>
+
+/** A logger that prints the library's warnings as plain lines on a terminal, instead of JSON. */
+export function lineLogger(warn: (line: string) => void): Logger {
+  const drop = (): void => undefined
+  const write = (_fields: object, message?: string): void => {
+    if (message !== undefined) warn(message)
+  }
+  const logger = {
+    ...{ trace: drop, debug: drop, info: drop, warn: write, error: write, fatal: write },
+    isLevelEnabled: (level: string) => !['trace', 'debug', 'info'].includes(level),
+    child: () => logger,
+  }
+  // The library uses only these members of a pino logger.
+  return logger as unknown as Logger
 }

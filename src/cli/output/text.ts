@@ -52,7 +52,7 @@ export function shorten(text: string, limit: number): string {
   return text.length > limit ? `${text.slice(0, limit - 1)}…` : text
 }
 
-export { showBytes } from '../../dashboard/format-bytes.ts'
+export { showBytes } from '../../dashboard/format.ts'
 
 /** Formats a duration in the most readable unit: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
 export function showSpan(ms: number): string {

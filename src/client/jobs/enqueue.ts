@@ -7,7 +7,7 @@ import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
-import type { JobDefinition, RetryPolicy } from '../../core/job.ts'
+import type { Deduplication, JobDefinition, RetryPolicy } from '../../core/job.ts'
 import {
   DEFAULTS,
   isText,
@@ -19,18 +19,23 @@ import {
   refuseUnknown,
 } from '../../core/options/config.ts'
 import { type Override, refuseOrigin, withOrigin } from '../../core/origin.ts'
+import { createUlidFactory, nonce } from '../../core/random.ts'
 import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
 import { resolveConcurrencyKey } from '../../definitions/concurrency-key.ts'
-import { resolveDeduplication } from '../../definitions/deduplication.ts'
+import {
+  conflictsWithDebounce,
+  type ParsedDeduplication,
+  resolveDeduplication,
+} from '../../definitions/deduplication.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
 import { type Check, checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
-import { type Middleware, runEnqueueHooks } from '../../definitions/middleware.ts'
+import { type Middleware, runEnqueueHooks, withHook } from '../../definitions/middleware.ts'
 import { parseRetryPolicy } from '../../definitions/retry-policy.ts'
 import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
-import { withDeduplication } from '../deduplication/job-key.ts'
+import type { Engine } from '../../worker/engine.ts'
 
 export interface DefinitionContext {
   readonly ulid: () => string
@@ -305,4 +310,48 @@ function computeTopicKey({ type, key }: TopicTarget, input: unknown): unknown {
   } catch (cause) {
     throw invalidArgument('key', `the key function of '${type}' failed: ${toFailure(cause).message}`)
   }
+}
+
+type EngineParts = Pick<Engine, 'clock' | 'random' | 'payloadBytesMax' | 'middleware'>
+
+const SENDER_CHARS = 8
+
+/** Builds the context that an enqueue needs: the id generator, the payload size limit and the middleware. */
+export function definitionContext({ clock, random, payloadBytesMax, middleware }: EngineParts): DefinitionContext {
+  let sender: string | null = null
+  return {
+    ulid: createUlidFactory(clock, random),
+    now: () => clock.now(),
+    payloadBytesMax,
+    middleware: withHook(middleware, 'enqueue'),
+    sender: () => (sender ??= nonce(random).slice(0, SENDER_CHARS)),
+  }
+}
+
+/** Adds the options `unique` and `debounce` to a job, and rejects the options that conflict with them. */
+function withDeduplication(
+  job: JobDefinition,
+  { unique, debounce }: ParsedDeduplication<string>,
+  options: EnqueueOptions,
+  sender: () => string,
+): JobDefinition {
+  if (job.idempotencyKey !== null) {
+    const name = unique === undefined ? 'debounce' : 'unique'
+    throw invalidArgument(
+      'idempotencyKey',
+      `cannot be combined with ${name}. Omit idempotencyKey, or pass ${name}: null to use it for this job`,
+    )
+  }
+  let deduplication: Deduplication
+  if (debounce !== undefined) {
+    if (options.delay !== undefined) throw conflictsWithDebounce('delay')
+    if (options.runAt !== undefined) throw conflictsWithDebounce('runAt')
+    if (job.after !== undefined) throw conflictsWithDebounce('after')
+    if (job.keyHash !== undefined) throw conflictsWithDebounce('topic')
+    const { key, wait: waitMs, maxWait: maxWaitMs = null } = debounce
+    deduplication = { kind: 'debounce', key, waitMs, maxWaitMs, sender: sender() }
+  } else if (unique === undefined) return job
+  else if (unique.for === undefined) deduplication = { kind: 'unique', key: unique.key }
+  else deduplication = { kind: 'throttle', key: unique.key, forMs: unique.for }
+  return Object.assign(job, { deduplication })
 }

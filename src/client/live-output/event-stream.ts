@@ -1,7 +1,7 @@
 /** Serves the live output of a job as Server-Sent Events. */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { invalidArgument, isHoldfastError } from '../../core/errors.ts'
-import { COMMENT, EVENT_STREAM_HEADERS, NO_STORE, reconnectResponse } from '../../core/event-stream.ts'
+import { COMMENT, EVENT_STREAM_HEADERS, NO_STORE, reconnectResponse } from '../../core/http.ts'
 import type { JobId } from '../../core/job.ts'
 import { show } from '../../core/options/config.ts'
 import { toJson } from '../../core/values/json-value.ts'

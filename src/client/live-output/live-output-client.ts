@@ -1,5 +1,8 @@
 /** The client's methods for reading the values that handlers pass to `ctx.emit`. */
+
+import type { TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import { parseChunk } from '../../actors/live-output/chunk.ts'
+import { PIN_GRACE_MS } from '../../actors/live-output/output-pin.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { parseInteger, refuseUnknown } from '../../core/options/config.ts'
 import { isJobId } from '../jobs/job-id.ts'
@@ -79,4 +82,10 @@ async function readPage(reader: OutputReader, id: JobId, options: LiveOutputOpti
     if (position < chunk.end) break
   }
   return { entries, more: position < page.last, isFinished: isTerminal(page.state) }
+}
+
+/** Releases the jobs that `output-pin.ts` has pinned, once their grace period is over. */
+export const outputTrigger: TriggerHandler = {
+  fire: async () => [],
+  retain: async (triggers) => triggers.filter(({ finishedAgoMs }) => finishedAgoMs < PIN_GRACE_MS),
 }

@@ -4,15 +4,16 @@
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
+import { encodeValue } from '../../backends/codec.ts'
 import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'
-import type { JobDefinition, JobId } from '../../core/job.ts'
+import type { JobDefinition, JobId, Payload } from '../../core/job.ts'
 import { parseFlag, show } from '../../core/options/config.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
-import { headOf, headText, isReceipts } from '../../steps/checkpoint.ts'
-import { SUB_JOBS_SIGNAL_PREFIX } from '../../steps/sub-jobs.ts'
+import { headOf, headText, isReceipts, type StepHead } from '../../steps/checkpoint.ts'
+import { encodeProgress } from '../../steps/sub-job-progress.ts'
+import { SUB_JOBS_SIGNAL_PREFIX, storedCalls } from '../../steps/sub-jobs.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
-import { adaptInheritedCalls } from '../subjobs/replay-calls.ts'
 import { ProgressReader, type ResumeContext } from '../subjobs/replay-progress.ts'
 
 /** How many names an error lists. */
@@ -69,4 +70,45 @@ function stepsBefore(checkpoints: readonly StoredCheckpoint[], name: unknown): r
     'fromStep',
     `the job has no step ${show(name)}; it has ${knownNames === '' ? 'none' : knownNames}. A step that failed is not stored; to continue at it, use resume: true`,
   )
+}
+
+/**
+ * Adapts the `invoke` checkpoints that a replay inherits from its source job. A finished call keeps referring to the
+ * sub-jobs of the source. An unfinished call keeps its start, which then holds the results of the completed sub-jobs,
+ * and gains a checkpoint with the progress of the others. The replay derives new ids for those from its own id.
+ */
+async function adaptInheritedCalls(
+  source: JobId,
+  checkpoints: readonly StoredCheckpoint[],
+  reader: ProgressReader,
+): Promise<readonly StoredCheckpoint[]> {
+  const heads = checkpoints.map(headOf)
+  const finished = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
+  const enqueued = new Set(heads.flatMap(({ name, isEnqueued }) => (isEnqueued ? [name] : [])))
+  const notYetCopied = new Map(storedCalls(source, checkpoints).map((call) => [call.name, call]))
+  const adapted: StoredCheckpoint[] = []
+  for (const [index, checkpoint] of checkpoints.entries()) {
+    const head = headOf(checkpoint)
+    const call = notYetCopied.get(head.name)
+    notYetCopied.delete(head.name)
+    // A checkpoint keeps its number, unless an added checkpoint has taken it.
+    const add = (fields: { readonly head?: string; readonly value?: Payload }): void => {
+      adapted.push({ ...checkpoint, ...fields, number: Math.max(checkpoint.number, (adapted.at(-1)?.number ?? 0) + 1) })
+    }
+    if (head.subJobs === undefined) add({})
+    else if (finished.has(head.name)) {
+      if (!head.holdsProgress) add({ head: headText({ ...head, subJobs: { caller: source, ...head.subJobs } }) })
+    } else if (call !== undefined) {
+      const progress = heads[index + 1]?.holdsProgress ? checkpoints[index + 1]?.value : undefined
+      const { completed, unfinished } = await reader.read({ ...call, progress, isEnqueued: enqueued.has(call.name) })
+      const { caller: _earlierSource, ...subJobs } = head.subJobs
+      const start: StepHead = { ...head, subJobs }
+      if (completed.length + unfinished.length > 0)
+        add({ head: headText(start), value: encodeValue(completed, 'results', Number.POSITIVE_INFINITY) })
+      // @guard replay-resumes-sub-jobs
+      if (unfinished.length > 0)
+        add({ head: headText({ ...start, lost: false, holdsProgress: true }), value: encodeProgress(unfinished) })
+    }
+  }
+  return adapted
 }

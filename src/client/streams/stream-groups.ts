@@ -1,6 +1,6 @@
 /** Manual operations on consumer groups: reading, acknowledging, seeking and inspecting offsets. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readHolder } from '../../actors/streams/holder.ts'
+import { readHolder } from '../../actors/streams/lease.ts'
 import type {
   EventPage,
   GroupChange,

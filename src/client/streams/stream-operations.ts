@@ -1,7 +1,9 @@
 /** Client operations on streams: opening, listing and publishing. */
 
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readHolder } from '../../actors/streams/lease.ts'
 import { decodeForDisplay, decodeValue } from '../../backends/codec.ts'
-import { FEED } from '../../backends/protocol/index.ts'
+import { FEED, type Stream } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../../core/options/config.ts'
 import { parseDuration } from '../../core/time/duration.ts'
@@ -27,9 +29,8 @@ import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { publishTx } from './publish-tx.ts'
 import type { DeleteStreamOptions, EventStream, PruneOptions, ReadOptions, StreamClient } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'
-import { deleteStream } from './stream-delete.ts'
 import { parseLimit, parsePositions, READ_DEFAULT, StreamGroups, toGroupInfos } from './stream-groups.ts'
-import { type PruneResult, type StreamContext, StreamLog } from './stream-log.ts'
+import { PRUNE_BATCH_SIZE, type PruneResult, type StreamContext, StreamLog } from './stream-log.ts'
 
 const PUBLISH_MANY_MAX = LIMITS.enqueueBatch * 100
 const READ_OPTIONS = new Set(['partition', 'after', 'limit'])
@@ -257,4 +258,31 @@ function checkEvent(schemas: EventSchemas | undefined, { type, payload }: Unplac
     'type',
     `the stream has no event type '${type}'; expected one of ${Object.keys(schemas).join(', ')}`,
   )
+}
+
+/**
+ * The stream's definition is deleted last, so a repeated call finds what an interrupted call left behind. Returns false
+ * if the stream does not exist.
+ */
+async function deleteStream(log: StreamLog, backend: BackendActor, force: boolean): Promise<boolean> {
+  const described = await log.find()
+  if (described === undefined) return false
+  if (!force) refuseActiveConsumers(described)
+  const { stream, groups } = described
+  // Dropping the groups first stops their consumers.
+  for (const { group } of groups) await backend.ask('stream.group', { stream, group, changes: [{ kind: 'drop' }] })
+  for (let more = true; more; ) {
+    await log.prune({ through: null, olderThanMs: null, events: 0, force: true })
+    more = (await backend.ask('stream.delete', { stream, limit: PRUNE_BATCH_SIZE })).more
+  }
+  return true
+}
+
+function refuseActiveConsumers({ stream, groups }: Stream): void {
+  for (const { group, positions } of groups) {
+    const { consumer } = readHolder(positions.find(({ holder }) => holder !== null)?.holder ?? null)
+    if (consumer === null) continue
+    const problem = `cannot delete the stream ${stream}: consumer ${consumer} of the group ${group} is active. Stop the consumer, or pass force`
+    throw new HoldfastError('INVALID_STATE', problem, { details: { stream, group, consumer } })
+  }
 }

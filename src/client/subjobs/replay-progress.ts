@@ -10,7 +10,7 @@ import { chunksOf } from '../../core/values/chunks.ts'
 import { decodeProgress, type InheritedSteps, type SavedSubJob, saveSubJob } from '../../steps/sub-job-progress.ts'
 import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
-import { warnOfResumeAfterHook } from '../hooks/resume-warning.ts'
+import { warnOfResumeAfterHook } from '../steps/replay-warnings.ts'
 import { type ResultsContext, readCompleted } from './group-results.ts'
 import type { States } from './group-scan.ts'
 

@@ -4,7 +4,7 @@ import { DEFAULTS, parseFlag, parseInteger, parseJobType, parseName, show } from
 
 export type InvokeMethod = 'invoke' | 'invokeMany'
 
-export const INVOKE_INPUTS_MAX = 10_000
+const INVOKE_INPUTS_MAX = 10_000
 
 /** What all sub-jobs of one call have in common. */
 export interface InvokeSettings {

@@ -1,7 +1,7 @@
 /** Reads the JSON body of a write. Rejects it if parsing would change a value or could exhaust the heap. */
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { JSON_INPUT_BYTES_MAX } from '../../core/heap.ts'
-import { BODY_FORM_HEADER } from '../../core/parsed-body.ts'
+import { BODY_FORM_HEADER } from '../../core/http.ts'
 import { describeChange, isExactNumber, type JsonScan, scanJson } from '../../core/values/json-text.ts'
 import { decodeUnicode } from '../../core/values/unicode-text.ts'
 

@@ -2,11 +2,11 @@
  * The dashboard's request handler, loaded on the first request. It authorizes the request, then serves the data API
  * under `api/`, assets under `assets/`, and the HTML document for every other path, because the UI has its own router.
  */
-
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { currentName, withCurrentParams } from '../../core/lane-aliases.ts'
 import type { Logger } from '../../core/telemetry.ts'
+import type { Session } from '../api.ts'
 import { requireSameOrigin, resolveAccess } from './access.ts'
 import { cacheOf } from './cache.ts'
 import type { Access, RouteContext, Routes } from './context.ts'
@@ -25,7 +25,6 @@ import { errorResponse, errorResponseFor, jsonResponse } from './reply.ts'
 import { RAW_BODY_FIX, wasParsedBefore, withJsonBody } from './request-body.ts'
 import { Router } from './router.ts'
 import { scheduleRoutes } from './schedules/schedule-routes.ts'
-import { buildSession, SESSION_ROUTES } from './session-routes.ts'
 import { clearSharedPages } from './shared-pages.ts'
 import { streamRoutes } from './streams/stream-routes.ts'
 
@@ -175,7 +174,7 @@ export function createRoutes(source: DataSource): Routes {
   const cache = cacheOf(source)
   const requests = new RequestDeduplicator()
   return {
-    ...SESSION_ROUTES,
+    'GET session': async (ctx) => buildSession(ctx),
     ...overviewRoutes(cache),
     ...queueRoutes(cache, requests),
     ...keyRoutes(cache, requests),
@@ -225,5 +224,30 @@ function pathSegments(url: string, basePath: string): readonly string[] {
       .map(decodeURIComponent)
   } catch {
     throw invalidArgument('path', 'expected valid URL encoding')
+  }
+}
+
+/** `GET session`: describes the store and the current user's permissions. */
+function buildSession(ctx: Pick<RouteContext, 'source' | 'access' | 'traceUrl'>): Session {
+  const { source, access, traceUrl } = ctx
+  const { capabilities, namespace, store, version } = source
+  const { name, can, inputs, queues } = access
+  return {
+    namespace,
+    store,
+    version,
+    name,
+    inputs,
+    queues,
+    traceUrl,
+    can: [...can],
+    has: {
+      schedules: capabilities.schedules,
+      topics: capabilities.partitions,
+      streams: capabilities.streams,
+      limits: capabilities.rateLimits,
+      graphs: capabilities.continuations,
+    },
+    nowMs: source.now(),
   }
 }

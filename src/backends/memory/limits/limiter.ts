@@ -2,16 +2,15 @@
  * Enforces the limits of one queue and its concurrency keys in the memory store, and chooses the jobs of a claim.
  * In-flight counts are computed from the running rows, so a slot can never leak.
  */
-
-import type {
-  KeyChange,
-  QueueLimits,
-  QueueUsage,
-  Throttle,
-  ThrottleCount,
-  ThrottleReason,
+import {
+  FULL_KEYS_MAX,
+  type KeyChange,
+  type QueueLimits,
+  type QueueUsage,
+  type Throttle,
+  type ThrottleCount,
+  type ThrottleReason,
 } from '../../protocol/index.ts'
-import { FULL_KEYS_MAX } from '../../protocol/index.ts'
 import type { ByteLimit } from '../../shared/claim-bytes.ts'
 import {
   allowanceOf,
@@ -27,9 +26,9 @@ import {
 } from '../../shared/limits.ts'
 import { isBefore, type ReadyRows } from '../jobs/deferred-types.ts'
 import type { JobRow } from '../jobs/row.ts'
-import { BlockedKeys } from './blocked-keys.ts'
+import { Heap } from '../jobs/row-heap.ts'
 import { KeyIndex, keyOf, NO_KEY, type Types } from './key-index.ts'
-import { KeyLimits } from './key-limits.ts'
+import { type KeyBlock, KeyLimits } from './key-limits.ts'
 
 export interface LimitedClaim {
   readonly rows: readonly JobRow[]
@@ -227,5 +226,56 @@ export class Limiter {
       parked: this.index.parked,
       throttles: [...this.throttleCounts.values()].sort((a, b) => (a.reason < b.reason ? -1 : 1)),
     }
+  }
+}
+
+interface Timer {
+  readonly key: string
+  readonly dueAt: number
+}
+
+/** Remembers when to check each blocked key again, so that a claim does not have to check all of them. */
+class BlockedKeys {
+  /** The keys at their concurrency limit. There are at most as many as there are running jobs. */
+  private readonly keysAtLimit = new Set<string>()
+  private readonly timers = new Heap<Timer>([], (a, b) => a.dueAt - b.dueAt)
+  private readonly timersByKey = new Map<string, Timer>()
+
+  /** A key that is paused without an end needs no entry, because only a change to the key unblocks it. */
+  add(key: string, { blockedBy, blockedForMs }: KeyBlock, now: number): void {
+    if (blockedBy === 'maxInFlight') this.keysAtLimit.add(key)
+    if (blockedForMs === null || this.timersByKey.get(key)?.dueAt === now + blockedForMs) return
+    const timer = { key, dueAt: now + blockedForMs }
+    this.timersByKey.set(key, timer)
+    this.timers.push(timer)
+  }
+
+  delete(key: string): void {
+    this.keysAtLimit.delete(key)
+    this.timersByKey.delete(key)
+  }
+
+  /** Removes and returns the keys that may be able to start a job again. */
+  takeFreed(now: number, isFull: (key: string) => boolean): readonly string[] {
+    const freed = [...this.keysAtLimit].filter((key) => !isFull(key))
+    for (const key of freed) this.keysAtLimit.delete(key)
+    for (let timer = this.nextTimer(); timer !== undefined && timer.dueAt <= now; timer = this.nextTimer()) {
+      this.timersByKey.delete(timer.key)
+      freed.push(timer.key)
+    }
+    return freed
+  }
+
+  /** Returns the time until the first rate limit or timed pause ends, or null if there is none. */
+  nextInMs(now: number): number | null {
+    const timer = this.nextTimer()
+    return timer === undefined ? null : timer.dueAt - now
+  }
+
+  private nextTimer(): Timer | undefined {
+    let timer = this.timers.peek()
+    for (; timer !== undefined && this.timersByKey.get(timer.key) !== timer; timer = this.timers.peek())
+      this.timers.pop()
+    return timer
   }
 }

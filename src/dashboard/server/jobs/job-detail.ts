@@ -5,18 +5,18 @@ import { jsonable, toJson } from '../../../core/values/json-value.ts'
 import { RECORDS_MAX } from '../../../steps/checkpoint-cache.ts'
 import { withRuns } from '../../../steps/waterfall.ts'
 import { causeOfJob } from '../../causes.ts'
-import type { Job, JobLogs, JobSteps, JobValues, StepValue } from '../../job-api.ts'
+import type { Job, JobLogs, JobOutput, JobSteps, JobValues, StepValue } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
 import { jsonResponse } from '../reply.ts'
-import { hideRelatives } from './hidden-relatives.ts'
+import { hideRelatives, restrictSubJobs } from './hidden-relatives.ts'
 import { intParam, jobNotFound, requireVisibleJobId } from './job-access.ts'
 import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactFailure, redactRecord } from './job-view.ts'
-import { restrictSubJobs } from './sub-job-view.ts'
 
 /** Larger values are offered as a download instead of being displayed. */
 export const DISPLAY_BYTES_MAX = 256 * 1024
 const LOG_PAGE_SIZE = 200
+const OUTPUT_PAGE_SIZE = 1_000
 
 export async function requireJob(ctx: RouteContext): Promise<JobDetail> {
   const id = requireVisibleJobId(ctx)
@@ -150,4 +150,26 @@ export async function showStepValue(ctx: RouteContext): Promise<StepValue | Resp
   const value = jsonable(redacted)
   const isTooLong = Buffer.byteLength(toJson(value)) > DISPLAY_BYTES_MAX
   return { nowMs: source.now(), value: isTooLong ? null : value, hasValue: step.value !== undefined, isTooLong }
+}
+
+/** The route for a job's live output. It has the same permissions and redaction as the job's output. */
+export async function showOutput(ctx: RouteContext): Promise<JobOutput> {
+  const { source, query, redact } = ctx
+  requireInputs(ctx)
+  const id = requireVisibleJobId(ctx)
+  const after = query.get('after') || null
+  const job = (await source.linkedJobs([id])).get(id)
+  if (job === undefined) throw jobNotFound(id)
+  const { entries, more, isFinished } = await source.liveOutput(id, { after, limit: OUTPUT_PAGE_SIZE })
+  return {
+    nowMs: source.now(),
+    entries: entries.map(({ value, attempt }) => {
+      const redacted = jsonable(redact(value, { type: job.type, part: 'output' })) ?? null
+      const isTooLong = Buffer.byteLength(toJson(redacted)) > DISPLAY_BYTES_MAX
+      return isTooLong ? { attempt, value: null, isTooLong } : { attempt, value: redacted }
+    }),
+    after: entries.at(-1)?.cursor ?? after,
+    more,
+    isFinished,
+  }
 }

@@ -5,10 +5,9 @@ import { showCauses } from '../dead-letters/cause-scan.ts'
 import { GRAPH_ROUTES } from '../graph/graph-routes.ts'
 import { OPERATION_ROUTES } from '../operations/operations.ts'
 import { ACTION_ROUTES } from './job-actions.ts'
-import { showJob, showLogs, showSteps, showStepValue, showValues } from './job-detail.ts'
+import { showJob, showLogs, showOutput, showSteps, showStepValue, showValues } from './job-detail.ts'
 import { enqueueJob } from './job-enqueue.ts'
 import { listJobs } from './job-list.ts'
-import { showOutput } from './job-output.ts'
 
 export const JOB_ROUTES: Routes = {
   'GET jobs': listJobs,

@@ -1,5 +1,5 @@
 /** Formats numbers, durations and times for display. */
-import { formatNumber } from '../../format-number.ts'
+import { formatNumber } from '../../format.ts'
 import type { Count } from '../../job-api.ts'
 
 /** `9,104` */

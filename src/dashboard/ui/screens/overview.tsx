@@ -1,6 +1,6 @@
 /** The overview screen: findings first, then metrics and charts for the selected time range. */
 import type { Overview } from '../../api.ts'
-import { showBytes } from '../../format-bytes.ts'
+import { showBytes } from '../../format.ts'
 import type { JobRow } from '../../job-api.ts'
 import { LazyChart } from '../parts/charts.tsx'
 import { Findings } from '../parts/findings.tsx'

@@ -1,4 +1,7 @@
-/** The HTTP conventions of live output streams, which the client shares with the server adapters. */
+/**
+ * The HTTP conventions that the server adapters share with the client and the dashboard: for live output streams, and
+ * for a request that the application's body parser has already read.
+ */
 
 /** Marks a response that a server can end at any time, because the viewer reconnects and continues where it was. */
 export const RESUMABLE_HEADER = 'x-holdfast-resumable'
@@ -18,3 +21,12 @@ export const COMMENT = ':\n\n'
 
 /** An empty stream, after which an EventSource reconnects. An error status would stop it permanently. */
 export const reconnectResponse = (): Response => new Response(COMMENT, { headers: EVENT_STREAM_HEADERS })
+
+/** The request header that has a `BodyForm`. A client that sends it only makes the checks of its own body stricter. */
+export const BODY_FORM_HEADER = 'x-holdfast-body'
+
+/**
+ * `decoded`: the body was rebuilt from text, in which invalid bytes have been replaced. `parsed`: it was rebuilt from a
+ * value, in which numbers have also been rounded. Both are sent as UTF-8, whatever the request's charset was.
+ */
+export type BodyForm = 'decoded' | 'parsed'

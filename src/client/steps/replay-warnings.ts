@@ -1,14 +1,19 @@
-/** Warns when a replay will repeat the side effects of steps that a failed job had finished. */
+/** Warns about replays that repeat or skip steps in a way that the caller may not intend. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
+import type { JobDefinition } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
+import { readHookStatus } from '../../explain/hook-status.ts'
 import { headOf, isReceipts } from '../../steps/checkpoint.ts'
 import { isWait } from '../../steps/waterfall.ts'
 
 const LOGGED_NAMES_MAX = 10
 
-/** The replay of a completed job is meant to repeat its work, and so is one with `resume: false`. */
+/**
+ * Warns when a replay will repeat the side effects of steps that a failed job had finished. The replay of a completed
+ * job is meant to repeat its work, and so is one with `resume: false`.
+ */
 export async function warnIfStepsRepeat(
   { id, type, state }: StoredJob,
   { resume, fromStep }: ReplayOptions,
@@ -24,5 +29,23 @@ export async function warnIfStepsRepeat(
   warn(
     { code: 'REPLAY_REPEATS_STEPS', job_id: id, type, steps: steps.slice(0, LOGGED_NAMES_MAX) },
     'the replay runs the finished steps of the job again, with new idempotency keys. To reuse their results, replay with resume',
+  )
+}
+
+/**
+ * Warns about a replay that skips steps whose effects a failure hook may undo. This is not an error, because a hook may
+ * only send an alert. The state of the hook job does not matter: a hook that has not run yet undoes the same steps
+ * later.
+ */
+export async function warnOfResumeAfterHook(
+  source: StoredJob,
+  { steps = [] }: Pick<JobDefinition, 'steps'>,
+  { backend, warn }: { readonly backend: BackendActor; readonly warn: Warn },
+): Promise<void> {
+  const status = steps.length === 0 ? null : await readHookStatus(source, backend)
+  if (status === null) return
+  warn(
+    { code: 'RESUMED_AFTER_HOOK', job_id: source.id, hook: status.hook },
+    `${source.id} triggered its ${status.hook} hook '${status.type}', but the replay skips its completed steps. If the hook undoes those steps, cancel the replay and replay all steps`,
   )
 }
