@@ -14,6 +14,10 @@ const RECEIVERS = [
   [/^JobLogger$/, 'ctx.log'],
   [/^EventStream$/, 'stream'],
 ]
+/** The index explains these types once, so the signatures that use them do not link to them. */
+const CONVENTIONAL = new Set(['AppContext', 'Duration', 'Instant', 'JobId', 'LibraryInstant'])
+/** The unexported interfaces of these modules describe objects that a framework or a driver supplies. */
+const FOREIGN_SHAPES = /\/(adapters\/(fastify|nest\/)|transactions\/)/
 const WIDTH = 110
 /** The type of a larger constant is its whole value, which another reference page presents as a table. */
 const MAX_CONSTANT_LENGTH = 400
@@ -74,9 +78,12 @@ function membersOf({ module, nodes: [node], isValue }) {
     .filter((member) => member.key?.type !== 'PrivateIdentifier')
     .filter((member) => isValue || !(member.kind === 'constructor' || member.static))
     .map((member) => ({ module, member }))
-  const hidden = (node.extends ?? []).map(({ expression }) => module.find(expression.name)).filter(isInlined)
-  return [...own, ...hidden.flatMap(membersOf)]
+  return [...own, ...inlinedBasesOf({ module, nodes: [node] }).flatMap(membersOf)]
 }
+
+/** Returns the unexported base interfaces whose members the section of a declaration lists. */
+export const inlinedBasesOf = ({ module, nodes: [node] }) =>
+  (node.extends ?? []).map(({ expression }) => module.find(expression.name)).filter(isInlined)
 
 const isInlined = (base) => base?.entries.length === 0 && kindOf(base) === 'interface'
 
@@ -104,6 +111,9 @@ export function methodsOf(declaration) {
   return methods
 }
 
+/** Only a method with JSDoc gets a heading. The others share one code block. */
+export const isDescribed = (overloads) => overloads.some(({ module, member }) => module.docOf(member) !== '')
+
 const isLargeConstant = (declaration) =>
   kindOf(declaration) === 'const' &&
   methodsOf(declaration).size === 0 &&
@@ -126,7 +136,9 @@ export function sectionOf(declaration, linkTo) {
   const kind = kindOf(declaration)
   const referencesIn = (from, part) => from.referencesIn(part).filter((each) => each !== declaration && !isEmpty(each))
   const links = (found) => [...new Set(found)].map((each) => `[\`${each.name}\`](${linkTo(each)})`).join(', ')
-  const related = (found) => (found.length === 0 ? '' : `Types: ${links(found)}`.replace(/, (?=\[)/g, ',\n'))
+  const specific = (found) => found.filter((each) => !CONVENTIONAL.has(each.name))
+  const related = (found) =>
+    specific(found).length === 0 ? '' : `Types: ${links(specific(found))}`.replace(/, (?=\[)/g, ',\n')
 
   const overloads = (call, all) => [
     ...all.flatMap(({ module: from, member }) => [
@@ -148,7 +160,25 @@ export function sectionOf(declaration, linkTo) {
     const text = span(type ? oneLine(from, type) : oneLine(from, member.value ?? member))
     const found = [...new Set(referencesIn(from, member))]
     if (found.length === 1) return [row(`[${text}](${linkTo(found[0])})`)]
-    return [row(text, found.length === 0 ? '' : `See ${links(found)}.`)]
+    return [row(text, specific(found).length === 0 ? '' : `See ${links(specific(found))}.`)]
+  }
+
+  /** Links a base such as `Omit<EnqueueOptions, 'runAt'>` to the first of Holdfast's types in it. */
+  function baseOf(base) {
+    const target = module.find((base.expression ?? base).name) ?? referencesIn(module, base)[0]
+    const text = span(oneLine(module, base))
+    return target ? `[${text}](${linkTo(target)})` : text
+  }
+
+  function methods() {
+    const all = [...methodsOf(declaration)]
+    const bare = all.flatMap(([call, each]) => (isDescribed(each) ? [] : each.map((one) => ({ call, ...one }))))
+    const signatures = bare.map(({ module: from, call, member }) => signatureOf(from, call, functionOf(member)))
+    return [
+      bare.length === 0 ? '' : code(signatures.join('\n')),
+      related(bare.flatMap(({ module: from, member }) => referencesIn(from, member))),
+      ...all.flatMap(([call, each]) => (isDescribed(each) ? [`### \`${call}()\``, ...overloads(call, each)] : [])),
+    ]
   }
 
   function body() {
@@ -156,7 +186,8 @@ export function sectionOf(declaration, linkTo) {
       const current = nodes.filter((member) => !module.isDeprecated(member)).map((member) => ({ module, member }))
       return overloads(name, current)
     }
-    if (isLargeConstant(declaration)) return [module.docOf(node)]
+    const isForeign = isInlined(declaration) && FOREIGN_SHAPES.test(module.path) && module.docOf(node) !== ''
+    if (isForeign || isLargeConstant(declaration)) return [module.docOf(node)]
     if (kind === 'type' || (kind === 'const' && methodsOf(declaration).size === 0)) {
       const text = sourceOf(module, node.start, node.end)
         .replace(/^(export )?(declare )?|;$/gm, '')
@@ -167,28 +198,20 @@ export function sectionOf(declaration, linkTo) {
       return [code(shown), module.docOf(node), related(referencesIn(module, node))]
     }
     const bases = (node.extends ?? []).filter(({ expression }) => !isInlined(module.find(expression.name)))
-    const parents = [...bases, node.superClass].filter(Boolean).map((base) => oneLine(module, base))
-    const head = `${kind} ${name}${oneLine(module, node.typeParameters)}`
-    const inherited = bases.flatMap((base) =>
-      [module.find(base.expression.name) ?? [], referencesIn(module, base)].flat(),
-    )
-    // An array inherits nothing from the type of its elements.
-    const isArray = bases.some(({ expression }) => expression.name === 'ReadonlyArray')
-    const inheritance = `${isArray ? 'A read-only array of' : 'Inherits members from'} ${links(inherited)}.`
+    const parents = [...bases, node.superClass].filter(Boolean).map(baseOf)
     const rows = membersOf(declaration)
       .filter((each) => !isMethod(declaration, each))
       .flatMap((each) => rowsOf(each))
     return [
-      parents.length > 0 || node.typeParameters
-        ? code([head, parents.join(', ')].filter(Boolean).join(' extends '))
-        : '',
+      node.typeParameters ? code(`${kind} ${name}${oneLine(module, node.typeParameters)}`) : '',
       module.docOf(node),
-      inherited.length === 0 ? '' : inheritance.replace(/, (?=\[)/g, ',\n'),
+      parents.length === 0 ? '' : `Extends ${parents.join(',\n')}.`,
       rows.length === 0 ? '' : table(rows),
-      ...[...methodsOf(declaration)].flatMap(([call, all]) => [`### \`${call}()\``, ...overloads(call, all)]),
+      ...methods(),
     ]
   }
 
-  const note = declaration.entries.length === 0 ? 'This name appears in signatures but is not exported.' : ''
-  return [`## ${headingOf(declaration)}`, ...body(), note].filter(Boolean).join('\n\n')
+  const text = [`## ${headingOf(declaration)}`, ...body()].filter(Boolean).join('\n\n')
+  // A page groups its unexported types under one heading.
+  return declaration.entries.length === 0 ? text.replace(/^##/gm, '###') : text
 }
