@@ -1,5 +1,4 @@
 // Explains the bottleneck of a plan row. A row below its target must have an entry.
-// `npm run bench -- --all --page` copies the entries to docs/performance.md, so links are relative to that page.
 export const BOUNDS = {
   'redis/process/100':
     'Node uses 1.6 to 1.9 times as much CPU as the Redis server, and both share two cores. The ratio to BullMQ varies from 5.4 to 7.2 between runs.',
@@ -20,7 +19,7 @@ export const BOUNDS = {
   'redis/fair':
     'The Redis server is the bottleneck, and a job costs it 2.5 times as much as in a plain queue. With 1,000 keys, every job of a claim has a different key. Each job therefore needs its own lookup, and must be removed from two sorted sets. A plain claim reads and trims one list for all its jobs.',
   'redis/latency':
-    "Both sides need a wake-up and one more round trip, but Holdfast's round trip stores a lease, and Bee-Queue's only reads the job. The claim accounts for a third of the gap. Holdfast's code in the worker and the producer accounts for over half, spread over many small functions. [Decision 14](internals/decisions/0014-latency-and-throughput-costs.md) has the timeline.",
+    "Both sides need a wake-up and one more round trip, but Holdfast's round trip stores a lease, and Bee-Queue's only reads the job. The claim accounts for a third of the gap. Holdfast's code in the worker and the producer accounts for over half, spread over many small functions. Decision 14 (docs/internals/decisions/0014-latency-and-throughput-costs.md) has the timeline.",
   'redis/threads-noop':
     "Every job is one round trip between two threads, and all threads share two cores with the Redis server. The main thread uses 38 % of the CPU, the handler threads 26 %, the JIT compiler and the garbage collector 18 %, the server 11 % and the lease thread's startup 7 %. Each run starts new threads, so this row includes their warm-up: the first 8,000 jobs cost 1.6 times as much CPU as later jobs.",
   'redis/ordered':
@@ -38,13 +37,13 @@ export const BOUNDS = {
   'redis/invoke-many':
     'The ratio varies from 1.5 to 2.0 between runs. No single step dominates the CPU time of the Redis server.',
   'postgres/process/100':
-    'Node and the server together use both cores. With [batch leases](operations/postgres.md#batch-leases), a job costs the server 6 page visits and 190 bytes of WAL. Graphile Worker writes 590 bytes per job.',
+    'Node and the server together use both cores. With batch leases (docs/operations/postgres.md#batch-leases), a job costs the server 6 page visits and 190 bytes of WAL. Graphile Worker writes 590 bytes per job.',
   'postgres/process/10':
     'The bottleneck is the same as with 100 slots, because prefetching makes the claims equally large.',
   'postgres/process/kept':
     "Retaining a job nearly doubles the server's work. The job is copied to the archive and its indexes, while pg-boss updates the job's row.",
   'postgres/scale':
-    'The target is met with up to 16 processes. With 64 processes on two cores, the workers use more CPU than the server, and delay the claim that holds the [claim lock](operations/postgres.md#many-workers-on-one-queue). In a profile, half to two thirds of the large claims timed out while waiting for that lock, and about one claim in five had to be planned again.',
+    'The target is met with up to 16 processes. With 64 processes on two cores, the workers use more CPU than the server, and delay the claim that holds the claim lock (docs/operations/postgres.md#many-workers-on-one-queue). In a profile, half to two thirds of the large claims timed out while waiting for that lock, and about one claim in five had to be planned again.',
   'postgres/shared-queue':
     'The claims of a shared queue run one at a time, including their commits, and use no batch leases. When one service is stopped, the other also parks all of its jobs.',
   'postgres/fair':
@@ -62,7 +61,7 @@ export const BOUNDS = {
   'postgres/latency':
     "Holdfast sends `NOTIFY` as a separate statement after the commit, so that enqueues never wait for the database-wide notification lock. That extra round trip takes a sixth of the latency. The claim takes 30 %, and is a third slower than Graphile Worker's.",
   'postgres/held-xmin':
-    'Vacuum cannot remove the [dead rows](operations/postgres.md#vacuum-and-long-transactions). Claims read them once per second, and whenever they empty the queue.',
+    'Vacuum cannot remove the dead rows (docs/operations/postgres.md#vacuum-and-long-transactions). Claims read them once per second, and whenever they empty the queue.',
   'postgres/ordered': 'Each claim returns only one job per partition, and a topic uses no batch leases.',
   'postgres/steps':
     "Node uses 2.4 times as much CPU as the server. Node's main thread spends most of its time on `ctx.step` calls and their promises, and a ninth on sending data to the server.",

@@ -2,8 +2,7 @@
 // sizing guide.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { BOUNDS } from './bounds.mjs'
-import { figure, isBelowTarget, nameOf } from './figure.mjs'
+import { figure, nameOf } from './figure.mjs'
 import { PLAN } from './plan.mjs'
 import { latencyPlot, ratePlot } from './plot.mjs'
 import { sizingTables } from './sizing.mjs'
@@ -96,20 +95,11 @@ function alsoOf({ scenario, ours, peer }) {
   })
 }
 
-function targetOf(row) {
-  const { ratio, rate, under, least = {} } = row.target
-  const further = Object.entries(least).map(([key, wanted]) => ALSO[row.scenario][key].replace('#', figure(wanted)))
-  const wanted = [ratio && `${ratio} ×`, rate && figure(rate), under && `under ${figure(under)}`, ...further]
-    .filter(Boolean)
-    .join(', ')
-  return wanted && `${wanted}: ${isBelowTarget(row, row.report) ? '**missed**' : 'met'}`
-}
-
 function cellsOf(row, usual) {
   const { id, report, args, error } = row
   const options = args.filter((word) => word !== '--quick').join(' ')
   const last = options && `\`${options}\``
-  if (report === undefined) return [id, `not measured: ${error}`, '', '', '', '', last]
+  if (report === undefined) return [id, `not measured: ${error}`, '', '', '', last]
   const { ours, peer, ratio, unit } = report
   const unusual = Object.entries(conditionsOf(row)).filter(([key, text]) => text !== usual[key])
   return [
@@ -117,15 +107,14 @@ function cellsOf(row, usual) {
     `**${figure(ours.median)}** ${unit}`,
     peer === undefined ? '' : `${row.isAgainst ? `commit ${peer.version}` : nameOf(peer.name)}: ${figure(peer.median)}`,
     peer === undefined ? '' : figure(ratio),
-    targetOf(row),
     alsoOf(report).join(', '),
     [last, ...unusual.map(([, text]) => text)].filter(Boolean).join(', '),
   ]
 }
 
-/** Wraps a paragraph or a list item at 120 columns. */
+/** Wraps a paragraph at 120 columns. */
 function wrapped(text) {
-  return text.match(/\S.{0,117}(?= |$)/g).join(text.startsWith('- ') ? '\n  ' : '\n')
+  return text.match(/\S.{0,117}(?= |$)/g).join('\n')
 }
 
 function keyRows(rows, usual) {
@@ -147,13 +136,11 @@ function results(stored) {
     '![Latency distribution from enqueue to start, with an idle worker](performance-latency.svg)\n',
     '## All results\n',
     'Each row is named after its store and [scenario](#scenarios). Details in parentheses belong to the compared library.',
-    'A target is a goal that the project set for itself. "Bare" is the same work without Holdfast.\n',
+    '"Bare" is the same work without Holdfast.\n',
     `${wrapped(caption(measured, usual))}\n`,
-    '| Row | Holdfast | Compared with | Ratio | Target | Details | Options |',
-    '|---|---|---|--:|---|---|---|',
+    '| Row | Holdfast | Compared with | Ratio | Details | Options |',
+    '|---|---|---|--:|---|---|',
     ...rows.map((row) => `| ${cellsOf(row, usual).join(' | ')} |`),
-    '\n### Bottlenecks\n',
-    ...rows.filter(({ id }) => id in BOUNDS).map(({ id }) => wrapped(`- **${id}.** ${BOUNDS[id]}`)),
   ].join('\n')
 }
 
