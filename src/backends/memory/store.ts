@@ -17,8 +17,7 @@ import type {
   Throttle,
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
-import { ByteLimit } from '../shared/claim-bytes.ts'
-import { typeSetIn } from '../shared/claim-types.ts'
+import { ByteLimit, typeSetIn } from '../shared/claim-limits.ts'
 import { activePause } from '../shared/key-flow.ts'
 import { deadRetentionIn } from '../shared/retention.ts'
 import { edit } from './deduplication/edit.ts'

@@ -5,7 +5,7 @@
  */
 
 import type { TypeReport } from '../../protocol/index.ts'
-import type { ByteLimit } from '../../shared/claim-bytes.ts'
+import type { ByteLimit } from '../../shared/claim-limits.ts'
 import type { JobRow } from './row.ts'
 import { byReadiness, entryOf, isCurrent, RowQueue } from './row-heap.ts'
 

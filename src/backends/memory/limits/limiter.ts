@@ -11,7 +11,7 @@ import {
   type ThrottleCount,
   type ThrottleReason,
 } from '../../protocol/index.ts'
-import type { ByteLimit } from '../../shared/claim-bytes.ts'
+import type { ByteLimit } from '../../shared/claim-limits.ts'
 import {
   allowanceOf,
   type Bucket,

@@ -14,7 +14,7 @@ import {
   type StreamRetention,
 } from '../../protocol/index.ts'
 import { PUBLISH_DEDUP_MS } from '../../rules.ts'
-import { ByteLimit } from '../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../shared/claim-limits.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
 import { feedPruning, PruneCounter } from '../../shared/stream-pruning.ts'
 import type { JobRow } from '../jobs/row.ts'

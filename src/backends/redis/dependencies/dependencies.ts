@@ -2,22 +2,25 @@
  * Registers children with their parents, and notifies children when a parent has finished. A parent and its child may
  * be in different Cluster slots.
  */
-
 import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../../core/job.ts'
 import { NotifyCode, ParentOutcome, StateCode } from '../../../lua/key-map/codes.ts'
 import { OnParentFailure } from '../../../lua/key-map/records.ts'
-import type {
-  Dependency,
-  NotificationOutcome,
-  ParentNotification,
-  ParentStatus,
-  Reply,
-  Request,
+import {
+  CHILDREN_MAX,
+  CHILDREN_PREVIEW,
+  type Dependency,
+  type NotificationOutcome,
+  type ParentNotification,
+  type ParentStatus,
+  type Reply,
+  type Request,
+  type StoredJob,
 } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
+import { type JobView, readJobs } from '../jobs/read.ts'
 import type { QueueListener } from '../notify/wake.ts'
-import { hasGoneFlag, hasReleased, listOf, meaningOf, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, localId } from '../session.ts'
+import { hasGoneFlag, hasReleased, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, localId, type RedisSession } from '../session.ts'
 import type { DependencyContext } from './due-dependencies.ts'
 
 /** Job states by the letters that the Lua scripts return. */
@@ -148,4 +151,33 @@ export function dependencyArguments(jobs: readonly JobDefinition[]): readonly Re
     args.push(`${index + 1} ${policy} ${priority} ${delayMs} ${runAt ?? '-'} ${replayed}|${others}`)
   })
   return args.length === 0 ? null : [...args, args.length]
+}
+
+/** Reads jobs together with the parents that block them and the children that depend on them. */
+export async function getJobs(
+  session: RedisSession,
+  { ids, childrenAfter }: Request<'job.get'>,
+): Promise<Reply<'job.get'>> {
+  const views = await readJobs(session, ids, 'values')
+  const jobs: (StoredJob | null)[] = views.map((view) => view?.job ?? null)
+  const withDependencies = views.filter((view): view is JobView => view?.hasDependencies === true)
+  if (withDependencies.length === 0) return { jobs }
+  const pageArguments = childrenAfter === undefined ? [CHILDREN_PREVIEW, '', 0] : [CHILDREN_MAX, childrenAfter, 1]
+  const found = new Map<string, StoredJob>()
+  const calls = groupByQueue(withDependencies, ({ job }) => job.id).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
+      const locals = chunk.map(({ local }) => local)
+      const replies = listOf(await session.run('dependency_read', queue, [...pageArguments, ...locals]))
+      chunk.forEach(({ item: { job } }, place) => {
+        const [open, count, children] = listOf(replies[place])
+        found.set(job.id, {
+          ...job,
+          ...(job.state === 'waiting' && job.followUpOf === undefined && { blockingParents: listOf(open).map(textOf) }),
+          ...(numberOf(count) > 0 && { children: { count: numberOf(count), ids: listOf(children).map(textOf) } }),
+        })
+      })
+    }),
+  )
+  await Promise.all(calls)
+  return { jobs: jobs.map((job) => (job === null ? null : (found.get(job.id) ?? job))) }
 }

@@ -14,7 +14,7 @@ import type {
   Throttle,
   ThrottleReason,
 } from '../../protocol/index.ts'
-import { typesIn } from '../../shared/claim-types.ts'
+import { typesIn } from '../../shared/claim-limits.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
 import { asUnknownOutcome, isNotDone } from '../combined-call.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'

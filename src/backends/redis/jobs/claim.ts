@@ -6,7 +6,7 @@
 import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, ClaimResult, Throttle } from '../../protocol/index.ts'
 import { leaseToken, nextEpochUs } from '../../rules.ts'
-import { ByteLimit } from '../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../shared/claim-limits.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
 import { type ClaimedDefinition, NEVER, unpackClaimed } from './definition.ts'

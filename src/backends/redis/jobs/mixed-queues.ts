@@ -5,7 +5,7 @@
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Claim, ClaimedJob } from '../../protocol/index.ts'
-import { typesIn } from '../../shared/claim-types.ts'
+import { typesIn } from '../../shared/claim-limits.ts'
 import { BATCH, chunksOf, type RedisSession } from '../session.ts'
 import { sendOtherAcks } from './ack.ts'
 

@@ -1,23 +1,23 @@
 /** Reads and changes queue policies. Each change is one script in the queue's slot, so claims see it atomically. */
-
 import { Key, Meta } from '../../../lua/key-map/keys.ts'
-import type {
-  PolicyChange,
-  QueueLimits,
-  QueuePolicy,
-  QueueUsage,
-  RateLimit,
-  Reply,
-  Request,
-  ThrottleCount,
-  ThrottleReason,
+import {
+  FULL_KEYS_MAX,
+  type PolicyChange,
+  type QueueLimits,
+  type QueuePolicy,
+  type QueueUsage,
+  type RateLimit,
+  type Reply,
+  type Request,
+  type Restrictions,
+  type ThrottleCount,
+  type ThrottleReason,
 } from '../../protocol/index.ts'
-import { FULL_KEYS_MAX } from '../../protocol/index.ts'
 import { NO_LIMITS } from '../../shared/limits.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import type { ControlContext } from '../jobs/control.ts'
 import { listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
-import { type RedisSession, serverTimeMs } from '../session.ts'
+import { BATCH, chunksOf, type RedisSession, serverTimeMs } from '../session.ts'
 import { maintainKeys } from './maintain-keys.ts'
 import { parseNumbers, parsePauseNote, pauseArguments, rateArgument, settingArgument, toRateLimit } from './settings.ts'
 
@@ -133,4 +133,26 @@ function parseThrottleCount(reason: ThrottleReason | undefined, reply: RedisRepl
   if (text === null || reason === undefined) return []
   const [count = 0, firstAt = 0, lastAt = 0] = text.split(' ').map(Number)
   return [{ reason, count, firstAt, lastAt }]
+}
+
+/** Reads whether a queue and some of its concurrency keys are paused or have a rate limit. */
+export async function readRestrictions(
+  session: RedisSession,
+  { queue, keys }: Request<'queue.restrictions'>,
+): Promise<Reply<'queue.restrictions'>> {
+  // A topic's plain keys are marked as paused, so a pause may mean that the queue is a topic.
+  const isQueuePaused = (reply: RedisReply): boolean => parseRestrictions(listOf(reply)[0]).isPaused
+  const read = async (names: readonly string[]): Promise<readonly RedisReply[]> =>
+    listOf(await session.runOnJobs('queue_restrictions', queue, names, isQueuePaused))
+  const chunks = keys.length === 0 ? [keys] : chunksOf(keys, BATCH.reads)
+  const replies = await Promise.all(chunks.map(read))
+  return {
+    queue: parseRestrictions(replies[0]?.[0]),
+    keys: replies.flatMap((rows) => rows.slice(1).map(parseRestrictions)),
+  }
+}
+
+function parseRestrictions(row: RedisReply | undefined): Restrictions {
+  const [paused, rateLimited] = listOf(row)
+  return { isPaused: numberOf(paused) === 1, hasRateLimit: numberOf(rateLimited) === 1 }
 }

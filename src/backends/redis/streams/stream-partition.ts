@@ -13,7 +13,7 @@ import {
   type StreamPartition,
   streamHint,
 } from '../../protocol/index.ts'
-import { ByteLimit } from '../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../shared/claim-limits.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { valueArgument } from '../jobs/update.ts'
 import { bufferOf, listOf, numberOf, optionalText, storedValue } from '../reply.ts'

@@ -13,8 +13,7 @@
  *
  * Queues with per-key flow control use `keys/key-claim.ts` instead.
  */
-import type { ByteLimit } from '../../shared/claim-bytes.ts'
-import { typeSetIn } from '../../shared/claim-types.ts'
+import { type ByteLimit, typeSetIn } from '../../shared/claim-limits.ts'
 import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../shared/limits.ts'
 import { AFTER_LABELS, isLabel, typeLabel } from '../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../plan.ts'

@@ -2,10 +2,16 @@
  * Sets and reads queue policies. A change is made behind a fence, which waits for all claims in progress. As a result,
  * no job is claimed after a pause has returned, and a new limit counts every running job.
  */
-
 import { isDeepStrictEqual } from 'node:util'
-import type { PolicyChange, QueuePolicy, QueueUsage, Reply, Request, ThrottleCount } from '../../protocol/index.ts'
-import { FULL_KEYS_MAX } from '../../protocol/index.ts'
+import {
+  FULL_KEYS_MAX,
+  type PolicyChange,
+  type QueuePolicy,
+  type QueueUsage,
+  type Reply,
+  type Request,
+  type ThrottleCount,
+} from '../../protocol/index.ts'
 import { pauseAfter } from '../../shared/key-flow.ts'
 import {
   applyLimitChange,
@@ -179,5 +185,21 @@ function* readUsage(queue: string, row: QueueRow | undefined, rateRow: EnqueueRa
       firstAt: first_at,
       lastAt: last_at,
     })),
+  }
+}
+
+/** Reads whether a queue and some of its concurrency keys are paused or have a rate limit. It takes no lock. */
+export function* restrictions({ queue, keys }: Request<'queue.restrictions'>): Plan<Reply<'queue.restrictions'>> {
+  const row = (yield* read<QueueRow>('queue_list', [{}])).find((row) => row.queue === queue)
+  const limits = storedLimits(row, undefined)
+  const ofQueue = { isPaused: row?.paused === 1, hasRateLimit: limits.rate !== null }
+  if (keys.length === 0) return { queue: ofQueue, keys: [] }
+  const { now } = row ?? (yield* readKeyStatus(queue))
+  const table = new KeyTable(queue, limits, now)
+  yield* table.load(keys)
+  const states = keys.map((key) => table.get(key))
+  return {
+    queue: ofQueue,
+    keys: states.map(({ pause, rate }) => ({ isPaused: pause !== null, hasRateLimit: rate !== null })),
   }
 }

@@ -1,6 +1,6 @@
 /** The types that all claims under a queue's limits share. */
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
-import type { ByteLimit } from '../../shared/claim-bytes.ts'
+import type { ByteLimit } from '../../shared/claim-limits.ts'
 import type { Plan } from '../plan.ts'
 
 /** A waiting job that a claim may pick. `key` is its concurrency key. */

@@ -4,7 +4,7 @@
  */
 
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
-import { typesIn } from '../../shared/claim-types.ts'
+import { typesIn } from '../../shared/claim-limits.ts'
 import {
   allowanceOf,
   limitsClaims,

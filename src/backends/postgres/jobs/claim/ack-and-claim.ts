@@ -4,8 +4,7 @@
  */
 
 import type { Claim, ClaimedJob, ClaimResult, Request, Throttle } from '../../../protocol/index.ts'
-import { ByteLimit } from '../../../shared/claim-bytes.ts'
-import { typesIn } from '../../../shared/claim-types.ts'
+import { ByteLimit, typesIn } from '../../../shared/claim-limits.ts'
 import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { atomically, type Plan, read } from '../../../sql/plan.ts'
 import { claimHeads, type HeadClaimResult, requestedPartitions } from '../../../sql/topics/heads.ts'

@@ -6,8 +6,7 @@
 
 import type { JobId } from '../../../../core/job.ts'
 import type { Claim, ClaimedJob, Reply, Request, Throttle } from '../../../protocol/index.ts'
-import { ByteLimit } from '../../../shared/claim-bytes.ts'
-import { typesIn } from '../../../shared/claim-types.ts'
+import { ByteLimit, typesIn } from '../../../shared/claim-limits.ts'
 import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX } from '../../../sql/jobs/due.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'

@@ -2,14 +2,45 @@
  * Opens the thread that renews a store's leases. A store opened by URL gets its own thread. Stores with the same pool
  * and schema share one.
  */
+
+import type { Pool } from 'pg'
 import { systemClock, systemTimers } from '../../../../core/clock.ts'
 import type { BackendOptions, LeaseTracking } from '../../../backend.ts'
 import type { LeaseTerms } from '../../../lease/lease-policy.ts'
 import { type LeaseThread, openLeaseThread } from '../../../lease/lease-thread.ts'
 import { loginOfPool } from '../../connection/caller-pool.ts'
 import type { PostgresLocation } from '../../connection/location.ts'
-import { SharedByPool } from '../../connection/shared-resources.ts'
 import { placeOf } from './renewer.ts'
+
+interface Entry<T> {
+  readonly value: T
+  users: number
+}
+
+interface Share<T> {
+  readonly value: T
+  /** Returns true for the last user, which must then close the resource. */
+  leave(): boolean
+}
+
+/** Reference-counted resources, shared by all stores in this process that use the same pool. */
+class SharedByPool<T> {
+  private readonly pools = new WeakMap<Pool, Map<string, Entry<T>>>()
+
+  /** Returns the pool's resource with this name, and creates it for the first user. */
+  join(pool: Pool, name: string, make: () => T): Share<T> {
+    const entries = this.pools.get(pool) ?? new Map<string, Entry<T>>()
+    this.pools.set(pool, entries)
+    const entry = entries.get(name) ?? { value: make(), users: 0 }
+    entries.set(name, entry)
+    entry.users += 1
+    const leave = (): boolean => {
+      entry.users -= 1
+      return entry.users === 0 && entries.delete(name)
+    }
+    return { value: entry.value, leave }
+  }
+}
 
 export interface Leases {
   keep(terms: LeaseTerms): LeaseTracking

@@ -6,8 +6,7 @@
  *
  * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
  */
-import type { ByteLimit } from '../../../shared/claim-bytes.ts'
-import { typeSetIn } from '../../../shared/claim-types.ts'
+import { type ByteLimit, typeSetIn } from '../../../shared/claim-limits.ts'
 import { keyAllowance } from '../../../shared/key-flow.ts'
 import { isLabel, keyedLabel, listDeferredTypes, MAIN_ROTATION } from '../../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../../plan.ts'

@@ -1,4 +1,8 @@
-/** Limits the payload bytes of one claim or one stream read. The memory and SQL backends use it. */
+/**
+ * The limits of one claim: the job types that it accepts, and its payload bytes. The memory and SQL backends apply the
+ * byte limit, also to stream reads.
+ */
+import type { Claim } from '../protocol/index.ts'
 
 /** Tracks the payload bytes of a claim against its limit. It is never full while empty, so one job always fits. */
 export class ByteLimit {
@@ -37,3 +41,15 @@ export class ByteLimit {
 
 /** The number of jobs to read while no payload size is known yet. */
 const FIRST_BATCH_JOBS = 4
+
+/** Returns the job types that the claim accepts in `queue`. Undefined means all types. */
+export function typesIn({ types, queueTypes }: Claim, queue: string): readonly string[] | undefined {
+  if (types === undefined || queueTypes === undefined) return types
+  return [...types, ...queueTypes.filter((each) => each.queue === queue).map(({ type }) => type)]
+}
+
+/** Like `typesIn`, but returns a set. Null means all types. */
+export function typeSetIn(claim: Claim, queue: string): ReadonlySet<string> | null {
+  const types = typesIn(claim, queue)
+  return types === undefined ? null : new Set(types)
+}
