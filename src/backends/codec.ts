@@ -12,8 +12,8 @@ import { toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
 import { EncryptedValue } from '../core/values/codec.ts'
+import { Inspection, limitOption, VALUE_DEPTH_MAX } from '../core/values/inspection.ts'
 import { isWrapped, requireReadable, unreadableReason } from './value/envelope.ts'
-import { Inspection, limitOption, VALUE_DEPTH_MAX } from './value/inspection.ts'
 import { FORMAT_MARKER, FORMAT_VERSION } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
 import { Reader } from './value/reader.ts'
@@ -26,7 +26,7 @@ export function sizeOf(payload: Payload): number {
 function encode(value: unknown, root: string, limitBytes: number): Payload {
   try {
     const inspection = new Inspection(root, limitBytes)
-    const data = inspection.visit(value, root, 0)
+    const data = inspection.inspect(value)
     return inspection.isJson ? JSON.stringify(data) : packValue(data, inspection.isMarked)
   } catch (cause) {
     if (cause instanceof HoldfastError) throw cause

@@ -5,8 +5,8 @@ import { execFile } from 'node:child_process'
 import { isDeepStrictEqual, promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { decodeValue, encodeValue } from '#dist/src/backends/codec.js'
-import { OBJECT_KEYS_MAX, VALUE_DEPTH_MAX } from '#dist/src/backends/value/inspection.js'
 import { type HoldfastError, isHoldfastError } from '#dist/src/core/errors.js'
+import { OBJECT_KEYS_MAX, VALUE_DEPTH_MAX } from '#dist/src/core/values/inspection.js'
 import { fc } from '../support/fast-check.ts'
 
 // Guarantees: J3, J10.

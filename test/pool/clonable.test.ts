@@ -1,5 +1,6 @@
 /** Tests the copy that a thread makes of a value before sending it to the main thread. */
 import { expect, it } from 'vitest'
+import { encodeValue } from '#dist/src/backends/codec.js'
 import { fromCloneable } from '#dist/src/core/values/structured-clone.js'
 import { sendable } from '#dist/workers/clonable.js'
 
@@ -62,10 +63,20 @@ it('reports the path of a value that cannot be stored', () => {
   expect(problemOf(self)).toMatch(/^output(\.self){64}: nested deeper than 64 levels, or refers to itself$/)
   expect(problemOf({ a: [1, new Array(2 ** 32 - 1)] })).toBe('output.a[1][0]: a hole in an array cannot be serialized')
   expect(problemOf([{ [Symbol('s')]: 1 }])).toBe('output[0]: symbol keys cannot be serialized')
-  expect(problemOf({ a: JSON.parse('{"__proto__":1}') })).toContain('output.a.__proto__: the key __proto__')
+  expect(problemOf({ a: JSON.parse('{"__proto__":1}') })).toContain('output.a: the key __proto__')
   expect(problemOf({ a: new Headers() })).toContain('output.a: an instance of Headers')
   expect(problemOf({ a: revoked() })).toBe('output.a: a Proxy cannot be serialized')
   expect(problemOf({ a: hostile })).toContain('output.a.trap: cannot be serialized')
+})
+
+it.each<[string, unknown]>([
+  ['output["a b"]: a symbol', { 'a b': Symbol('s') }],
+  ['output.get("a")[0]: a symbol', new Map([['a', [Symbol('s')]]])],
+  ['[...output.keys()][0]: a symbol', new Map([[Symbol('s'), 1]])],
+  ['[...output.tags][1]: a symbol', { tags: new Set([1, Symbol('s')]) }],
+])('rejects a value with the same message as the codec: %s', (message, value) => {
+  expect(problemOf(value)).toContain(message)
+  expect(() => encodeValue(value, 'output')).toThrow(problemOf(value))
 })
 
 function revoked(): object {

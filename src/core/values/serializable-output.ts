@@ -7,6 +7,7 @@
 
 import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
+import { VALUE_DEPTH_MAX } from './inspection.ts'
 import { hasSymbolKeys } from './object-data.ts'
 import { classNameOf } from './plain-data.ts'
 import { isPlainObject } from './type-checks.ts'
@@ -25,7 +26,6 @@ export interface SerializableOutput {
 
 /** This is more values than any store accepts, and still quick to traverse. */
 const PARTS_MAX = 1_000_000
-const DEPTH_MAX = 64
 /** The maximum number of omitted paths that the message lists. */
 const REPORTED_PATHS_MAX = 5
 
@@ -45,7 +45,7 @@ class SerializableCopier {
     const earlierCopy = this.copies.get(value)
     if (earlierCopy === IN_PROGRESS) return this.omit(path, 'it refers to itself')
     if (earlierCopy !== undefined) return earlierCopy
-    if (depth >= DEPTH_MAX) return this.omit(path, `nested deeper than ${DEPTH_MAX} levels`)
+    if (depth >= VALUE_DEPTH_MAX) return this.omit(path, `nested deeper than ${VALUE_DEPTH_MAX} levels`)
     this.copies.set(value, IN_PROGRESS)
     let copy: unknown
     try {
