@@ -30,3 +30,11 @@ WITH RECURSIVE visited (name) AS (
 SELECT name AS queue
 FROM visited
 WHERE name IS NOT NULL
+
+-- fragment: is_ready_in(queue)
+-- Matches the jobs of a queue that a claim can take. They form one range of the ready index, in claim order.
+namespace_id = :ns AND queue = {queue} AND state = 'queued' AND parked = 0
+
+-- fragment: is_parked_in(queue)
+-- Matches the jobs of a queue that wait for a limit, a handler or their topic partition, by the parked index.
+namespace_id = :ns AND queue = {queue} AND state = 'queued' AND parked = 1

@@ -15,11 +15,7 @@ ON CONFLICT DO NOTHING
 -- Reads a schedule by id.
 SELECT id, revision, check_at, body, now, @next_schedule_check AS next_at
 FROM (SELECT :now AS now)
-LEFT JOIN (
-  SELECT id, revision, check_at, body
-  FROM holdfast_schedule
-  WHERE namespace_id = :ns AND id = :id
-) ON true
+LEFT JOIN (SELECT id, revision, check_at, body FROM holdfast_schedule WHERE namespace_id = :ns AND id = :id) ON true
 
 -- name: schedule_list
 -- Lists one page of schedules, ordered by id.

@@ -92,11 +92,7 @@ FROM (
 JOIN holdfast_topic AS topic ON topic.namespace_id = :ns AND topic.queue = :queue
 WHERE (:admitted <> 0 OR topic.rate_limit = 0)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
-  AND NOT EXISTS (
-    SELECT 1
-    FROM holdfast_archive
-    WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key
-  )
+  AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key)
 ON CONFLICT DO NOTHING
 
 -- name: topic_set

@@ -153,11 +153,7 @@ WITH available AS MATERIALIZED (
   WHERE input.namespace_id = :ns
     AND (
       locked.name IS NOT NULL
-      OR (
-        SELECT true
-        FROM holdfast.deduplication AS key
-        WHERE @key_by_name
-      ) IS NULL
+      OR (SELECT true FROM holdfast.deduplication AS key WHERE @key_by_name) IS NULL
     )
   ORDER BY input.seq
   LIMIT :limit

@@ -68,11 +68,7 @@ SET
   updated_at = clock.now,
   has_dependencies = CASE
     WHEN job.deduplication IS NOT NULL THEN true
-    ELSE (
-      SELECT true
-      FROM holdfast.parent AS parent
-      WHERE @parent_by_id
-    )
+    ELSE (SELECT true FROM holdfast.parent AS parent WHERE @parent_by_id)
   END
 FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, delay_ms, i)
 WHERE @unindexed(job.state) = 'waiting' AND @job_by_id
@@ -94,10 +90,7 @@ input AS MATERIALIZED (
 )
 SELECT
   id, waits::text, polls,
-  EXISTS (
-    SELECT FROM holdfast.job AS job
-    WHERE @unindexed(job.state) = 'waiting' AND @job_by_id
-  )::integer AS is_waiting
+  EXISTS (SELECT FROM holdfast.job AS job WHERE @unindexed(job.state) = 'waiting' AND @job_by_id)::integer AS is_waiting
 FROM input
 
 -- name: child_defer
@@ -148,14 +141,8 @@ WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT 1 AS due
 FROM clock
 WHERE EXISTS (SELECT FROM holdfast.parent WHERE namespace_id = :ns AND is_notifying)
-  OR EXISTS (
-    SELECT FROM holdfast.child
-    WHERE namespace_id = :ns AND poll_at <= clock.now
-  )
-  OR EXISTS (
-    SELECT FROM holdfast.parent
-    WHERE namespace_id = :ns AND check_at <= clock.now
-  )
+  OR EXISTS (SELECT FROM holdfast.child WHERE namespace_id = :ns AND poll_at <= clock.now)
+  OR EXISTS (SELECT FROM holdfast.parent WHERE namespace_id = :ns AND check_at <= clock.now)
 
 -- name: dependency_list
 -- Lists one page of a parent's dependencies, ordered by child id.

@@ -91,25 +91,12 @@ INSERT INTO holdfast.parent (
 )
 SELECT
   :ns, input.id, input.queue, input.state,
-  (
-    SELECT archive.seq
-    FROM holdfast.archive AS archive
-    WHERE @archive_by_id
-  ),
+  (SELECT archive.seq FROM holdfast.archive AS archive WHERE @archive_by_id),
   1,
   EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent),
   now, now + input.keep_ms, now + input.keep_output_ms, now + input.check_in_ms
 FROM clock, unnest(:rows) AS input (id, queue, state, keep_ms, keep_output_ms, check_in_ms)
-ON CONFLICT (id, namespace_id) DO UPDATE SET
-  queue = excluded.queue,
-  state = excluded.state,
-  seq = excluded.seq,
-  outcome_version = excluded.outcome_version,
-  is_notifying = excluded.is_notifying,
-  finished_at = excluded.finished_at,
-  keep_until = excluded.keep_until,
-  output_until = excluded.output_until,
-  check_at = excluded.check_at
+--@include overwrite_parent
 RETURNING 1
 
 -- name: parent_resolve
@@ -191,16 +178,7 @@ SELECT
   ),
   input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)
 FROM before_pin AS input
-ON CONFLICT (id, namespace_id) DO UPDATE SET
-  queue = excluded.queue,
-  state = excluded.state,
-  seq = excluded.seq,
-  outcome_version = excluded.outcome_version,
-  is_notifying = excluded.is_notifying,
-  finished_at = excluded.finished_at,
-  keep_until = excluded.keep_until,
-  output_until = excluded.output_until,
-  check_at = excluded.check_at
+--@include overwrite_parent
 -- If another session pinned the record first, its retention times are already cleared and must not be copied.
 WHERE parent.state IS NULL
 RETURNING 1
@@ -285,3 +263,16 @@ FROM deleted_parents
 -- fragment: parent_by_id
 -- Forces one index lookup per parent id (see archive_by_id).
 parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[input.id])
+
+-- fragment: overwrite_parent
+-- Stores the outcome in the existing row of a job that was registered as a parent before it finished.
+ON CONFLICT (id, namespace_id) DO UPDATE SET
+  queue = excluded.queue,
+  state = excluded.state,
+  seq = excluded.seq,
+  outcome_version = excluded.outcome_version,
+  is_notifying = excluded.is_notifying,
+  finished_at = excluded.finished_at,
+  keep_until = excluded.keep_until,
+  output_until = excluded.output_until,
+  check_at = excluded.check_at

@@ -241,11 +241,7 @@ FROM holdfast.archive AS archived
 WHERE archived.namespace_id = :ns
   AND archived.queue = :queue
   AND archived.state = :state
-  AND (
-    SELECT sum(jobs)
-    FROM holdfast.counter
-    WHERE namespace_id = :ns AND queue = :queue AND state = :state
-  ) > :count
+  AND (SELECT sum(jobs) FROM holdfast.counter WHERE namespace_id = :ns AND queue = :queue AND state = :state) > :count
 ORDER BY archived.seq DESC
 LIMIT 1 OFFSET :count
 

@@ -129,11 +129,7 @@ candidates AS MATERIALIZED (
   WHERE listed.state IN ('scheduled', 'retry_wait')
   UNION ALL
   (
-    SELECT (
-      SELECT job.seq
-      FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns AND job.id = child.id
-    )
+    SELECT (SELECT job.seq FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = child.id)
     FROM holdfast.child AS child
     WHERE :states::jsonb @> '"waiting"' AND child.namespace_id = :ns AND child.queue BETWEEN :first AND :last
     ORDER BY child.queue
@@ -179,11 +175,7 @@ LIMIT :limit
 -- archived jobs in `states`.
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
 SELECT
-  (
-    SELECT count(*)
-    FROM holdfast.job
-    WHERE :live = 1 AND seq < :before AND seq >= :floor AND namespace_id + 0 = :ns
-  ) + (
+  (SELECT count(*) FROM holdfast.job WHERE :live = 1 AND seq < :before AND seq >= :floor AND namespace_id + 0 = :ns) + (
     SELECT coalesce(sum(totals.jobs), 0)::bigint
     FROM (@scan_queues(holdfast.archive, true)) AS queues
     CROSS JOIN LATERAL (

@@ -113,10 +113,7 @@ priority_level (queue, priority, number) AS (
   CROSS JOIN LATERAL (
     SELECT job.priority
     FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns
-      AND job.queue = ready_queue.queue
-      AND job.state = 'queued'
-      AND NOT job.parked
+    WHERE @is_ready_in(ready_queue.queue)
     ORDER BY job.priority DESC
     LIMIT 1
   ) AS highest
@@ -126,11 +123,7 @@ priority_level (queue, priority, number) AS (
   CROSS JOIN LATERAL (
     SELECT job.priority
     FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns
-      AND job.queue = priority_level.queue
-      AND job.state = 'queued'
-      AND NOT job.parked
-      AND job.priority < priority_level.priority
+    WHERE @is_ready_in(priority_level.queue) AND job.priority < priority_level.priority
     ORDER BY job.priority DESC
     LIMIT 1
   ) AS next_lower
@@ -162,10 +155,7 @@ queued AS (
     SELECT count(*) AS jobs
     FROM (
       SELECT FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns
-        AND job.queue = ready_queue.queue
-        AND job.state = 'queued'
-        AND NOT job.parked
+      WHERE @is_ready_in(ready_queue.queue)
       ORDER BY job.priority DESC, job.run_at, job.seq
       LIMIT :limit + (SELECT count(*) FROM batch_leased)
     ) AS capped
@@ -182,10 +172,7 @@ queued AS (
       WHEN priority_level.number <= 100 THEN (
         SELECT job.run_at
         FROM holdfast.job AS job
-        WHERE job.namespace_id = :ns
-          AND job.queue = priority_level.queue
-          AND job.state = 'queued'
-          AND NOT job.parked
+        WHERE @is_ready_in(priority_level.queue)
           AND job.priority = priority_level.priority
           AND job.seq NOT IN (SELECT seq FROM batch_leased)
         ORDER BY job.run_at
@@ -196,10 +183,7 @@ queued AS (
         FROM (
           SELECT job.run_at
           FROM holdfast.job AS job
-          WHERE job.namespace_id = :ns
-            AND job.queue = priority_level.queue
-            AND job.state = 'queued'
-            AND NOT job.parked
+          WHERE @is_ready_in(priority_level.queue)
             AND job.priority <= priority_level.priority
             AND job.seq NOT IN (SELECT seq FROM batch_leased)
           ORDER BY job.priority DESC, job.run_at, job.seq
@@ -216,10 +200,7 @@ queued AS (
     FROM (
       SELECT job.run_at, job.concurrency_key
       FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns
-        AND job.queue = parked_queue.queue
-        AND job.state = 'queued'
-        AND job.parked
+      WHERE @is_parked_in(parked_queue.queue)
       ORDER BY job.concurrency_key, job.priority DESC, job.run_at, job.seq
       LIMIT :limit
     ) AS capped

@@ -138,11 +138,7 @@ WITH RECURSIVE keys AS (
     (
       SELECT job.concurrency_key
       FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns
-        AND job.queue = :queue
-        AND job.state = 'queued'
-        AND job.parked
-        AND job.concurrency_key > keys.key
+      WHERE @is_parked_in(:queue) AND job.concurrency_key > keys.key
       ORDER BY job.concurrency_key
       LIMIT 1
     ),

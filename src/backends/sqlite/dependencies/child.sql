@@ -50,11 +50,7 @@ SET
   updated_at = :now,
   has_dependencies = iif(
     deduplication IS NOT NULL, 1,
-    (
-      SELECT 1
-      FROM holdfast_parent AS parent
-      WHERE parent.namespace_id = :ns AND parent.id = :id
-    )
+    (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id)
   )
 WHERE namespace_id = :ns AND id = :id AND state = 'waiting'
 
@@ -107,11 +103,7 @@ WHERE EXISTS (
   FROM holdfast_parent INDEXED BY holdfast_parent_notifying
   WHERE namespace_id = :ns AND is_notifying = 1
 )
-  OR EXISTS (
-    SELECT 1
-    FROM holdfast_child INDEXED BY holdfast_child_poll
-    WHERE namespace_id = :ns AND poll_at <= :now
-  )
+  OR EXISTS (SELECT 1 FROM holdfast_child INDEXED BY holdfast_child_poll WHERE namespace_id = :ns AND poll_at <= :now)
   OR EXISTS (
     SELECT 1
     FROM holdfast_parent INDEXED BY holdfast_parent_check

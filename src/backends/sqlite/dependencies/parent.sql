@@ -31,11 +31,7 @@ WHERE namespace_id = :ns AND id = :id
 -- replay.
 SELECT
   id, replay_of, queue, type, deduplication,
-  EXISTS (
-    SELECT 1
-    FROM holdfast_parent AS parent
-    WHERE parent.namespace_id = :ns AND parent.id = :id
-  ) AS is_parent
+  EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_job
 WHERE namespace_id = :ns
   AND id = :id
@@ -64,11 +60,7 @@ INSERT INTO holdfast_parent (
 )
 SELECT
   :ns, :id, :queue, :state,
-  (
-    SELECT seq
-    FROM holdfast_archive AS archive
-    WHERE archive.namespace_id = :ns AND archive.id = :id
-  ),
+  (SELECT seq FROM holdfast_archive AS archive WHERE archive.namespace_id = :ns AND archive.id = :id),
   1,
   EXISTS (
     SELECT 1
@@ -78,16 +70,7 @@ SELECT
   :now, :now + :keep_ms, :now + :keep_output_ms, :now + :check_in_ms
 -- Without a WHERE clause, SQLite could parse the ON of ON CONFLICT as a join condition.
 WHERE true
-ON CONFLICT (namespace_id, id) DO UPDATE SET
-  queue = excluded.queue,
-  state = excluded.state,
-  seq = excluded.seq,
-  outcome_version = excluded.outcome_version,
-  is_notifying = excluded.is_notifying,
-  finished_at = excluded.finished_at,
-  keep_until = excluded.keep_until,
-  output_until = excluded.output_until,
-  check_at = excluded.check_at
+--@include overwrite_parent
 
 -- name: parent_resolve
 -- Records the completed replay that resolved a failed parent. The version of the parent's outcome becomes 2 and its
@@ -146,16 +129,7 @@ SELECT
   min(coalesce(keep_until, output_until), coalesce(output_until, keep_until))
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
-ON CONFLICT (namespace_id, id) DO UPDATE SET
-  queue = excluded.queue,
-  state = excluded.state,
-  seq = excluded.seq,
-  outcome_version = excluded.outcome_version,
-  is_notifying = excluded.is_notifying,
-  finished_at = excluded.finished_at,
-  keep_until = excluded.keep_until,
-  output_until = excluded.output_until,
-  check_at = excluded.check_at
+--@include overwrite_parent
 WHERE holdfast_parent.state IS NULL;
 
 UPDATE holdfast_archive
@@ -205,29 +179,26 @@ WHERE namespace_id = :ns
     WHERE namespace_id = :ns
       AND id = :id
       AND is_notifying = 0
-      AND NOT EXISTS (
-        SELECT 1
-        FROM holdfast_job AS job
-        WHERE job.namespace_id = :ns AND job.id = :id
-      )
-      AND NOT EXISTS (
-        SELECT 1
-        FROM holdfast_archive AS archive
-        WHERE archive.namespace_id = :ns AND archive.id = :id
-      )
+      AND NOT EXISTS (SELECT 1 FROM holdfast_job AS job WHERE job.namespace_id = :ns AND job.id = :id)
+      AND NOT EXISTS (SELECT 1 FROM holdfast_archive AS archive WHERE archive.namespace_id = :ns AND archive.id = :id)
   );
 
 DELETE FROM holdfast_parent
 WHERE namespace_id = :ns
   AND id = :id
   AND is_notifying = 0
-  AND NOT EXISTS (
-    SELECT 1
-    FROM holdfast_job AS job
-    WHERE job.namespace_id = :ns AND job.id = :id
-  )
-  AND NOT EXISTS (
-    SELECT 1
-    FROM holdfast_archive AS archive
-    WHERE archive.namespace_id = :ns AND archive.id = :id
-  )
+  AND NOT EXISTS (SELECT 1 FROM holdfast_job AS job WHERE job.namespace_id = :ns AND job.id = :id)
+  AND NOT EXISTS (SELECT 1 FROM holdfast_archive AS archive WHERE archive.namespace_id = :ns AND archive.id = :id)
+
+-- fragment: overwrite_parent
+-- Stores the outcome in the existing row of a job that was registered as a parent before it finished.
+ON CONFLICT (namespace_id, id) DO UPDATE SET
+  queue = excluded.queue,
+  state = excluded.state,
+  seq = excluded.seq,
+  outcome_version = excluded.outcome_version,
+  is_notifying = excluded.is_notifying,
+  finished_at = excluded.finished_at,
+  keep_until = excluded.keep_until,
+  output_until = excluded.output_until,
+  check_at = excluded.check_at

@@ -78,18 +78,10 @@ WHERE namespace_id = :ns AND id = :id AND token = :token
 -- Deletes an archived job with its attempts, logs, checkpoints and signals. Only jobs marked `has_history` have such
 -- rows.
 DELETE FROM holdfast_attempt
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_archive
-  WHERE namespace_id = :ns AND id = :id AND has_history = 1
-);
+WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id AND has_history = 1);
 
 DELETE FROM holdfast_job_log
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_archive
-  WHERE namespace_id = :ns AND id = :id AND has_history = 1
-);
+WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id AND has_history = 1);
 
 DELETE FROM holdfast_job_step
 WHERE seq IN (
@@ -100,11 +92,7 @@ WHERE seq IN (
 );
 
 DELETE FROM holdfast_job_signal
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_archive
-  WHERE namespace_id = :ns AND id = :id AND has_history = 1
-);
+WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id AND has_history = 1);
 
 DELETE FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id

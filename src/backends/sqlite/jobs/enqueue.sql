@@ -24,11 +24,7 @@ FROM (
   FROM (SELECT :now AS now, :deduplication AS deduplication)
 ) AS new_job
 WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
-  AND NOT EXISTS (
-    SELECT 1
-    FROM holdfast_archive
-    WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key
-  )
+  AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key)
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_enqueue_limiter

@@ -8,26 +8,14 @@
 -- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
 --@include select_unfinished,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, payload, NULL AS output,
-  (
-    SELECT waits
-    FROM holdfast_child AS child
-    WHERE child.namespace_id = :ns AND child.id = :id
-  ) AS waits,
-  EXISTS (
-    SELECT 1
-    FROM holdfast_parent AS parent
-    WHERE parent.namespace_id = :ns AND parent.id = :id
-  ) AS is_parent
+  (SELECT waits FROM holdfast_child AS child WHERE child.namespace_id = :ns AND child.id = :id) AS waits,
+  EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
 UNION ALL
 --@include select_archived,
   NULL, finished_at, dlq_code, payload, output, NULL,
-  EXISTS (
-    SELECT 1
-    FROM holdfast_parent AS parent
-    WHERE parent.namespace_id = :ns AND parent.id = :id
-  )
+  EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id)
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
 LIMIT 1
@@ -192,7 +180,7 @@ SELECT
     FROM (
       SELECT priority, run_at, seq
       FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE namespace_id = :ns AND queue = job.queue AND state = 'queued' AND parked = 0
+      WHERE @is_ready_in(job.queue)
       ORDER BY priority DESC, run_at
       LIMIT :limit
     ) AS other

@@ -17,14 +17,7 @@ parked_queue AS MATERIALIZED (
 priority_level (queue, priority, level_number) AS (
   SELECT
     queue,
-    (
-      SELECT max(priority)
-      FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE namespace_id = :ns
-        AND queue = ready_queue.queue
-        AND state = 'queued'
-        AND parked = 0
-    ),
+    (SELECT max(priority) FROM holdfast_job INDEXED BY holdfast_job_ready WHERE @is_ready_in(ready_queue.queue)),
     1
   FROM ready_queue
   UNION ALL
@@ -59,20 +52,14 @@ SELECT
     WHEN :limit >= 9007199254740991 THEN (
       SELECT count(*)
       FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE namespace_id = :ns
-        AND queue = ready_queue.queue
-        AND state = 'queued'
-        AND parked = 0
+      WHERE @is_ready_in(ready_queue.queue)
     )
     ELSE (
       SELECT count(*)
       FROM (
         SELECT 1
         FROM holdfast_job INDEXED BY holdfast_job_ready
-        WHERE namespace_id = :ns
-          AND queue = ready_queue.queue
-          AND state = 'queued'
-          AND parked = 0
+        WHERE @is_ready_in(ready_queue.queue)
         LIMIT :limit
       )
     )
@@ -87,22 +74,14 @@ SELECT
     WHEN level_number <= 100 THEN (
       SELECT min(run_at)
       FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE namespace_id = :ns
-        AND queue = priority_level.queue
-        AND state = 'queued'
-        AND parked = 0
-        AND priority = priority_level.priority
+      WHERE @is_ready_in(priority_level.queue) AND priority = priority_level.priority
     )
     ELSE (
       SELECT min(run_at)
       FROM (
         SELECT run_at
         FROM holdfast_job INDEXED BY holdfast_job_ready
-        WHERE namespace_id = :ns
-          AND queue = priority_level.queue
-          AND state = 'queued'
-          AND parked = 0
-          AND priority <= priority_level.priority
+        WHERE @is_ready_in(priority_level.queue) AND priority <= priority_level.priority
         LIMIT :limit
       )
     )
@@ -119,10 +98,7 @@ SELECT
     FROM (
       SELECT 1
       FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE namespace_id = :ns
-        AND queue = parked_queue.queue
-        AND state = 'queued'
-        AND parked = 1
+      WHERE @is_parked_in(parked_queue.queue)
       LIMIT :limit
     )
   ),
@@ -131,10 +107,7 @@ SELECT
     FROM (
       SELECT run_at
       FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE namespace_id = :ns
-        AND queue = parked_queue.queue
-        AND state = 'queued'
-        AND parked = 1
+      WHERE @is_parked_in(parked_queue.queue)
         -- This excludes NULL, and therefore topic jobs.
         AND concurrency_key >= ''
       LIMIT :limit

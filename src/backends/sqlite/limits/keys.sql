@@ -3,6 +3,7 @@
 -- Such a queue parks its ready jobs under their keys. Claims serve the keys in the order of the three `rank_` columns,
 -- and skip a key while it has a `wake_at`. In a fair queue, `rank_seq` is the key's turn in a round-robin rotation.
 -- `KeyRow` in sql/limits/keys/key-table.ts describes the columns.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: key_find
 -- Reads the state of the given concurrency keys.
@@ -111,16 +112,8 @@ LIMIT :limit
 -- Returns what a claim needs to know before it picks jobs: whether there are unparked ready jobs, hints or deferred
 -- jobs, when the next blocked key may be served, and until when any key has a limit of its own.
 SELECT
-  EXISTS (
-    SELECT 1
-    FROM holdfast_job INDEXED BY holdfast_job_ready
-    WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
-  ) AS has_ready,
-  EXISTS (
-    SELECT 1
-    FROM holdfast_key_hint
-    WHERE namespace_id = :ns AND queue = :queue
-  ) AS has_hints,
+  EXISTS (SELECT 1 FROM holdfast_job INDEXED BY holdfast_job_ready WHERE @is_ready_in(:queue)) AS has_ready,
+  EXISTS (SELECT 1 FROM holdfast_key_hint WHERE namespace_id = :ns AND queue = :queue) AS has_hints,
   EXISTS (
     SELECT 1
     FROM holdfast_key_state

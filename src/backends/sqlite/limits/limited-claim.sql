@@ -38,7 +38,7 @@ SELECT
   priority, run_at, octet_length(payload) AS bytes
 -- This partial index is already in claim order. Naming it rules out a plan that sorts the queue.
 FROM holdfast_job INDEXED BY holdfast_job_ready
-WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
+WHERE @is_ready_in(:queue)
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit OFFSET :offset
 
@@ -67,11 +67,7 @@ WHERE seq = :seq
 -- they are not counted.
 SELECT count(*) AS jobs
 FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE namespace_id = :ns
-  AND queue = :queue
-  AND state = 'queued'
-  AND parked = 1
-  AND concurrency_key IS NOT NULL
+WHERE @is_parked_in(:queue) AND concurrency_key IS NOT NULL
 
 -- name: parked_first
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
@@ -96,11 +92,7 @@ WITH RECURSIVE keys (key, key_count) AS (
   FROM (
     SELECT concurrency_key, 1
     FROM holdfast_job INDEXED BY holdfast_job_parked
-    WHERE namespace_id = :ns
-      AND queue = :queue
-      AND state = 'queued'
-      AND parked = 1
-      AND concurrency_key > :after
+    WHERE @is_parked_in(:queue) AND concurrency_key > :after
     ORDER BY concurrency_key
     LIMIT 1
   )
@@ -109,11 +101,7 @@ WITH RECURSIVE keys (key, key_count) AS (
     (
       SELECT concurrency_key
       FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE namespace_id = :ns
-        AND queue = :queue
-        AND state = 'queued'
-        AND parked = 1
-        AND concurrency_key > keys.key
+      WHERE @is_parked_in(:queue) AND concurrency_key > keys.key
       ORDER BY concurrency_key
       LIMIT 1
     ),

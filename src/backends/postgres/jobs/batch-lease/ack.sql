@@ -102,11 +102,7 @@ USING (
   SELECT
     input.*, acked_batch.epoch, acked_batch.started_at, acked_batch.worker_id, acked_batch.token AS batch_token,
     acked_batch.seqs[input.member + 1] AS seq,
-    coalesce(acked_batch.tids[input.member + 1], (
-      SELECT job.ctid
-      FROM holdfast.job AS job
-      WHERE @job_by_id
-    )) AS tid
+    coalesce(acked_batch.tids[input.member + 1], (SELECT job.ctid FROM holdfast.job AS job WHERE @job_by_id)) AS tid
   FROM acked_batch
   CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
   -- All batches are locked before the first job.

@@ -129,11 +129,7 @@ picked AS MATERIALIZED (
   CROSS JOIN LATERAL (
     SELECT job.seq, job.type, @payload_size AS bytes
     FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns
-      AND job.queue = claimable_queue.queue
-      AND job.state = 'queued'
-      AND NOT job.parked
-      AND @is_not_batch_member
+    WHERE @is_ready_in(claimable_queue.queue) AND @is_not_batch_member
     ORDER BY job.priority DESC, job.run_at, job.seq
     LIMIT :limit
     FOR UPDATE SKIP LOCKED
@@ -159,20 +155,14 @@ policy AS MATERIALIZED (
         OR (
           SELECT job.seq
           FROM holdfast.job AS job
-          WHERE job.namespace_id = :ns
-            AND job.queue = policy.queue
-            AND job.state = 'queued'
-            AND NOT job.parked
+          WHERE @is_ready_in(policy.queue)
           ORDER BY job.priority DESC, job.run_at, job.seq
           LIMIT 1
         ) IS NOT NULL
         OR (
           SELECT job.concurrency_key
           FROM holdfast.job AS job
-          WHERE job.namespace_id = :ns
-            AND job.queue = policy.queue
-            AND job.state = 'queued'
-            AND job.parked
+          WHERE @is_parked_in(policy.queue)
           ORDER BY job.concurrency_key
           LIMIT 1
         ) IS NOT NULL
@@ -209,11 +199,7 @@ claimable_queue AS MATERIALIZED (
 next_times AS MATERIALIZED (
   SELECT
     least(
-      (
-        SELECT min(policy.pause_until)
-        FROM policy
-        WHERE policy.paused
-      ),
+      (SELECT min(policy.pause_until) FROM policy WHERE policy.paused),
       (
         SELECT min(earliest.run_at)
         FROM unpaused

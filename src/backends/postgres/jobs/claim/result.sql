@@ -55,10 +55,7 @@ OR picked_total.jobs >= :limit
     CROSS JOIN LATERAL (
       SELECT job.seq
       FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns
-        AND job.queue = claimable_queue.queue
-        AND job.state = 'queued'
-        AND NOT job.parked
+      WHERE @is_ready_in(claimable_queue.queue)
         AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))
         AND @is_not_batch_member
       -- Scan from the end of the queue, where the first row is likely to be unclaimed.

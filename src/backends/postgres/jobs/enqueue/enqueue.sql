@@ -40,11 +40,7 @@ inserted_keys AS (
   SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
-    AND NOT EXISTS (
-      SELECT 1
-      FROM holdfast.job AS job
-      WHERE job.state <> '' AND @job_by_id
-    )
+    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE job.state <> '' AND @job_by_id)
   ORDER BY queue, key
   ON CONFLICT DO NOTHING
   RETURNING id

@@ -23,7 +23,7 @@ LIMIT :limit
 -- Returns the run time of the job that would be claimed next from a queue.
 SELECT run_at
 FROM holdfast_job INDEXED BY holdfast_job_ready
-WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
+WHERE @is_ready_in(:queue)
 ORDER BY priority DESC, run_at, seq
 LIMIT 1
 
@@ -33,7 +33,7 @@ LIMIT 1
 --! arrays
 SELECT @claim_columns(run_at)
 FROM holdfast_job INDEXED BY holdfast_job_ready
-WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND parked = 0
+WHERE @is_ready_in(:queue)
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit
 
