@@ -2,7 +2,7 @@
  * Limits what a handler writes to stdout and stderr, which are forwarded to the main process. A flood of output must
  * not fill a disk or block the main event loop. It also limits the messages that a handler posts to `parentPort`, which
  * the main thread ignores. Output that bypasses Node's streams is limited, where possible, in
- * `src/actors/pool/output-forwarder.ts`.
+ * `src/actors/pool/handler-process.ts`.
  */
 import type { MessagePort } from 'node:worker_threads'
 

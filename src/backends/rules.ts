@@ -2,8 +2,7 @@
  * Pure functions that decide what happens to a job after a failure or an expired lease, and when it runs again. Stores
  * only validate and apply these decisions, so the Lua and SQL implementations cannot drift apart.
  */
-
-import { type Failure, failureClass, type JobState, type RetryPolicy } from '../core/job.ts'
+import { type Deduplication, type Failure, failureClass, type JobState, type RetryPolicy } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Ack, ClaimedJob } from './protocol/index.ts'
 
@@ -132,3 +131,21 @@ export const statesAfter = (ack: Ack): readonly JobState[] =>
 
 /** How long a store remembers the nonce of a publish, so that it can deduplicate a resend. */
 export const PUBLISH_DEDUP_MS = 60_000
+
+type Debounce = Extract<Deduplication, { readonly kind: 'debounce' }>
+
+export interface DebouncedTimes {
+  readonly createdAt: number
+  readonly runAt: number
+}
+
+/**
+ * Returns the run time of an unclaimed job after another debounced enqueue at `now`. `debounce_rules.lua` applies the
+ * same rule on Redis.
+ */
+export function debouncedRunAt({ createdAt, runAt }: DebouncedTimes, rule: Debounce, now: number): number {
+  // A later run time would move a due job to the back of the queue. In a backlog, the job would then never run.
+  // @guard debounce-keeps-due-job-in-place
+  if (runAt <= now) return runAt
+  return Math.min(now + rule.waitMs, createdAt + (rule.maxWaitMs ?? Number.POSITIVE_INFINITY))
+}

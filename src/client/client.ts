@@ -44,7 +44,14 @@ import {
 } from '../worker/worker.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import { registerInternals } from './client-internals.ts'
-import { type ConnectOptions, parseConnectOptions, type StoreClient, type StorePool } from './connect-options.ts'
+import {
+  type ConnectOptions,
+  type Platform,
+  parseConnectOptions,
+  type StoreClient,
+  type StorePool,
+  toWarn,
+} from './connect-options.ts'
 import { finalizeClient } from './dashboard-client.ts'
 import { type DeduplicationClient, deduplicationCalls } from './deduplication/deduplication-client.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
@@ -61,7 +68,6 @@ import { type FlowControlClient, flowControlCalls } from './limits/flow-control.
 import { type LiveOutputClient, liveOutputCalls, outputTrigger } from './live-output/live-output-client.ts'
 import { OutputReader } from './live-output/output-reader.ts'
 import { createMetrics, type MetricsClient } from './metrics-client.ts'
-import { type Platform, toWarn } from './platform.ts'
 import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
 import { ResultWaiters } from './results/result-waiters.ts'
 import { type ScheduleClient, scheduleCalls } from './schedules/schedule-client.ts'

@@ -1,12 +1,15 @@
-/** The options of `connect()` and their validation. */
-
+/** The options of `connect()`, their validation, and the dependencies that a client is given. */
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
+import type { SubJobService } from '../actors/steps/sub-job-service.ts'
+import type { Backend } from '../backends/backend.ts'
 import type { PoolOptions } from '../backends/postgres/connection/pool-options.ts'
 import type { ClientOptions } from '../backends/redis/connection/client-options.ts'
+import type { Clock } from '../core/clock.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
-import { createLogger, guardLogger, type Logger } from '../core/telemetry.ts'
+import type { TimeAndRandom } from '../core/random.ts'
+import { createLogger, guardLogger, type Logger, limitWarnings, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { type Codec, parseCodec } from '../core/values/codec.ts'
 import { type FeedOptions, type ParsedFeed, parseFeed } from '../definitions/feed.ts'
@@ -14,6 +17,8 @@ import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
 import { parseRetention, type Retention, type RetentionOptions } from '../definitions/retention.ts'
 import { parseTopics, type TopicOptions } from '../definitions/topic.ts'
 import { type MetricsRegistry, parseRegistry } from '../observe/registry.ts'
+import type { Tracing } from '../observe/tracing.ts'
+import type { SubJobs } from './subjobs/sub-job-services.ts'
 
 /** An ioredis `Redis` or `Cluster` client. Holdfast only reads its connection settings. */
 export interface StoreClient {
@@ -193,3 +198,18 @@ function guardInspect(inspect: Inspect, logger: Logger): Inspect {
     }
   }
 }
+
+/** The injected dependencies of a client: backend, clock, timers and random source. Simulations replace them. */
+export interface Platform extends TimeAndRandom {
+  readonly backend: Backend
+  readonly options?: ConnectOptions
+  /** Receives the store's warnings. The client's warnings share its rate limit. */
+  readonly warn?: Warn
+  /** Null or absent if tracing is disabled. */
+  readonly tracing?: Tracing | null
+  /** Replaces the service that runs the sub-jobs of handlers. `rehearse()` uses it to stub them. */
+  readonly replaceSubJobs?: (subJobs: SubJobs) => SubJobService
+}
+
+export const toWarn = (logger: Logger, clock: Clock): Warn =>
+  limitWarnings((fields, message) => logger.warn(fields, message), clock)

@@ -14,7 +14,7 @@ import { systemRandom } from '#dist/src/core/random.js'
 import { ABILITIES } from '#dist/src/dashboard/api.js'
 import type { Access, RouteContext } from '#dist/src/dashboard/server/context.js'
 import type { DataSource } from '#dist/src/dashboard/server/data-source.js'
-import { JOB_ROUTES } from '#dist/src/dashboard/server/jobs/job-routes.js'
+import { JOB_ROUTES } from '#dist/src/dashboard/server/server.js'
 import { silent } from './silent.ts'
 
 export const FULL_ACCESS: Access = { name: 'anna', can: new Set(ABILITIES), inputs: true, queues: null }

@@ -2,7 +2,6 @@
  * The stored format of live output. A chunk is text: a JSON header, followed by one line per value. Chunks are stored,
  * so the format must stay readable.
  */
-
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { OutputChunk } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
@@ -11,6 +10,7 @@ import type { ResumePoint } from '../../steps/resume-point.ts'
 
 /** Starts a line with a binary value in Base64. No JSON text starts with this character. */
 const BINARY_PREFIX = '!'
+const PACK_LINES = 1_000
 
 export interface ChunkHeader {
   readonly attempt: number
@@ -57,5 +57,27 @@ export function parseChunk({ end, data }: OutputChunk): ParsedChunk {
     return { ...(JSON.parse(header) as ChunkHeader), start: end - Math.max(1, lines.length), end, lines }
   } catch (cause) {
     throw new HoldfastError('STORE_CORRUPT', 'the stored live output of a job cannot be decoded', { cause })
+  }
+}
+
+/**
+ * A list of encoded values that joins them into long strings. A short string of its own costs many times its length.
+ */
+export class PackedLines {
+  #packs: string[] = []
+  #lines: string[] = []
+
+  get isEmpty(): boolean {
+    return this.#packs.length + this.#lines.length === 0
+  }
+
+  push(line: string): void {
+    if (this.#lines.push(line) === PACK_LINES) this.#packs.push(this.#lines.splice(0).join('\n'))
+  }
+
+  /** Removes all lines, and calls `receive` with each of them in order. */
+  drain(receive: (line: string) => void): void {
+    for (const pack of this.#packs.splice(0)) for (const line of pack.split('\n')) receive(line)
+    for (const line of this.#lines.splice(0)) receive(line)
   }
 }

@@ -9,7 +9,7 @@
  * The call after a value is not known when the value is emitted, so values of the first kind are held until then.
  */
 import { type CallEvent, hasReceived, type ResultNumberOf, type ResumePoint } from '../../steps/resume-point.ts'
-import { PackedLines } from './packed-lines.ts'
+import { PackedLines } from './chunk.ts'
 
 export interface ReplayFilterParts {
   readonly point: ResumePoint

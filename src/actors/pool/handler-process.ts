@@ -6,7 +6,6 @@
  * A process is starting, idle, busy with one run, or gone. It counts as gone once it has exited, the rest of its group
  * has been killed, and all of its messages have been read.
  */
-
 import { type ChildProcess, fork } from 'node:child_process'
 import type { Readable } from 'node:stream'
 import type { LoadReply, ProcessMessage, RunReply } from '../../../workers/handler-protocol.ts'
@@ -18,7 +17,6 @@ import type { Isolation } from '../../definitions/isolation.ts'
 import { type WorkerRole, workerFile } from '../../worker-file.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
 import type { HostOptions } from './module-host.ts'
-import { OutputForwarder } from './output-forwarder.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
 import { type PoolRun, runMessage } from './thread-run.ts'
 
@@ -29,6 +27,9 @@ const HAS_GROUPS = process.platform !== 'win32'
  * KiB. After this many ticks, everything that was sent earlier has been read.
  */
 const READ_TICKS = 16
+/** The limit per attempt for stdout and stderr together. Late output of the previous attempt may count against it. */
+const OUTPUT_BYTES_MAX = 256 * 1024
+const STDERR_TAIL_CHARS = 4_096
 
 export interface ProcessListener {
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void
@@ -273,4 +274,40 @@ function isReply(value: unknown): value is RunReply {
   if (typeof failure !== 'object' || failure === null) return false
   const { code, message } = failure as Readonly<Record<string, unknown>>
   return typeof code === 'string' && typeof message === 'string'
+}
+
+/**
+ * Forwards the stdout and stderr of a handler process to those of this process. The handler process limits its own
+ * output, so the limit here covers output that bypasses its Node streams, such as that of programs started by a
+ * handler. The tail of stderr is retained, because a process that aborts prints the reason there.
+ */
+class OutputForwarder {
+  #tail = ''
+  #bytes = 0
+
+  constructor(stdout: Readable | null, stderr: Readable | null) {
+    stdout?.on('data', (chunk: Buffer) => this.#forward(chunk, process.stdout))
+    stderr?.on('data', (chunk: Buffer) => {
+      this.#tail = (this.#tail + chunk.toString('latin1')).slice(-STDERR_TAIL_CHARS)
+      this.#forward(chunk, process.stderr)
+    })
+  }
+
+  get tail(): string {
+    return this.#tail
+  }
+
+  /** Resets the limit for a new attempt. */
+  begin(): void {
+    this.#bytes = 0
+  }
+
+  #forward(chunk: Buffer, destination: NodeJS.WriteStream): void {
+    const remainingBytes = OUTPUT_BYTES_MAX - this.#bytes
+    if (remainingBytes <= 0) return
+    this.#bytes += chunk.length
+    destination.write(chunk.length <= remainingBytes ? chunk : chunk.subarray(0, remainingBytes))
+    if (chunk.length >= remainingBytes)
+      destination.write(`\n[output truncated: this attempt wrote more than ${OUTPUT_BYTES_MAX} bytes]\n`)
+  }
 }

@@ -1,12 +1,14 @@
 /** The options of `hf.dashboard()` and their validation. */
-
 import { invalidArgument } from '../../core/errors.ts'
 import { parseFlag, parseJobType, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { Ability } from '../api.ts'
 import type { ShownPart } from './context.ts'
-import { isPlainPath } from './public-path.ts'
+
+const PLAIN_PATH = /^(?:\/[\w.~%-]+)*\/?$/
+const DOT_SEGMENT = /\/(?:\.|%2e){1,2}(?:\/|$)/i
+const PREFIX_CHARS_MAX = 256
 
 /**
  * The result of `authorize`. `'read'` allows viewing everything except inputs and outputs. `'act'` allows everything
@@ -160,3 +162,28 @@ function parseOrigin(value: string): string {
 }
 
 const isHttpUrl = (text: string): boolean => URL.canParse(text) && /^https?:$/.test(new URL(text).protocol)
+
+/** A plain path needs no escaping in HTML and cannot name another host. */
+const isPlainPath = (text: string): boolean => PLAIN_PATH.test(text)
+
+export const isUnder = (path: string, base: string): boolean => path === base || path.startsWith(`${base}/`)
+
+/** The path at which a browser reaches the dashboard. It differs from `basePath` if a proxy strips a prefix. */
+export function resolvePublicPath(request: Request, basePath: string): string {
+  const prefix = forwardedPrefix(request.headers)
+  // In both cases `basePath` is the public path already: it includes the prefix, or the proxy has stripped all of it.
+  if (isUnder(basePath, prefix) || !isUnder(new URL(request.url).pathname, basePath)) return basePath
+  return prefix + basePath
+}
+
+/**
+ * Any client can send this header, so an invalid value is ignored. A valid one changes only the links in the response
+ * to that client, which is never cached. It has no effect on routing or access. Chained proxies send a list.
+ */
+function forwardedPrefix(headers: Headers): string {
+  const header = headers.get('x-forwarded-prefix') ?? ''
+  if (header.length > PREFIX_CHARS_MAX) return ''
+  const prefixes = header.split(',').map((prefix) => prefix.trim())
+  if (!prefixes.every((prefix) => isPlainPath(prefix) && !DOT_SEGMENT.test(prefix))) return ''
+  return prefixes.map((prefix) => prefix.replace(/\/$/, '')).join('')
+}

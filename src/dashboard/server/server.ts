@@ -11,14 +11,18 @@ import { requireSameOrigin, resolveAccess } from './access.ts'
 import { cacheOf } from './cache.ts'
 import type { Access, RouteContext, Routes } from './context.ts'
 import type { DataSource } from './data-source.ts'
+import { showCauses } from './dead-letters/cause-scan.ts'
+import { GRAPH_ROUTES } from './graph/graph-routes.ts'
 import { RequestDeduplicator } from './idempotent-requests.ts'
+import { ACTION_ROUTES } from './jobs/job-actions.ts'
+import { showJob, showLogs, showOutput, showSteps, showStepValue, showValues } from './jobs/job-detail.ts'
 import { enqueueJob } from './jobs/job-enqueue.ts'
-import { JOB_ROUTES } from './jobs/job-routes.ts'
-import type { DashboardSettings } from './options.ts'
+import { listJobs } from './jobs/job-list.ts'
+import { OPERATION_ROUTES } from './operations/operations.ts'
+import { type DashboardSettings, isUnder, resolvePublicPath } from './options.ts'
 import { overviewRoutes } from './overview/overview.ts'
 import { assetResponse, renderPage } from './page-files.ts'
 import { preloadPath } from './preload.ts'
-import { isUnder, resolvePublicPath } from './public-path.ts'
 import { keyRoutes } from './queues/key-routes.ts'
 import { queueRoutes } from './queues/queue-routes.ts'
 import { errorResponse, errorResponseFor, jsonResponse } from './reply.ts'
@@ -250,4 +254,20 @@ function buildSession(ctx: Pick<RouteContext, 'source' | 'access' | 'traceUrl'>)
     },
     nowMs: source.now(),
   }
+}
+
+/** The route table for jobs, dead letters and bulk operations. */
+export const JOB_ROUTES: Routes = {
+  'GET jobs': listJobs,
+  'POST jobs': enqueueJob,
+  'GET causes': showCauses,
+  'GET jobs/:queue/:id': showJob,
+  'GET jobs/:queue/:id/values': showValues,
+  'GET jobs/:queue/:id/logs': showLogs,
+  'GET jobs/:queue/:id/output': showOutput,
+  'GET jobs/:queue/:id/steps': showSteps,
+  'GET jobs/:queue/:id/steps/:number': showStepValue,
+  ...GRAPH_ROUTES,
+  ...ACTION_ROUTES,
+  ...OPERATION_ROUTES,
 }

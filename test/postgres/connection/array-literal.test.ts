@@ -3,7 +3,7 @@
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { arrayLiteral } from '#dist/src/backends/postgres/connection/array-literal.js'
-import { COLUMN_TYPES } from '#dist/src/backends/postgres/connection/decode.js'
+import { COLUMN_TYPES } from '#dist/src/backends/postgres/connection/exchange.js'
 import { fc } from '../../support/fast-check.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 

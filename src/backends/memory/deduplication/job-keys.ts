@@ -1,7 +1,7 @@
 /** The keys of unique and debounced jobs in the memory store. `deduplication-messages.ts` states the rules. */
 import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
 import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
-import { debouncedRunAt } from '../../shared/debounce.ts'
+import { debouncedRunAt } from '../../rules.ts'
 import type { Dependencies } from '../dependencies/dependencies.ts'
 import type { JobAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'

@@ -1,6 +1,6 @@
 /**
- * Converts rows of the memory store to protocol replies: claimed jobs, job records and attempts. Nothing here changes a
- * row.
+ * Converts rows of the memory store to protocol replies: claimed jobs, job records, attempts and counts. Nothing here
+ * changes a row.
  */
 import type { AttemptRecord } from '../../../core/job.ts'
 import type {
@@ -8,6 +8,7 @@ import type {
   ExpiredLease,
   JobSteps,
   LogQuery,
+  QueueStats,
   Reply,
   Request,
   StepQuery,
@@ -15,9 +16,12 @@ import type {
   StoredLogLine,
 } from '../../protocol/index.ts'
 import { sequenceBefore } from '../../shared/cursor.ts'
+import { dueField } from '../../shared/due-counts.ts'
+import { activePause } from '../../shared/key-flow.ts'
 import { trimHistory } from '../../shared/retention.ts'
 import { TopicRow } from '../topics/topic.ts'
 import { isBefore } from './deferred-types.ts'
+import { zeroCounts } from './job-index.ts'
 import type { Queue } from './queue.ts'
 import type { JobRow } from './row.ts'
 import { firstOf } from './row-heap.ts'
@@ -206,4 +210,30 @@ export function listJobs(queues: ReadonlyMap<string, Queue>, query: Request<'job
     jobs: page.map((row) => toStoredJob(row, false)),
     cursor: last === undefined || rows.length <= query.limit ? null : String(last.sequence),
   }
+}
+
+/** Counts the jobs of the memory store by queue and state. A null `selected` selects all queues. */
+export function countJobsByQueue(
+  selected: readonly string[] | null,
+  queues: ReadonlyMap<string, Queue>,
+  now: number,
+): QueueStats[] {
+  return [...new Set(selected ?? queues.keys())].sort().map((name) => {
+    const queue = queues.get(name)
+    if (queue === undefined) return { queue: name, paused: false, counts: zeroCounts(), oldestReadyMs: null }
+    let readyFrom = (queue.topic ?? queue.index).readyFrom()
+    const due = { scheduled: 0, retry_wait: 0 }
+    for (const row of queue.dueRows(now)) {
+      due[row.state === 'retry_wait' ? 'retry_wait' : 'scheduled'] += 1
+      const canStart = !(row instanceof TopicRow) || row.partitionQueue.head === row
+      if (canStart) readyFrom = Math.min(readyFrom, row.runAt)
+    }
+    return {
+      queue: name,
+      paused: activePause(queue.pause, now) !== null,
+      counts: queue.index.counts(),
+      ...dueField(due),
+      oldestReadyMs: Number.isFinite(readyFrom) ? now - readyFrom : null,
+    }
+  })
 }

@@ -53,7 +53,7 @@ export const REPORT = `SELECT ${SETTINGS},
 /** The fallback for managed services that restrict these functions. A failover still changes the start time. */
 export const SHORT_REPORT = `SELECT ${SETTINGS}, '' AS system_id, '' AS timeline, '' AS statistics_since`
 
-/** Parses a row of `REPORT` or `SHORT_REPORT`. Non-text columns are already decoded by `decode.ts`. */
+/** Parses a row of `REPORT` or `SHORT_REPORT`. Non-text columns are already decoded by `exchange.ts`. */
 export function readReport(row: unknown): ServerReport {
   const fields = (typeof row === 'object' && row !== null ? row : {}) as Readonly<Record<string, unknown>>
   const text = (name: string): string => String(fields[name] ?? '')

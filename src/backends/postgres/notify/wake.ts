@@ -5,9 +5,11 @@
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { CancelListener, HintListener, HintSubscription } from '../../backend.ts'
-import { BacklogNotifications } from './backlog-notifications.ts'
 import { markOf } from './channel.ts'
 import type { Notifier } from './notifier.ts'
+
+const BACKLOG_INTERVAL_MS_MIN = 50
+const BACKLOG_INTERVAL_MS_MAX = 1000
 
 interface Subscriber {
   /** Queue names by mark. */
@@ -131,5 +133,46 @@ export class Wake {
       if (subscriber.isWanted) for (const queue of queues) subscriber.listener(queue)
       else subscriber.hasMissedHint = true
     }
+  }
+}
+
+interface Backlog {
+  notifiedAt: number
+  /** The time since which every claim has left jobs, or null if the last claim left none. */
+  backlogSince: number | null
+}
+
+/**
+ * Decides when a busy worker notifies other processes that a queue has more jobs. A notification wakes a connection and
+ * a process for every worker, and no worker is idle during a long backlog. The interval therefore grows with the age of
+ * the backlog. During a backlog, a notification from another process also restarts the interval.
+ */
+class BacklogNotifications {
+  private readonly queues = new Map<string, Backlog>()
+
+  /** Records a claim that left jobs. Returns true if the caller should send a notification. */
+  isDue(queue: string, now: number): boolean {
+    const state = this.queues.get(queue) ?? { notifiedAt: Number.NEGATIVE_INFINITY, backlogSince: null }
+    this.queues.set(queue, state)
+    state.backlogSince ??= now
+    const intervalMs = Math.min(
+      BACKLOG_INTERVAL_MS_MAX,
+      Math.max(BACKLOG_INTERVAL_MS_MIN, (now - state.backlogSince) / 2),
+    )
+    if (now - state.notifiedAt < intervalMs) return false
+    state.notifiedAt = now
+    return true
+  }
+
+  /** Records a claim that left no jobs. */
+  end(queue: string): void {
+    const state = this.queues.get(queue)
+    if (state !== undefined) state.backlogSince = null
+  }
+
+  /** Records that the workers of a queue were notified. */
+  received(queue: string, now: number): void {
+    const state = this.queues.get(queue)
+    if (state !== undefined && state.backlogSince !== null) state.notifiedAt = now
   }
 }

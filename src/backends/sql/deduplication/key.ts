@@ -8,7 +8,7 @@
 import type { Deduplication, JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import { isTrigger } from '../../../core/trigger.ts'
 import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
-import { type DebouncedTimes, debouncedRunAt } from '../../shared/debounce.ts'
+import { type DebouncedTimes, debouncedRunAt } from '../../rules.ts'
 import { readObject, readState } from '../jobs/row.ts'
 import type { Row } from '../plan.ts'
 
