@@ -159,7 +159,7 @@ export type ThreadMessage =
   | Call<'parents'>
   | Call<'enqueue', ThreadEnqueueRequest>
   /** `event` is the event type. */
-  | Call<'publish', { stream: string; event: string; value: unknown; options: unknown }>
+  | Call<'publish', ThreadPublish>
   | Call<'step', ThreadStep>
   | Call<'transaction', ThreadStep>
   /** The transaction `step` is about to write its checkpoint and needs a number for it. */
@@ -208,3 +208,12 @@ export type MainMessage =
   | { readonly type: 'late'; readonly call: number; readonly reason: AbortReason }
   | { readonly type: 'resolve'; readonly call: number; readonly value: unknown }
   | { readonly type: 'reject'; readonly call: number; readonly error: ErrorMessage }
+
+/** The arguments of `ctx.publish` in cloneable form, and the step that made the call. */
+export interface ThreadPublish {
+  readonly stream: string
+  readonly event: string
+  readonly value: unknown
+  readonly options: unknown
+  readonly step: StepCallRef | undefined
+}

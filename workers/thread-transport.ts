@@ -105,6 +105,7 @@ class ThreadTransport implements ContextTransport {
       event: parseJobType(type),
       value: sendable(value, 'value'),
       options: sendable(options, 'options') ?? null,
+      step: currentStepCall(),
     }
     return this.#channel.call(this.#scope, (call) => ({ type: 'publish', task, call, ...request })) as Result<'publish'>
   }

@@ -14,7 +14,7 @@ import type { ResumeContext } from './subjobs/replay-progress.ts'
 /** No job emits this many values, so a query from here returns no chunks. */
 const BEYOND_LAST_VALUE = 2 ** 31 - 1
 
-type Context = Pick<Engine, 'clock' | 'logger'> & ResumeContext
+type Context = Pick<Engine, 'clock' | 'logger' | 'middleware'> & ResumeContext
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
 export const finalizeClient = <Calls extends ClientMethods>(engine: Context, calls: Calls): Calls & DashboardClient =>

@@ -6,6 +6,7 @@
 
 import type { Failure, SnoozeScope } from './job.ts'
 import { FAILURE_CLASSES } from './job.ts'
+import { ExactCopier, isScalar, NOT_COPIED } from './values/exact-copier.ts'
 import { boundedBytes, toPlain } from './values/plain-data.ts'
 import { isError } from './values/type-checks.ts'
 
@@ -197,23 +198,37 @@ function withoutStacks({ stack: _stack, cause, errors, ...rest }: Failure): Fail
 
 /**
  * Converts an error inside a payload to the plain data that is stored: name, message, stack, code, cause, the errors of
- * an AggregateError, and any other string, number or boolean property, such as an HTTP status. Returns null if the
- * value is not an error.
+ * an AggregateError, and any other property that is plain data. `omittedProperties` names the remaining properties.
+ * Returns null if the value is not an error.
  */
 export function errorData(value: unknown, depth = 0): Readonly<Record<string, unknown>> | null {
   if (!isError(value)) return null
+  const nested = nestedData(value, depth)
   const data: Record<string, unknown> = {}
   for (const key of ['name', 'message', 'stack', ...Object.keys(value)]) {
     const item = key === 'stack' ? boundedString(readProperty(value, key), STACK_BYTES_MAX) : readProperty(value, key)
     if (isScalar(item) && key !== '__proto__') data[key] = item
   }
-  if (depth >= CAUSE_DEPTH_MAX - 1) return data
-  const convertNested = (item: unknown): unknown => errorData(item, depth + 1) ?? toPlain(item, DESCRIBE_LIMITS)
-  const [cause, errors] = [readProperty(value, 'cause'), readProperty(value, 'errors')]
-  if (cause !== undefined) data.cause = convertNested(cause)
-  if (Array.isArray(errors)) data.errors = errors.slice(0, ERRORS_MAX).map(convertNested)
-  return data
+  Object.assign(data, nested.data)
+  const omitted = new Set(nested.omitted)
+  const copier = new ExactCopier()
+  for (const key of Object.keys(value).filter((each) => !Object.hasOwn(data, each) && !omitted.has(each))) {
+    const copy = copier.copyProperty(value, key)
+    if (copy === NOT_COPIED) omitted.add(key)
+    else if (copy !== undefined) data[key] = copy
+  }
+  return omitted.size === 0 ? data : { ...data, omittedProperties: [...omitted] }
 }
 
-const isScalar = (value: unknown): boolean =>
-  typeof value === 'string' || typeof value === 'boolean' || (typeof value === 'number' && Number.isFinite(value))
+function nestedData(error: Error, depth: number): { readonly data: object; readonly omitted: readonly string[] } {
+  const [cause, errors] = [readProperty(error, 'cause'), readProperty(error, 'errors')]
+  const isTooDeep = depth >= CAUSE_DEPTH_MAX - 1
+  const convert = (item: unknown): unknown =>
+    isTooDeep ? undefined : (errorData(item, depth + 1) ?? toPlain(item, DESCRIBE_LIMITS))
+  const data = {
+    ...(cause !== undefined && { cause: convert(cause) }),
+    ...(Array.isArray(errors) && { errors: errors.slice(0, ERRORS_MAX).map(convert) }),
+  }
+  if (isTooDeep) return { data: {}, omitted: Object.keys(data) }
+  return { data, omitted: Array.isArray(errors) && errors.length > ERRORS_MAX ? [`errors[${ERRORS_MAX}…]`] : [] }
+}

@@ -36,7 +36,7 @@ export interface JobOrigin {
   readonly overrides?: readonly Override[]
 }
 
-export type Override = 'timeout' | 'maxCrashes' | 'concurrencyKey'
+export type Override = 'timeout' | 'maxCrashes' | 'concurrencyKey' | 'deduplication'
 
 /** The validated failure hooks of a job definition. */
 export interface FailureHooks {

@@ -99,6 +99,16 @@ export function limitWarnings(warn: Warn, clock: Pick<Clock, 'monotonic'>): Warn
   }
 }
 
+/** Logs each `code` once per job `type`, for a condition that every job of the type may repeat. */
+export function warnOncePerType(logger: Logger): Warn {
+  const logged = new Set<string>()
+  return (fields, message) => {
+    const key = `${fields.code} ${fields.type}`
+    if (!logged.has(key)) logger.warn(fields, message)
+    logged.add(key)
+  }
+}
+
 /** The input of the job that a worker event is about. */
 export interface EventInput {
   /**

@@ -4,6 +4,7 @@
  */
 import { invalidArgument } from '../core/errors.ts'
 import type { JobId } from '../core/job.ts'
+import type { Warn } from '../core/telemetry.ts'
 
 /** Code that runs for every job, when it is enqueued and around each attempt. Both hooks are optional. */
 export interface Middleware {
@@ -102,4 +103,16 @@ export function runEnqueueHooks(middleware: readonly Middleware[], fields: Enque
     throw invalidArgument('middleware', 'an enqueue hook returned a promise; enqueue hooks must be synchronous')
   }
   return job.metadata
+}
+
+/**
+ * Call this when an update or a replay has replaced a job's input. The hooks cannot run again, because they would take
+ * metadata such as the tenant from the context of another caller.
+ */
+export function warnIfInputSkipsHooks(id: JobId, middleware: readonly Middleware[], warn: Warn): void {
+  if (withHook(middleware, 'enqueue').length === 0) return
+  warn(
+    { code: 'INPUT_SKIPPED_MIDDLEWARE', job_id: id },
+    'enqueue hooks do not run for the new input of an update or a replay. If a hook checks the input or derives metadata from it, enqueue a new job instead',
+  )
 }

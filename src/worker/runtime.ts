@@ -5,6 +5,7 @@
 
 import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
+import { DeduplicationCheck } from '../actors/attempt/deduplication-check.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
 import { RateLimitPauses } from '../actors/attempt/rate-limit-pauses.ts'
@@ -38,7 +39,7 @@ import { toFailure } from '../core/failure.ts'
 import type { JobId, JobState } from '../core/job.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
-import { logAttempt } from '../core/telemetry.ts'
+import { logAttempt, warnOncePerType } from '../core/telemetry.ts'
 import type { ThreadHandler } from '../definitions/handler.ts'
 import { bindEngine, bindMiddleware, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
 import { prefetchLimitOf } from './prefetch-limit.ts'
@@ -175,6 +176,7 @@ export class Runtime {
     const recall = (queue: string, key: string | undefined): void => recallJobs(this.engine, queue, 'paused', key)
     const isStopping = (): boolean => this.stopping !== null
     const steps = new CheckpointReader({ backend, timers, clock, meter, spans, isStopping })
+    const warnOnce = warnOncePerType(logger)
     return {
       ...{ backend, clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
@@ -182,6 +184,8 @@ export class Runtime {
       ...bindMiddleware(this.engine, settings),
       steps,
       attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
+      warnOnce,
+      deduplication: new DeduplicationCheck(backend, clock, warnOnce),
       unreadSignals: new UnreadSignals(steps, meter, warn),
       unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),
       pauses: new RateLimitPauses({ backend, timers, warn, recall }),

@@ -93,6 +93,7 @@ describe('bad values', () => {
     [['enqueue', 'a', 'Ada'], /JSON: not valid JSON.*'"Ada"'/],
     [['enqueue', 'a', '{"sum":[0.1234567890123456789]}'], /JSON: sum\[0\]: 0\.1234567890123456789 has more digits/],
     [['enqueue', 'a', '{}', '--metadata', '{"a":1e-400}'], /--metadata: a: 1e-400 is out of range/],
+    [['enqueue', 'a', '{"to":{"id":1,"id":2}}'], /JSON: to\.id: the key appears twice/],
     [['signal', 'ID', 'paid', '9007199254740993.0'], /9007199254740993\.0 has more digits/],
     [['enqueue', 'a', '"Jos\ufffd"'], /contains invalid characters/],
     [['enqueue', 'a', '1', '--key', 'Jos\ufffd'], /contains invalid characters/],

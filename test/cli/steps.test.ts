@@ -87,7 +87,9 @@ it('warns when a replay skips steps after a failure hook, and advises against it
 it('a bulk replay runs all steps again, and cannot resume', async () => {
   const id = await runFailedTrip(hf)
   expect(await holdfast('dlq', '--replay', '--resume')).toMatchObject({ code: 2 })
-  await holdfast('dlq', '--queue', 'trips', '--replay')
+  const replayAll = async () => (await holdfast('dlq', '--queue', 'trips', '--replay')).stderr
+  expect(await replayAll()).toContain(`runs the finished steps of the job ${id} again`)
+  expect(await replayAll()).toBe('')
   expect(await hf.steps((await hf.explain(id))?.replayedAs?.id ?? '')).toEqual([])
   expect((await hf.explain(id))?.replayedAs).toMatchObject({ state: 'queued' })
 })

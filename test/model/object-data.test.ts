@@ -4,6 +4,7 @@ import { Readable, Writable } from 'node:stream'
 import { EncryptedValue } from 'holdfast'
 import { describe, expect, test } from 'vitest'
 import { decodeValue, encodeValue } from '#dist/src/backends/codec.js'
+import { extractSerializable } from '#dist/src/core/values/serializable-output.js'
 import { fromCloneable } from '#dist/src/core/values/structured-clone.js'
 import { sendable } from '#dist/workers/clonable.js'
 
@@ -26,6 +27,14 @@ class Secret {
   }
 }
 
+class Price {
+  readonly #cents = 250
+  currency = 'EUR'
+  get cents(): number {
+    return this.#cents
+  }
+}
+
 const withJson = (data: unknown): object => ({ toJSON: () => data })
 const endless = (): object => ({ toJSON: () => endless() })
 
@@ -36,6 +45,7 @@ describe.each([
   test.each<[string, unknown]>([
     ['a DTO', new Dto()],
     ['an empty DTO', new Empty()],
+    ['a DTO with a private field that no getter exposes', Object.assign(new Secret(), { name: 'a' })],
     ['a boxed primitive', [Object('a'), Object(1)]],
     ['a non-enumerable symbol', Object.defineProperty({ a: 1 }, Symbol('mark'), { value: 1 })],
     ['toJSON after a function', { hidden: () => 1, toJSON: () => 'shown' }],
@@ -53,6 +63,29 @@ describe.each([
     ],
   ])('stores %s as JSON.stringify does', (_case, value) => {
     expect(encode(value)).toBe(JSON.stringify(value))
+  })
+
+  test('stores the plain properties of an error, and names the others', () => {
+    const plain = { issues: [{ path: ['to', 0] }], errors: { to: 'missing' }, at: new Date(1), body: null }
+    const cycle: unknown[] = []
+    cycle.push(cycle)
+    const others = {
+      config: { token: 'secret', send: () => 1 },
+      socket: new Writable(),
+      cycle,
+      big: ['x'.repeat(9_000)],
+    }
+    expect(decodeValue(encode(Object.assign(new Error('invalid'), others, plain)))).toEqual({
+      ...{ name: 'Error', message: 'invalid', stack: expect.any(String), ...plain },
+      omittedProperties: Object.keys(others),
+    })
+  })
+
+  test('names the nested errors that exceed the limits', () => {
+    const chain = (length: number): Error => new Error('failed', length > 1 ? { cause: chain(length - 1) } : {})
+    expect(decodeValue(encode(chain(5)))).toHaveProperty('cause.cause.cause.omittedProperties', ['cause'])
+    const many = new AggregateError(Array(11).fill(chain(1)))
+    expect(decodeValue(encode(many))).toHaveProperty('omittedProperties', ['errors[10…]'])
   })
 
   test('does not change the value, and preserves other types inside an instance', () => {
@@ -74,6 +107,8 @@ describe.each([
     ['URLSearchParams', new URLSearchParams('a=1')],
     ['a key', createSecretKey(Buffer.alloc(8))],
     ['an instance with only private data', new Secret()],
+    ['private data next to an unset property', Object.assign(new Secret(), { note: undefined })],
+    ['an inherited getter of a private field', new (class extends Price {})()],
     ['an instance with a symbol key', Object.assign(new Dto(), { [Symbol('data')]: 1 })],
     ['the placeholder of an encrypted value', new EncryptedValue('no key')],
     ['a promise from toJSON', withJson(Promise.resolve(1))],
@@ -89,5 +124,12 @@ describe.each([
     expect(() => encode({ lost })).toThrow(
       expect.objectContaining({ code: 'INVALID_PAYLOAD', details: { path: 'input.lost' } }),
     )
+  })
+})
+
+test('an output keeps its public data, and reports its private data', () => {
+  expect(extractSerializable(new Price())).toEqual({
+    value: { currency: 'EUR' },
+    omitted: { why: 'output: the private fields of an instance of Price', isEntireOutput: false },
   })
 })

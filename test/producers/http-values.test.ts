@@ -87,6 +87,10 @@ describe.each<[string, Mount]>([
     const input = ['José 世界 😀', '1234567890123456789', 2 ** 53 - 1, 0.1 + 0.2, 1e-300, '\ud800']
     expect(await post(`\ufeff${job(JSON.stringify(input))}`)).toEqual(input)
     const hasLostText = name === 'express.json()'
+    const distinct = [{ a: { a: 'a', b: 1 }, b: '"b":' }, { a: 2 }]
+    expect(await post(job(JSON.stringify(distinct)))).toEqual(distinct)
+    for (const key of ['a', '\\u0061'])
+      expect(await post(job(`[{"a":{"b":1},"${key}":2}]`))).toEqual(hasLostText ? [{ a: 2 }] : `400 input[0].${key}`)
     expect(await post(job('6.02e23'))).toBe(hasLostText ? '400 input' : 6.02e23)
     expect(await post(job('0.1234567890123456789'))).toBe(hasLostText ? 0.12345678901234568 : '400 input')
     expect(warnings.map(({ code }) => code)).toEqual(hasLostText ? ['BODY_ALREADY_PARSED'] : [])

@@ -54,6 +54,28 @@ it('warns when an update removes metadata that a hook may have added', async () 
   expect(warnings).toMatchObject([{ code: 'METADATA_REMOVED', job_id: id, keys: ['tenant'] }])
 })
 
+it.each(['update', 'replay'] as const)('warns that %s() does not pass a new input to enqueue hooks', async (method) => {
+  for (const hasHook of [true, false]) {
+    const { hf, warnings } = await open([hasHook ? { enqueue: () => undefined } : { run: (_, next) => next() }])
+    const { id } = await hf.enqueue(task, 1)
+    if (method === 'replay') await hf.cancel(id)
+    await hf[method](id, { runAt: new Date() })
+    expect(warnings).toEqual([])
+    await hf[method](id, { input: 2 })
+    expect(warnings).toMatchObject(hasHook ? [{ code: 'INPUT_SKIPPED_MIDDLEWARE', job_id: id }] : [])
+  }
+})
+
+it('warns once per job type when a job writes more log lines than it retains', async () => {
+  const { hf, warnings } = await open([])
+  const jobs = await hf.enqueueMany([2, 3, 4].map((input) => ({ job: task, input })))
+  const handler = handle(task, (count, { log }) => {
+    for (let line = 0; line < Number(count); line += 1) log.info('line')
+  })
+  await hf.runUntilEmpty({ handlers: [handler], concurrency: 1, keepLogs: { lines: 2 } })
+  expect(warnings).toMatchObject([{ code: 'LOG_LINES_DROPPED', job_id: jobs[1]?.id }])
+})
+
 it.each<[Middleware, string[]]>([
   [{ run: (_, next) => next() }, ['MIDDLEWARE_SKIPPED']],
   [{ enqueue: () => undefined }, []],

@@ -30,6 +30,7 @@ import type { CheckpointReader } from '../steps/checkpoint-reader.ts'
 import type { SubJobService } from '../steps/sub-job-service.ts'
 import type { UnreadSignals } from '../steps/unread-signals.ts'
 import type { Enqueued } from './attempt-updates.ts'
+import type { DeduplicationCheck } from './deduplication-check.ts'
 import { crashLimit } from './definition-defaults.ts'
 import type { Inspect } from './lifecycle.ts'
 import type { RateLimitPauses } from './rate-limit-pauses.ts'
@@ -44,6 +45,8 @@ export interface AttemptEnvironment {
   readonly logger: Logger
   /** A rate-limited logger for warnings that many jobs may trigger. */
   readonly warn: Warn
+  /** Logs each code once per job type. */
+  readonly warnOnce: Warn
   /** Runs a handler in the worker's async context, so that it does not inherit the context of the previous handler. */
   readonly inContext: InContext
   readonly workerId: string
@@ -67,6 +70,7 @@ export interface AttemptEnvironment {
   /** Reads the checkpoints that earlier runs have stored. */
   readonly steps: CheckpointReader
   readonly unreadSignals: UnreadSignals
+  readonly deduplication: DeduplicationCheck
   readonly pauses: RateLimitPauses
   readonly unreadableJobs: UnreadableJobs
   readonly transaction: OpenTransaction | null

@@ -14,7 +14,7 @@ import type { StepEnqueue } from '../../steps/key.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
 import { OutputBuffer } from '../live-output/output-buffer.ts'
 import type { JobInfo } from '../pool/run-message.ts'
-import { enqueueFrom, isInsideStep, runInStep } from '../steps/step-call.ts'
+import { enqueueFrom, isInsideStep, runInStep, warnIfInTransaction } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
 import { prepareNow } from '../steps/sub-job-call.ts'
 import { attemptsAfterError, storedLogLevel } from './attempt.ts'
@@ -104,7 +104,9 @@ export class InlineTransport implements ContextTransport {
   }
 
   publish(...[stream, type, value, options]: Parameters<JobContext['publish']>): ReturnType<JobContext['publish']> {
-    return this.#requireLease().env.publish(stream, { type, value }, options)
+    const owner = this.#requireLease()
+    warnIfInTransaction(owner, 'publish')
+    return owner.env.publish(stream, { type, value }, options)
   }
 
   parents(): ReturnType<JobContext['parents']> {
@@ -153,9 +155,17 @@ function createLog(owner: AttemptOwner): JobLogger {
   const { env, job } = owner
   const { id, type, attempt, traceId } = job
   const child = env.logger.child({ job_id: id, type, attempt, worker_id: env.workerId, trace_id: traceId })
+  let lineCount = 0
   return createJobLog(child, storedLogLevel(env), (level, fields, message) => {
     // A line of a finished attempt cannot be stored, so it is not even formatted.
-    if (!owner.isOver) owner.updates.log(serializeLogLine({ at: env.clock.now(), level, attempt, fields, message }))
+    if (owner.isOver) return
+    owner.updates.log(serializeLogLine({ at: env.clock.now(), level, attempt, fields, message }))
+    lineCount += 1
+    if (lineCount === env.updates.maxLogLines + 1)
+      env.warnOnce(
+        { code: 'LOG_LINES_DROPPED', job_id: id, type },
+        `a job retains only its latest ${env.updates.maxLogLines} log lines, and this job wrote more. Log less, or raise the worker option keepLogs`,
+      )
   })
 }
 

@@ -188,6 +188,7 @@ export class JobActor implements CallOwner, Member {
       return
     }
     warnIfKeyMissing(this.job, handler.contract, this.env.warn)
+    this.env.deduplication.check(this.job, handler.contract)
     const delay = this.hooks.startDelay(this.job)
     if (delay === null) this.prepare(handler, createCall)
     else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))

@@ -2,7 +2,7 @@
  * Serves the `ctx` calls that arrive from a handler thread or process. It unpacks each call and passes it to the inline
  * transport.
  */
-import type { EmittedValue, ThreadEnqueue } from '../../../workers/handler-protocol.ts'
+import type { EmittedValue, ThreadEnqueue, ThreadPublish } from '../../../workers/handler-protocol.ts'
 import type { InContext } from '../../core/async-context.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { LOG_LEVELS } from '../../core/telemetry.ts'
@@ -57,9 +57,10 @@ export class AttemptServices implements ThreadServices {
     return this.#inSpan(step === undefined ? enqueue : () => this.steps.inCall(step, enqueue))
   }
 
-  publish(stream: string, type: string, value: unknown, options: unknown): Promise<unknown> {
+  publish({ stream, event, value, options, step }: ThreadPublish): Promise<unknown> {
     const publishOptions = (fromCloneable(options) as PublishOptions | null) ?? undefined
-    return this.#inSpan(() => this.#inline.publish(stream, type, value, publishOptions))
+    const publish = () => this.#inline.publish(stream, event, fromCloneable(value), publishOptions)
+    return this.#inSpan(step === undefined ? publish : () => this.steps.inCall(step, publish))
   }
 
   async parents(): Promise<unknown> {

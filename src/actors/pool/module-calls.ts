@@ -122,8 +122,7 @@ async function serveCall(
   if (message.type === 'progress') return services.progress(fromCloneable(message.value))
   if (message.type === 'emitAndWait') return services.emit(message.values)
   if (message.type === 'parents') return services.parents()
-  if (message.type === 'publish')
-    return services.publish(message.stream, message.event, fromCloneable(message.value), message.options)
+  if (message.type === 'publish') return services.publish(message)
   const { id, deduplicated } = await services.enqueue(message.jobType, fromCloneable(message.input), message.options)
   return { id, deduplicated }
 }

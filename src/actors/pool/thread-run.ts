@@ -12,6 +12,7 @@ import type {
   MainMessage,
   StepReply,
   ThreadInvoke,
+  ThreadPublish,
   ThreadStep,
   ThreadSubJobs,
 } from '../../../workers/handler-protocol.ts'
@@ -56,7 +57,7 @@ export interface ThreadServices {
   rejectEmit(message: string, details: Readonly<Record<string, unknown>>): Promise<void>
   /** `options` is a `ThreadEnqueue` of `workers/handler-protocol.ts`. */
   enqueue(type: string, input: unknown, options: unknown): Promise<{ id: string; deduplicated: boolean }>
-  publish(stream: string, type: string, value: unknown, options: unknown): Promise<unknown>
+  publish(request: ThreadPublish): Promise<unknown>
   /** Returns the result of `ctx.parents()` in cloneable form. */
   parents(): Promise<unknown>
   log(level: string, fields: object, message: string | undefined): void

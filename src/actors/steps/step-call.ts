@@ -44,16 +44,24 @@ export const inScope = <T>(scope: StepScope, call: () => T): T => currentStep.ru
 export const runInStep = <T>(owner: AttemptOwner, name: string | null, call: () => T): T =>
   name === null ? call() : inScope({ owner, name }, call)
 
+const OUTSIDE_TRANSACTION_CODES = { enqueue: 'ENQUEUE_OUTSIDE_TRANSACTION', publish: 'PUBLISH_OUTSIDE_TRANSACTION' }
+
+/** These calls use the store's own connection, and start work that a rollback cannot take back. */
+export function warnIfInTransaction(owner: AttemptOwner, method: 'enqueue' | 'publish'): void {
+  const scope = currentStep.getStore()
+  if (scope?.owner !== owner || owner.updates.steps?.isTransaction(scope.name) !== true) return
+  owner.env.warn(
+    { code: OUTSIDE_TRANSACTION_CODES[method], job_id: owner.job.id, type: owner.job.type, step: scope.name },
+    `ctx.${method} was called inside ctx.transaction, and takes effect even if the transaction rolls back. Use hf.${method}Tx(tx, …)`,
+  )
+}
+
 /** Enqueues a job for a handler. Inside a step, the job is deduplicated against earlier calls of that step. */
 export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnType<AttemptOwner['env']['enqueue']> {
   const { job, input, options } = enqueue
   const { env } = owner
   const scope = currentStep.getStore()
-  if (scope?.owner === owner && owner.updates.steps?.isTransaction(scope.name) === true)
-    env.warn(
-      { code: 'ENQUEUE_OUTSIDE_TRANSACTION', job_id: owner.job.id, type: owner.job.type, step: scope.name },
-      'ctx.enqueue was called inside ctx.transaction, and its job runs even if the transaction rolls back. Use hf.enqueueTx(tx, …)',
-    )
+  warnIfInTransaction(owner, 'enqueue')
   if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options)
   scope.keys ??= new EnqueueKeys()
   const enqueueKey = scope.keys.next(enqueue, env.payloadBytesMax)

@@ -24,6 +24,7 @@ import {
 } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
 import { stateCell } from '../output/explanation.ts'
+import { lineLogger } from '../output/line-logger.ts'
 import type { Cell } from '../output/output.ts'
 import { shorten, showNumber, showSpan } from '../output/text.ts'
 import { userName } from '../user-name.ts'
@@ -91,7 +92,8 @@ async function replayDeadLetters(context: CommandContext): Promise<ExitCode> {
     throw new UsageError('--replay applies to all matching jobs: remove --limit and --cursor')
   if (flags.order !== undefined) throw new UsageError('--order applies only to a list: remove it, or remove --replay')
   const filter = parseFilter(flags)
-  const result = await withStore(context, async (store) => {
+  // The library warns about repeated steps. That warning must be shown whatever HOLDFAST_LOG is.
+  const result = await withStore({ ...context, logger: lineLogger(context.warn) }, async (store) => {
     const { jobs } = await store.list({ ...filter, state: 'dlq', limit: 1 })
     if (jobs.length === 0 && filter.queue !== undefined) await findQueue(context, store, filter.queue)
     return replayAll(context, store, filter, {

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { JSON_INPUT_BYTES_MAX } from '../../core/heap.ts'
-import { describeChange, isExactNumber, isIntegerText, scanJson } from '../../core/values/json-text.ts'
+import { DUPLICATE_KEY, describeChange, isExactNumber, isIntegerText, scanJson } from '../../core/values/json-text.ts'
 import { isPlain, reviveKind, toDate, toJson } from '../../core/values/json-value.ts'
 import { isMasked, maskUrls } from '../output/text.ts'
 import { UsageError } from './arguments.ts'
@@ -16,12 +16,12 @@ const MAY_NOT_FIT = /\d{16}/
 
 /**
  * Parses JSON and wraps integers that would lose precision as `$bigint`, which `revive` converts later. Calls `onBigInteger`
- * with the first such integer. Rejects any other number that would change.
+ * with the first such integer. Rejects any other number that would change, and duplicate keys.
  */
 export function parseJson(text: string, subject: string, onBigInteger: (digits: string) => void): unknown {
   // Strip the byte order mark that Windows files can start with.
   const json = text.replace(/^\ufeff/, '')
-  const { exceeded, changedNumber } = scanJson(json, {
+  const { exceeded, changedNumber, duplicateKey } = scanJson(json, {
     depth: Number.POSITIVE_INFINITY,
     heapBytes: JSON_INPUT_BYTES_MAX,
     acceptsNumber: (number) => isIntegerText(number) || isExactNumber(number),
@@ -31,6 +31,7 @@ export function parseJson(text: string, subject: string, onBigInteger: (digits: 
       `${subject}: parsing it would take more than ${JSON_INPUT_BYTES_MAX} bytes of memory; store the data elsewhere and pass a reference`,
     )
   const value = parseText(json, subject)
+  if (duplicateKey !== null) throw new UsageError(`${subject}: ${duplicateKey}: ${DUPLICATE_KEY}`)
   if (changedNumber !== null)
     throw new UsageError([subject, changedNumber.path, describeChange(changedNumber.text)].filter(Boolean).join(': '))
   if (!MAY_NOT_FIT.test(json)) return value

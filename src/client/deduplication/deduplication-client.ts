@@ -13,6 +13,7 @@ import { type Instant, type LibraryInstant, parseRunAt } from '../../core/time/i
 import { type DeduplicationKey, parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import { warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
 import { conflictsWithTopic } from '../../definitions/topic.ts'
 import { type DefinitionContext, parseMetadata, parsePriority, toTarget } from '../jobs/enqueue.ts'
 import { isJobId } from '../jobs/job-id.ts'
@@ -101,6 +102,7 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
   const result = await backend.ask('job.edit', edit)
   if (result.outcome === 'not_found') throw notFound(id, namespace)
   if (result.outcome === 'started') throw alreadyStarted(id, result.state)
+  if (edit.payload !== undefined) warnIfInputSkipsHooks(id, definition.middleware, context.warn)
   if (changes.metadata !== undefined) warnOfRemovedMetadata(toRecord(job), changes.metadata ?? {}, context)
 }
 

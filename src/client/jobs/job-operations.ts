@@ -11,7 +11,7 @@ import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest, JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
-import type { Middleware } from '../../definitions/middleware.ts'
+import { type Middleware, warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import { type Explanation, explainJob } from '../../explain/explain.ts'
 import { readExplainContext } from '../../explain/explain-context.ts'
@@ -221,7 +221,8 @@ export class JobOperations {
     }
     const steps = await inheritedSteps(id, options, this.#context)
     const replay = await buildReplay(source, options, this.#context)
-    await warnIfStepsRepeat(source, options, this.#context)
+    if ('input' in options) warnIfInputSkipsHooks(id, this.#context.definition.middleware, this.#context.warn)
+    await warnIfStepsRepeat([source], options, this.#context)
     const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
     await warnOfResumeAfterHook(source, rootReplay, this.#context)
     if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))

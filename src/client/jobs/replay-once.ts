@@ -9,17 +9,19 @@ import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
 import { replayUlid, SHARED_SALT } from '../../core/replay-id.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import type { ReplayedOnce, ReplayOnceOptions } from '../../dashboard/server/data-source.ts'
+import { warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
 import { warnOfResumeAfterHook } from '../hooks/resume-warning.ts'
+import { warnIfStepsRepeat } from '../steps/repeated-steps.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
 import { buildReplay } from './replay.ts'
 
-type Context = Pick<Engine, 'clock'> & ResumeContext
+type Context = Pick<Engine, 'clock' | 'middleware'> & ResumeContext
 
 /** The batch is small because job records include their inputs and outputs. */
 const BATCH_SIZE = 50
@@ -30,6 +32,7 @@ export async function replayOnce(
   context: Context,
 ): Promise<readonly ReplayedOnce[]> {
   const outcomes: ReplayedOnce[] = []
+  let hasWarned = false
   for (const batchIds of chunksOf(ids, () => 1, { size: BATCH_SIZE })) {
     const sources = await readJobs(batchIds.filter(isJobId), context.backend)
     const planned = await Promise.all(
@@ -37,6 +40,8 @@ export async function replayOnce(
     )
     const replays = await skipEarlierReplays(planned, options.askedAt, context.backend)
     const jobs = replays.flatMap((job) => (typeof job === 'string' ? [] : [job]))
+    const replayedSources = jobs.flatMap(({ replayOf }) => sources.get(replayOf ?? '') ?? [])
+    if (!hasWarned) hasWarned = await warnIfStepsRepeat(replayedSources, options, context)
     const dropped = await enqueueReplays(await retainParents(jobs, context.backend), context.backend)
     for (const job of replays) {
       if (typeof job === 'string') outcomes.push(job)
@@ -79,6 +84,7 @@ async function planReplay(
   const definition = { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) }
   const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
   const job = await buildReplay(source, replayOptions, { backend, clock, definition, warn })
+  if ('input' in options) warnIfInputSkipsHooks(source.id, context.middleware, warn)
   const inherited = await inheritedSteps(source.id, options, context)
   await warnOfResumeAfterHook(source, inherited, { backend, warn })
   return { ...job, ...inherited }

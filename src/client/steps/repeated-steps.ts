@@ -8,21 +8,29 @@ import { isWait } from '../../steps/waterfall.ts'
 
 const LOGGED_NAMES_MAX = 10
 
-/** The replay of a completed job is meant to repeat its work, and so is one with `resume: false`. */
+/**
+ * Warns of the first source that has finished steps, and returns whether there is one. The replay of a completed job is
+ * meant to repeat its work, and so is one with `resume: false`.
+ */
 export async function warnIfStepsRepeat(
-  { id, type, state }: StoredJob,
-  { resume, fromStep }: ReplayOptions,
+  sources: readonly StoredJob[],
+  { resume, fromStep }: Pick<ReplayOptions, 'resume' | 'fromStep'>,
   { backend, warn }: { readonly backend: BackendActor; readonly warn: Warn },
-): Promise<void> {
-  if (state === 'completed' || resume !== undefined || fromStep !== undefined) return
-  const [firstPage] = (await backend.ask('job.steps', { queries: [{ id, after: 0 }] })).jobs
-  const steps = (firstPage?.steps ?? [])
-    .map(headOf)
-    .filter((head) => head.outcome === 'done' && !isReceipts(head) && (head.kind === 'invoke' || !isWait(head.kind)))
-    .map(({ name }) => name)
-  if (steps.length === 0) return
-  warn(
-    { code: 'REPLAY_REPEATS_STEPS', job_id: id, type, steps: steps.slice(0, LOGGED_NAMES_MAX) },
-    'the replay runs the finished steps of the job again, with new idempotency keys. To reuse their results, replay with resume',
-  )
+): Promise<boolean> {
+  const failed = sources.filter(({ state }) => state !== 'completed')
+  if (failed.length === 0 || resume !== undefined || fromStep !== undefined) return false
+  const { jobs: firstPages } = await backend.ask('job.steps', { queries: failed.map(({ id }) => ({ id, after: 0 })) })
+  for (const [index, { id, type }] of failed.entries()) {
+    const steps = (firstPages[index]?.steps ?? [])
+      .map(headOf)
+      .filter((head) => head.outcome === 'done' && !isReceipts(head) && (head.kind === 'invoke' || !isWait(head.kind)))
+      .map(({ name }) => name)
+    if (steps.length === 0) continue
+    warn(
+      { code: 'REPLAY_REPEATS_STEPS', job_id: id, type, steps: steps.slice(0, LOGGED_NAMES_MAX) },
+      `the replay runs the finished steps of the job ${id} again, with new idempotency keys. To reuse their results, replay each such job with resume`,
+    )
+    return true
+  }
+  return false
 }

@@ -1,4 +1,4 @@
-/** Inspects the numbers, depth and memory needs of JSON text before it is parsed. Browsers load this file too. */
+/** Inspects the numbers, keys, depth and memory needs of JSON text before it is parsed. Browsers load this file too. */
 
 /** Upper estimates of what V8 allocates for an object or array, for a key or value in it, and for a character. */
 const CONTAINER_BYTES = 96
@@ -9,6 +9,8 @@ const EXACT_DIGITS = 15
 const DOUBLE_DIGITS_MAX = 17
 const NUMBER = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 const SHOWN_CHARS = 40
+
+export const DUPLICATE_KEY = 'the key appears twice in its object; remove one of the values'
 
 export interface JsonNumber {
   /** The number as it is written, shortened for a message. */
@@ -31,6 +33,8 @@ export interface JsonScan {
   readonly heapBytes: number
   /** The first number that was not accepted. */
   readonly changedNumber: JsonNumber | null
+  /** The path of the first key that an object has twice. Parsing would keep only its last value. */
+  readonly duplicateKey: string | null
 }
 
 /** Takes linear time, and accepts invalid JSON, for which only the limits are meaningful. */
@@ -41,6 +45,9 @@ export function scanJson(json: string, limits: JsonLimits): JsonScan {
   let [stringStart, stringEnd] = [0, 0]
   let heapBytes = json.length * CHAR_BYTES
   let changedNumber: JsonNumber | null = null
+  let duplicateKey: string | null = null
+  /** The keys of each open object, by depth. */
+  const keys: (Set<string> | undefined)[] = []
   for (let index = 0; index < json.length; index += 1) {
     const char = json[index] as string
     if (char === '"') {
@@ -49,24 +56,45 @@ export function scanJson(json: string, limits: JsonLimits): JsonScan {
       stringEnd = index + 1
     } else if (char === '[' || char === '{') {
       heapBytes += CONTAINER_BYTES
-      if (path.push(char === '[' ? 0 : '') > limits.depth) return { exceeded: 'depth', heapBytes, changedNumber }
+      if (path.push(char === '[' ? 0 : '') > limits.depth)
+        return { exceeded: 'depth', heapBytes, changedNumber, duplicateKey }
+      keys[path.length] = undefined
     } else if (char === ']' || char === '}') path.pop()
     else if (char === ',' || char === ':') {
       heapBytes += ENTRY_BYTES
       const current = path.pop() ?? ''
       path.push(typeof current === 'number' ? current + 1 : json.slice(stringStart, stringEnd))
+      if (char === ':' && duplicateKey === null && !addKey(keys, path)) duplicateKey = pathText(path)
+      // Invalid JSON can have any number of colons after one long string, which must be read only once.
+      stringStart = stringEnd
     } else if (char === '-' || (char >= '0' && char <= '9')) {
       NUMBER.lastIndex = index
       const text = NUMBER.exec(json)?.[0] ?? char
       index += text.length - 1
       const mayChange = text.length > EXACT_DIGITS || /e/i.test(text)
       if (changedNumber === null && mayChange && !acceptsNumber(text))
-        changedNumber = { text: shorten(text), path: path.map(pathSegment).join('').replace(/^\./, '') }
+        changedNumber = { text: shorten(text), path: pathText(path) }
     }
-    if (heapBytes > limits.heapBytes) return { exceeded: 'heapBytes', heapBytes, changedNumber }
+    if (heapBytes > limits.heapBytes) return { exceeded: 'heapBytes', heapBytes, changedNumber, duplicateKey }
   }
-  return { exceeded: null, heapBytes, changedNumber }
+  return { exceeded: null, heapBytes, changedNumber, duplicateKey }
 }
+
+/** Records the last key of the path. Returns false if its object already has that key. */
+function addKey(keys: (Set<string> | undefined)[], path: readonly (number | string)[]): boolean {
+  const siblings = keys[path.length] ?? new Set()
+  keys[path.length] = siblings
+  const quoted = String(path.at(-1))
+  const { size } = siblings
+  try {
+    return siblings.add(quoted.includes('\\') ? JSON.parse(quoted) : quoted.slice(1, -1)).size > size
+  } catch {
+    // This ends the search. The caller reports the syntax error when it parses the text.
+    return false
+  }
+}
+
+const pathText = (path: readonly (number | string)[]): string => path.map(pathSegment).join('').replace(/^\./, '')
 
 const shorten = (text: string): string => (text.length > SHOWN_CHARS ? `${text.slice(0, SHOWN_CHARS)}…` : text)
 

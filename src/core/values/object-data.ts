@@ -46,7 +46,43 @@ function propertiesOf(value: object): ObjectData {
   const isBuiltIn = Object.prototype.toString.call(value) !== '[object Object]'
   if (isBuiltIn || hasSymbolKeys(value) || (entries.length === 0 && mayHideData(value)))
     return unstorable(value, 'its data is not in enumerable properties. Pass plain data, or add a toJSON method')
-  return { properties: Object.fromEntries(entries.filter(([, item]) => item !== undefined)) }
+  const defined = entries.filter(([, item]) => item !== undefined)
+  if (losesPrivateData(value, defined.length > 0))
+    return unstorable(value, 'it has data in private fields. Pass plain data, or add a toJSON method')
+  return { properties: Object.fromEntries(defined) }
+}
+
+/** Whether the getters and the methods of a class, including inherited ones, use a private field. */
+interface PrivateAccess {
+  readonly inGetter: boolean
+  readonly inMethod: boolean
+}
+
+const NO_ACCESS: PrivateAccess = { inGetter: false, inMethod: false }
+const accessByPrototype = new WeakMap<object, PrivateAccess>()
+
+/** A private field counts as data if a getter exposes it, or if the instance has no other data. */
+export function losesPrivateData(value: object, hasPublicData: boolean): boolean {
+  const { inGetter, inMethod } = privateAccessOf(Object.getPrototypeOf(value))
+  return inGetter || (inMethod && !hasPublicData)
+}
+
+/** Reflection does not list private fields, so only the source text shows them. Calls of private methods are skipped. */
+const usesPrivateField = (member: unknown): boolean =>
+  typeof member === 'function' && /\bthis\.#[\w$]+(?![\w$(])/.test(Function.prototype.toString.call(member))
+
+function privateAccessOf(prototype: object | null): PrivateAccess {
+  if (prototype === null) return NO_ACCESS
+  const known = accessByPrototype.get(prototype)
+  if (known !== undefined) return known
+  const inherited = privateAccessOf(Object.getPrototypeOf(prototype))
+  const members = Object.values(Object.getOwnPropertyDescriptors(prototype))
+  const access = {
+    inGetter: inherited.inGetter || members.some(({ get }) => usesPrivateField(get)),
+    inMethod: inherited.inMethod || members.some(({ value }) => usesPrivateField(value)),
+  }
+  accessByPrototype.set(prototype, access)
+  return access
 }
 
 function isStream(value: object): boolean {
@@ -55,7 +91,7 @@ function isStream(value: object): boolean {
   return isIterator || typeof iterateAsync === 'function' || (typeof pipe === 'function' && 'emit' in value)
 }
 
-/** Private fields cannot be detected, but only a method or getter can expose them. An empty DTO has neither. */
+/** A closure or a WeakMap can hold data too, which only a method or getter can expose. An empty DTO has neither. */
 function mayHideData(value: object): boolean {
   let each: object | null = value
   for (; each !== null && Object.getPrototypeOf(each) !== null; each = Object.getPrototypeOf(each))

@@ -7,7 +7,7 @@
 
 import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
-import { hasSymbolKeys } from './object-data.ts'
+import { hasSymbolKeys, losesPrivateData } from './object-data.ts'
 import { classNameOf } from './plain-data.ts'
 import { isPlainObject } from './type-checks.ts'
 
@@ -115,6 +115,13 @@ class SerializableCopier {
     if (isPlainObject(value)) {
       if (hasSymbolKeys(value)) this.omit(path, 'properties with symbol keys')
     } else if (keys.length === 0) this.omit(path, `an instance of ${classNameOf(value)} has no enumerable properties`)
+    else if (
+      losesPrivateData(
+        value,
+        Object.values(copy).some((item) => item !== undefined),
+      )
+    )
+      this.omit(path, `the private fields of an instance of ${classNameOf(value)}`)
     return copy
   }
 

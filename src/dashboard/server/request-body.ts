@@ -2,7 +2,7 @@
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { JSON_INPUT_BYTES_MAX } from '../../core/heap.ts'
 import { BODY_FORM_HEADER } from '../../core/parsed-body.ts'
-import { describeChange, isExactNumber, type JsonScan, scanJson } from '../../core/values/json-text.ts'
+import { DUPLICATE_KEY, describeChange, isExactNumber, type JsonScan, scanJson } from '../../core/values/json-text.ts'
 import { decodeUnicode } from '../../core/values/unicode-text.ts'
 
 type Body = Readonly<Record<string, unknown>>
@@ -56,6 +56,7 @@ function parseBody(bytes: Buffer, request: Request): { readonly body: Body; read
   const scan = scanJson(text, { depth: BODY_DEPTH_MAX, heapBytes: JSON_INPUT_BYTES_MAX, acceptsNumber })
   requireCapacity(scan)
   const body = parseObject(text)
+  if (scan.duplicateKey !== null) throw invalidArgument(scan.duplicateKey || 'body', DUPLICATE_KEY)
   if (scan.changedNumber === null) return { body, heapBytes: scan.heapBytes }
   const problem = isRebuilt
     ? `the application's body parser may have rounded this number, which is beyond 2^53; pass it as a quoted string, or ${RAW_BODY_FIX}`

@@ -142,7 +142,7 @@ export class DashboardServer {
     this.#hasWarnedOfBodyParser = true
     this.#logger.warn(
       { code: 'BODY_ALREADY_PARSED' },
-      `the application's body parser reads enqueue requests, and may round fractions with more than 15 digits; ${RAW_BODY_FIX}`,
+      `the application's body parser reads enqueue requests, and may round fractions with more than 15 digits or drop duplicate keys; ${RAW_BODY_FIX}`,
     )
   }
 

@@ -73,6 +73,32 @@ export function definitionDefaultsSuite({ harness }: SuiteContext): void {
       expect(await hf.get(id)).toMatchObject({ state: 'queued', crashes: 3 })
     })
 
+    it.each([
+      ['unique', { unique: String }, {}],
+      ['debounce', { debounce: { key: String, wait: 0 } }, {}],
+      ['unique', { unique: String }, { unique: { key: 'bull:q:1:1', for: 60_000 }, metadata: { bullmq: {} } }],
+    ])('warns once about jobs that bypassed its %s option (%#)', async (option, settings, options) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ logger })
+      const task = defineJob<number>('task', settings)
+      await hf.enqueue(task, 1)
+      await hf.enqueue(task, 2, { [option]: null })
+      await hf.enqueue('task', 3, { unique: 'own key' })
+      const cancelled = await hf.enqueue(task, 4, { debounce: null, unique: { key: 4, for: '1h' } })
+      const withoutKey = await hf.enqueue('task', 5)
+      for (const source of [cancelled, withoutKey]) {
+        await hf.cancel(source.id)
+        await hf.replay(source.id)
+      }
+      await hf.schedule('yearly', 'task', 6, { cron: '@yearly' })
+      await hf.runSchedule('yearly')
+      const { id } = await hf.enqueue('task', 7, { ...options, priority: -1 })
+      await hf.enqueue('task', 8, { priority: -2 })
+      await hf.runUntilEmpty({ handlers: [handle(task, () => {})], concurrency: 1 })
+      await eventually(async () => withCode('DEDUPLICATION_KEY_MISSING').length > 0, 'the warning')
+      expect(withCode('DEDUPLICATION_KEY_MISSING')).toMatchObject([{ job_id: id, option }])
+    })
+
     it('warns about a job without the concurrency key that it would have given the job', async () => {
       const { logger, withCode } = captureWarnings()
       const hf = await harness().connect({ logger })

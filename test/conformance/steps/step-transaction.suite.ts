@@ -7,9 +7,11 @@ import type { LeaseRef, Request } from '#dist/src/backends/protocol/index.js'
 import { rejection, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { release, settle } from '../../support/protocol.ts'
+import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const MODULE = new URL('../../support/handlers/steps/books.mjs', import.meta.url)
+const PUBLISHES = new URL('../../support/handlers/steps/publishes.mjs', import.meta.url)
 const books = await import(MODULE.href)
 const task = defineJob<unknown>('task', { retry: retry.immediate(3) })
 const LEASE_MS = 60_000
@@ -84,6 +86,16 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       })
       await hf.runUntilEmpty({ handlers: [handler], transaction: open })
       expect(lines.filter(({ code }) => code === 'ENQUEUE_OUTSIDE_TRANSACTION')).toMatchObject([{ step: 'book' }])
+    })
+
+    it.each(['inline', 'thread'])('warns of ctx.publish inside a transaction (%s)', async (where) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ logger })
+      await hf.enqueue(task, harness().store.url)
+      const { default: publishes } = await import(PUBLISHES.href)
+      const handler = where === 'inline' ? handle(task, publishes) : inThread(task, PUBLISHES)
+      await hf.runUntilEmpty({ ...booking('inline'), handlers: [handler], concurrency: 1 })
+      expect(withCode('PUBLISH_OUTSIDE_TRANSACTION')).toMatchObject([{ step: 'book' }])
     })
 
     const rowsOf = async (id: string): Promise<number> =>

@@ -5,7 +5,7 @@
 
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
-import { describeChange, scanJson } from '../../../core/values/json-text.ts'
+import { DUPLICATE_KEY, describeChange, scanJson } from '../../../core/values/json-text.ts'
 import type { OpenWait } from '../../../explain/step-status.ts'
 import type { Job, JobActionRequest, JobActionResult, JobValues } from '../../job-api.ts'
 import { type Shortcuts, useShortcuts } from '../keys.ts'
@@ -117,13 +117,16 @@ const JsonField = ({ label, rows, text }: { label: string; rows: number; text: S
 )
 
 function parseJson(text: string): unknown {
-  const { changedNumber } = scanJson(text, { depth: Infinity, heapBytes: Infinity })
+  const { changedNumber, duplicateKey } = scanJson(text, { depth: Infinity, heapBytes: Infinity })
   if (changedNumber !== null) throw new Error(`${describeChange(changedNumber.text)}.`)
+  let value: unknown
   try {
-    return JSON.parse(text)
+    value = JSON.parse(text)
   } catch (error) {
     throw new Error(`Invalid JSON: ${error instanceof Error ? error.message : error}`)
   }
+  if (duplicateKey !== null) throw new Error(`${duplicateKey}: ${DUPLICATE_KEY}.`)
+  return value
 }
 
 const HookWarning = () => (

@@ -30,7 +30,8 @@ export function appliesTo(action: Action, state: JobState): boolean {
 }
 
 const DESCRIPTIONS: Readonly<Record<Action, string>> = {
-  replay: 'Each job is copied to a new job with the same input, and the original remains until you remove it.',
+  replay:
+    'Each job is copied to a new job with the same input, and the original remains until you remove it. Finished steps run again. To skip them, use “Replay remaining steps” on the page of each job.',
   retry: 'The jobs skip their remaining delay and run as soon as workers are free.',
   cancel:
     'Pending jobs will not run, and running jobs are signalled to stop. Work that is already done is not rolled back.',
