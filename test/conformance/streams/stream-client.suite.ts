@@ -232,8 +232,10 @@ export function streamClientSuite(context: SuiteContext): void {
 
   it('applies stream retention without removing events that a group has not read', async () => {
     const hf = await harness().connect()
-    const orders = hf.stream<Orders>('orders', { keep: { events: 2 } })
+    const orders = hf.stream<Orders>('orders')
     await publish(orders, 5)
+    // With a retention, the first publish would start a background prune that races with the calls below.
+    await hf.stream('orders', { keep: { events: 2 } }).groups()
     expect(await orders.prune()).toMatchObject({ missed: [] })
     expect(idsOf(await orders.read())).toEqual([4, 5])
     await orders.readNext('billing')
