@@ -24,8 +24,8 @@ import {
 } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
 import { stateCell } from '../output/explanation.ts'
-import { lineLogger } from '../output/line-logger.ts'
 import type { Cell } from '../output/output.ts'
+import { lineLogger } from '../output/output.ts'
 import { shorten, showNumber, showSpan } from '../output/text.ts'
 
 const ORIGIN = 'http://localhost'
