@@ -72,7 +72,6 @@ import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
 import { ResultWaiters } from './results/result-waiters.ts'
 import { type ScheduleClient, scheduleCalls } from './schedules/schedule-client.ts'
 import { ScheduleOperations } from './schedules/schedule-operations.ts'
-import { SentSignals } from './steps/sent-signals.ts'
 import { type StepClient, stepCalls } from './steps/step-operations.ts'
 import {
   type Health,
@@ -404,7 +403,6 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
   let closing: Promise<void> | null = null
   const startWorker = workerStarter({ engine, topics, runtimes, isClosing: () => closing !== null })
   const consumers = new StreamConsumers({ engine, startWorker, backend, retention: engine.retention, definition })
-  const sentSignals = new SentSignals(engine)
   return finalizeClient(engine, {
     namespace,
     capabilities,
@@ -428,7 +426,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...storeCalls(store),
     ...flowControlCalls(engine),
     ...scheduleCalls(schedules),
-    ...stepCalls(engine, sentSignals),
+    ...stepCalls(engine),
     ...liveOutputCalls(outputs),
     ...deduplicationCalls({ namespace, backend, definition, warn: engine.warn }),
     ...topicCalls(topics),
@@ -446,7 +444,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
       const deadlineMs = parseStopDeadline(options)
       const stoppingWorkers = [...runtimes].map((runtime) => runtime.stop(deadlineMs))
       const stopped = Promise.all([...stoppingWorkers, consumers.close(deadlineMs)])
-      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, outputs, metrics, sentSignals]))
+      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, outputs, metrics]))
       await Promise.all([closing, stopped])
     },
   }) as Holdfast

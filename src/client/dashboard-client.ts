@@ -26,7 +26,7 @@ const BEYOND_LAST_VALUE = 2 ** 31 - 1
 /** Each read is short, so that a large group does not delay the claims and acks of workers. */
 const STATES_PER_READ = 1_000
 
-type Context = Pick<Engine, 'clock' | 'logger' | 'middleware'> & ResumeContext
+type Context = Pick<Engine, 'clock' | 'logger' | 'middleware' | 'namespace' | 'dependencyResolver'> & ResumeContext
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
 export const finalizeClient = <Calls extends ClientMethods>(engine: Context, calls: Calls): Calls & DashboardClient =>

@@ -361,8 +361,7 @@ export class Runtime {
       this.events.emitAttemptEvents(ack.kind, fields, actor.job.payload)
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
-    if (state === 'completed' && ack.retentionMs !== 0 && actor.mayHaveSignals)
-      this.track(actor.env.unreadSignals.check(actor.job))
+    if (state === 'completed' && ackResult === 'alreadyApplied') this.track(actor.env.unreadSignals.check(actor.job))
     this.engine.onFinished(actor.job.id)
     const schedule = originOf(actor.job.metadata)?.schedule
     if (schedule?.isAwaited === true) this.scheduler.onRunFinished(schedule.id)

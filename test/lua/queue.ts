@@ -301,7 +301,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     ],
     job_promote: everyId,
     job_read: [1, ...everyId],
-    job_remove: everyId,
+    job_remove: ['*', ...everyId],
     job_signal: [9, ...everyId.flatMap((id) => [id, 'other key', '"go"', 'j1'])],
     job_states: everyId,
     signal_finished: ['r1', 'other key'],

@@ -4,10 +4,12 @@ import type { AddressInfo } from 'node:net'
 import type { DashboardHandler, Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import { onTestFinished } from 'vitest'
+import { DependencyResolver } from '#dist/src/actors/dependencies/dependency-resolver.js'
 import { BackendActor } from '#dist/src/actors/kernel/backend-actor.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import { connectWith } from '#dist/src/client/client.js'
+import { parseConnectOptions } from '#dist/src/client/connect-options.js'
 import { dataSourceOf } from '#dist/src/client/dashboard-client.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
@@ -38,7 +40,13 @@ export function fixtureOn(backend: Backend): Fixture {
     payloadBytesMax: 2 ** 20,
     backend: new BackendActor({ ...PLATFORM, backend }),
   }
-  return { client, source: dataSourceOf(client, engine), store: backend }
+  const { retention } = parseConnectOptions({})
+  const dependencyResolver = new DependencyResolver({ ...engine, retention, triggers: {}, onFinished: () => {} })
+  return {
+    client,
+    source: dataSourceOf(client, { ...engine, namespace: client.namespace, dependencyResolver }),
+    store: backend,
+  }
 }
 
 export const createFixture = (name = `board-${++stores}`): Fixture =>

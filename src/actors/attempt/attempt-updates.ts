@@ -60,8 +60,6 @@ export interface RunningSteps {
    * the attempt is aborted first. Returns null if there is nothing to wait for.
    */
   storeDetached(): Promise<unknown> | null
-  /** True if the handler has called `ctx.waitFor`. */
-  readonly usesSignals: boolean
   /** The handler's error, once `drainSteps` was called. */
   readonly failure: Failure | null
   /** The number of steps and waits that have returned to the handler. */

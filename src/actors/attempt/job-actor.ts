@@ -136,13 +136,6 @@ export class JobActor implements CallOwner, Member {
     return this.updateBuffer
   }
 
-  get mayHaveSignals(): boolean {
-    const steps = this.updateBuffer?.steps ?? null
-    // Some stores mark every retry as resumed, and the retry of a job without steps must not cost a read.
-    const isPlainRetry = steps === null && this.job.attempt > 1
-    return steps?.usesSignals === true || (this.job.resumed === true && !isPlainRetry)
-  }
-
   /** How long the attempt has been running, or its final duration once it is over. */
   get durationMs(): number {
     return this.finalDurationMs ?? this.elapsedMs()
@@ -385,15 +378,8 @@ export class JobActor implements CallOwner, Member {
   /** Live output that does not fit in the ack is stored first. */
   private acknowledge(ack: Ack | null): void {
     const drained = ack === null ? null : (this.updateBuffer?.output?.drain(ack) ?? null)
-    if (drained === null) this.checkSignalsAndSend(ack)
-    else void drained.then(() => this.checkSignalsAndSend(ack))
-  }
-
-  /** An ack without retention deletes the job's signals. The runtime checks other jobs after the ack, which is exact. */
-  private checkSignalsAndSend(ack: Ack | null): void {
-    if (ack?.kind === 'complete' && ack.retentionMs === 0 && this.mayHaveSignals)
-      void this.env.unreadSignals.check(this.job).then(() => this.sendAck(ack))
-    else this.sendAck(ack)
+    if (drained === null) this.sendAck(ack)
+    else void drained.then(() => this.sendAck(ack))
   }
 
   private sendAck(ack: Ack | null): void {

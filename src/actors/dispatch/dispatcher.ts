@@ -17,7 +17,7 @@
  */
 
 import { prefetchModeOf } from '../../backends/prefetch-rules.ts'
-import type { Ack, AckResult, Claim, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
+import type { Ack, Claim, ClaimedJob, ClaimResult, Reply } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { ackRelease, crashCountsOf } from '../attempt/attempt.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
@@ -196,7 +196,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
         this.inFlight.onFinished(message.call)
         this.counts.answered += 1
         if (message.call.claim !== null) this.claimHealth.recordResult(null)
-        this.onAckResults(message.call, message.reply.ackResults)
+        this.onAckResults(message.call, message.reply)
         this.onClaimResult(message.call, message.reply.claimResults[0])
         break
       case 'failed':
@@ -314,9 +314,16 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return limit > this.freeSlots ? this.claims.asPrefetching(claim) : claim
   }
 
-  private onAckResults(call: SentCall, ackResults: readonly AckResult[]): void {
+  private onAckResults(call: SentCall, { ackResults, unreadSignals }: Reply<'job.ackAndClaim'>): void {
     call.pendingAcks.forEach((pending, index) => {
       this.options.keeper.drop(pending.actor)
+      if (unreadSignals !== undefined && ackResults[index] === 'applied') {
+        const { env, job } = pending.actor
+        env.unreadSignals.report(
+          job,
+          unreadSignals.filter(({ id }) => id === job.id),
+        )
+      }
       this.options.onAcknowledged(pending, ackResults[index] ?? 'gone')
     })
   }

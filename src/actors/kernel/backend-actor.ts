@@ -322,6 +322,8 @@ function splitAckAndClaim(reply: AckAndClaimReply, requests: readonly AckAndClai
   return requests.map(({ acks, claims }) => ({
     ackResults: nextAckResults(acks.length),
     claimResults: nextClaimResults(claims.length),
+    // Each dispatcher picks the signals of its own jobs.
+    ...(reply.unreadSignals !== undefined && { unreadSignals: reply.unreadSignals }),
   }))
 }
 

@@ -58,7 +58,6 @@ const neverSettles = (): Promise<never> => new Promise(() => undefined)
 
 export class StepRun implements RunningSteps {
   readonly unawaited = new Unawaited()
-  usesSignals = false
   readonly callEvents: CallEvent[] = []
   resumePoint: ResumePoint | null = null
   /** Called if calls are still in progress after the handler has returned. */
@@ -174,7 +173,6 @@ export class StepRun implements RunningSteps {
   }
 
   waitFor(name: string, options: WaitForOptions): Promise<unknown> {
-    this.usesSignals = true
     return this.#wait(name, () => {
       const { end: waitEnd, signal } = reportAsMisuse('waitFor', name, () => parseWaitFor(parseStepName(name), options))
       return { name, kind: 'signal', waitEnd, signal }

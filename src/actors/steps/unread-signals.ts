@@ -1,8 +1,4 @@
-/**
- * Reports the signals that a completed job has not consumed. The check costs a read, so it covers only the jobs that
- * waited for a signal, or that had signals or checkpoints when they were claimed. It skips the retries of jobs that
- * use no steps. The sender watches those jobs instead (see `client/steps/sent-signals.ts`).
- */
+/** Reports the signals that a completed job has not consumed. The reply to the job's ack lists them. */
 import type { ClaimedJob, StoredSignal } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Warn } from '../../core/telemetry.ts'
@@ -11,7 +7,7 @@ import type { MeterSwitch } from '../kernel/meter.ts'
 import type { CheckpointReader } from './checkpoint-reader.ts'
 
 /** The largest checkpoint number that every backend can store. A read after it returns only the signals. */
-export const LAST_CHECKPOINT = 2 ** 14 - 1
+const LAST_CHECKPOINT = 2 ** 14 - 1
 const LOGGED_NAMES_MAX = 10
 
 /** Holdfast sends the other signals itself, to end a wait early or to resume a caller. */
@@ -24,7 +20,7 @@ export class UnreadSignals {
     private readonly warn: Warn,
   ) {}
 
-  /** Never rejects. */
+  /** Reads the signals from the store, for a job whose ack's first reply was lost. Never rejects. */
   check(job: ClaimedJob): Promise<void> {
     return this.readAndReport(job).catch(({ code, message }: HoldfastError) => {
       if (code !== 'CLOSED')
@@ -34,22 +30,17 @@ export class UnreadSignals {
 
   private async readAndReport(job: ClaimedJob): Promise<void> {
     const { jobSteps } = await this.reader.read({ id: job.id, after: LAST_CHECKPOINT })
-    const count = warnOfUnreadSignals({ job_id: job.id, type: job.type }, jobSteps?.signals ?? [], this.warn)
-    if (count > 0) this.meter.on?.signalsUnread?.(job, count)
+    this.report(job, jobSteps?.signals ?? [])
   }
-}
 
-/** Returns the number of signals that the application has sent. */
-export function warnOfUnreadSignals(
-  job: { readonly job_id: string; readonly type?: string },
-  unread: readonly StoredSignal[],
-  warn: Warn,
-): number {
-  const names = unread.map(({ name }) => name).filter(isFromApplication)
-  if (names.length > 0)
-    warn(
-      { code: 'SIGNALS_UNREAD', ...job, count: names.length, signals: [...new Set(names)].slice(0, LOGGED_NAMES_MAX) },
+  report(job: ClaimedJob, unread: readonly Pick<StoredSignal, 'name'>[]): void {
+    const names = unread.map(({ name }) => name).filter(isFromApplication)
+    if (names.length === 0) return
+    const signals = [...new Set(names)].slice(0, LOGGED_NAMES_MAX)
+    this.warn(
+      { code: 'SIGNALS_UNREAD', job_id: job.id, type: job.type, count: names.length, signals },
       'a job completed with signals that it did not read, and no other job receives them. Check the signal names, or read the remaining signals with ctx.waitFor and timeout: 0 before the handler returns',
     )
-  return names.length
+    this.meter.on?.signalsUnread?.(job, names.length)
+  }
 }

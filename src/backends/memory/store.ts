@@ -15,6 +15,7 @@ import type {
   Request,
   SyncBackendHandlers,
   Throttle,
+  UnreadSignal,
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { ByteLimit, typeSetIn } from '../shared/claim-limits.ts'
@@ -90,9 +91,14 @@ export class MemoryStore {
     }),
     'job.logs': ({ queries }) => ({ logs: queries.map((query) => view.readLogLines(this.jobs.get(query.id), query)) }),
     'job.cancel': (request) => this.dependencies.withFinishedParents(cancel(this.context, request, this.clock.now())),
-    'job.remove': ({ ids }) =>
+    'job.remove': ({ ids, states }) =>
       this.dependencies.withFinishedParents({
-        outcomes: ids.map((id) => remove(this.context, this.jobs.get(id), this.clock.now())),
+        outcomes: ids.map((id) => {
+          const row = this.jobs.get(id)
+          return row && states?.includes(row.state) === false
+            ? 'not_found'
+            : remove(this.context, row, this.clock.now())
+        }),
       }),
     'job.promote': (request) => promote(this.context, request, this.clock.now()),
     'job.steps': (request) => view.readSteps(this.jobs, request, this.clock.now()),
@@ -199,16 +205,23 @@ export class MemoryStore {
 
   private ackAndClaim({ acks, claims, resend }: Request<'job.ackAndClaim'>): Reply<'job.ackAndClaim'> {
     const now = this.clock.now()
-    const ackResults = acks.map((ack) => this.applyAck(ack, now))
+    const unreadSignals: UnreadSignal[] = []
+    const ackResults = acks.map((ack) => this.applyAck(ack, now, unreadSignals))
     const claimResults = claims.map((claim) => this.claim(claim, now, resend))
-    return this.dependencies.withFinishedParents({ ackResults, claimResults })
+    return this.dependencies.withFinishedParents({
+      ackResults,
+      claimResults,
+      ...(unreadSignals.length > 0 && { unreadSignals }),
+    })
   }
 
-  private applyAck(ack: Ack, now: number): AckResult {
+  private applyAck(ack: Ack, now: number, unreadSignals?: UnreadSignal[]): AckResult {
     const row = this.jobs.get(ack.id)
     if (row === undefined) return 'gone'
     const ackResult = applyAck(row, ack, now)
     if (ackResult !== 'applied' && ackResult !== 'cancelled') return ackResult
+    if (ack.kind === 'complete' && row.run.steps !== null)
+      for (const { name } of row.run.steps.signals) unreadSignals?.push({ id: ack.id, name })
     this.running.delete(row)
     this.afterTransition(row)
     return ackResult

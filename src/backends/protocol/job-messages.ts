@@ -145,6 +145,12 @@ export type ReapDecision = Exclude<Ack, { readonly kind: 'complete' | 'wait' }>
  */
 export type AckResult = 'applied' | 'alreadyApplied' | 'cancelled' | 'leaseLost' | 'gone'
 
+/** A signal that its job had not consumed when it completed. */
+export interface UnreadSignal {
+  readonly id: JobId
+  readonly name: string
+}
+
 /** A worker's request to lease ready jobs. */
 export interface Claim extends DeadRetention {
   readonly workerId: string
@@ -306,6 +312,8 @@ export interface JobProtocol {
     }
     reply: WithFinishedParents & {
       readonly ackResults: readonly AckResult[]
+      /** The signals of the jobs that this call completed, each job's in arrival order. Absent if there are none. */
+      readonly unreadSignals?: readonly UnreadSignal[]
       readonly claimResults: readonly ClaimResult[]
     }
   }
@@ -347,7 +355,8 @@ export interface JobProtocol {
   }
   /** Removes jobs that are not running, with all their data, and frees their idempotency keys. */
   'job.remove': {
-    request: { readonly ids: readonly JobId[] }
+    /** `states` lists unfinished states other than `running`. A job in any other state is kept, and is `not_found`. */
+    request: { readonly ids: readonly JobId[]; readonly states?: readonly JobState[] }
     reply: WithFinishedParents & { readonly outcomes: readonly RemoveOutcome[] }
   }
   /** Makes scheduled and retrying jobs due now. */

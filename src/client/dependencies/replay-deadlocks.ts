@@ -3,13 +3,14 @@
  * ancestor has been replayed, so it blocks the jobs behind it. The replay may need one of those jobs to finish first.
  *
  * Only a proven deadlock is rejected. The check follows dependencies and one step along a partition, because no store
- * call lists the jobs that are ahead of a job.
+ * call lists the jobs that are ahead of a job. Any other waiter of a dropped replay causes a warning.
  */
 import { childrenOf } from '../../actors/kernel/store-reads.ts'
 import type { Dependency, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { partitionOf } from '../../partitions/partition.ts'
 import type { ParentsContext } from './parents.ts'
 import { eachJob } from './relatives.ts'
@@ -66,6 +67,17 @@ export class ReplayDeadlocks {
       throw this.#error(replay, holder, waiter)
     }
     return movable
+  }
+
+  /** Warns if a topic job waits for a replay that is dropped because another job holds its key. */
+  async warnOfWaiter(replay: JobDefinition, holderId: JobId, warn: Warn): Promise<void> {
+    const waiters = await this.#waitersOf(this.#withDescendants([replay]))
+    const waiter = waiters.find(({ id }) => !this.#planned.has(id))
+    if (waiter === undefined) return
+    warn(
+      { code: 'REPLAY_BLOCKED', job_id: replay.replayOf, holder_id: holderId, waiting_job_id: waiter.id },
+      'a job was not replayed because another job holds its unique key, and a topic job blocks its partition while it waits for that replay. Replay the job again when the holder has finished. If the holder cannot start, cancel it first',
+    )
   }
 
   #withDescendants(jobs: readonly JobDefinition[]): readonly JobDefinition[] {

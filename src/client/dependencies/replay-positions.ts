@@ -7,6 +7,7 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import type { ParentsContext } from './parents.ts'
 import { eachJob, readJobs } from './relatives.ts'
 import { type Job, ReplayDeadlocks } from './replay-deadlocks.ts'
@@ -56,7 +57,7 @@ export class ReplayPositions {
  */
 export async function placeReplays(
   replays: readonly JobDefinition[],
-  context: ParentsContext,
+  context: ParentsContext & { readonly warn: Warn },
 ): Promise<readonly JobDefinition[]> {
   const planned = new Map(replays.map((job) => [job.id, job]))
   const parentIds = new Set(replays.flatMap(({ after }) => after?.parents ?? []))
@@ -67,6 +68,7 @@ export async function placeReplays(
     const holder = hasChildren ? await keyHolderOf(replay, context.backend) : undefined
     if (holder !== undefined) {
       if (canBeBlocked(holder, replay)) await deadlocks.jobsToMove(replay, { holder })
+      if (!standsIn(holder, replay)) await deadlocks.warnOfWaiter(replay, holder.id, context.warn)
       // Only the root has no parents. If the root is deduplicated, none of its descendants is stored.
       if (replay.after === undefined) break
     } else if (!displaced.has(replay.id)) {
@@ -76,6 +78,22 @@ export async function placeReplays(
   }
   return replays.map((replay) => (displaced.has(replay.id) ? atEnd(replay) : replay))
 }
+
+/** Warns if a topic job still waits for a replay that the store has dropped for the job `holderId`. */
+export async function warnOfDroppedReplay(
+  replay: JobDefinition,
+  holderId: JobId,
+  context: ParentsContext & { readonly warn: Warn },
+): Promise<void> {
+  if (holderId === replay.id || replay.children === undefined) return
+  const holder = (await readJobs([holderId], context.backend)).get(holderId)
+  if (holder === undefined || !standsIn(holder, replay))
+    await new ReplayDeadlocks([replay], context).warnOfWaiter(replay, holderId, context.warn)
+}
+
+/** Another replay of the same job frees the waiters too, provided that it can start. */
+const standsIn = (holder: StoredJob, replay: JobDefinition): boolean =>
+  holder.replayOf === replay.replayOf && !canBeBlocked(holder, replay)
 
 const atEnd = ({ position: _position, ...job }: JobDefinition): JobDefinition => job
 

@@ -74,7 +74,8 @@ async function* deleteById({ queue, states, olderThanMs }: Selection, context: C
   for await (const page of listPages(queue, states, context)) {
     const jobs = page.filter(({ createdAt }) => createdAt <= cutoff)
     const ids = jobs.filter((job) => !isHookJob(job)).map(({ id }) => id)
-    const reply: Reply<'job.remove'> = ids.length === 0 ? { outcomes: [] } : await backend.ask('job.remove', { ids })
+    const reply: Reply<'job.remove'> =
+      ids.length === 0 ? { outcomes: [] } : await backend.ask('job.remove', { ids, states })
     const removed = reply.outcomes.filter((outcome) => outcome === 'removed').length
     yield { ...reply, removed, hookIds: jobs.filter(isHookJob).map(({ id }) => id) }
   }

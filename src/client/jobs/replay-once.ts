@@ -13,6 +13,7 @@ import { warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
+import { warnOfDroppedReplay } from '../dependencies/replay-positions.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
 import { warnIfStepsRepeat, warnOfResumeAfterHook } from '../steps/replay-warnings.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
@@ -20,7 +21,7 @@ import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
 import { buildReplay } from './replay.ts'
 
-type Context = Pick<Engine, 'clock' | 'middleware'> & ResumeContext
+type Context = Pick<Engine, 'clock' | 'middleware' | 'namespace' | 'dependencyResolver'> & ResumeContext
 
 /** The batch is small because job records include their inputs and outputs. */
 const BATCH_SIZE = 50
@@ -41,7 +42,7 @@ export async function replayOnce(
     const jobs = replays.flatMap((job) => (typeof job === 'string' ? [] : [job]))
     const replayedSources = jobs.flatMap(({ replayOf }) => sources.get(replayOf ?? '') ?? [])
     if (!hasWarned) hasWarned = await warnIfStepsRepeat(replayedSources, options, context)
-    const dropped = await enqueueReplays(await retainParents(jobs, context.backend), context.backend)
+    const dropped = await enqueueReplays(await retainParents(jobs, context.backend), context)
     for (const job of replays) {
       if (typeof job === 'string') outcomes.push(job)
       else outcomes.push(dropped.has(job.id) ? 'duplicate' : { id: job.id })
@@ -90,12 +91,18 @@ async function planReplay(
 }
 
 /** Returns the ids of the replays that were dropped because another job holds their key. */
-async function enqueueReplays(replays: readonly JobDefinition[], backend: BackendActor): Promise<Set<JobId>> {
+async function enqueueReplays(replays: readonly JobDefinition[], context: Context): Promise<Set<JobId>> {
+  const { backend } = context
   const dropped = new Set<JobId>()
   for (const jobs of chunksOf(replays, weightOf, { size: backend.backend.limits.enqueueJobs })) {
     const { results } = await backend.ask('job.enqueue', { jobs, resend: true })
     requireAccepted(results)
-    for (const [index, { id }] of jobs.entries()) if (results[index]?.outcome === 'deduplicated') dropped.add(id)
+    for (const [index, job] of jobs.entries()) {
+      const result = results[index]
+      if (result?.outcome !== 'deduplicated') continue
+      dropped.add(job.id)
+      await warnOfDroppedReplay(job, result.id, context)
+    }
   }
   return dropped
 }

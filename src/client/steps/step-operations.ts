@@ -15,7 +15,6 @@ import { idsInInputOrder, storedCalls } from '../../steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
-import type { SentSignals } from './sent-signals.ts'
 
 export interface SignalOptions {
   /** Idempotency key. If you send several signals with the same key, the job receives only the first. */
@@ -53,7 +52,7 @@ export interface StepOperationsContext extends Pick<Engine, 'backend' | 'clock' 
 
 const SIGNAL_OPTIONS = new Set(['key'])
 
-export function stepCalls(context: StepOperationsContext, sent: SentSignals): StepClient {
+export function stepCalls(context: StepOperationsContext): StepClient {
   const { backend, clock, random } = context
   const ulid = createUlidFactory(clock, random)
   return {
@@ -68,7 +67,7 @@ export function stepCalls(context: StepOperationsContext, sent: SentSignals): St
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
       }
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
-      return requireAccepted(await sendSignal(signal, backend, sent), id, context.namespace)
+      return requireAccepted(await sendSignal(signal, backend), id, context.namespace)
     },
     steps: async (id) => (isJobId(id) ? toRecords(await readSteps(id, backend)) : []),
     subJobs: async (id) => {
@@ -88,11 +87,10 @@ type SignalResult = Awaited<ReturnType<StepClient['signal']>>
 const OUTCOME_PRECEDENCE: readonly FinalOutcome[] = ['full', 'delivered', 'stored']
 
 /** Sends a signal to a job. If the job has finished, forwards the signal to every replay that continues it. */
-async function sendSignal(signal: NewSignal, backend: BackendActor, sent: SentSignals): Promise<FinalOutcome> {
+async function sendSignal(signal: NewSignal, backend: BackendActor): Promise<FinalOutcome> {
   const [outcome = 'not_found'] = (await backend.ask('job.signal', { signals: [signal] })).outcomes
-  if (outcome === 'stored') sent.watch(signal.id)
   if (typeof outcome === 'string') return outcome
-  const forwarded = await Promise.all(outcome.forwardTo.map((id) => sendSignal({ ...signal, id }, backend, sent)))
+  const forwarded = await Promise.all(outcome.forwardTo.map((id) => sendSignal({ ...signal, id }, backend)))
   return OUTCOME_PRECEDENCE.find((each) => forwarded.includes(each)) ?? 'already_terminal'
 }
 

@@ -16,7 +16,15 @@ export const ArgCount = {
 } as const
 
 /** Positions in the reply of an enqueue, counted from 1. A claim has its codes and flags at the same positions. */
-export const ReplyIndex = { CODES: 1, OWNER_IDS: 2, FLAGS: 3, RETRY_AFTER: 4, OWNER_STATES: 5 } as const
+export const ReplyIndex = {
+  CODES: 1,
+  OWNER_IDS: 2,
+  FLAGS: 3,
+  RETRY_AFTER: 4,
+  OWNER_STATES: 5,
+  THROTTLE: 9,
+  UNREAD_SIGNALS: 10,
+} as const
 
 /** A job's state, as reads report it. A BLOCKED job waits for its parents or for its deduplication key. */
 export const StateCode = {

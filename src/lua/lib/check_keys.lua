@@ -8,12 +8,15 @@ local OPTIONAL_HASHES = {
 }
 local OPTIONAL_SETS =
   { Key.completed, Key.cancelled, Key.dlq, Key.job_expiry, Key.output_expiry, Key.parked, Key.step_index }
+local has_steps = false
 
--- Sends a read command to each key, which fails for a key of another type. Also notes whether `Key.dedupe` exists.
+-- Sends a read command to each key, which fails for a key of another type. Also notes whether two of the keys exist.
 local function check_each(command, keys)
   if redis.call('EXISTS', unpack(keys)) == 0 then return end
   for _, key in ipairs(keys) do
-    if redis.call(command, key) > 0 and key == Key.dedupe then dedupe_state.exists = true end
+    local exists = redis.call(command, key) > 0
+    if exists and key == Key.dedupe then dedupe_state.exists = true end
+    if exists and key == Key.steps then has_steps = true end
   end
 end
 

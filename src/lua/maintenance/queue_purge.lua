@@ -61,13 +61,6 @@ local function purge_finished(set)
   return { #purged_ids, is_exhausted and '' or scored_ids[#scored_ids] }
 end
 
-local function waiting_state(id, header)
-  local member = delayed_member(id, header)
-  local due_at = redis.call('ZSCORE', Key.scheduled, member)
-  if due_at then return due_at == Time.NEVER and StateCode.BLOCKED or StateCode.SCHEDULED end
-  return redis.call('ZSCORE', Key.retrying, member) and StateCode.RETRYING or StateCode.QUEUED
-end
-
 -- Definitions include their payloads, so they are read one by one, up to a byte limit.
 local function purge_waiting()
   local scored_ids =

@@ -112,8 +112,16 @@ local function next_heads()
   local ids, tokens = read_completions()
   local max_jobs, claimed_partitions, type_names = string.match(limit, '^(%d+)([,%x]*)(.*)$')
   if not ids or not max_jobs then return end
-  if redis.call('EXISTS', Key.dedupe, Key.heads, Key.scheduled, Key.retrying, Key.deadlines, Key.parked) > 0 then
-    return
+  local key_count =
+    redis.call('EXISTS', Key.dedupe, Key.heads, Key.scheduled, Key.retrying, Key.deadlines, Key.parked, Key.steps)
+  if key_count > 0 then
+    if key_count > redis.call('EXISTS', Key.steps) then return end
+    -- Only the general script reports unread signals.
+    local header_fields = {}
+    for index, id in ipairs(ids) do
+      header_fields[index] = StepField.HEADER .. id
+    end
+    if has_any_field(Key.steps, header_fields) then return end
   end
   local pause, limits_text, previous_generation, awaited_until, has_dependencies = unpack(redis.call(
     'HMGET', Key.meta, Meta.PAUSE, Meta.LIMITS, Meta.OLD_GENERATION, Meta.AWAITED_UNTIL, Meta.HAS_DEPENDENCIES

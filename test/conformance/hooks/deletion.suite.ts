@@ -1,4 +1,5 @@
 /** Tests that deleting jobs loses no pending hook, and warns about the hooks of unfinished jobs. */
+import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
@@ -89,6 +90,31 @@ export function hookDeletionSuite({ harness }: SuiteContext): void {
       expect(await hf.purge('hooks', { state: 'queued' })).toBe(1)
       expect(warnings.filter(({ code }) => code === 'HOOK_JOBS_KEPT')).toMatchObject([{ count: 1 }])
       expect(await runHooks(hf)).toMatchObject([{ id }])
+    })
+
+    it('keeps the jobs that a worker moves out of the selected state during a purge', async () => {
+      const admin = await harness().connect()
+      const task = defineJob<boolean>('task')
+      const done = await admin.enqueue(task, true)
+      const asleep = await admin.enqueue(task, false)
+      await admin.enqueue('plain', 1, { delay: '1h' })
+      await admin.enqueue('plain', 2)
+      const handler = handle(task, async (isDone, ctx) => {
+        if (!isDone) await ctx.sleep('rest', '1h')
+      })
+      const hf = await harness().connect({
+        wrap: (backend) =>
+          over(backend, {
+            call: async (type, request) => {
+              if (type === 'job.remove') await admin.runUntilEmpty({ handlers: [handler] })
+              return backend.call(type, request)
+            },
+          }),
+      })
+      expect(await hf.purge('default', { state: 'queued' })).toBe(1)
+      expect((await hf.get(done.id))?.state).toBe('completed')
+      expect((await hf.get(asleep.id))?.state).toBe('scheduled')
+      expect(await admin.purge('default', { state: 'scheduled' })).toBe(2)
     })
 
     it('purges old jobs and several pages of new jobs from a queue without hook jobs', async () => {

@@ -2,37 +2,16 @@
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { valueIn } from '../../observe/exposition.ts'
-import { eventually } from '../../support/event.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const inbox = defineJob<string>('inbox')
 
 export function unreadSignalSuite({ harness }: SuiteContext): void {
-  it('warns the sender of an unread signal in a first run and in a retry without steps', async () => {
-    const hf = await harness().connect()
-    const scenes = await Promise.all(
-      [1, 2].map(async (attempts) => {
-        const { logger, withCode } = captureWarnings()
-        const { id } = await hf.enqueue(inbox, '', { retry: retry.immediate(attempts) })
-        return { id, withCode, sender: await harness().connect({ logger }) }
-      }),
-    )
-    const handler = handle(inbox, async (_, { jobId, attempt, maxAttempts }) => {
-      if (attempt === 1) await scenes.find(({ id }) => id === jobId)?.sender.signal(jobId, 'message')
-      if (attempt < maxAttempts) throw new Error('try again')
-    })
-    await harness().worker(hf, { handlers: [handler] })
-    for (const { id, withCode } of scenes) {
-      await eventually(() => withCode('SIGNALS_UNREAD').length > 0, 'the warning')
-      expect(withCode('SIGNALS_UNREAD')).toMatchObject([{ job_id: id, signals: ['message'] }])
-    }
-  })
-
   describe.each(['1h', 0] as const)('unread signals with keepCompleted: %s', (keepCompleted) => {
     async function setUp() {
       const { logger, withCode } = captureWarnings()
-      const hf = await harness().connect({ logger, keepCompleted })
+      const hf = await harness().connect({ logger, keepCompleted, topics: { mail: { partitions: 1 } } })
       await hf.metrics()
       const counted = async () => valueIn(await hf.metrics(), 'holdfast_signals_unread_total', { type: 'inbox' })
       return { hf, counted, warnings: () => withCode('SIGNALS_UNREAD') }
@@ -45,6 +24,24 @@ export function unreadSignalSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty({ handlers: [handle(inbox, () => {})] })
       expect(warnings()).toMatchObject([{ job_id: id, count: 3, signals: ['a', 'b'] }])
       expect(await counted()).toBe(3)
+    })
+
+    it.each([
+      ['the first run', inbox, 1],
+      ['an earlier attempt', inbox, 2],
+      ['a run in a topic', defineJob<string>('inbox', { topic: 'mail', key: () => 'key' }), 1],
+    ])('reports a signal that a job without steps receives during %s', async (_, job, attempts) => {
+      const { hf, counted, warnings } = await setUp()
+      const ids: string[] = []
+      for (const input of ['', '', 'signalled', ''])
+        ids.push((await hf.enqueue(job, input, { retry: retry.immediate(attempts) })).id)
+      const handler = handle(job, async (input, { jobId, attempt }) => {
+        if (input === 'signalled' && attempt === 1) await hf.signal(jobId, 'message')
+        if (attempt < attempts) throw new Error('try again')
+      })
+      await hf.runUntilEmpty({ handlers: [handler], concurrency: 4 })
+      expect(warnings()).toMatchObject([{ job_id: ids[2], count: 1, signals: ['message'] }])
+      expect(await counted()).toBe(1)
     })
 
     it('reports a signal that arrives after the last wait', async () => {

@@ -6,6 +6,7 @@ import { hashOfKey } from '#dist/src/partitions/partition.js'
 import { eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { claim, complete, settle } from '../../support/protocol.ts'
+import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const topics = { orders: { partitions: 2 } }
@@ -222,6 +223,31 @@ export function topicReplaySuite({ harness }: SuiteContext): void {
         await hf.replay(holder)
         expect(await starts(hf)).toEqual(['holder'])
       })
+
+    it('warns of a deadlock that spans two partitions', async () => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ topics, logger })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+      const waiter = await waitFor(hf, parent)
+      await put(hf, 'head', { key: keyWith(1), after: await put(hf, 'blocked') })
+      const holder = await put(hf, 'holder', { key: keyWith(1), unique })
+      expect((await hf.replay(parent)).id).toBe(holder)
+      expect(await starts(hf)).toEqual([])
+      expect(withCode('REPLAY_BLOCKED')).toMatchObject([{ job_id: parent, holder_id: holder, waiting_job_id: waiter }])
+    })
+
+    it('warns if the dashboard skips the replay', async () => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ topics, logger })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+      const waiter = await waitFor(hf, parent)
+      const holder = await put(hf, 'holder', { unique })
+      // This route and a bulk replay both call `replayOnce`.
+      const headers = { 'content-type': 'application/json', 'x-holdfast': '1', origin: 'http://localhost' }
+      const request = { method: 'POST', headers, body: '{"requestId":"1"}' }
+      await hf.dashboard()(new Request(`http://localhost/api/jobs/${parent}/replay`, request))
+      expect(withCode('REPLAY_BLOCKED')).toMatchObject([{ job_id: parent, holder_id: holder, waiting_job_id: waiter }])
+    })
 
     it('rejects if the topic job waits through a job in an ordinary queue', async () => {
       const hf = await harness().connect({ topics })

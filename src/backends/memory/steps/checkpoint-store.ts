@@ -23,7 +23,7 @@ export class CheckpointStore {
   /** The replays that continue this finished job. */
   readonly replays: JobId[] = []
   private readonly steps: StoredCheckpoint[] = []
-  private signals: StoredSignal[] = []
+  signals: StoredSignal[] = []
   private readonly signalKeys = new Set<string>()
 
   store(entries: readonly Checkpoint[], at: number): void {

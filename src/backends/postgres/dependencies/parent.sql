@@ -45,13 +45,13 @@ RETURNING 1
 
 -- name: parent_find
 -- Locks unfinished jobs whose outcome affects other jobs, because they have dependencies or a deduplication key, or are
--- replays. `token` makes the runner sort the rows into lock order.
+-- replays. It also locks jobs with signals. `token` makes the runner sort the rows into lock order.
 --! rows: id text, token text
 SELECT
-  job.id, job.replay_of, job.queue, job.type, job.deduplication,
+  job.id, job.replay_of, job.queue, job.type, job.deduplication, job.seq, job.signals,
   EXISTS (SELECT FROM holdfast.parent AS parent WHERE @parent_by_id)::integer AS is_parent
 FROM unnest(:rows) WITH ORDINALITY AS input (id, token, i)
-JOIN holdfast.job AS job ON (job.has_dependencies OR job.replay_of IS NOT NULL)
+JOIN holdfast.job AS job ON (job.has_dependencies OR job.replay_of IS NOT NULL OR job.signals IS NOT NULL)
   AND @job_by_id
 FOR UPDATE OF job
 

@@ -29,7 +29,7 @@ finished AS (
     AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
     AND (
       input.has_dependencies = 1
-      OR job.has_dependencies IS NULL AND (job.replay_of IS NULL OR input."to" <> 'completed')
+      OR job.has_dependencies IS NULL AND (job.replay_of IS NULL AND job.signals IS NULL OR input."to" <> 'completed')
     )
     AND @job_by_id
   RETURNING

@@ -13,6 +13,7 @@ import type {
   Request,
   Throttle,
   ThrottleReason,
+  UnreadSignal,
 } from '../../protocol/index.ts'
 import { typesIn } from '../../shared/claim-limits.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
@@ -60,6 +61,7 @@ export interface ClaimListener {
 
 export class AckAndClaimCall {
   private readonly ackResults: AckResult[]
+  private readonly unreadSignals: UnreadSignal[] = []
 
   constructor(
     private readonly session: RedisSession,
@@ -84,7 +86,13 @@ export class AckAndClaimCall {
     } catch (error) {
       throw this.withUnknownOutcome(error)
     }
-    return { ackResults: this.ackResults, claimResults, ...this.session.dependencyQueues.takeFinished() }
+    const { ackResults, unreadSignals } = this
+    return {
+      ackResults,
+      claimResults,
+      ...(unreadSignals.length > 0 && { unreadSignals }),
+      ...this.session.dependencyQueues.takeFinished(),
+    }
   }
 
   /** If earlier scripts of the request may have run, a `notDone` outcome becomes `unknown`. */
@@ -171,6 +179,11 @@ export class AckAndClaimCall {
     sections.order.forEach((index, position) => {
       this.ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
     })
+    for (const [position, name] of listOf(listOf(reply)[9] ?? []).map(listOf)) {
+      const index = sections.order[numberOf(position)] ?? -1
+      const id = this.request.acks[index]?.id ?? ''
+      if (this.ackResults[index] === 'applied') this.unreadSignals.push({ id, name: JSON.parse(textOf(name)) })
+    }
     return reply
   }
 

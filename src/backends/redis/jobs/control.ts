@@ -214,20 +214,23 @@ const REMOVE_OUTCOMES: Readonly<Record<string, RemoveOutcome>> = {
   [RemoveCode.NOT_FOUND]: 'not_found',
 }
 
+const lettersOf = (states: readonly JobState[]): string =>
+  states.map((state) => WAITING_STATE_LETTERS[state] ?? '').join('')
+
 /** Is called for a queue in which jobs were removed. `hasReleased` is true if that released a follow-up. */
 type OnRemoved = (queue: string, hasReleased: boolean) => void
 
 /** Calls `onRemoved` for each queue, because a client may be waiting for one of the removed jobs. */
 export async function remove(
   session: RedisSession,
-  { ids }: Request<'job.remove'>,
+  { ids, states }: Request<'job.remove'>,
   onRemoved: OnRemoved,
 ): Promise<Reply<'job.remove'>> {
   const outcomes: RemoveOutcome[] = ids.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
     let isReleased = false
     for (const chunk of chunksOf(items, BATCH.moves)) {
-      const args = chunk.map(({ local }) => local)
+      const args = [states === undefined ? '*' : lettersOf(states), ...chunk.map(({ local }) => local)]
       const letters = textOf(await session.runOnJobs('job_remove', queue, args, hasMissing))
       isReleased ||= hasReleased(letters)
       chunk.forEach(({ index }, position) => {
@@ -258,8 +261,7 @@ export async function purge(
   const source = sources[order]?.[0]
   if (source === undefined) return { removed: 0, cursor: null }
   const maxJobs = Math.min(limit, source === Source.WAITING_INDEX ? BATCH.moves : BATCH.leases)
-  const letters = states.map((state) => WAITING_STATE_LETTERS[state] ?? '').join('')
-  const args = [source, after, maxJobs, olderThanMs, SET_BACK_MS, letters]
+  const args = [source, after, maxJobs, olderThanMs, SET_BACK_MS, lettersOf(states)]
   const [removed, lastSequence, isReleased, pendingIds] = listOf(
     await session.runOnJobs('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )

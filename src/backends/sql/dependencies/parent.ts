@@ -1,7 +1,7 @@
 /**
  * Finishes jobs, including those that other jobs depend on. The first statement skips jobs with registered children or
  * a deduplication key, and replays that complete. Those jobs are finished in a transaction that also records which
- * children to notify and frees the keys.
+ * children to notify and frees the keys. A job with signals completes there too, so that its signals can be read first.
  */
 import type { JobDefinition, JobId, TerminalState } from '../../../core/job.ts'
 import { isTrigger } from '../../../core/trigger.ts'
@@ -10,6 +10,7 @@ import {
   type Dependency,
   type FinishedParent,
   REPLAY_CHAIN_MAX,
+  type UnreadSignal,
   type WithFinishedParents,
 } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
@@ -44,6 +45,7 @@ export interface ParentRow {
 }
 
 export interface FinishResult extends Written {
+  readonly unreadSignals?: readonly UnreadSignal[]
   readonly finishedParents: readonly FinishedParent[]
 }
 
@@ -62,11 +64,16 @@ export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> 
   const firstWrite = yield* write('job_finish', finishRows)
   const skipped = unwrittenItems(finishes, firstWrite)
   if (skipped.length === 0) return { ...firstWrite, finishedParents: [] }
-  const { appliedFinishes, finishedParents, freed } = yield* atomically(function* () {
+  const { appliedFinishes, finishedParents, freed, signals } = yield* atomically(function* () {
     const rows = yield* lockRelated(skipped)
     const relatedFinishes = skipped.filter(({ id }) => rows.has(id))
+    const signals = yield* signalsOfCompleting(relatedFinishes, rows)
     const finished = yield* finishRelated(relatedFinishes, rows)
-    return { ...finished, freed: yield* freeKeys(finished.appliedFinishes.flatMap(({ id }) => rows.get(id) ?? [])) }
+    return {
+      ...finished,
+      signals,
+      freed: yield* freeKeys(finished.appliedFinishes.flatMap(({ id }) => rows.get(id) ?? [])),
+    }
   })
   const released = freed.hasDeferred ? [...freed.released, ...(yield* releaseDeferred())] : freed.released
   const finished = new Set(appliedFinishes)
@@ -74,6 +81,7 @@ export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> 
   return {
     ...firstWrite,
     written,
+    unreadSignals: appliedFinishes.flatMap(({ id }) => signals.get(id) ?? []),
     finishedParents: [...finishedParents, ...releasedJobsEntry(appliedFinishes[0]?.id ?? '', released)],
   }
 }
@@ -89,6 +97,21 @@ interface SourceRow extends Replay {
 
 interface RelatedRow extends Replay, KeyedJobRow {
   readonly is_parent: number
+  readonly seq: number
+  readonly signals: number | null
+}
+
+/** The jobs are locked, so no signal can arrive between this read and their completion. */
+function* signalsOfCompleting(
+  finishes: readonly JobFinish[],
+  rows: ReadonlyMap<JobId, RelatedRow>,
+): Plan<ReadonlyMap<JobId, readonly UnreadSignal[]>> {
+  const queries = finishes
+    .filter(({ id, to }) => to === 'completed' && rows.get(id)?.signals !== null)
+    .map(({ id }, query) => ({ query, id, seq: rows.get(id)?.seq }))
+  const found = yield* read<{ query: number; name: string }>('signal_list', queries)
+  const signals = found.map(({ query, name }) => ({ id: queries[query]?.id ?? '', name }))
+  return groupBy(signals, ({ id }) => id)
 }
 
 /**

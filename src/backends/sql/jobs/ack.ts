@@ -3,7 +3,7 @@
  * did not apply are then read to find the reason. Two acks for the same job are applied in the order given.
  */
 
-import type { Ack, AckResult, FinishedParent } from '../../protocol/index.ts'
+import type { Ack, AckResult, FinishedParent, UnreadSignal } from '../../protocol/index.ts'
 import { statesAfter } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
@@ -28,12 +28,14 @@ export type Complete = AckOfKind<'complete'>
 
 export interface AppliedAcks {
   readonly ackResults: readonly AckResult[]
+  readonly unreadSignals: readonly UnreadSignal[]
   readonly finishedParents: readonly FinishedParent[]
 }
 
 /** The result of writing a group of acks. */
 interface GroupResult {
   readonly written: readonly boolean[]
+  readonly unreadSignals?: readonly UnreadSignal[]
   readonly finishedParents?: readonly FinishedParent[]
 }
 
@@ -41,16 +43,22 @@ interface GroupResult {
 export function* applyAcks(acks: readonly Ack[], { ifExpired = false } = {}): Plan<AppliedAcks> {
   const ackResults = new Map<Ack, AckResult>()
   const parents: FinishedParent[] = []
+  const unread: UnreadSignal[] = []
   for (const group of groupAcks(acks)) {
-    const { written, finishedParents = [] } = yield* applyWithUpdates(group, ifExpired)
+    const { written, finishedParents = [], unreadSignals = [] } = yield* applyWithUpdates(group, ifExpired)
     parents.push(...finishedParents)
+    for (const signal of unreadSignals) unread.push(signal)
     for (const ack of writtenItems(group, { written })) ackResults.set(ack, 'applied')
     yield* trimAttemptHistory(group.filter((ack) => ackResults.has(ack)))
     const unapplied = group.filter((ack) => !ackResults.has(ack))
     for (const [ack, ackResult] of yield* explainUnapplied(unapplied, { ifExpired, parents }))
       ackResults.set(ack, ackResult)
   }
-  return { ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'), finishedParents: parents }
+  return {
+    ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
+    finishedParents: parents,
+    unreadSignals: unread,
+  }
 }
 
 /**
@@ -159,7 +167,7 @@ function* complete(acks: readonly Complete[]): Plan<GroupResult> {
   const undeleted = acks.filter((ack) => !deletedAcks.has(ack))
   const finished = yield* finishJobs(undeleted.map(completedFinish))
   const unapplied = new Set(unwrittenItems(undeleted, finished))
-  return { written: acks.map((ack) => !unapplied.has(ack)), finishedParents: finished.finishedParents }
+  return { ...finished, written: acks.map((ack) => !unapplied.has(ack)) }
 }
 
 const deletionRow = ({ id, token }: Complete): Row => ({ id, from: 'running', token })

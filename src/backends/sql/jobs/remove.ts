@@ -12,12 +12,13 @@ import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
 import { FINISH_DEFAULTS } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
 
-export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
+export function* remove({ ids, states }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
   const outcomes = new Map<JobId, RemoveOutcome>()
   const finishedParents: FinishedParent[] = []
   let pendingIds: readonly JobId[] = [...new Set(ids)]
   for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
-    const jobRows = yield* read<FoundRow>('job_find', byId(pendingIds))
+    const found = yield* read<FoundRow>('job_find', byId(pendingIds))
+    const jobRows = found.filter(({ id, state }) => states?.includes(readState(state, id)) ?? true)
     const rows = new Map(jobRows.map((row) => [row.id, row]))
     for (const id of pendingIds) if (!rows.has(id)) outcomes.set(id, 'not_found')
     for (const { id, state } of jobRows) if (state === 'running') outcomes.set(id, 'running')

@@ -28,14 +28,14 @@ WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_find
 -- Finds an unfinished job whose outcome affects other jobs: a job with dependencies or a deduplication key, or a
--- replay.
+-- replay. It also finds a job with signals.
 SELECT
-  id, replay_of, queue, type, deduplication,
+  id, replay_of, queue, type, deduplication, seq, signals,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_job
 WHERE namespace_id = :ns
   AND id = :id
-  AND (has_dependencies = 1 OR replay_of IS NOT NULL)
+  AND (has_dependencies = 1 OR replay_of IS NOT NULL OR signals IS NOT NULL)
 
 -- name: parent_states
 -- Returns the status of a parent. `is_registered` is 1 if the unfinished job or its archived record is registered as a

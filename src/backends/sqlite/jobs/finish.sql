@@ -43,7 +43,10 @@ WHERE namespace_id = :ns
   -- @guard sqlite-finish-checks-token
   AND token IS :token
   AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (:has_dependencies = 1 OR (has_dependencies IS NULL AND (replay_of IS NULL OR :to <> 'completed')));
+  AND (
+    :has_dependencies = 1
+    OR (has_dependencies IS NULL AND (replay_of IS NULL AND signals IS NULL OR :to <> 'completed'))
+  );
 
 --! when: is_deleted
 DELETE FROM holdfast_attempt
@@ -209,12 +212,16 @@ WHERE namespace_id = :ns AND id = :id AND state = 'running'
 -- fragment: where_job_may_finish
 -- Matches the job if it still has the expected state and token. A job with dependencies, or a replay that completes,
 -- affects other jobs. It matches only if the caller sets `has_dependencies` to say that it updates those jobs.
+-- The same goes for a completing job with signals, which the caller reads first.
 WHERE namespace_id = :ns
   AND id = :id
   AND state = :from
   AND token IS :token
   AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (:has_dependencies = 1 OR (has_dependencies IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
+  AND (
+    :has_dependencies = 1
+    OR (has_dependencies IS NULL AND (replay_of IS NULL AND signals IS NULL OR :to <> 'completed'))
+  )
 
 -- fragment: insert_attempt
 -- Starts the statement that adds an attempt to the history. The query that supplies the values follows.

@@ -101,7 +101,10 @@ WHERE (stream_id, partition) = (
     AND job.state = :from
     AND job.token IS :token
     AND (:if_expired = 0 OR job.lease_expires_at <= :now)
-    AND (:has_dependencies = 1 OR (job.has_dependencies IS NULL AND (job.replay_of IS NULL OR :to <> 'completed')))
+    AND (
+      :has_dependencies = 1
+      OR (job.has_dependencies IS NULL AND (job.replay_of IS NULL AND job.signals IS NULL OR :to <> 'completed'))
+    )
 );
 
 -- `json_patch` omits `code` if it is null.
@@ -124,7 +127,10 @@ WHERE job.namespace_id = :ns
   AND job.state = :from
   AND job.token IS :token
   AND (:if_expired = 0 OR job.lease_expires_at <= :now)
-  AND (:has_dependencies = 1 OR (job.has_dependencies IS NULL AND (job.replay_of IS NULL OR :to <> 'completed')))
+  AND (
+    :has_dependencies = 1
+    OR (job.has_dependencies IS NULL AND (job.replay_of IS NULL AND job.signals IS NULL OR :to <> 'completed'))
+  )
 
 -- name: feed_find
 -- Returns a row if the job event feed is enabled. `has_all_changes` is 1 if the feed reports every state change, and

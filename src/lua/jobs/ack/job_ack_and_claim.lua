@@ -20,9 +20,11 @@
 --!   ids        the claimed jobs. Three lists in the same order follow: definitions, previous run records and retry
 --!              settings. The last two are empty if no job has run before
 --!   throttle   a `ThrottleCode`, if a limit stopped the claim
+--!   signals    the unread signals of the completed jobs, if any (unread_signals.lua)
 --! topic_fast_path: topics/ack_fast_path
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/ack/apply_updates jobs/ack/ack_retained jobs/ack/ack_other lib/check_keys
+--@include steps/unread_signals
 --@if topic
 --@include topics/claim_heads
 --@else
@@ -61,6 +63,8 @@ local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or
 check_permissions(Key.meta, is_plain_fifo and PLAIN_MOVE_COMMANDS or MOVE_COMMANDS)
 
 if update_arguments > 0 then apply_updates(tonumber(update_count)) end
+-- The updates may have consumed signals, and the acks may delete the rest.
+local unread_signals = has_steps and find_unread_signals()
 ack_unretained(tonumber(unretained_count))
 for _ = 1, tonumber(retained_groups) do
   ack_retained()
@@ -77,4 +81,9 @@ local reply = claim_and_reply(table.concat(ack_results), paused, placeholder_cou
 batch_write('ZREM', Key.leases, completed_leases)
 if awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
 if dedupe_state.has_released then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
+if unread_signals and #unread_signals > 0 then
+  -- A nil would end the reply.
+  reply[ReplyIndex.THROTTLE] = reply[ReplyIndex.THROTTLE] or false
+  reply[ReplyIndex.UNREAD_SIGNALS] = unread_signals
+end
 return reply

@@ -2,6 +2,8 @@
 -- by hand.
 --
 --! keys: JOB_KEYS
+--! args:
+--!   states  `*`, or a `StateCode` per selected waiting state. A job in another state counts as not found
 --! args per job:
 --!   id
 --! returns: a `RemoveCode` per job, then any `ReplySuffix`
@@ -11,10 +13,20 @@
 check_job_keys()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
+local function is_selected(id, definition, run_record)
+  if states == '*' then return true end
+  if is_running(run_record) or RunRecord.is_finished(run_record or '') then return false end
+  local header = definition and parse_header(definition)
+  return not header or string.find(states, waiting_state(id, header), 1, true)
+end
+
 local codes = {}
-for index, id in ipairs(ARGV) do
+for index = 1, #ARGV - args_read do
+  local id = ARGV[args_read + index]
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
-  if definition and is_running(run_record) then
+  if not is_selected(id, definition, run_record) then
+    codes[index] = RemoveCode.NOT_FOUND
+  elseif definition and is_running(run_record) then
     codes[index] = RemoveCode.RUNNING
   elseif definition and RunRecord.is_finished(run_record or '') and has_pending_trigger(id) then
     codes[index] = RemoveCode.TRIGGER_PENDING

@@ -5,6 +5,13 @@ local function is_running(run_record)
   return run_record and RunRecord.is_running(run_record) ~= nil
 end
 
+local function waiting_state(id, header)
+  local member = delayed_member(id, header)
+  local due_at = redis.call('ZSCORE', Key.scheduled, member)
+  if due_at then return due_at == Time.NEVER and StateCode.BLOCKED or StateCode.SCHEDULED end
+  return redis.call('ZSCORE', Key.retrying, member) and StateCode.RETRYING or StateCode.QUEUED
+end
+
 -- Returns whether a hook or caller trigger of a job has not been confirmed. Such a trigger needs the job's record.
 local function has_pending_trigger(id)
 --@if dependencies

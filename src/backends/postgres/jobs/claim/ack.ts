@@ -44,6 +44,7 @@ export function* acknowledge(acks: readonly Ack[], claimArgs: Row | null): Plan<
   return {
     ackResults: acks.map((ack) => results.get(ack) ?? 'applied'),
     finishedParents: [...others.finishedParents, ...skipped.finishedParents],
+    unreadSignals: [...others.unreadSignals, ...skipped.unreadSignals],
     claimRows: claimArgs === null ? null : rows,
     hasReleasedAfterClaim: skipped.finishedParents.some(({ released }) => released !== undefined),
   }

@@ -39,7 +39,13 @@ export function* ackAndClaimQueues({ acks, claims, resend }: Request<'job.ackAnd
   else
     for (const eachClaim of claims)
       claimResults.push(yield* claimQueues(eachClaim, resend ? yield* recoverClaim(eachClaim) : []))
-  return { ackResults: acked.ackResults, claimResults, ...finishedParentsField(acked.finishedParents) }
+  const { ackResults, finishedParents, unreadSignals } = acked
+  return {
+    ackResults,
+    claimResults,
+    ...finishedParentsField(finishedParents),
+    ...(unreadSignals.length > 0 && { unreadSignals }),
+  }
 }
 
 /** Continues a claim whose first statement also finished jobs. */

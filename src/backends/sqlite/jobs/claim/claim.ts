@@ -30,10 +30,15 @@ export function ackAndClaimAt(
   now: () => number,
 ): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
   return function* ackAndClaim({ acks, claims, resend }) {
-    const { ackResults, finishedParents } = yield* applyAcks(acks)
+    const { ackResults, finishedParents, unreadSignals } = yield* applyAcks(acks)
     const claimResults: ClaimResult[] = []
     for (const claim of claims) claimResults.push(yield* claimJobs(claim, { now: now(), resend }))
-    return { ackResults, claimResults, ...finishedParentsField(finishedParents) }
+    return {
+      ackResults,
+      claimResults,
+      ...finishedParentsField(finishedParents),
+      ...(unreadSignals.length > 0 && { unreadSignals }),
+    }
   }
 }
 
