@@ -1,4 +1,4 @@
-// Leaves unfinished work in the namespace `features`, through a build of release 0.4.0 or later: unique and debounced
+// Leaves unfinished work in the namespace `features`, through a build of release 0.6.1 or later: unique and debounced
 // jobs, a fair queue with key policies, failure hooks, sub-jobs, live output and encrypted values. Prints what that
 // release reads back.
 //   node feature-scene.mjs BUILD URL

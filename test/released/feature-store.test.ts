@@ -1,19 +1,11 @@
 /** The unfinished work that `feature-scene.mjs` stored through an earlier release reads the same and finishes. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import * as holdfast from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { failureOf } from '../support/failure-of.ts'
 import { silent } from '../support/silent.ts'
 import { CLIENT_OPTIONS, featureHandlers, KEYRING, LONG, readFeatures } from './feature-app.mjs'
-import { type ReleasedStore, STORES } from './store.ts'
-import { fromTagged } from './tagged.mjs'
-
-const savedAt = (release: string, name: string): URL => new URL(`./${release}/${name}-features.jsonl`, import.meta.url)
-
-const cases = readdirSync(new URL('.', import.meta.url))
-  .flatMap((release) => (['sqlite', 'postgres', 'redis'] as const).map((name) => ({ release, name })))
-  .filter(({ release, name }) => existsSync(savedAt(release, name)))
+import { type ReleasedStore, STORES, storesWith } from './store.ts'
 
 type Name =
   | 'unique'
@@ -27,11 +19,9 @@ type Name =
   | 'live'
   | `encrypted ${'completed' | 'suspended' | 'queued'}`
 
-describe.each(cases)('features in the $name store of $release', ({ release, name }) => {
-  const { ids, read } = fromTagged(readFileSync(savedAt(release, name), 'utf8')) as {
-    ids: Record<Name, string>
-    read: object
-  }
+const cases = storesWith<{ ids: Record<Name, string>; read: object }>('features')
+
+describe.each(cases)('features in the $name store of $release', ({ release, name, saved: { ids, read } }) => {
   let effects: string[]
   let store: ReleasedStore
   let hf: holdfast.Holdfast

@@ -121,6 +121,8 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
       job.cancelRequested ? 'cancelled' : job.maxAttempts === job.attempts ? 'dlq' : 'queued'
     expect(new Set(held.map(endOf)).size).toBe(3)
     expect(await statesOf(held)).toEqual(held.map(endOf))
+    // On PostgreSQL, one run spends at most a second on expired partitions, and the next run continues.
+    for (let run = 0; run < 5 && name === 'postgres'; run++) await hf.maintain()
     expect(await statesOf(inLane('brief'))).toEqual(['gone'])
     const again = await hf.enqueue('act', { do: 'work' }, { queue: 'brief', idempotencyKey: 'brief' })
     expect(again.deduplicated).toBe(false)

@@ -1,5 +1,5 @@
 /** Restores the stores of earlier releases on test servers and files, and inspects them directly. */
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,11 +11,12 @@ import { recount } from '../redis/recount/recount.ts'
 import { miscounts as sqliteMiscounts } from '../sqlite/dump.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
+import { fromTagged } from './tagged.mjs'
 
 export interface ReleasedStore {
   readonly url: string
-  /** Returns the inconsistencies that a full recount finds. */
-  miscounts(): Promise<readonly string[]>
+  /** Returns the inconsistencies that a full recount finds. Redis is recounted by namespace. */
+  miscounts(namespaces?: readonly string[]): Promise<readonly string[]>
   /** Returns the changes by the current build that a running process of the release could reject. */
   refusals(): Promise<readonly string[]>
   close(): Promise<void>
@@ -83,7 +84,7 @@ async function openPostgres(release: string): Promise<ReleasedStore> {
   }
 }
 
-/** Omits `workflows`, because the recount does not know the keys of the job feed. */
+/** The recount knows neither the job feed in `workflows` nor the postponed jobs in `crash`. */
 const NAMESPACES = ['default', 'other', 'features']
 
 async function openRedis(release: string): Promise<ReleasedStore> {
@@ -98,9 +99,9 @@ async function openRedis(release: string): Promise<ReleasedStore> {
   const before = await versions()
   return {
     url: server.url,
-    miscounts: async () => {
+    miscounts: async (namespaces = NAMESPACES) => {
       const dumper = new Dumper(server.port)
-      const found = await Promise.all(NAMESPACES.map(async (name) => recount(await dumper.dump(name), name)))
+      const found = await Promise.all(namespaces.map(async (name) => recount(await dumper.dump(name), name)))
       dumper.close()
       return found.flat()
     },
@@ -116,3 +117,13 @@ async function openRedis(release: string): Promise<ReleasedStore> {
 }
 
 export const STORES = { sqlite: openSqlite, postgres: openPostgres, redis: openRedis } as const
+
+/** Lists the stores that contain a scene, each with the records that its release read back. */
+export function storesWith<Saved>(scene: string): { release: string; name: keyof typeof STORES; saved: Saved }[] {
+  return readdirSync(new URL('.', import.meta.url)).flatMap((release) =>
+    (['sqlite', 'postgres', 'redis'] as const).flatMap((name) => {
+      const path = pathOf(release, `${name}-${scene}.jsonl`)
+      return existsSync(path) ? [{ release, name, saved: fromTagged(readFileSync(path, 'utf8')) as Saved }] : []
+    }),
+  )
+}

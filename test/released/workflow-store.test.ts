@@ -1,25 +1,15 @@
 /** Workflows that an earlier release left unfinished read the same and run to completion. `workflow-scene.mjs` wrote them. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import * as holdfast from 'holdfast'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { silent } from '../support/silent.ts'
-import { type ReleasedStore, STORES } from './store.ts'
-import { fromTagged } from './tagged.mjs'
+import { type ReleasedStore, STORES, storesWith } from './store.ts'
 import { readWorkflows, workflowHandlers } from './workflow-app.mjs'
-
-const savedAt = (release: string, name: string): URL => new URL(`./${release}/${name}-workflows.jsonl`, import.meta.url)
-
-const cases = readdirSync(new URL('.', import.meta.url))
-  .flatMap((release) => (['sqlite', 'postgres', 'redis'] as const).map((name) => ({ release, name })))
-  .filter(({ release, name }) => existsSync(savedAt(release, name)))
 
 type Name = 'waiting' | 'signalled' | 'sleeping' | 'dead' | 'join' | 'dead parent'
 
-describe.each(cases)('workflows in the $name store of $release', ({ release, name }) => {
-  const { ids, read } = fromTagged(readFileSync(savedAt(release, name), 'utf8')) as {
-    ids: Record<Name, string>
-    read: object
-  }
+const cases = storesWith<{ ids: Record<Name, string>; read: object }>('workflows')
+
+describe.each(cases)('workflows in the $name store of $release', ({ release, name, saved: { ids, read } }) => {
   const effects: string[] = []
   let store: ReleasedStore
   let hf: holdfast.Holdfast

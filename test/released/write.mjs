@@ -20,7 +20,7 @@ if (build === undefined || name === undefined) {
 const here = fileURLToPath(new URL('.', import.meta.url))
 const folder = join(here, name)
 const DAY = '2025-06-01T12:00:00Z'
-/** Everything that `feature-scene.mjs` uses arrived in the same release as encryption. */
+/** Everything that `feature-scene.mjs` and `crash-scene.mjs` use arrived in the same release as encryption. */
 const hasFeatures = './encryption' in JSON.parse(readFileSync(join(build, 'package.json'), 'utf8')).exports
 
 const load = async (path) => (await runnerImport(join(here, '../support', path), { logLevel: 'error' })).module
@@ -39,7 +39,9 @@ const save = (file, text) => writeFileSync(join(folder, file), text)
 function fill(store, url, env) {
   save(`${store}.jsonl`, run('scene.mjs', url, env))
   save(`${store}-workflows.jsonl`, run('workflow-scene.mjs', url, env))
-  if (hasFeatures) save(`${store}-features.jsonl`, run('feature-scene.mjs', url, env))
+  if (!hasFeatures) return
+  save(`${store}-features.jsonl`, run('feature-scene.mjs', url, env))
+  save(`${store}-crash.jsonl`, run('crash-scene.mjs', url, env))
 }
 
 function writeSqlite(env) {

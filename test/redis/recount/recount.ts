@@ -39,6 +39,7 @@ const META_FIELDS = [
   'paused',
   'orphans',
   'waited',
+  'unknown',
   'limits',
   'starts',
   'parked_after',

@@ -1,0 +1,91 @@
+/** The work that `crash-scene.mjs` interrupted in an earlier release reads the same, and finishes exactly once. */
+import * as holdfast from 'holdfast'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { silent } from '../support/silent.ts'
+import { BULK, BULK_COMPLETED, CLIENT_OPTIONS, crashHandlers, openDatabase, readJobs } from './crash-app.mjs'
+import { type ReleasedStore, STORES, storesWith } from './store.ts'
+
+const cases = storesWith<{ job: holdfast.JobDetail }[]>('crash')
+
+describe.each(cases)('interrupted work in the $name store of $release', ({ release, name, saved }) => {
+  let store: ReleasedStore
+  let hf: holdfast.Holdfast
+
+  beforeAll(async () => {
+    store = await STORES[name](release)
+    hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, logger: silent })
+  })
+  afterAll(async () => {
+    await hf?.close()
+    await store?.close()
+  })
+
+  /** Runs the jobs of a queue, and returns their side effects. */
+  async function work(queue: string, options: object = {}): Promise<unknown[]> {
+    const effects: unknown[] = []
+    await hf.runUntilEmpty({ handlers: crashHandlers(holdfast, effects, () => {}), queues: [queue], ...options })
+    return effects
+  }
+
+  test('jobs and steps read the same as in that release', async () => {
+    expect(await readJobs(hf)).toMatchObject(saved)
+  })
+
+  test('maintenance recovers every running job', async () => {
+    expect(await hf.maintain()).toMatchObject({ reaped: saved.filter(({ job }) => job.state === 'running').length })
+  })
+
+  test('only the unfinished jobs of a large claim run again', async () => {
+    const unfinished = Array.from({ length: BULK }, (_, index) => index).slice(BULK_COMPLETED)
+    expect((await work('bulk')).toSorted()).toEqual(unfinished.toSorted())
+  })
+
+  test('the jobs of a batch handler run again', async () => {
+    expect((await work('batches')).toSorted()).toEqual(['a', 'b', 'c'])
+  })
+
+  test('a topic that was being repartitioned keeps its order', async () => {
+    expect(await work('ledger')).toEqual(['first', 'second', 'third'])
+  })
+
+  test('a job keeps its committed steps and the winner of its race', async () => {
+    const database = await openDatabase(store.url)
+    onTestFinished(async () => void (await database?.close()))
+    expect(await work('steps', { transaction: database?.transaction })).toEqual([])
+    const { jobs } = await hf.list({ queue: 'steps' })
+    expect(await Promise.all(jobs.map(({ id }) => hf.result(id, { timeout: 0 })))).toEqual([['booked', 'approved']])
+  })
+
+  test('jobs from steps, transactions and SQL run once', async () => {
+    const expected = {
+      redis: ['from a step'],
+      sqlite: ['from a step', 'from a transaction'],
+      postgres: ['from SQL', 'from a step', 'from a transaction'],
+    }
+    expect((await work('idle')).toSorted()).toEqual(expected[name])
+  })
+
+  test('postponed jobs run, and a job without a handler waits for one', async () => {
+    expect((await work('postponed')).toSorted()).toEqual(['rate limited', 'snoozed', 'updated'])
+    const handlers = [holdfast.handle(holdfast.defineJob('unhandled'), () => null)]
+    expect(await hf.runUntilEmpty({ handlers, queues: ['postponed'] })).toBe(1)
+  })
+
+  if (name === 'postgres')
+    test('a unique key that was locked when its job finished is free', async () => {
+      await hf.enqueue('quick', 'next owner', { queue: 'unique', unique: 'locked' })
+      expect(await work('unique')).toEqual(['next owner'])
+    })
+
+  test('a new consumer continues after the last acknowledged event', async () => {
+    const values: unknown[] = []
+    for await (const { value } of hf.stream('orders').each('billing')) if (values.push(value) === 3) break
+    expect(values).toEqual([2, 3, 4])
+  })
+
+  test('every job has completed, and the store is consistent', async () => {
+    const { jobs } = await hf.list({ limit: 100 })
+    expect(new Set(jobs.map(({ state }) => state))).toEqual(new Set(['completed']))
+    expect(await store.miscounts([CLIENT_OPTIONS.namespace])).toEqual([])
+  })
+})
