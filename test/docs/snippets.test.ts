@@ -229,11 +229,21 @@ const PLANTED = [
 ]
 const PLANTED_PAGE = 'docs/guides/planted-mistakes.md'
 
+/** Readers paste the first example into TypeScript projects too. It has no predeclared names, like a guide's first block. */
+const FIRST_EXAMPLE = blocksOf(read('README.md')).find(({ language }) => language === 'js')?.code
+const FIRST_EXAMPLE_PAGE = 'docs/guides/readme-as-typescript.md'
+
 let problems: string[] = []
 const problemsOf = (page: string): string[] => problems.filter((problem) => problem.startsWith(`${page}:`))
 
 beforeAll(() => {
-  problems = check(new Map([...PAGES.map((page) => [page, read(page)] as const), [PLANTED_PAGE, PLANTED.join('\n')]]))
+  problems = check(
+    new Map([
+      ...PAGES.map((page) => [page, read(page)] as const),
+      [PLANTED_PAGE, PLANTED.join('\n')],
+      [FIRST_EXAMPLE_PAGE, ['```ts', FIRST_EXAMPLE, '```'].join('\n')],
+    ]),
+  )
   // After a syntax error that only the compiler finds, it reports no type errors. No page may pass in that case.
   if (!problemsOf(PLANTED_PAGE).some((problem) => problem.includes('enqueu')))
     throw new Error(`The compiler did not check types:\n${problems.join('\n')}`)
@@ -245,6 +255,11 @@ test('reports each planted mistake on its line, and nothing else', () => {
   )
   const reported = problemsOf(PLANTED_PAGE)
   expect(new Set(reported.map((problem) => Number(problem.split(':')[1]))), reported.join('\n')).toEqual(new Set(wrong))
+})
+
+test('the first example of README.md is also valid in strict TypeScript', () => {
+  expect(FIRST_EXAMPLE).toContain('hf.enqueue(')
+  expect(problemsOf(FIRST_EXAMPLE_PAGE)).toEqual([])
 })
 
 for (const page of PAGES)
