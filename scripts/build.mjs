@@ -1,5 +1,5 @@
 // Builds dist/. Compiles src/ and workers/, generates modules for the SQL and Lua files, the dashboard page and the
-// version, links modules that load together, writes the CommonJS copy, and makes the CLI executable.
+// version, links modules that load together, writes the CommonJS copy, and selects the files to publish.
 // The unlinked modules stay in .compiled/ for mutation tests.
 import { execFileSync } from 'node:child_process'
 import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -8,7 +8,9 @@ import { fileURLToPath } from 'node:url'
 import { writeCommonJs } from './common-js.mjs'
 import { writeCommonJsTypes } from './common-js-types.mjs'
 import { link } from './link.mjs'
+import { ignoreUnreachableFiles } from './package-files.mjs'
 import { writePage } from './page.mjs'
+import { reduceSourceMaps } from './source-maps.mjs'
 import { writeStatementNames } from './statement-names.mjs'
 import { writeTexts } from './texts.mjs'
 
@@ -25,7 +27,7 @@ for (const folder of [dist, compiled]) rmSync(folder, { recursive: true, force: 
 writeStatementNames(root)
 execFileSync(process.execPath, [compiler, '-p', `${root}tsconfig.json`], { stdio: 'inherit' })
 writeTexts(root, compiled)
-const { version, exports } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))
+const { version, exports, bin } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))
 writeFileSync(`${compiled}/src/manifest.js`, `export const VERSION = ${JSON.stringify(version)}\n`)
 await writePage(root, compiled)
 cpSync(compiled, dist, { recursive: true, filter: (path) => !/\.js(\.map)?$/.test(path) })
@@ -38,3 +40,5 @@ await Promise.all([link(compiled, dist, entries), writeCommonJs(root, commonJsIn
 for (const entry of required)
   await writeCommonJsTypes(join(root, dirname(entry.default)), basename(entry.default, '.js'))
 chmodSync(`${dist}/src/cli/main.js`, 0o755)
+reduceSourceMaps(dist)
+ignoreUnreachableFiles(root, { exports, bin })

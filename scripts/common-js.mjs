@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
 import { build } from 'rolldown'
+import { compressTexts } from './compress-texts.mjs'
 
 /** This dependency has no CommonJS build, so the copy includes it. */
 const INLINED = 'tinyqueue'
@@ -22,6 +23,7 @@ export async function writeCommonJs(root, input, to) {
     platform: 'node',
     external: (id) => !id.startsWith('.') && !isAbsolute(id) && id !== INLINED,
     transform: { define: { 'import.meta.url': MODULE_URL } },
+    plugins: [compressTexts],
     output: {
       dir: to,
       format: 'cjs',

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
 import { build } from 'rolldown'
+import { compressTexts } from './compress-texts.mjs'
 
 /**
  * Returns the group of a module, or null if it stays separate. Entry points and modules that use their own path stay
@@ -61,14 +62,14 @@ export async function link(from, to, entries) {
     platform: 'neutral',
     external: (id) => !id.startsWith('.') && !isAbsolute(id),
     preserveEntrySignatures: 'allow-extension',
-    plugins: [withMaps],
+    plugins: [compressTexts, withMaps],
     output: {
       dir: to,
       // The file is named after its last module and placed next to it, so an ungrouped module keeps its folder.
       chunkFileNames: ({ moduleIds }) =>
         `${nameOf(moduleIds.findLast(isAbsolute) ?? join(from, 'src/helpers.js'))}.linked.js`,
       codeSplitting: { includeDependenciesRecursively: false, groups: [{ name, debugName: 'loaded together' }] },
-      // The source maps and the type declarations keep the comments.
+      // The type declarations keep the comments.
       comments: { jsdoc: false },
       keepNames: true,
       minify: false,

@@ -1,10 +1,11 @@
 /** Checks that generated pages are up to date, that links resolve, and that every guarantee has a test. */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { Key } from '#dist/src/lua/key-map/keys.js'
+import { brokenLinks, linksOf } from './docs/links.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -68,46 +69,19 @@ const DOCS = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8'
   .filter((name) => name.endsWith('.md'))
   .map((name) => join(root, 'docs', name))
 
-const proseOf = (path: string): string => readFileSync(path, 'utf8').replace(/^ *```[\s\S]*?^ *```/gm, '')
-
-/** Returns the anchors that GitHub gives to the headings of a page. */
-const anchors = (path: string): string[] =>
-  [...proseOf(path).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}_ -]/gu, '')
-      .replaceAll(' ', '-'),
-  )
-
-/** Returns the local targets of a page's Markdown links and of its `href`, `src` and `srcset` attributes. */
-const linksOf = (page: string) =>
-  [...proseOf(page).matchAll(/\]\(([^)\s]+)\)|<[^<>`]*?\b(?:href|src|srcset)="([^"\s]+)/g)]
-    .map(([, markdown, html]) => markdown ?? html ?? '')
-    .filter((link) => !/^[a-z]+:/.test(link))
-    .map((link) => {
-      const [target = '', heading] = link.split('#')
-      return { link, heading, path: target === '' ? page : join(page, '..', target) }
-    })
-
 test('every link leads to a file and a heading that exist', () => {
   const pages = [...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md'].map((name) => join(root, name)), ...DOCS]
-  const broken = pages.flatMap((page) =>
-    linksOf(page)
-      .filter(({ path, heading }) => !existsSync(path) || (heading !== undefined && !anchors(path).includes(heading)))
-      .map(({ link }) => `${relative(root, page)}: ${link}`),
-  )
-  expect(broken).toEqual([])
+  expect(brokenLinks(root, pages)).toEqual([])
 })
 
-test('docs/README.md links to every page, directly or through the index of the decisions or of the API', () => {
+test('an index links to every page', () => {
   const index = join(root, 'docs/README.md')
   const targetsOf = (page: string): string[] => linksOf(page).map(({ path }) => path)
   const nested = Object.entries({
+    'CONTRIBUTING.md': 'docs/internals/',
     'docs/internals/decisions/README.md': 'docs/internals/decisions/',
     'docs/reference/api.md': 'docs/reference/api/',
-  })
-    .filter(([page]) => DOCS.includes(join(root, page)))
-    .flatMap(([page, folder]) => targetsOf(join(root, page)).filter((path) => path.startsWith(join(root, folder))))
+  }).flatMap(([page, folder]) => targetsOf(join(root, page)).filter((path) => path.startsWith(join(root, folder))))
   const linked = new Set([index, ...targetsOf(index), ...nested])
   expect(DOCS.filter((page) => !linked.has(page)).map((page) => relative(root, page))).toEqual([])
 })

@@ -3,13 +3,14 @@
  * there, and checks the types under each TypeScript module resolution.
  */
 import { execFile } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { certificates } from '../../scripts/certificates.mjs'
+import { brokenLinks } from '../docs/links.ts'
 import { temporaryFolder } from '../support/cli.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -22,8 +23,15 @@ const OWN_COMPILER = join(ROOT, 'node_modules/typescript/bin/tsc')
 /** The last TypeScript that resolves as Node 10 did. */
 const OLD_COMPILER = ['typescript@5.9', '@types/node@20']
 
+interface Packed {
+  readonly filename: string
+  readonly unpackedSize: number
+  readonly files: readonly { readonly path: string }[]
+}
+
 const folder = temporaryFolder()
 let tarball: string
+let packed: Packed
 
 const run = promisify(execFile)
 
@@ -37,9 +45,18 @@ beforeAll(async () => {
   // Scripts are skipped because the package is already built.
   const pack = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
   const { stdout } = await run('npm', pack, { cwd: ROOT, env: environment(process.execPath), maxBuffer: 2 ** 24 })
-  const packed: unknown = JSON.parse(stdout)
-  tarball = join(folder, /"filename":"([^"]+)"/.exec(JSON.stringify(packed))?.[1] ?? 'none')
+  // Depending on its version, npm prints an array or an object with one entry per package.
+  packed = Object.values(JSON.parse(stdout))[0] as Packed
+  tarball = join(folder, packed.filename)
 }, 120_000)
+
+const packedPaths = (pattern: RegExp): string[] =>
+  packed.files.map(({ path }) => path).filter((path) => pattern.test(path))
+
+it('unpacks to at most 8 MB, without the files that only maintainers use', () => {
+  expect(packed.unpackedSize).toBeLessThanOrEqual(8_000_000)
+  expect(packedPaths(/^(src|test|bench|scripts|docs\/internals)\/|^dist\/src\/lua\/loader\.(js|d\.ts)$/)).toEqual([])
+})
 
 async function install(node: string, packages: readonly string[]): Promise<string> {
   const project = join(folder, `project-${NODES.indexOf(node)}`)
@@ -72,6 +89,34 @@ describe.each(NODES)('installed by %s', (node) => {
     const { stdout: version } = await run('npx', ['--no-install', 'holdfast', '--version'], options)
     expect(version).toMatch(/\d+\.\d+\.\d+/)
   })
+
+  it('has no broken relative link', () => {
+    const installed = join(project, 'node_modules/holdfast')
+    const pages = packedPaths(/\.md$/)
+    expect(pages).toContain('docs/guides/tutorial.md')
+    expect(
+      brokenLinks(
+        installed,
+        pages.map((page) => join(installed, page)),
+      ),
+    ).toEqual([])
+  })
+
+  it('names functions in stack traces, and their TypeScript lines with source maps', async () => {
+    const source = `import('holdfast').then(({ defineJob }) => defineJob('')).catch(({ stack }) => console.log(stack))`
+    const trace = async (...flags: string[]): Promise<string> =>
+      (await run(node, [...flags, '-e', source], { cwd: project, env: environment(node) })).stdout
+    expect(await trace()).toMatch(/at parseJobType .*\n +at defineJob /)
+    const file = 'src/definitions/job-definition.ts'
+    const line = readFileSync(join(ROOT, file), 'utf8').split('\n').indexOf('  parseJobType(type)') + 1
+    expect(await trace('--enable-source-maps')).toMatch(new RegExp(`at defineJob .*/holdfast/${file}:${line}:`))
+  })
+
+  it('runs the demo, whose threads load their modules by path', async () => {
+    const demo = ['--no-install', 'holdfast', 'demo', 'node_modules/holdfast/examples/monitoring']
+    const { stdout } = await run('npx', demo, { cwd: project, env: environment(node) })
+    expect(stdout).toContain('2 of 2 files digested')
+  }, 90_000)
 
   it('serves the dashboard, exports each framework adapter, and runs a rehearsal', async () => {
     const names = ['express', 'fastify', 'hono', 'koa', 'nest', 'node']
