@@ -41,7 +41,7 @@ const imports = source.flatMap(importsOf)
  * The layers, lowest first. A file may import its own layer and earlier ones. Thread code is below the actors that
  * start it.
  */
-const ROOMS: readonly (readonly [string, RegExp])[] = [
+const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['core', /^src\/(core\/|(manifest\.d|worker-file)\.ts$)/],
   ['partitions', /^src\/partitions\//],
   ['lua', /^src\/lua\//],
@@ -76,7 +76,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
 
 const ENTRY = 'src/holdfast-worker.ts'
 
-const roomOf = (file: string): number => ROOMS.findIndex(([, pattern]) => pattern.test(file))
+const layerOf = (file: string): number => LAYERS.findIndex(([, pattern]) => pattern.test(file))
 
 /** The only files that may import each package. */
 const OWNERS: Readonly<Record<string, RegExp>> = {
@@ -98,12 +98,12 @@ const OWNERS: Readonly<Record<string, RegExp>> = {
 
 describe('imports', () => {
   test('every source file belongs to a layer', () => {
-    expect(source.filter((file) => file.startsWith('src/') && roomOf(file) === -1)).toEqual([])
+    expect(source.filter((file) => file.startsWith('src/') && layerOf(file) === -1)).toEqual([])
   })
 
   test('only point to lower layers', () => {
     const wrong = imports.filter(
-      ({ from, to }) => to.startsWith('src/') && from.startsWith('src/') && roomOf(to) > roomOf(from),
+      ({ from, to }) => to.startsWith('src/') && from.startsWith('src/') && layerOf(to) > layerOf(from),
     )
     expect(wrong.map(({ from, to }) => `${from} -> ${to}`)).toEqual([])
   })

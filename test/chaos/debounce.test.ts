@@ -11,12 +11,12 @@ import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member } from './crew.ts'
-import { FIELDS } from './fields.ts'
 import { checkLedger } from './ledgers/debounce-ledger.ts'
+import { CHAOS_STORES } from './stores.ts'
 
 const { enqueues, keys, callers, timeoutMs } =
   process.env.HOLDFAST_CHAOS_FULL === '1'
@@ -28,20 +28,20 @@ const WORKER = { lease: 1_000, reap: 200, poll: 100, concurrency: 16 }
 /** Average interval between kills. */
 const PACE_MS = 300
 
-it.each(Object.entries(FIELDS))(
+it.each(Object.entries(CHAOS_STORES))(
   `%s: the last of ${enqueues} debounced inputs runs for each of ${keys} keys while workers are killed`,
   async (_store, make) => {
     console.log(`seed ${seed}`)
-    const field = await make()
-    onTestFinished(() => field.stop())
+    const chaosStore = await make()
+    onTestFinished(() => chaosStore.stop())
     const folder = await ServerFolder.make('debounce')
     onTestFinished(() => folder.remove())
-    const hf = await connect(field.url, { namespace: NAMESPACE })
+    const hf = await connect(chaosStore.url, { namespace: NAMESPACE })
     onTestFinished(() => hf.close())
     const ledger = join(folder.path, 'ledger')
     const kills = await play(
       hf,
-      (role) => new Child('debouncer.mjs', [field.url, NAMESPACE, ledger, JSON.stringify(role)]),
+      (role) => new Child('debouncer.mjs', [chaosStore.url, NAMESPACE, ledger, JSON.stringify(role)]),
     )
 
     const { violations, ...totals } = checkLedger(ledger)
@@ -50,13 +50,13 @@ it.each(Object.entries(FIELDS))(
     expect(totals).toMatchObject({ keys, accepted: enqueues })
     expect(totals.duringRun).toBeGreaterThan(0)
     expect((await hf.stats()).total).toBe(totals.jobs)
-    expect(await field.storedKeys(NAMESPACE)).toBe(0)
-    expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+    expect(await chaosStore.storedKeys(NAMESPACE)).toBe(0)
+    expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
     // Every key can be taken again.
     const job = defineJob<null>('reindex')
     const requests = Array.from({ length: keys }, (_, key) => ({ job, input: null, options: { unique: `key-${key}` } }))
     expect((await hf.enqueueMany(requests)).filter(({ deduplicated }) => deduplicated)).toEqual([])
-    expect(await field.storedKeys(NAMESPACE)).toBeGreaterThanOrEqual(keys)
+    expect(await chaosStore.storedKeys(NAMESPACE)).toBeGreaterThanOrEqual(keys)
   },
   timeoutMs,
 )
@@ -90,7 +90,7 @@ async function play(hf: Holdfast, start: (role: object) => Child): Promise<numbe
     const killed = killing()
     await Promise.allSettled([producing, killed])
     await Promise.all([producing, killed])
-    await lookFor('the end of all jobs', async () => {
+    await pollFor('the end of all jobs', async () => {
       const { counts, total } = await hf.stats()
       return counts.completed === total ? true : undefined
     })

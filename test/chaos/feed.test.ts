@@ -7,8 +7,8 @@
 import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle, PermanentError } from 'holdfast'
 import { expect, it } from 'vitest'
-import { lookFor } from '../support/poll.ts'
-import { FIELDS } from './fields.ts'
+import { pollFor } from '../support/poll.ts'
+import { CHAOS_STORES } from './stores.ts'
 
 const ROUNDS = 20
 const EACH = Math.ceil(Number(process.env.HOLDFAST_CHAOS_JOBS ?? 400) / ROUNDS)
@@ -41,22 +41,22 @@ async function play(url: string): Promise<void> {
     await Promise.all(jobs.filter((_, index) => ends[index] === 'cancelled').map(({ id }) => hf.cancel(id)))
   }
   await round()
-  await lookFor('the first end', async () => heard[0])
+  await pollFor('the first end', async () => heard[0])
   await first.close()
   // This delay paces the load. It does not wait for a condition.
   for (let done = 1; done < ROUNDS; done += 1) await Promise.all([round(), setTimeout(AWAY_MS / (ROUNDS - 1))])
   const second = await listen(url, heard)
-  await lookFor('all ends', async () => heard[expected.length - 1])
+  await pollFor('all ends', async () => heard[expected.length - 1])
   await Promise.all([second.close(), hf.close()])
   expect(heard.sort()).toEqual(expected.sort())
 }
 
-for (const [store, make] of Object.entries(FIELDS))
+for (const [store, make] of Object.entries(CHAOS_STORES))
   it(
     `${store}: a feed consumer that reconnects receives the outcome of all ${EACH * ROUNDS} jobs`,
     async () => {
-      const field = await make()
-      await play(field.url).finally(() => field.stop())
+      const chaosStore = await make()
+      await play(chaosStore.url).finally(() => chaosStore.stop())
     },
     120_000 + AWAY_MS,
   )

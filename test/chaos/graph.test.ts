@@ -11,15 +11,15 @@ import { connect, type Holdfast, type JobRecord } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child, START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, trouble, workerMember } from './crew.ts'
-import { FIELDS } from './fields.ts'
 import { type Plan, planFamilies, planLate, QUEUES } from './graph-plan.ts'
 import { everyJob, nextNumber, readLedger } from './ledgers/ledger.ts'
-import type { Field } from './processes.suite.ts'
+import type { ChaosStore } from './processes.suite.ts'
 import { Promises } from './promises.ts'
+import { CHAOS_STORES } from './stores.ts'
 
 // Guarantees: G3.
 
@@ -36,19 +36,19 @@ const FAMILY_EVERY_MS = 400
 const MAKING_MS = START_MS + 30 * JOBS
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 4 }
 
-it.each(Object.entries(FIELDS))(
+it.each(Object.entries(CHAOS_STORES))(
   `%s: ${JOBS} dependent jobs reach their expected states under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
-    const field = await make()
+    const chaosStore = await make()
     const folder = await ServerFolder.make('graph')
     const crew: Member[] = []
-    const hf = await connect(field.url, { namespace: NAMESPACE })
+    const hf = await connect(chaosStore.url, { namespace: NAMESPACE })
     try {
-      await play(hf, { field, crew, folder: folder.path })
+      await play(hf, { chaosStore, crew, folder: folder.path })
     } finally {
       await Promise.all(crew.map(({ child }) => child.kill()))
       await hf.close()
-      await field.stop()
+      await chaosStore.stop()
       await folder.remove()
     }
   },
@@ -56,7 +56,7 @@ it.each(Object.entries(FIELDS))(
 )
 
 interface Scene {
-  readonly field: Field
+  readonly chaosStore: ChaosStore
   readonly crew: Member[]
   readonly folder: string
 }
@@ -78,7 +78,7 @@ class Producers {
     const start = (): Child => {
       const from = nextNumber(readLedger(ledger), name, JOBS)
       const child = new Child('family.mjs', [url, namespace, ledger, name, path, String(from)])
-      if (this.#hasStarted) child.tell('go')
+      if (this.#hasStarted) child.send('go')
       return child
     }
     this.members.push(new Member(name, start))
@@ -86,14 +86,14 @@ class Producers {
 
   begin(): void {
     this.#hasStarted = true
-    for (const { child } of this.members) child.tell('go')
+    for (const { child } of this.members) child.send('go')
   }
 }
 
-async function play(hf: Holdfast, { field, crew, folder }: Scene): Promise<void> {
+async function play(hf: Holdfast, { chaosStore, crew, folder }: Scene): Promise<void> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
-  const place = { url: field.url, namespace: NAMESPACE, ledger: join(folder, 'ledger') }
+  const place = { url: chaosStore.url, namespace: NAMESPACE, ledger: join(folder, 'ledger') }
   writeFileSync(place.ledger, '')
   // No single worker serves all queues.
   for (const queue of QUEUES)
@@ -120,18 +120,18 @@ async function play(hf: Holdfast, { field, crew, folder }: Scene): Promise<void>
   const promises = new Promises(readFileSync(place.ledger, 'utf8'), jobs)
   expect(promises.unkept().slice(0, 20)).toEqual([])
   expect(promises.broken().slice(0, 20)).toEqual([])
-  expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+  expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   expect(jobs.length).toBe(JOBS)
   expect(new Set(jobs.map(({ state }) => state))).toEqual(new Set(['completed', 'dlq', 'cancelled', 'waiting']))
 }
 
 /**
- * Returns all jobs once each is in its expected state. Rejects if there is no progress within the `lookFor` timeout.
+ * Returns all jobs once each is in its expected state. Rejects if there is no progress within the `pollFor` timeout.
  */
 async function settled(hf: Holdfast, ledger: string): Promise<readonly JobRecord[]> {
   let [unfinished, left] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
   for (;;) {
-    const jobs = await lookFor('more jobs are where they belong', async () => {
+    const jobs = await pollFor('more jobs are where they belong', async () => {
       const { counts, total } = await hf.stats()
       const { completed, dlq, cancelled, waiting } = counts
       const before = unfinished

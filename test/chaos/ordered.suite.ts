@@ -13,12 +13,12 @@ import { connect } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child, START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledgers/ledger.ts'
-import type { Field } from './processes.suite.ts'
+import type { ChaosStore } from './processes.suite.ts'
 
 // Guarantees: K1.
 
@@ -40,20 +40,20 @@ const FAULTS = IS_LONG ? 100 : Math.ceil(JOBS / 500)
 const TOPIC = { name: 'orders', customers: 2 * Math.round(Math.max(50, JOBS / 200) / 2) + 1 }
 const RELEASE = process.env.HOLDFAST_CHAOS_RELEASE
 
-export function orderedSuite(store: string, make: () => Promise<Field>): void {
+export function orderedSuite(store: string, make: () => Promise<ChaosStore>): void {
   const title = `${store}: ${JOBS} jobs of a topic run in order under SIGKILL and SIGSTOP past the lease`
   it(title, () => staged(make), 180_000 + 30 * JOBS)
 }
 
-async function staged(make: () => Promise<Field>): Promise<void> {
-  const field = await make()
+async function staged(make: () => Promise<ChaosStore>): Promise<void> {
+  const chaosStore = await make()
   const folder = await ServerFolder.make('ordered')
   const members: Member[] = []
   try {
-    await play(field, { members, ledger: join(folder.path, 'ledger') })
+    await play(chaosStore, { members, ledger: join(folder.path, 'ledger') })
   } finally {
     await Promise.all(members.map(({ child }) => child.kill()))
-    await field.stop()
+    await chaosStore.stop()
     await folder.remove()
   }
 }
@@ -85,12 +85,15 @@ function startEarlier({ url, namespace, ledger }: Place): readonly Child[] {
 }
 
 async function play(
-  field: Field,
+  chaosStore: ChaosStore,
   { members: crew, ledger: path }: { readonly members: Member[]; readonly ledger: string },
 ): Promise<void> {
   console.log(`seed ${seed}`)
-  const place = { url: field.url, namespace: NAMESPACE, ledger: path }
-  const hf = await connect(field.url, { namespace: NAMESPACE, topics: { [TOPIC.name]: { partitions: PARTITIONS } } })
+  const place = { url: chaosStore.url, namespace: NAMESPACE, ledger: path }
+  const hf = await connect(chaosStore.url, {
+    namespace: NAMESPACE,
+    topics: { [TOPIC.name]: { partitions: PARTITIONS } },
+  })
   const earlier = startEarlier(place)
   for (const each of earlier) await each.line('ready', START_MS)
   await startMembers(crew, place)
@@ -99,7 +102,7 @@ async function play(
   })
   for (const { child } of crew.slice(4)) await child.line('done', START_MS)
   for (let completed = 0; completed < JOBS; ) {
-    completed = await lookFor('more jobs have ended', async () => {
+    completed = await pollFor('more jobs have ended', async () => {
       const { counts } = await hf.stats()
       if (counts.completed > completed) return counts.completed
       throw new Error(JSON.stringify(counts))
@@ -112,7 +115,7 @@ async function play(
   await Promise.all(earlier.map((each) => each.kill()))
   expect(disorders(text, await everyJob(hf)).slice(0, 20)).toEqual([])
   expect((await violations(hf, ledger, LEASE_MS)).slice(0, 20)).toEqual([])
-  expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+  expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   expect(ledger.accepted.size).toBe(JOBS)
   await hf.close()
 }

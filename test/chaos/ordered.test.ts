@@ -1,5 +1,6 @@
 /** Tests strict per-key ordering under SIGKILL and SIGSTOP on every shared store. */
-import { FIELDS } from './fields.ts'
-import { orderedSuite } from './ordered.suite.ts'
 
-for (const [store, make] of Object.entries(FIELDS)) orderedSuite(store, make)
+import { orderedSuite } from './ordered.suite.ts'
+import { CHAOS_STORES } from './stores.ts'
+
+for (const [store, make] of Object.entries(CHAOS_STORES)) orderedSuite(store, make)

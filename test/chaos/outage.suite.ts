@@ -11,7 +11,7 @@ import { connect, type Holdfast } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -33,7 +33,7 @@ const HEALTH_MS = 4_000
 const NAMESPACE = 'outage'
 
 /** The server that suffers the outages. */
-export interface Ground {
+export interface OutageTarget {
   readonly url: string
   readonly port: number
   /** How long the client waits for a reply before it gives up the connection. */
@@ -46,24 +46,24 @@ export interface Ground {
 }
 
 export interface Outages {
-  readonly ground: () => Promise<Ground>
+  readonly ground: () => Promise<OutageTarget>
 }
 
-let ground: Ground
+let outageTarget: OutageTarget
 let proxy: FaultProxy
 let folder: ServerFolder
 const children: { kill(): Promise<void> }[] = []
 
 export function outageSuite({ ground: make }: Outages): void {
   beforeAll(async () => {
-    ground = await make()
-    proxy = await FaultProxy.start({ upstream: ground.port, seed })
+    outageTarget = await make()
+    proxy = await FaultProxy.start({ upstream: outageTarget.port, seed })
     folder = await ServerFolder.make('outage')
   })
   afterAll(async () => {
     await Promise.all(children.map((child) => child.kill()))
     await proxy?.close()
-    await ground?.stop()
+    await outageTarget?.stop()
     await folder?.remove()
   })
 
@@ -93,12 +93,12 @@ async function suffer(outage: Outage, { hf, tail, workers, random }: Scene): Pro
   const healedAt = performance.now()
   const healedEpoch = Date.now() * 1000
   const silent = new Set(workers.map(({ child }) => child.pid))
-  await lookFor(`both workers claim after ${outage.name}`, async () => {
+  await pollFor(`both workers claim after ${outage.name}`, async () => {
     for (const { epoch, pid } of tail.starts()) if (epoch > healedEpoch) silent.delete(pid)
     return silent.size === 0 ? true : undefined
   })
   const resumedMs = Math.round(performance.now() - healedAt)
-  await lookFor(`health() is well after ${outage.name}`, async () => ((await hf.health()).ok ? true : undefined))
+  await pollFor(`health() is well after ${outage.name}`, async () => ((await hf.health()).ok ? true : undefined))
   expect(performance.now() - healedAt, `health() after ${outage.name}`).toBeLessThan(WELL_MS)
   return resumedMs
 }
@@ -106,8 +106,8 @@ async function suffer(outage: Outage, { hf, tail, workers, random }: Scene): Pro
 async function play(): Promise<void> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
-  const place = { url: ground.urlBehind(proxy), namespace: NAMESPACE, ledger: join(folder.path, 'ledger') }
-  const direct = await connect(ground.url, { namespace: NAMESPACE })
+  const place = { url: outageTarget.urlBehind(proxy), namespace: NAMESPACE, ledger: join(folder.path, 'ledger') }
+  const direct = await connect(outageTarget.url, { namespace: NAMESPACE })
   const hf = await connect(place.url, { namespace: NAMESPACE })
   const tail = new LedgerTail(place.ledger)
   const workers = ['w1', 'w2'].map((name) => workerMember(name, place, WORKER))
@@ -115,22 +115,22 @@ async function play(): Promise<void> {
   children.push(source, ...workers.map(({ child }) => child))
   await Promise.all([source, ...workers.map(({ child }) => child)].map((child) => child.line('ready', START_MS)))
   const scene = { hf, tail, workers, random }
-  const kinds = ground.outages(proxy)
+  const kinds = outageTarget.outages(proxy)
   const until = performance.now() + SECONDS * 1_000
   const resumed: [string, number][] = []
   const late: string[] = []
   for (let index = 0; index < kinds.length || performance.now() < until; index += 1) {
     const outage = kinds[index % kinds.length] as Outage
     const resumedMs = await suffer(outage, scene)
-    const limitMs = outage.losesRequests ? ground.replyTimeoutMs + RESEND_MS : RESUMES_MS
+    const limitMs = outage.losesRequests ? outageTarget.replyTimeoutMs + RESEND_MS : RESUMES_MS
     resumed.push([outage.name, resumedMs])
     if (resumedMs >= limitMs) late.push(`${outage.name}: ${resumedMs} ms, limit ${limitMs} ms`)
     // Let the workers make progress between faults.
     await setTimeout(500 + 1_000 * random.next())
   }
-  source.tell('stop')
+  source.send('stop')
   await source.line('done')
-  await lookFor('all jobs have ended', async () => {
+  await pollFor('all jobs have ended', async () => {
     const { counts, total } = await direct.stats()
     return counts.completed === total ? true : undefined
   })
@@ -140,7 +140,7 @@ async function play(): Promise<void> {
   console.log(`${duplicatesOf(ledger)} repeated runs, refused enqueues ${JSON.stringify([...ledger.refused])}`)
   console.log(resumed.map(([name, ms]) => `${name} ${ms}`).join(', '))
   expect((await violations(direct, ledger, WORKER.lease)).slice(0, 20)).toEqual([])
-  expect((await ground.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+  expect((await outageTarget.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   expect(late).toEqual([])
   tail.close()
   await Promise.all([direct.close(), hf.close()])

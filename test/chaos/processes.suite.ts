@@ -7,7 +7,7 @@ import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
@@ -25,7 +25,7 @@ const FAULTS_MIN = 3
 const NAMESPACE = 'chaos'
 
 /** The store that a chaos run uses. */
-export interface Field {
+export interface ChaosStore {
   readonly url: string
   /** Recounts the stored data and returns any inconsistencies. */
   miscounts(namespace: string): Promise<readonly string[]>
@@ -34,10 +34,10 @@ export interface Field {
 
 export interface Chaos {
   readonly jobs: number
-  readonly field: () => Promise<Field>
+  readonly field: () => Promise<ChaosStore>
 }
 
-let field: Field
+let chaosStore: ChaosStore
 let folder: ServerFolder
 const members: Member[] = []
 
@@ -55,12 +55,12 @@ function startMembers(place: Place, jobsEach: number): readonly Member[] {
 
 export function processesSuite({ jobs, field: make }: Chaos): void {
   beforeAll(async () => {
-    field = await make()
+    chaosStore = await make()
     folder = await ServerFolder.make('chaos')
   })
   afterAll(async () => {
     await Promise.all(members.map(({ child }) => child.kill()))
-    await field?.stop()
+    await chaosStore?.stop()
     await folder?.remove()
   })
 
@@ -74,8 +74,8 @@ export function processesSuite({ jobs, field: make }: Chaos): void {
  * jobs begin. The second worker dies among those jobs.
  */
 async function crashAmongLastAttempts(): Promise<void> {
-  const place = { url: field.url, namespace: 'last-attempts', ledger: join(folder.path, 'last-attempts') }
-  const hf = await connect(field.url, { namespace: place.namespace })
+  const place = { url: chaosStore.url, namespace: 'last-attempts', ledger: join(folder.path, 'last-attempts') }
+  const hf = await connect(chaosStore.url, { namespace: place.namespace })
   const jobsOf = (length: number, maxAttempts: number, input: object = {}) =>
     Array.from({ length }, () => ({ job: 'task', input, options: { maxAttempts } }))
   const poison = { crashesFirst: true }
@@ -101,15 +101,15 @@ async function crashAmongLastAttempts(): Promise<void> {
       hasExited = true
     })
     // The worker survives if its poison job was wrongly dead-lettered. The invariant below then names that job.
-    await lookFor('the worker has died', async () => (hasExited || (await haveAllEnded()) ? true : undefined))
+    await pollFor('the worker has died', async () => (hasExited || (await haveAllEnded()) ? true : undefined))
     // The next worker must find the jobs in their original order, so that it reaches the second poison job.
-    await lookFor('the leases are recovered', async () => {
+    await pollFor('the leases are recovered', async () => {
       await hf.maintain()
       return (await hf.stats()).counts.running === 0 ? true : undefined
     })
   }
   start('last')
-  await lookFor('all jobs have ended', async () => ((await haveAllEnded()) ? true : undefined))
+  await pollFor('all jobs have ended', async () => ((await haveAllEnded()) ? true : undefined))
   const [jobs, ledger] = [await everyJob(hf), readLedger(place.ledger)]
   expect(deadWithoutRun(jobs, ledger, idleSlots).slice(0, 20)).toEqual([])
   expect(jobs.filter(({ id, maxAttempts }) => (ledger.runs.get(id)?.length ?? 0) > maxAttempts)).toEqual([])
@@ -120,8 +120,8 @@ async function crashAmongLastAttempts(): Promise<void> {
 async function play(total: number): Promise<void> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
-  const place = { url: field.url, namespace: NAMESPACE, ledger: join(folder.path, 'ledger') }
-  const hf = await connect(field.url, { namespace: NAMESPACE })
+  const place = { url: chaosStore.url, namespace: NAMESPACE, ledger: join(folder.path, 'ledger') }
+  const hf = await connect(chaosStore.url, { namespace: NAMESPACE })
   const crew = startMembers(place, total / 2)
   await Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
   const completed = async (): Promise<number> => (await hf.stats()).counts.completed
@@ -130,13 +130,13 @@ async function play(total: number): Promise<void> {
   // The replacement of a killed producer enqueues the remaining jobs.
   for (const each of crew.slice(4)) await each.child.line('done')
   const healedAt = performance.now()
-  await lookFor('all jobs have ended', async () => ((await completed()) === total ? true : undefined))
+  await pollFor('all jobs have ended', async () => ((await completed()) === total ? true : undefined))
   const drainMs = Math.round(performance.now() - healedAt)
   const ledger = readLedger(place.ledger)
   const [found, { counts }] = [await violations(hf, ledger, LEASE_MS), await hf.stats()]
   console.log(`${kills} kills, ${freezes} freezes, ${duplicatesOf(ledger)} repeated runs, drained in ${drainMs} ms`)
   expect(found.slice(0, 20)).toEqual([])
-  expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+  expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   expect(counts).toMatchObject({ completed: total, running: 0, queued: 0, scheduled: 0, retry_wait: 0, dlq: 0 })
   expect(ledger.accepted.size).toBe(total)
   expect(drainMs).toBeLessThan(DRAIN_MS)

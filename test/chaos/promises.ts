@@ -16,33 +16,33 @@ interface Report {
 }
 
 /** The ledger entries of one job: its first start, and the outcome of each run by epoch. */
-interface Told {
+interface JobEntries {
   readonly start: { readonly line: number; readonly epoch: number }
   readonly reports: Map<number, Report>
 }
 
-function readTold(text: string): ReadonlyMap<string, Told> {
-  const told = new Map<string, Told>()
+function readJobEntries(text: string): ReadonlyMap<string, JobEntries> {
+  const reported = new Map<string, JobEntries>()
   text.split('\n').forEach((words, line) => {
     const [what = '', id = '', , third] = words.split(' ')
     const epoch = Number(third)
-    if (what === 'start' && !told.has(id)) told.set(id, { start: { line, epoch }, reports: new Map() })
-    if (what === 'end' || what === 'bad') told.get(id)?.reports.set(epoch, { line, isBad: what === 'bad' })
+    if (what === 'start' && !reported.has(id)) reported.set(id, { start: { line, epoch }, reports: new Map() })
+    if (what === 'end' || what === 'bad') reported.get(id)?.reports.set(epoch, { line, isBad: what === 'bad' })
   })
-  return told
+  return reported
 }
 
 const isBadEnd = (state: JobState): boolean => state === 'dlq' || state === 'cancelled'
 
 export class Promises {
   readonly #jobs: readonly JobRecord[]
-  readonly #told: ReadonlyMap<string, Told>
+  readonly #told: ReadonlyMap<string, JobEntries>
   readonly #byName = new Map<string | null, JobRecord>()
   readonly #promised = new Map<string, JobState>()
 
   constructor(text: string, jobs: readonly JobRecord[]) {
     this.#jobs = jobs
-    this.#told = readTold(text)
+    this.#told = readJobEntries(text)
     for (const job of jobs) this.#byName.set(job.id, job).set(job.idempotencyKey, job)
   }
 

@@ -9,37 +9,37 @@ import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child, START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { Member } from './crew.ts'
-import { FIELDS } from './fields.ts'
 import { everyJob } from './ledgers/ledger.ts'
-import type { Field } from './processes.suite.ts'
+import type { ChaosStore } from './processes.suite.ts'
+import { CHAOS_STORES } from './stores.ts'
 
 const SECONDS = Number(process.env.HOLDFAST_CHAOS_SECONDS ?? 8)
 const NAMESPACE = 'schedules'
 /** Average interval between kills. */
 const PACE_MS = 1_200
 
-it.each(Object.entries(FIELDS))(
+it.each(Object.entries(CHAOS_STORES))(
   `%s: each tick creates one job while processes are killed for ${SECONDS} s`,
   async (_store, make) => {
-    const field = await make()
-    const start = (): Child => new Child('scheduled.mjs', [field.url, NAMESPACE])
+    const chaosStore = await make()
+    const start = (): Child => new Child('scheduled.mjs', [chaosStore.url, NAMESPACE])
     const crew = ['a', 'b', 'c'].map((name) => new Member(name, start))
-    const hf = await connect(field.url, { namespace: NAMESPACE })
+    const hf = await connect(chaosStore.url, { namespace: NAMESPACE })
     try {
-      await play(hf, field, crew)
+      await play(hf, chaosStore, crew)
     } finally {
       await Promise.all(crew.map(({ child }) => child.kill()))
       await hf.close()
-      await field.stop()
+      await chaosStore.stop()
     }
   },
   120_000 + 2_000 * SECONDS,
 )
 
-async function play(hf: Holdfast, field: Field, crew: readonly Member[]): Promise<void> {
+async function play(hf: Holdfast, chaosStore: ChaosStore, crew: readonly Member[]): Promise<void> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
   const allReady = () => Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
@@ -52,11 +52,11 @@ async function play(hf: Holdfast, field: Field, crew: readonly Member[]): Promis
   }
   await allReady()
   const healedAt = Date.now()
-  await lookFor('the ticks of now', async () =>
+  await pollFor('the ticks of now', async () =>
     (await hf.schedules()).every(({ lastAt }) => (lastAt ?? 0) > healedAt) ? true : undefined,
   )
   for (const id of ['every', 'cron']) await hf.pauseSchedule(id)
-  await lookFor('the end of all jobs', async () => {
+  await pollFor('the end of all jobs', async () => {
     const { counts, total } = await hf.stats()
     return counts.completed === total ? true : undefined
   })
@@ -75,5 +75,5 @@ async function play(hf: Holdfast, field: Field, crew: readonly Member[]): Promis
   }
   console.log(`${kills} kills, ${missed.join(', ')}`)
   expect(kills).toBeGreaterThan(SECONDS / 4)
-  expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+  expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
 }

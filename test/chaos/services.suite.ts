@@ -9,7 +9,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Child, START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { producer } from './crew.ts'
 import { duplicatesOf, readLedger, violations } from './ledgers/ledger.ts'
@@ -19,7 +19,7 @@ const LEASE_MS = 1_000
 const NAMESPACE = 'services'
 const MODULE = new URL('../support/handlers/noted.mjs', import.meta.url).href
 
-export interface Neighbourhood {
+export interface SharedStore {
   /** The URL that services and producers connect to. */
   readonly url: string
   /** A URL that bypasses the fault proxy, if there is one. */
@@ -31,9 +31,9 @@ export interface Neighbourhood {
 
 const children: Child[] = []
 
-export function servicesSuite(store: string, make: () => Promise<Neighbourhood>): void {
+export function servicesSuite(store: string, make: () => Promise<SharedStore>): void {
   describe(store, () => {
-    let place: Neighbourhood
+    let place: SharedStore
     let folder: ServerFolder
     beforeAll(async () => {
       place = await make()
@@ -53,7 +53,7 @@ export function servicesSuite(store: string, make: () => Promise<Neighbourhood>)
   })
 }
 
-async function play(place: Neighbourhood, folder: string): Promise<void> {
+async function play(place: SharedStore, folder: string): Promise<void> {
   const [ledger, badImport] = [join(folder, 'ledger'), join(folder, 'bad-import')]
   writeFileSync(ledger, '')
   const env = { LEDGER: ledger, BAD_IMPORT: badImport }
@@ -76,7 +76,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
     await setTimeout(1.5 * LEASE_MS)
     await heal()
     const before = await completed()
-    await lookFor('jobs end again, or none is left', async () => {
+    await pollFor('jobs end again, or none is left', async () => {
       const { counts, total } = await hf.stats()
       return counts.completed > before || counts.completed === total ? true : undefined
     })
@@ -85,7 +85,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
   const mailers = await Promise.all([1, 2].map(() => service({ types: ['mail.send'] })))
   const resizer = await service({ threadTypes: ['image.resize'] })
   const first = produce('p1', JOBS / 2, ['mail.send', 'image.resize'])
-  await lookFor('work resumes', async () => ((await completed()) > JOBS / 20 ? true : undefined))
+  await pollFor('work resumes', async () => ((await completed()) > JOBS / 20 ? true : undefined))
   await outage()
 
   // Jobs of the new type arrive before any process has a handler for them.
@@ -93,7 +93,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
   await second.line('ready', START_MS)
   for (const old of mailers) {
     await service({ types: ['mail.send', 'report.build'] })
-    old.tell('stop')
+    old.send('stop')
     await old.line('stopped')
   }
   await outage()
@@ -104,7 +104,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
   await Promise.all([first, second].map((child) => child.line('done')))
   // Wait for each tenth separately, so that a stall times out but a slow machine does not.
   for (let tenths = 1; tenths <= 10; tenths += 1) {
-    await lookFor(`${tenths} tenths of the jobs have ended`, async () => {
+    await pollFor(`${tenths} tenths of the jobs have ended`, async () => {
       const { counts, total } = await hf.stats()
       if (counts.completed + counts.dlq >= (tenths * JOBS) / 10 && total === JOBS) return true
       throw new Error(`${JSON.stringify(counts)}; the service with threads said ${resizer.errors}`)

@@ -5,13 +5,13 @@ import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
-import { type Neighbourhood, servicesSuite } from './services.suite.ts'
+import { type SharedStore, servicesSuite } from './services.suite.ts'
 
 /** Puts a server behind a proxy that can cut it off. */
 async function behindProxy(
   server: { readonly port: number; readonly url: string; stop(): Promise<void> },
   urlOf: (proxy: FaultProxy) => string,
-): Promise<Neighbourhood> {
+): Promise<SharedStore> {
   const proxy = await FaultProxy.start({ upstream: server.port, seed: 1 })
   return {
     url: urlOf(proxy),
@@ -29,7 +29,7 @@ async function behindProxy(
 }
 
 /** Uses a SQLite file that another connection can lock. */
-async function onFile(): Promise<Neighbourhood> {
+async function onFile(): Promise<SharedStore> {
   const path = freshPath()
   const url = `sqlite:${path}`
   return {
@@ -48,7 +48,7 @@ async function onFile(): Promise<Neighbourhood> {
   }
 }
 
-const PLACES: Readonly<Record<string, () => Promise<Neighbourhood>>> = {
+const PLACES: Readonly<Record<string, () => Promise<SharedStore>>> = {
   redis: async () => behindProxy(await RedisServer.start({ appendOnly: true }), ({ url }) => url),
   sqlite: onFile,
   postgres: async () => {

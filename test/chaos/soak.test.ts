@@ -11,7 +11,7 @@ import { connect } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child, START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { type Member, workerMember } from './crew.ts'
@@ -50,7 +50,7 @@ interface Measure {
 }
 
 async function measured(soaker: Child, turn: number): Promise<Measure> {
-  soaker.tell(`measure ${turn}`)
+  soaker.send(`measure ${turn}`)
   const start = `measured ${turn} `
   const until = performance.now() + MEASURE_MS
   while (!soaker.lines.some((line) => line.startsWith(start)) && performance.now() < until) await setTimeout(50)
@@ -151,15 +151,15 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
           expect(last.accepted.task).toBeGreaterThan(first.accepted.task)
           const most = Math.max(connections, CLIENTS * stage.connectionsMax)
           // The server may not have noticed yet that the last faults closed some connections.
-          await lookFor(`at most ${most} connections`, async () =>
+          await pollFor(`at most ${most} connections`, async () =>
             (await stage.connections()) <= most ? true : undefined,
           )
-          soaker.tell('stop')
+          soaker.send('stop')
           await soaker.line('stopped')
           await soaker.exited
           if (stage.isShared) {
             const hf = await connect(stage.directUrl, { namespace: NAMESPACE })
-            await lookFor('all jobs have ended', async () => {
+            await pollFor('all jobs have ended', async () => {
               const { counts, total } = await hf.stats()
               return counts.completed === total ? true : undefined
             })

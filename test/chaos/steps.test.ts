@@ -13,12 +13,12 @@ import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child, START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, trouble } from './crew.ts'
-import { FIELDS } from './fields.ts'
 import { StepLedger } from './ledgers/step-ledger.ts'
+import { CHAOS_STORES } from './stores.ts'
 
 // Guarantees: M1.
 
@@ -41,23 +41,23 @@ const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 32 }
 const task = defineJob<{ steps: number; workMs: number; sleepMs: number; awaits: boolean }>('task')
 const awaitsSignal = (number: number): boolean => number % 5 === 1
 
-it.each(Object.entries(FIELDS))(
+it.each(Object.entries(CHAOS_STORES))(
   `%s: ${JOBS} jobs neither repeat a checkpointed step nor skip a step under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
-    const field = await make()
+    const chaosStore = await make()
     const folder = await ServerFolder.make('steps')
     const ledger = join(folder.path, 'ledger')
     writeFileSync(ledger, '')
-    const hf = await connect(field.url, { namespace: NAMESPACE })
-    const start = () => new Child('step-crew.mjs', [field.url, NAMESPACE, ledger, JSON.stringify(WORKER)])
+    const hf = await connect(chaosStore.url, { namespace: NAMESPACE })
+    const start = () => new Child('step-crew.mjs', [chaosStore.url, NAMESPACE, ledger, JSON.stringify(WORKER)])
     const crew = ['a', 'b', 'c'].map((name) => new Member(name, start))
     try {
       await judge(hf, await play(hf, crew), ledger)
-      expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+      expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
     } finally {
       await Promise.all(crew.map(({ child }) => child.kill()))
       await hf.close()
-      await field.stop()
+      await chaosStore.stop()
       await folder.remove()
     }
   },
@@ -79,7 +79,7 @@ async function play(hf: Holdfast, crew: readonly Member[]): Promise<readonly str
   ])
   console.log(`${kills} kills, ${freezes} freezes`)
   for (let done = 0; done < JOBS; )
-    done = await lookFor('more jobs have completed', async () => {
+    done = await pollFor('more jobs have completed', async () => {
       const { counts } = await hf.stats()
       if (counts.completed === done) throw new Error(JSON.stringify(counts))
       return counts.completed

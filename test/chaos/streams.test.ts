@@ -10,13 +10,13 @@ import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child, START_MS } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, trouble } from './crew.ts'
-import { FIELDS } from './fields.ts'
 import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledger.ts'
-import type { Field } from './processes.suite.ts'
+import type { ChaosStore } from './processes.suite.ts'
+import { CHAOS_STORES } from './stores.ts'
 
 // Guarantees: E1, E2, E5.
 
@@ -33,20 +33,20 @@ const CUSTOMERS = 101
 const FAULTS = IS_LONG ? 40 : Math.ceil(EVENTS / 1_000)
 const PRODUCTION = IS_LONG ? { batch: 200, everyMs: 100 } : { batch: 20, everyMs: 40 }
 
-for (const [store, make] of Object.entries(FIELDS)) {
+for (const [store, make] of Object.entries(CHAOS_STORES)) {
   const title = `${store}: ${EVENTS} events reach every group in order under SIGKILL and SIGSTOP past the lease`
   it(title, () => staged(make), 180_000 + 10 * EVENTS)
 }
 
-async function staged(make: () => Promise<Field>): Promise<void> {
-  const field = await make()
+async function staged(make: () => Promise<ChaosStore>): Promise<void> {
+  const chaosStore = await make()
   const folder = await ServerFolder.make('streams')
   const members: Member[] = []
   try {
-    await play(field, { members, ledger: join(folder.path, 'ledger') })
+    await play(chaosStore, { members, ledger: join(folder.path, 'ledger') })
   } finally {
     await Promise.all(members.map(({ child }) => child.kill()))
-    await field.stop()
+    await chaosStore.stop()
     await folder.remove()
   }
 }
@@ -83,12 +83,12 @@ async function published(hf: Holdfast): Promise<number> {
 }
 
 async function play(
-  field: Field,
+  chaosStore: ChaosStore,
   { members: crew, ledger }: { readonly members: Member[]; readonly ledger: string },
 ): Promise<void> {
   console.log(`seed ${seed}`)
-  const place = { url: field.url, namespace: NAMESPACE, ledger }
-  const hf = await connect(field.url, { namespace: NAMESPACE })
+  const place = { url: chaosStore.url, namespace: NAMESPACE, ledger }
+  const hf = await connect(chaosStore.url, { namespace: NAMESPACE })
   const stream = hf.stream<{ numbered: Numbered }>(STREAM, { partitions: PARTITIONS })
   await stream.groups()
   for (const name of ['c1', 'c2', 'c3', 'c4']) crew.push(consumer(name, place))
@@ -102,7 +102,7 @@ async function play(
   })
   for (const { child } of crew.slice(4)) await child.line('done', START_MS)
   for (let lag = Number.POSITIVE_INFINITY; lag > 0; ) {
-    lag = await lookFor('more events are acknowledged', async () => {
+    lag = await pollFor('more events are acknowledged', async () => {
       const groups = await stream.groups()
       const left = groups.reduce((sum, group) => sum + group.lag, 0)
       if (groups.length === Object.keys(GROUPS).length && left < lag) return left
@@ -116,6 +116,6 @@ async function play(
   console.log(`${kills} kills, ${freezes} freezes, ${repeats} repeated batches, ${twice} events published twice`)
   expect(faults.slice(0, 20)).toEqual([])
   expect(log.flat().length - twice).toBe(EVENTS)
-  expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+  expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   await hf.close()
 }

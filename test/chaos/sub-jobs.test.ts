@@ -11,11 +11,11 @@ import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { clusterField, FIELDS } from './fields.ts'
 import { checkLedger } from './ledgers/sub-job-ledger.ts'
+import { CHAOS_STORES, clusterStore } from './stores.ts'
 
 const { callers, count, killsPerProcess, timeoutMs } =
   process.env.HOLDFAST_CHAOS_FULL === '1'
@@ -38,19 +38,19 @@ interface KillPlan {
   readonly fatalCall?: { readonly type: string; readonly number: number; readonly isAfterReply: boolean }
 }
 
-it.each(Object.entries({ ...FIELDS, cluster: clusterField }))(
+it.each(Object.entries({ ...CHAOS_STORES, cluster: clusterStore }))(
   `%s: ${callers} callers create each of their ${count} sub-jobs once while workers are killed`,
   async (_store, make) => {
     console.log(`seed ${seed}`)
-    const field = await make()
-    onTestFinished(() => field.stop())
+    const chaosStore = await make()
+    onTestFinished(() => chaosStore.stop())
     const folder = await ServerFolder.make('subjobs')
     onTestFinished(() => folder.remove())
-    const hf = await connect(field.url, { namespace: NAMESPACE, ...CONNECT_OPTIONS })
+    const hf = await connect(chaosStore.url, { namespace: NAMESPACE, ...CONNECT_OPTIONS })
     onTestFinished(() => hf.close())
     const ledger = join(folder.path, 'ledger')
     const startWorker = (plan?: KillPlan) =>
-      new Child('invoker.mjs', [field.url, NAMESPACE, ledger, JSON.stringify({ worker: WORKER, ...plan })], {
+      new Child('invoker.mjs', [chaosStore.url, NAMESPACE, ledger, JSON.stringify({ worker: WORKER, ...plan })], {
         HOLDFAST_CHILD_OPTIONS: JSON.stringify(CONNECT_OPTIONS),
       })
 
@@ -62,7 +62,7 @@ it.each(Object.entries({ ...FIELDS, cluster: clusterField }))(
         options: { maxAttempts: 1_000, maxCrashes: 1_000 },
       })),
     )
-    expect(await field.storedJobData(NAMESPACE)).not.toEqual([])
+    expect(await chaosStore.storedJobData(NAMESPACE)).not.toEqual([])
     const kills = await runWithKills(hf, startWorker)
 
     const { violations, ...totals } = checkLedger(ledger, count)
@@ -73,14 +73,14 @@ it.each(Object.entries({ ...FIELDS, cluster: clusterField }))(
     // The last workers may have been killed before they ran the triggers that release the pinned jobs.
     const survivor = startWorker()
     onTestFinished(() => survivor.kill())
-    await lookFor('a store without job data', async () => {
+    await pollFor('a store without job data', async () => {
       await hf.maintain()
-      const remaining = await field.storedJobData(NAMESPACE)
+      const remaining = await chaosStore.storedJobData(NAMESPACE)
       if (remaining.length > 0) throw new Error(remaining.slice(0, 20).join(', '))
       return true
     })
     await survivor.kill()
-    expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+    expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   },
   timeoutMs,
 )
@@ -119,7 +119,7 @@ function planKill(generation: number, random: SeededRandom): KillPlan {
 /** Fails if the job counts stop changing, which is how a caller that is never resumed shows. */
 async function untilCompleted(hf: Holdfast, { signal }: AbortController): Promise<void> {
   for (let previous = '', isDone = false; !isDone && !signal.aborted; )
-    await lookFor('a change in the job counts', async () => {
+    await pollFor('a change in the job counts', async () => {
       const { counts, total } = await hf.stats()
       if (JSON.stringify(counts) === previous) throw new Error(previous)
       previous = JSON.stringify(counts)

@@ -10,8 +10,8 @@ import { openBackend } from '../redis/support.ts'
 import { redisUser } from '../servers/documented-grants.ts'
 import { runInProcess } from '../support/cli.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { lookFor } from '../support/poll.ts'
-import { announce, beatOf } from '../support/protocol.ts'
+import { pollFor } from '../support/poll.ts'
+import { announce, heartbeatOf } from '../support/protocol.ts'
 import { freePort } from '../support/servers/free-port.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
@@ -180,11 +180,11 @@ describe('Redis', () => {
     await hf.enqueue('task', null, { queue: 'lonely' })
     await hf.enqueue('task', null, { queue: 'served' })
     await announce(raw, [
-      beatOf('old', { queues: ['served'], version: '0.0.1' }),
-      beatOf('dies', { queues: ['lonely'] }),
+      heartbeatOf('old', { queues: ['served'], version: '0.0.1' }),
+      heartbeatOf('dies', { queues: ['lonely'] }),
     ])
     clock.set(30_000)
-    await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' })])
+    await announce(raw, [heartbeatOf('old', { queues: ['served'], version: '0.0.1' })])
     const young = await doctor(durable.url, namespace)
     expect(young.check('lanes')).toMatchObject({ status: 'note', found: expect.stringMatching(/lonely \(1 ready\)/) })
     expect(young.check('lanes')?.found).not.toContain('served')
@@ -197,7 +197,7 @@ describe('Redis', () => {
       found: expect.stringMatching(/live workers run 0\.0\.1$/),
     })
     clock.set(70_000)
-    await announce(raw, [beatOf('old', { queues: ['served'], version: '0.0.1' })])
+    await announce(raw, [heartbeatOf('old', { queues: ['served'], version: '0.0.1' })])
     const old = await doctor(durable.url, namespace)
     expect(old.check('lanes')).toMatchObject({ status: 'wrong', advice: 'start workers for these queues' })
     await hf.pause('lonely')
@@ -271,7 +271,7 @@ describe('PostgreSQL', () => {
     const rival = await server.connect({ database })
     await rival.query('BEGIN; LOCK TABLE holdfast.job')
     const examined = doctor(url)
-    await lookFor('each connection of the store waits', async () => {
+    await pollFor('each connection of the store waits', async () => {
       const waiting = await server.query('SELECT FROM pg_locks WHERE NOT granted')
       return waiting.length === 4 || undefined
     })

@@ -30,10 +30,10 @@ beforeAll(async () => {
   agoMs = HOUR_MS
   const attempt = await protocol.claimOne(store)
   agoMs -= 2_000
-  await protocol.settle(store, { ...protocol.dead(attempt), durationMs: 2_000 })
+  await protocol.sendAck(store, { ...protocol.dead(attempt), durationMs: 2_000 })
   // The only worker of the queue fills its slots, then stops sending heartbeats.
   agoMs = 18_000
-  await protocol.announce(store, [protocol.beatOf('worker-a', { queues: ['mail'], concurrency: 1, running: 1 })])
+  await protocol.announce(store, [protocol.heartbeatOf('worker-a', { queues: ['mail'], concurrency: 1, running: 1 })])
   ids.orphan = (await protocol.put(store, { queue: 'mail' })).id
   await protocol.claimOne(store, { queues: ['mail'], leaseMs: 5_000 })
   ids.late = (await protocol.put(store, { queue: 'mail', deadlineAt: clock.now() + 10_000 })).id

@@ -16,7 +16,7 @@ let queues = 0
 async function deadJob(input: unknown): Promise<string> {
   const queue = `queue-${++queues}`
   const { id } = await client.enqueue('task', input, { queue })
-  await protocol.settle(store, protocol.dead(await protocol.claimOne(store, { queues: [queue] })))
+  await protocol.sendAck(store, protocol.dead(await protocol.claimOne(store, { queues: [queue] })))
   return id
 }
 

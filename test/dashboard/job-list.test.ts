@@ -103,7 +103,7 @@ describe('GET jobs', () => {
 
   test('redacts jobs, and does not match searches against redacted text', async () => {
     await protocol.put(store, { type: 'a', metadata: { mail: 'anna@example.com' }, idempotencyKey: 'anna-1' })
-    await protocol.settle(store, { ...protocol.dead(await protocol.claimOne(store)), ...deadOfAnna })
+    await protocol.sendAck(store, { ...protocol.dead(await protocol.claimOne(store)), ...deadOfAnna })
     const redact = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll('anna', '***'))
     const shown = await list({ text: 'no user' }, { redact })
     expect(shown.jobs[0]?.failure).toBe('E_USER: no user *** (and more)')

@@ -12,7 +12,7 @@ import type { JobEventType, MachineState } from '#dist/src/core/machine-shape.js
 import type { Transition } from '#dist/src/dashboard/job-api.js'
 import { transitionsOf } from '#dist/src/dashboard/server/jobs/job-path.js'
 import { SeededRandom } from '../simulation/random.ts'
-import { putAfter, tell } from '../support/dependencies.ts'
+import { notifyChild, putAfter } from '../support/dependencies.ts'
 import * as protocol from '../support/protocol.ts'
 
 type Trail = readonly JobEventType[]
@@ -69,10 +69,10 @@ async function reconstruct(trail: Trail): Promise<readonly Transition[]> {
     if (event === 'claim') lease = await protocol.claimOne(store)
     else if (event === 'due') await store.call('job.promote', { ids: [id] })
     else if (event === 'queue') {
-      await protocol.settle(store, protocol.complete(await protocol.claimOne(store, { queues: ['parents'] })))
-      await tell(store, parents[0]?.id ?? '', id, 'completed')
+      await protocol.sendAck(store, protocol.complete(await protocol.claimOne(store, { queues: ['parents'] })))
+      await notifyChild(store, parents[0]?.id ?? '', id, 'completed')
     } else if (lease !== null && isEnd(event)) {
-      expect(await protocol.settle(store, ATTEMPT_ENDS[event](lease))).toBe('applied')
+      expect(await protocol.sendAck(store, ATTEMPT_ENDS[event](lease))).toBe('applied')
       lease = null
     } else
       await store.call('job.cancel', { ids: [id], force: false, retentionMs: null, ...(event === 'die' && { dead }) })

@@ -73,7 +73,7 @@ describe('POST operations', () => {
     const ids = await deadLetters(fixture, 700, 'mail')
     const dying = await protocol.put(fixture.store, { queue: 'mail' })
     const asOf = await pastInstant(fixture)
-    await protocol.settle(fixture.store, protocol.dead(await protocol.claimOne(fixture.store, { queues: ['mail'] })))
+    await protocol.sendAck(fixture.store, protocol.dead(await protocol.claimOne(fixture.store, { queues: ['mail'] })))
     const late = [dying.id, ...(await deadLetters(fixture, 1, 'mail'))]
     const params = {
       requestId: 'same',
@@ -112,7 +112,7 @@ describe('POST operations', () => {
     await pastInstant(fixture)
     expect(await finished(fixture, await operate(fixture, params))).toMatchObject({ done: 0, skipped: 1 })
     const again = await protocol.claimOne(fixture.store, { queues: ['twice'] })
-    await protocol.settle(fixture.store, protocol.dead(again))
+    await protocol.sendAck(fixture.store, protocol.dead(again))
     await pastInstant(fixture)
     expect(await finished(fixture, await operate(fixture, params))).toMatchObject({ done: 1, skipped: 1 })
     const replays = await replaysIn(fixture)
@@ -203,7 +203,7 @@ test(
     await page.getByRole('dialog').getByRole('button', { name: 'Replay' }).click()
     await page.waitForURL(/operations/)
     await child.exited
-    await protocol.settle(fixture.store, protocol.dead(await protocol.claimOne(fixture.store, { queues: ['late'] })))
+    await protocol.sendAck(fixture.store, protocol.dead(await protocol.claimOne(fixture.store, { queues: ['late'] })))
     const before = (await replaysIn(fixture)).size
     expect(before).toBeGreaterThan(REPLAYS / 2)
     expect(before).toBeLessThan(REPLAYS)

@@ -19,12 +19,13 @@ import {
 } from '../simulation/checkers.ts'
 import type { Fact, Run } from '../simulation/history.ts'
 import {
-  bury,
   cancel,
   complete,
   dead,
+  deadLetter,
   ended,
   enqueue,
+  enqueueResult,
   grant,
   jump,
   policy,
@@ -38,7 +39,6 @@ import {
   start,
   stored,
   token,
-  told,
 } from './written-history.ts'
 
 type Case = readonly [name: string, history: Run]
@@ -59,25 +59,35 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     good: [
       [
         'accepted, then completed',
-        run({ facts: [enqueue(0, 'j', { ref: 'r' })], produced: [told('r', 'j')], dump: [stored('j', 'completed')] }),
+        run({
+          facts: [enqueue(0, 'j', { ref: 'r' })],
+          produced: [enqueueResult('r', 'j')],
+          dump: [stored('j', 'completed')],
+        }),
       ],
-      ['an ambiguous call that was never executed', run({ produced: [told('r', null, { status: 'ambiguous' })] })],
+      [
+        'an ambiguous call that was never executed',
+        run({ produced: [enqueueResult('r', null, { status: 'ambiguous' })] }),
+      ],
       [
         'an ambiguous call that was executed',
         run({
           facts: [enqueue(0, 'j', { ref: 'r' })],
-          produced: [told('r', null, { status: 'ambiguous' })],
+          produced: [enqueueResult('r', null, { status: 'ambiguous' })],
           dump: [stored('j', 'completed')],
         }),
       ],
-      ['accepted, ended and pruned by policy', run({ produced: [told('r', 'j')], pruned: new Set(['j']) })],
+      ['accepted, ended and pruned by policy', run({ produced: [enqueueResult('r', 'j')], pruned: new Set(['j']) })],
     ],
     bad: [
-      ['accepted and absent', run({ produced: [told('r', 'j')] })],
-      ['accepted and still queued after the drain', run({ produced: [told('r', 'j')], dump: [stored('j', 'queued')] })],
+      ['accepted and absent', run({ produced: [enqueueResult('r', 'j')] })],
+      [
+        'accepted and still queued after the drain',
+        run({ produced: [enqueueResult('r', 'j')], dump: [stored('j', 'queued')] }),
+      ],
       [
         'created although its caller was told that it failed',
-        run({ facts: [enqueue(0, 'j', { ref: 'r' })], produced: [told('r', null, { status: 'failed' })] }),
+        run({ facts: [enqueue(0, 'j', { ref: 'r' })], produced: [enqueueResult('r', null, { status: 'failed' })] }),
       ],
       ['created for a call that was never made', facts(enqueue(0, 'j', { ref: 'r' }))],
       ['a handler ran for a job that was never enqueued', run({ effects: [start(5, 'j', 5)] })],
@@ -178,7 +188,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
         started(cancel(20, 'j', { outcome: 'requested' }), reap(110, 'j', 10), again(120)),
       ],
       ['cancelled without force while it ran', started(cancel(20, 'j'))],
-      ['dead-lettered while it ran', started(bury(20, 'j'))],
+      ['dead-lettered while it ran', started(deadLetter(20, 'j'))],
       ['promoted after it was cancelled', facts(enqueue(0, 'j'), cancel(5, 'j'), promote(6, 'j'))],
       ['claimed before it was enqueued', facts(grant(10, 'j'))],
       ['an attempt that was not counted', over(grant(120, 'j', { attempt: 1 }))],
@@ -227,7 +237,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
         'the second call gets the first id',
         run({
           facts: [enqueue(0, 'a', { key: 'k' }), enqueue(1, 'b', { key: 'k', outcome: 'deduplicated', result: 'a' })],
-          produced: [told('1', 'a', { key: 'k' }), told('2', 'a', { key: 'k' })],
+          produced: [enqueueResult('1', 'a', { key: 'k' }), enqueueResult('2', 'a', { key: 'k' })],
           dump: [stored('a', 'queued', { key: 'k' })],
         }),
       ],
@@ -243,11 +253,11 @@ const JUDGED: Readonly<Record<string, Judged>> = {
       ['two jobs stored', run({ dump: [stored('a', 'queued', { key: 'k' }), stored('b', 'queued', { key: 'k' })] })],
       [
         'two callers received different ids',
-        run({ produced: [told('1', 'a', { key: 'k' }), told('2', 'b', { key: 'k' })] }),
+        run({ produced: [enqueueResult('1', 'a', { key: 'k' }), enqueueResult('2', 'b', { key: 'k' })] }),
       ],
       [
         'a caller received an id that the store does not have under the key',
-        run({ facts: [enqueue(0, 'a', { key: 'k' })], produced: [told('1', 'b', { key: 'k' })] }),
+        run({ facts: [enqueue(0, 'a', { key: 'k' })], produced: [enqueueResult('1', 'b', { key: 'k' })] }),
       ],
     ],
   },

@@ -9,11 +9,11 @@ export const LEASE_MS = 20
 export const TICK_MS = 10
 export const RETRY_DELAY_MS = 10
 
-export type SettleKind = 'complete' | 'retry' | 'release'
+export type AckKind = 'complete' | 'retry' | 'release'
 
 /** A message in flight from the holder of claim `grant`, or from a reaper that saw the lease expired. */
 export interface Message {
-  readonly kind: SettleKind | 'renew' | 'requeue'
+  readonly kind: AckKind | 'renew' | 'requeue'
   readonly job: number
   readonly grant: number
 }
@@ -34,7 +34,7 @@ export interface Spec {
   now: number
   readonly jobs: SpecJob[]
   /** All claims so far, each with its worker, its job and the outcome that the worker chose. */
-  readonly claimResults: { readonly worker: number; readonly job: number; decided: SettleKind | null }[]
+  readonly claimResults: { readonly worker: number; readonly job: number; decided: AckKind | null }[]
   inFlight: Message[]
 }
 

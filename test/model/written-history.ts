@@ -88,7 +88,7 @@ export const policy = (at: number, paused: boolean): Fact => ({
   queue: 'l',
   paused,
 })
-export const bury = (at: number, job: string): Fact => ({ kind: 'bury', ...moment(at, job) })
+export const deadLetter = (at: number, job: string): Fact => ({ kind: 'deadLetter', ...moment(at, job) })
 
 export const start = (at: number, job: string, epoch: number, attempt = 1): Effect => ({
   kind: 'start',
@@ -106,7 +106,7 @@ export const ended = (at: number, job: string, epoch: number, result: 'returned'
   result,
 })
 
-export const told = (ref: string, id: string | null, less: Partial<Produced> = {}): Produced => ({
+export const enqueueResult = (ref: string, id: string | null, less: Partial<Produced> = {}): Produced => ({
   ref,
   id,
   queue: 'l',

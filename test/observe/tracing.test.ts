@@ -19,7 +19,7 @@ interface ExportedSpan {
 const folder = temporaryFolder()
 
 async function spansOf(child: Child): Promise<readonly ExportedSpan[]> {
-  child.tell('stop')
+  child.send('stop')
   await child.line('stopped')
   return child.lines.filter((line) => line.startsWith('span ')).map((line) => JSON.parse(line.slice(5)) as ExportedSpan)
 }

@@ -2,7 +2,7 @@
 import { connect, type Holdfast } from 'holdfast'
 import { expect } from 'vitest'
 import { eventsOf, gate } from '../support/event.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { CLIENT_OPTIONS, delayed, failsOnce, ordered, plain, STUCK_KEY, startWorkers, workflow } from './jobs.ts'
 
 /** The ids of the jobs that a snapshot must contain. */
@@ -91,9 +91,9 @@ export class Load {
     )
     this.#suspended = slow.id
     this.#inOrder = stuck.map(({ id }) => id)
-    const subJob = await lookFor('the sub-job', async () => (await hf.list({ type: delayed.type })).jobs[0])
+    const subJob = await pollFor('the sub-job', async () => (await hf.list({ type: delayed.type })).jobs[0])
     this.#accepted.push(...[slow, subJob, child, failed, ...stuck].map(({ id }) => id))
-    await lookFor('a job in each unfinished state', async () => {
+    await pollFor('a job in each unfinished state', async () => {
       expect((await hf.stats()).counts).toMatchObject({
         scheduled: 2,
         waiting: 1,

@@ -6,7 +6,7 @@ import { connect, handle } from 'holdfast'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { PostgresServer, type PostgresServerOptions } from '../support/servers/postgres-server.ts'
 import { Stage } from '../support/stage.ts'
 import { type Backup, backupSuite, expectToRestore, SLOW_MS } from './backup.suite.ts'
@@ -147,7 +147,7 @@ test('the standby catches up with the same rows, and does not cancel a long repo
 test('the unfinished jobs run on the promoted standby', SLOW, async () => {
   const { expected } = await load.snapshot(() => catchUp(standby))
   await standby.query('SELECT pg_promote(wait => false)')
-  await lookFor('the promotion', async () => (await standby.query('SELECT WHERE NOT pg_is_in_recovery()'))[0])
+  await pollFor('the promotion', async () => (await standby.query('SELECT WHERE NOT pg_is_in_recovery()'))[0])
   await expectJobsToRun(standby.url, expected)
 })
 
@@ -166,7 +166,7 @@ test('the subscriber keeps up when maintenance creates and drops archive partiti
   clock.advance(10 * DAY_MS)
   const hf = await connect(primary.url)
   try {
-    await lookFor('the removal of expired partitions', async () => {
+    await pollFor('the removal of expired partitions', async () => {
       await hf.maintain()
       return (await hasExpiredJobs(primary)) ? undefined : true
     })

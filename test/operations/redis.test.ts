@@ -2,7 +2,7 @@
 import { appendFile, copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import type { Stage } from '../support/stage.ts'
 import { type Backup, backupSuite, SLOW_MS } from './backup.suite.ts'
@@ -26,7 +26,7 @@ function send(server: RedisServer, command: string): Promise<unknown> {
 
 /** Waits for the background process that writes a file, and expects it to succeed. */
 async function expectWritten(server: RedisServer, fields: { done: string; succeeded: string }): Promise<void> {
-  const info = await lookFor(documented(fields.done), async () => {
+  const info = await pollFor(documented(fields.done), async () => {
     const text = String(await send(server, 'INFO persistence'))
     return text.includes(fields.done) ? text : undefined
   })

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { connect, defineJob, type Holdfast, handle, inThread } from 'holdfast'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 
 // Guarantees: F16.
 
@@ -55,7 +55,7 @@ it.each(['thread', 'process'] as const)(
     module.fail(1)
     const bad = await hf.enqueue(task, 'dies', { maxAttempts: 1 })
     const jobs = await hf.enqueueMany(Array.from({ length: 50 }, () => ({ job: task, input: 'fine' })))
-    await lookFor('all have ended', async () => ((await hf.stats()).counts.completed === 50 ? true : undefined))
+    await pollFor('all have ended', async () => ((await hf.stats()).counts.completed === 50 ? true : undefined))
     for (const { id } of jobs) expect(await hf.get(id)).toMatchObject({ state: 'completed', attempts: 1 })
     expect(await hf.get(bad.id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'PANIC' } })
     expect(module.left()).toBe(0)
@@ -72,7 +72,7 @@ it.each(['thread', 'process'] as const)(
     module.fail(1_000)
     await hf.enqueue(task, 'dies', { maxAttempts: 1 })
     const { id } = await hf.enqueue(task, 'fine')
-    const { problems } = await lookFor('health() reports the failure', async () => {
+    const { problems } = await pollFor('health() reports the failure', async () => {
       const health = await hf.health()
       return health.problems.join().includes('are blocked:') ? health : undefined
     })
@@ -81,7 +81,7 @@ it.each(['thread', 'process'] as const)(
     await (await hf.enqueue(other, 'at once')).result()
     expect(await hf.get(id)).toMatchObject({ state: 'queued', attempts: 0 })
     module.fail(0)
-    await lookFor('it has run', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await pollFor('it has run', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
     expect(await hf.get(id)).toMatchObject({ attempts: 1 })
     expect((await hf.health()).ok).toBe(true)
   },
@@ -96,7 +96,7 @@ it('keeps running a job type in one queue while its module for another queue can
   await hf.enqueue(task, 'dies', { maxAttempts: 1 })
   await hf.enqueue(task, 'fine')
   const isBlocked = async (): Promise<boolean> => (await hf.health()).problems.join().includes('are blocked:')
-  await lookFor('health() reports the failure', async () => (await isBlocked()) || undefined)
+  await pollFor('health() reports the failure', async () => (await isBlocked()) || undefined)
   await (await hf.enqueue(elsewhere, 'fine')).result()
   expect(await isBlocked()).toBe(true)
 })

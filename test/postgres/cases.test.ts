@@ -7,8 +7,8 @@ import { systemClock, systemTimers, type Timers } from '#dist/src/core/clock.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { eventsOf, rejection } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
-import { lookFor } from '../support/poll.ts'
-import { claimOne, history, put, release, settle } from '../support/protocol.ts'
+import { pollFor } from '../support/poll.ts'
+import { claimOne, history, put, release, sendAck } from '../support/protocol.ts'
 import { seed } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { miscounts } from './dump.ts'
@@ -33,7 +33,7 @@ afterEach(() => stage.clear())
 
 const query = <Row>(text: string): Promise<Row[]> => server.query<Row>(text, [], { database })
 const done = (hf: Holdfast, count: number): Promise<true> =>
-  lookFor('all jobs are completed', async () => (await hf.stats()).counts.completed === count || undefined)
+  pollFor('all jobs are completed', async () => (await hf.stats()).counts.completed === count || undefined)
 
 // Guarantees: P7.
 describe('concurrent first starts', () => {
@@ -52,7 +52,7 @@ it('trims and counts thousands of attempts stored by an earlier release when the
   const job = await claimOne(store)
   await query(`INSERT INTO holdfast.attempt SELECT seq, n, n, n, 1, n, 'failed', 'w', '{"code":"X","message":"m"}'
     FROM holdfast.job, generate_series(1, 2000) AS n; UPDATE holdfast.job SET has_history = true`)
-  expect(await settle(store, release(job))).toBe('applied')
+  expect(await sendAck(store, release(job))).toBe('applied')
   expect(await query('SELECT count(*)::integer AS rows FROM holdfast.attempt')).toEqual([{ rows: 60 }])
   expect((await history(store, id))[10]?.omittedBefore).toBe(1_941)
   await store.close()
@@ -115,7 +115,7 @@ describe('a running worker when a newer release migrates', () => {
     }
     expect(await rejection(hf.maintain())).toMatchObject(refusal)
     expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
-    await lookFor('the worker reports the error', async () => errors.length > 0 || undefined)
+    await pollFor('the worker reports the error', async () => errors.length > 0 || undefined)
     expect(errors[0]).toMatchObject(refusal)
     const before = (await query('SELECT xmin::text, id FROM holdfast.job')).length
     expect(await rejection(stage.client(url))).toMatchObject(refusal)
@@ -139,16 +139,16 @@ describe('the LISTEN connection', () => {
       ran.add(jobId)
     })
     await hf.worker({ handlers: [handler], poll: 300 })
-    await lookFor('it listens', async () => (await listeners()) === 1 || undefined)
+    await pollFor('it listens', async () => (await listeners()) === 1 || undefined)
     proxy.set('refuse')
     proxy.reset()
-    await lookFor('the listener is gone', async () => (await listeners()) === 0 || undefined)
+    await pollFor('the listener is gone', async () => (await listeners()) === 0 || undefined)
     const { id } = await other.enqueue(task, 1)
-    await lookFor('the poll has found it', async () => ran.has(id) || undefined)
+    await pollFor('the poll has found it', async () => ran.has(id) || undefined)
     proxy.set('pass')
-    await lookFor('it listens again', async () => (await listeners()) === 1 || undefined)
+    await pollFor('it listens again', async () => (await listeners()) === 1 || undefined)
     const late = await other.enqueue(task, 2)
-    await lookFor('it ran', async () => ran.has(late.id) || undefined)
+    await pollFor('it ran', async () => ran.has(late.id) || undefined)
   })
 })
 
@@ -195,7 +195,7 @@ describe('maintenance, operators and workers on the same rows', () => {
       }),
     ]
     try {
-      await lookFor('enough rounds', async () => rounds >= 30 || undefined)
+      await pollFor('enough rounds', async () => rounds >= 30 || undefined)
     } finally {
       isOver = true
       await Promise.all(tasks)
@@ -207,7 +207,7 @@ describe('maintenance, operators and workers on the same rows', () => {
     )
     console.info(`${ids.length} enqueued, ${deadlocks} deadlocks, ${details?.repeats} repeats`)
     expect(details?.repeats).toBeTypeOf('number')
-    await lookFor('all jobs are finished', async () => {
+    await pollFor('all jobs are finished', async () => {
       const { counts } = await hf.stats()
       return counts.queued + counts.running + counts.scheduled + counts.retry_wait === 0 || undefined
     })
@@ -234,7 +234,7 @@ describe('notifications', () => {
     subscriber.on('notification', ({ payload = '' }) => heard.push(payload))
     await subscriber.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
     await hf.enqueue(task, 'x'.repeat(1_000_000), { queue })
-    await lookFor('a hint', async () => heard.length > 0 || undefined)
+    await pollFor('a hint', async () => heard.length > 0 || undefined)
     expect(heard.length).toBe(1)
     await hf.enqueueMany(Array.from({ length: 5_000 }, (_, input) => ({ job: task, input, options: { queue } })))
     await subscriber.query('SELECT 1')
@@ -260,7 +260,7 @@ describe('notifications', () => {
     await put(backend, { queue: 'b' })
     now += 2
     await put(backend, { queue: 'c' })
-    await lookFor('two notifications', async () => heard.length >= 2 || undefined)
+    await pollFor('two notifications', async () => heard.length >= 2 || undefined)
     expect(heard).toEqual([markOf('a'), `${markOf('b')},${markOf('c')}`])
   })
 })
@@ -272,10 +272,10 @@ describe('many idle queues and slots', () => {
     const queues = Array.from({ length: 40 }, (_, n) => `lane-${n}`)
     const first = proxy.counters.requests
     await hf.worker({ handlers: [handle(task, () => 1)], queues, concurrency: 400 })
-    await lookFor('the first heartbeat', async () => proxy.counters.requests - first >= 4 || undefined)
+    await pollFor('the first heartbeat', async () => proxy.counters.requests - first >= 4 || undefined)
     const startedAt = performance.now()
     const before = proxy.counters.requests
-    await lookFor('ten queries', async () => proxy.counters.requests - before >= 10 || undefined)
+    await pollFor('ten queries', async () => proxy.counters.requests - before >= 10 || undefined)
     expect(performance.now() - startedAt).toBeGreaterThan(2_000)
   }, 30_000)
 })
@@ -296,7 +296,7 @@ describe('notify=off', () => {
     expect(heard).toEqual([])
     const loud = await stage.client(url)
     await loud.enqueue(task, 'and the others do')
-    await lookFor('a hint', async () => heard.length > 0 || undefined)
+    await pollFor('a hint', async () => heard.length > 0 || undefined)
   })
 })
 

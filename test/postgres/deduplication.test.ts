@@ -8,7 +8,7 @@ import type { ClaimedJob, EnqueueResult } from '#dist/src/backends/protocol/inde
 import { awaitSteps } from '#dist/src/backends/transactional.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { eventually, within } from '../support/event.ts'
-import { claim, claimOne, complete, definition, grantOf, put, settle, stored } from '../support/protocol.ts'
+import { claim, claimOne, claimResultOf, complete, definition, put, sendAck, stored } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -72,7 +72,7 @@ describe.each(['COMMIT', 'ROLLBACK'])('an open transaction that ends with %s', (
     await tx.query('BEGIN')
     await enqueueIn(debounced(2, 'k', { concurrencyKey: 'tenant' }))
     await put(backend, { payload: '7' })
-    const { jobs, more } = await grantOf(backend, { limit: 10 })
+    const { jobs, more } = await claimResultOf(backend, { limit: 10 })
     expect({ inputs: inputsOf(jobs), more }).toEqual({ inputs: [7], more: false })
     await tx.query(end)
     expect(inputsOf(await claimAll())).toEqual(expected)
@@ -84,14 +84,14 @@ describe.each(['COMMIT', 'ROLLBACK'])('an open transaction that ends with %s', (
     await enqueue(debounced(1))
     await tx.query('BEGIN')
     await enqueueIn(debounced(2))
-    expect(await settle(backend, complete(owner))).toBe('applied')
+    expect(await sendAck(backend, complete(owner))).toBe('applied')
     await maintain()
     expect(await claimAll()).toEqual([])
     await tx.query(end)
     await backend.call('lease.reap', { decisions: [], limit: 1 })
     const followUp = await claimOne(backend)
     expect(inputsOf([followUp])).toEqual(expected)
-    await settle(backend, complete(followUp))
+    await sendAck(backend, complete(followUp))
     expect([await rowsIn('deduplication'), await rowsIn('deduplication_deferred'), await rowsIn('child')]).toEqual([
       0, 0, 0,
     ])
@@ -102,12 +102,12 @@ describe.each(['COMMIT', 'ROLLBACK'])('an open transaction that ends with %s', (
     const owner = await claimOne(backend)
     await tx.query('BEGIN')
     expect(await enqueueIn(debounced(2))).toMatchObject({ outcome: 'created', state: 'waiting' })
-    await settle(backend, complete(owner))
+    await sendAck(backend, complete(owner))
     await tx.query(end)
     await maintain()
     const jobs = await claimAll()
     expect(inputsOf(jobs)).toEqual(end === 'COMMIT' ? [2] : [])
-    for (const job of jobs) await settle(backend, complete(job))
+    for (const job of jobs) await sendAck(backend, complete(job))
     expect(await rowsIn('deduplication')).toBe(0)
   })
 
@@ -138,7 +138,7 @@ it('neither dead-letters nor polls in a tight loop for a due job that a transact
   await tx.query('UPDATE holdfast.job SET run_at = 1 WHERE id = $1', [id])
   await tx.query('BEGIN')
   await enqueueIn(debounced(2))
-  expect(await grantOf(backend)).toMatchObject({ jobs: [], more: false, deadlined: [], dueInMs: 100 })
+  expect(await claimResultOf(backend)).toMatchObject({ jobs: [], more: false, deadlined: [], dueInMs: 100 })
   expect(await maintain()).toMatchObject({ deadlined: 0, more: false })
   await tx.query('COMMIT')
   expect(inputsOf(await claimAll())).toEqual([2])
@@ -155,7 +155,7 @@ it('keeps no lock on a job that was claimed while the transaction waited for it'
   await claimer.query('COMMIT')
   await claimer.end()
   expect(await followUp).toMatchObject({ outcome: 'created', state: 'waiting' })
-  expect(await settle(backend, complete({ id, token: 't' }))).toBe('applied')
+  expect(await sendAck(backend, complete({ id, token: 't' }))).toBe('applied')
 })
 
 it('applies concurrent enqueues of one key in one transaction in order', async () => {
@@ -170,7 +170,7 @@ it('applies concurrent enqueues of one key in one transaction in order', async (
 describe('a REPEATABLE READ transaction gets a serialization failure', () => {
   const sweep = `CREATE TEMPORARY TABLE live ON COMMIT DROP AS SELECT * FROM holdfast.job; TRUNCATE holdfast.job;
     INSERT INTO holdfast.job OVERRIDING SYSTEM VALUE SELECT * FROM live`
-  const finishOwner = async () => settle(backend, complete(await claimOne(backend)))
+  const finishOwner = async () => sendAck(backend, complete(await claimOne(backend)))
   const cases: readonly (readonly [string, JobDefinition | null, () => Promise<unknown>, () => JobDefinition])[] = [
     ['the key was taken', null, () => enqueue(unique()), unique],
     ['the key was freed', unique(), finishOwner, unique],

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { fc } from '../support/fast-check.ts'
-import { claimOne, complete, definition, settle, stored, ulid } from '../support/protocol.ts'
+import { claimOne, complete, definition, sendAck, stored, ulid } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -120,7 +120,7 @@ it('does not duplicate an existing unfinished or finished job', async () => {
   await enqueue([live])
   await enqueue([done])
   const { id, token } = await claimOne(backend, { queues: ['ended'] })
-  expect(await settle(backend, complete({ id, token }))).toBe('applied')
+  expect(await sendAck(backend, complete({ id, token }))).toBe('applied')
   const fresh = [definition({ queue: 'again' }), definition({ queue: 'again' })]
   expect(await enqueue([fresh[0] as JobDefinition, live, fresh[1] as JobDefinition])).toMatchObject([
     { outcome: 'created', state: 'queued' },

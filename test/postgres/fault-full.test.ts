@@ -6,7 +6,7 @@ import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { FullDisk } from '../support/disk/full-disk.ts'
 import { eventsOf, gate, rejection } from '../support/event.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { miscounts } from './dump.ts'
 import { PostgresStage } from './stage.ts'
 
@@ -39,10 +39,10 @@ it('when tables cannot grow, enqueues fail as notDone, acks are retried, and wor
   const held = await Promise.all(Array.from({ length: 4 }, () => hf.enqueue(task, 'small')))
   const worker = await hf.worker({ handlers: [handler], ...QUICK, concurrency: 4, prefetch: 0 })
   const lost = eventsOf(worker, 'lost')
-  await lookFor('all run', async () => (ran.length === 4 ? true : undefined))
+  await pollFor('all run', async () => (ran.length === 4 ? true : undefined))
   await disk.fill()
   const accepted: string[] = []
-  const refused = await lookFor('an enqueue is refused', async () => {
+  const refused = await pollFor('an enqueue is refused', async () => {
     try {
       accepted.push((await hf.enqueue(task, payload())).id)
       return undefined
@@ -57,10 +57,10 @@ it('when tables cannot grow, enqueues fail as notDone, acks are retried, and wor
   })
   const failed = eventsOf(worker, 'error')
   release.open()
-  await lookFor('an ack is rejected', async () => (failed.length > 0 ? true : undefined))
+  await pollFor('an ack is rejected', async () => (failed.length > 0 ? true : undefined))
   expect((await hf.stats()).counts.completed).toBeLessThan(4)
   await disk.free()
-  await lookFor('all jobs are completed', async () => {
+  await pollFor('all jobs are completed', async () => {
     const { counts, total } = await hf.stats()
     return counts.completed === total ? true : undefined
   })
@@ -69,7 +69,7 @@ it('when tables cannot grow, enqueues fail as notDone, acks are retried, and wor
   expect(lost).toEqual([])
   expect(await miscounts(server)).toEqual([])
   const late = await hf.enqueue(task, payload())
-  await lookFor('a new one runs', async () => ((await hf.get(late.id))?.state === 'completed' ? true : undefined))
+  await pollFor('a new one runs', async () => ((await hf.get(late.id))?.state === 'completed' ? true : undefined))
 }, 60_000)
 
 it('when the WAL cannot grow, the server stops, and every accepted job completes after its restart', async () => {
@@ -83,7 +83,7 @@ it('when the WAL cannot grow, the server stops, and every accepted job completes
   })
   await hf.worker({ handlers: [handler], ...QUICK })
   await disk.fill()
-  const refused = await lookFor('an enqueue is refused', async () => {
+  const refused = await pollFor('an enqueue is refused', async () => {
     await server.query('SELECT pg_switch_wal()').catch(() => {})
     return hf.enqueue(task, 'too late').then(
       ({ id }) => {
@@ -94,14 +94,14 @@ it('when the WAL cannot grow, the server stops, and every accepted job completes
     )
   })
   expect(refused).toMatchObject({ retryable: true })
-  await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
-  await lookFor('the server has ended', async () => (server.pid === null ? true : undefined))
+  await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+  await pollFor('the server has ended', async () => (server.pid === null ? true : undefined))
   expect(await rejection(hf.stats())).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true })
   await disk.free()
   await server.restart()
-  await lookFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
+  await pollFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
   for (const id of accepted)
-    await lookFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await pollFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
   expect(new Set(ran).size).toBe(ran.length)
   expect(await miscounts(server)).toEqual([])
 }, 60_000)
@@ -113,7 +113,7 @@ it('when a stream cannot grow, a rejected event uses no offset, and stored event
   const publish = async () => void offsets.push((await stream.publish('noted', payload())).offset)
   await publish()
   await disk.fill()
-  const refused = await lookFor('an event is refused', () => publish().catch((error: unknown) => error))
+  const refused = await pollFor('an event is refused', () => publish().catch((error: unknown) => error))
   expect(refused).toMatchObject({ code: 'STORE_FULL', details: { outcome: 'notDone' } })
   expect(await stream.read({ limit: 1 })).toHaveLength(1)
   await disk.free()

@@ -9,7 +9,7 @@ import { grantsFor } from '#dist/src/backends/postgres/migrate.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { FINISH_DEFAULTS, finishRow } from '#dist/src/backends/sql/jobs/finish.js'
 import { eventually } from '../support/event.ts'
-import { claimOne, complete, put, settle } from '../support/protocol.ts'
+import { claimOne, complete, put, sendAck } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -57,7 +57,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
       isOn = true
     })
     await eventually(isWaiting, 'the feed to wait')
-    const settled = settle(raw, complete(second))
+    const settled = sendAck(raw, complete(second))
     expect(isOn).toBe(false)
     await other.query('COMMIT')
     await turnedOn

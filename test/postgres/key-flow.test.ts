@@ -4,7 +4,7 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
-import { claim, claimOne, complete, definition, put, settle } from '../support/protocol.ts'
+import { claim, claimOne, complete, definition, put, sendAck } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -43,7 +43,7 @@ async function enqueueUncommitted(concurrencyKey: string | null): Promise<string
 it.each(['a', null])('finds a job with key %s that commits after its key was removed as empty', async (key) => {
   await put(backend, { concurrencyKey: key })
   const id = await enqueueUncommitted(key)
-  expect(await settle(backend, complete(await claimOne(backend)))).toBe('applied')
+  expect(await sendAck(backend, complete(await claimOne(backend)))).toBe('applied')
   await maintain()
   expect(await claim(backend)).toEqual([])
   await other.query('COMMIT')

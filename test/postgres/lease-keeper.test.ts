@@ -11,7 +11,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { targetOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { Child } from '../support/child.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { FullPooler } from '../support/servers/full-pooler.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { silent } from '../support/silent.ts'
@@ -64,7 +64,7 @@ it('the thread has one connection, and none once the client is closed', async ()
   const child = stage().child('keeper.mjs', 'spin', '0', '{}')
   await child.line('ready')
   expect(await server.query(`SELECT pid ${OWN}`)).toHaveLength(1)
-  child.tell('stop')
+  child.send('stop')
   expect(await child.line('threads')).toBe('threads 0')
   expect(await server.query(`SELECT pid ${OWN}`)).toEqual([])
 })
@@ -117,7 +117,7 @@ it('all namespaces on one pool share one thread, one lease connection and one LI
   for (const hf of clients.splice(1)) await hf.close()
   expect([await count('holdfast leases'), await keeperOf(clients[0] as Holdfast)]).toEqual([1, ['thread', 'thread']])
   await clients[0]?.close()
-  await lookFor('nothing is left', async () => (await count('holdfast leases')) === 0 || undefined)
+  await pollFor('nothing is left', async () => (await count('holdfast leases')) === 0 || undefined)
   expect([await count('shared'), pool.listenerCount('error')]).toEqual([pool.totalCount, 0])
 })
 

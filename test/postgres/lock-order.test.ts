@@ -6,8 +6,8 @@ import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, LeaseRef } from '#dist/src/backends/protocol/index.js'
-import { lookFor } from '../support/poll.ts'
-import { claim, claimOf, complete, definition, SETTLEMENTS } from '../support/protocol.ts'
+import { pollFor } from '../support/poll.ts'
+import { ACKS, claim, claimOf, complete, definition } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -38,7 +38,7 @@ const update: Send = async (backend, leases) => {
 it.each<readonly [string, Send, string]>([
   ['an ack-and-claim', ack(complete, 1), 'applied'],
   ['an ack with zero retention', ack((lease) => ({ ...complete(lease), retentionMs: 0 })), 'applied'],
-  ...Object.entries(SETTLEMENTS).map(([kind, of]) => [`an ack (${kind})`, ack(of), 'applied'] as const),
+  ...Object.entries(ACKS).map(([kind, of]) => [`an ack (${kind})`, ack(of), 'applied'] as const),
   ['a lease renewal', renew, 'renewed'],
   ['a progress update', update, 'applied'],
 ])('%s that waits for a job holds no lock on a later job', async (_name, send, result) => {
@@ -57,7 +57,7 @@ it.each<readonly [string, Send, string]>([
     // One stale token checks that each result is reported for the right lease after sorting.
     const sent = [...leases].reverse().map((lease, at) => (at === 1 ? { ...lease, token: `${lease.token}0` } : lease))
     const results = send(backend, sent)
-    await lookFor('the statement waits', async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted'))[0])
+    await pollFor('the statement waits', async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted'))[0])
     const free = await other.query('SELECT FROM holdfast.job WHERE id = ANY ($1) FOR UPDATE SKIP LOCKED', [later])
     await other.query('COMMIT')
 

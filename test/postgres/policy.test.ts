@@ -10,7 +10,7 @@ import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import type { Row } from '#dist/src/backends/sql/plan.js'
 import type { StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { eventually } from '../support/event.ts'
-import { claim, complete, definition, put, settle } from '../support/protocol.ts'
+import { claim, complete, definition, put, sendAck } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -102,7 +102,7 @@ it("concurrent connections never exceed a queue's limits while also claiming fro
       for (const job of await claim(backend, { workerId: `w${n}`, queues, limit: 3 })) {
         const { usage } = await backend.call('queue.policy', { changes: [], usage: ['a'] })
         expect(usage[0]?.inFlight).toBeLessThanOrEqual(5)
-        expect(await settle(backend, complete(job))).toBe('applied')
+        expect(await sendAck(backend, complete(job))).toBe('applied')
         done.add(job.id)
       }
     }

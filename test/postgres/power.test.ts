@@ -2,7 +2,7 @@
 import { type Capabilities, connect } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { type Acknowledged, acknowledgedBy, missing } from '../support/power/acknowledged.ts'
 import { type Loss, PowerCut } from '../support/power/power-cut.ts'
 import type { Settings } from '../support/servers/postgres-cluster.ts'
@@ -38,7 +38,7 @@ async function cutUnderLoad(settings: Settings, loss: Loss, seed: number): Promi
   power.checkpoint()
   const children = ['A', 'B'].map((name) => new Child('settler.mjs', [server.url, 'power', name]))
   closers.push(() => Promise.all(children.map((child) => child.kill())))
-  await lookFor('enough jobs are acknowledged', async () => {
+  await pollFor('enough jobs are acknowledged', async () => {
     const { settled } = acknowledgedBy(children)
     return settled.size >= 100 ? true : undefined
   })

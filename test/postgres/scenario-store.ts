@@ -7,7 +7,7 @@ import type { Client } from 'pg'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { isHoldfastError } from '#dist/src/core/errors.js'
 import { severAt } from '../scenario/sever.ts'
-import { type Glimpse, letterOf, type Seen } from '../scenario/snapshot.ts'
+import { letterOf, type Seen, type Snapshot } from '../scenario/snapshot.ts'
 import type { ScenarioBackend, ScenarioStore } from '../scenario/store.ts'
 import type { SeededRandom } from '../simulation/random.ts'
 import { recount } from '../sql/recount.ts'
@@ -181,7 +181,7 @@ export class PostgresScenarioStore implements ScenarioStore {
     await victim.end().catch(() => {})
   }
 
-  async look(): Promise<Glimpse> {
+  async look(): Promise<Snapshot> {
     const client = await this.observing()
     const [{ rows }, policies] = [
       await client.query<LookRow>(LOOK),

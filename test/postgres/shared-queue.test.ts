@@ -5,7 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { eventually } from '../support/event.ts'
-import { claim, definition, grantOf, put } from '../support/protocol.ts'
+import { claim, claimResultOf, definition, put } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -94,7 +94,7 @@ it('reports more jobs if one was enqueued while the claim waited', async () => {
   await claimIds('a', 1)
   await other.query('BEGIN')
   await claimAsOther('c', 1)
-  const granted = grantOf(backend, { types: ['a'], limit: 5 })
+  const granted = claimResultOf(backend, { types: ['a'], limit: 5 })
   await claimIsWaiting()
   const { id } = await put(backend, { type: 'a' })
   await other.query('COMMIT')
@@ -106,8 +106,8 @@ it('parks at most 1,000 jobs per claim, and asks for another claim', async () =>
   await fill(1_500, ['b'])
   const { id } = await put(backend, { type: 'a' })
   const request = { types: ['a'], limit: 5 }
-  expect(await grantOf(backend, request)).toMatchObject({ jobs: [], more: true, queuesToWake: ['default'] })
-  expect(await grantOf(backend, request)).toMatchObject({ jobs: [{ id }], more: false })
+  expect(await claimResultOf(backend, request)).toMatchObject({ jobs: [], more: true, queuesToWake: ['default'] })
+  expect(await claimResultOf(backend, request)).toMatchObject({ jobs: [{ id }], more: false })
 })
 
 it('makes the queue ordinary again once no job is parked', async () => {

@@ -8,7 +8,7 @@ import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import type { ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
 import { eventually } from '../support/event.ts'
-import { claim, complete, definition, put, settle } from '../support/protocol.ts'
+import { claim, complete, definition, put, sendAck } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -56,7 +56,7 @@ async function expectNext(...ids: readonly string[]): Promise<void> {
   for (const id of ids) {
     const jobs = await heads()
     expect(idsOf(jobs)).toEqual([id])
-    for (const job of jobs) expect(await settle(backend, complete(job))).toBe('applied')
+    for (const job of jobs) expect(await sendAck(backend, complete(job))).toBe('applied')
   }
 }
 
@@ -67,7 +67,7 @@ it('a job committed late runs after the started job and before the other waiting
   const [second] = (await heads()) as [ClaimedJob]
   await late.query('COMMIT')
   expect(await heads()).toEqual([])
-  await settle(backend, complete(second))
+  await sendAck(backend, complete(second))
   await expectNext(first, third.id)
 })
 
@@ -87,7 +87,7 @@ it('if two claims see different heads around a late commit, one retries', async 
   await eventually(isWaiting, 'the claim to wait for the other')
   await other.query('COMMIT')
   expect(await claimed).toEqual([])
-  await settle(backend, complete({ id: second.id, token: rows[0].token }))
+  await sendAck(backend, complete({ id: second.id, token: rows[0].token }))
   await expectNext(first)
   await other.end()
 })
@@ -105,7 +105,7 @@ it.each([true, false])(
     await late.query('COMMIT')
     await backend.call('store.maintain', { limit: 10, deadRetentionMs: null })
     expect(await heads()).toEqual([])
-    await settle(backend, complete(second))
+    await sendAck(backend, complete(second))
     await expectNext(first)
     expect((await change('register', 4)).topics[0]?.partitionsBefore).toBe(left === null ? null : 2)
   },
@@ -140,7 +140,7 @@ it('concurrent producers and workers never overlap jobs or overtake an earlier c
         started.push(job.id)
         await setImmediate()
         running = null
-        expect(await settle(backend, complete(job))).toBe('applied')
+        expect(await sendAck(backend, complete(job))).toBe('applied')
       }
     }
   }

@@ -8,7 +8,7 @@ import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { ClaimedJob, Dependency } from '#dist/src/backends/protocol/index.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
 import { SeededRandom } from '../simulation/random.ts'
-import { due, newsFrom, note, putAfter, tell, tellAll } from '../support/dependencies.ts'
+import { due, notificationsFrom, notifyAll, notifyChild, putAfter, registerChild } from '../support/dependencies.ts'
 import { eventually } from '../support/event.ts'
 import { claim, claimOne, complete, definition, put } from '../support/protocol.ts'
 import { seed } from '../support/seeds.ts'
@@ -40,7 +40,7 @@ it('releases a child whose last two parents complete at the same moment on diffe
   const [raw, other] = backends
   const parents = [await put(raw), await put(raw)]
   const child = definition({ after: { parents: parents.map(({ id }) => id), onFailure: 'cancel' } })
-  for (const { id } of parents) await note(raw, id, child.id)
+  for (const { id } of parents) await registerChild(raw, id, child.id)
   await raw.call('job.enqueue', { jobs: [child] })
   const [first, second] = [await claimOne(raw), await claimOne(raw)]
   await admin.query('BEGIN')
@@ -56,19 +56,19 @@ it('a child committed late does not block its parent, and polls for the outcome'
   const [raw] = backends
   const parent = await put(raw)
   const child = definition({ after: { parents: [parent.id], onFailure: 'cancel' } })
-  await note(raw, parent.id, child.id)
+  await registerChild(raw, parent.id, child.id)
   await admin.query('BEGIN')
   await awaitSteps(raw.transactional.enqueue(child), async (text, values) => (await admin.query(text, values)).rows)
   const { finishedParents = [] } = await turn(raw, [await claimOne(raw)])
   expect(finishedParents).toMatchObject([{ parent: parent.id, children: [child.id] }])
   // The notification cannot see the uncommitted child, and does not wait for it.
-  expect(await tell(raw, parent.id, child.id, 'completed')).toBe('gone')
+  expect(await notifyChild(raw, parent.id, child.id, 'completed')).toBe('gone')
   expect((await due(raw, { notified: finishedParents })).pendingParents).toEqual([])
   await admin.query('COMMIT')
   await admin.query('UPDATE holdfast.child SET poll_at = 1 WHERE id = $1', [child.id])
   expect((await due(raw)).polls).toEqual([{ child: child.id, parents: [parent.id] }])
-  expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-  expect(await tell(raw, parent.id, child.id, 'completed')).toBe('released')
+  expect(await registerChild(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
+  expect(await notifyChild(raw, parent.id, child.id, 'completed')).toBe('released')
 })
 
 it('registering, finishing, notifying and confirming in different orders never deadlocks', async () => {
@@ -93,14 +93,14 @@ it('registering, finishing, notifying and confirming in different orders never d
     await second.call('job.enqueue', { jobs: children })
     const { parents: standings } = await second.call('dependency.create', { dependencies: dependenciesOf() })
     expect({ seed, open: standings.filter((each) => each?.state !== 'completed') }).toEqual({ seed, open: [] })
-    const news = dependenciesOf().map(({ parent, child }) => ({
+    const notifications = dependenciesOf().map(({ parent, child }) => ({
       parent,
       state: 'completed' as const,
       isResolvedByReplay: false,
       children: [child],
     }))
-    await Promise.all(backends.map((raw) => tellAll(raw, shuffled(news).flatMap(newsFrom))))
-    await Promise.all(backends.map((raw) => due(raw, { notified: shuffled(news) })))
+    await Promise.all(backends.map((raw) => notifyAll(raw, shuffled(notifications).flatMap(notificationsFrom))))
+    await Promise.all(backends.map((raw) => due(raw, { notified: shuffled(notifications) })))
     const { states } = await first.call('job.states', { ids: children.map(({ id }) => id) })
     expect({ seed, states, ended: finishedParents.length <= 100 }).toEqual({
       seed,

@@ -8,8 +8,8 @@ import type { FinishedParent } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { due, newsFrom, note, putAfter, tell, tellAll } from '../support/dependencies.ts'
-import { claim, claimOne, complete, dead, definition, put, settle, stored } from '../support/protocol.ts'
+import { due, notificationsFrom, notifyAll, notifyChild, putAfter, registerChild } from '../support/dependencies.ts'
+import { claim, claimOne, complete, dead, definition, put, sendAck, stored } from '../support/protocol.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { miscounts } from './stage.ts'
 import { openBackend } from './support.ts'
@@ -60,7 +60,7 @@ it('discovers a dependency from another process in a queue that had only the fee
   await worker.call('stream.describe', { changes: [feed], names: [] })
   const [first, parent] = [await put(worker), await put(worker)]
   // The reply to this ack tells the worker that the queue has no dependencies.
-  await settle(worker, completeUnkept(await claimOne(worker)))
+  await sendAck(worker, completeUnkept(await claimOne(worker)))
   const lease = await claimOne(worker)
   const child = await putAfter(producer, [parent], { queue: 'far' })
   const reply = await worker.call('job.ackAndClaim', { acks: [completeUnkept(lease)], claims: [], resend: false })
@@ -84,8 +84,8 @@ it('removes all dependency keys from a queue when its last dependency is gone', 
   const { finishedParents = [] } = await backend.call('job.ackAndClaim', {
     ...{ acks: [completeUnkept(lease)], claims: [], resend: false },
   })
-  await tellAll(backend, finishedParents.flatMap(newsFrom))
-  await settle(backend, completeUnkept(await claimOne(backend)))
+  await notifyAll(backend, finishedParents.flatMap(notificationsFrom))
+  await sendAck(backend, completeUnkept(await claimOne(backend)))
   await due(backend, { notified: finishedParents, forget: [parent.id] })
   await backend.call('store.maintain', { limit: 10, deadRetentionMs: null })
   expect(await server.command('HEXISTS', key('meta'), 'linked')).toBe(0)
@@ -100,11 +100,11 @@ it('removes parents that were retained only for their children when the last chi
   const children = [await putAfter(backend, parents), await putAfter(backend, parents)]
   const acks = (await claim(backend, { limit: 2 })).map(completeUnkept)
   const { finishedParents = [] } = await backend.call('job.ackAndClaim', { acks, claims: [], resend: false })
-  await tellAll(backend, finishedParents.flatMap(newsFrom))
+  await notifyAll(backend, finishedParents.flatMap(notificationsFrom))
   const statesOf = async (jobs: readonly JobDefinition[]) =>
     (await backend.call('job.states', { ids: jobs.map(({ id }) => id) })).states
   expect(await statesOf(children)).toEqual(['queued', 'queued'])
-  await settle(backend, completeUnkept(await claimOne(backend)))
+  await sendAck(backend, completeUnkept(await claimOne(backend)))
   expect(await statesOf(parents)).toEqual(['completed', 'completed'])
   await backend.call('job.cancel', { ids: children.map(({ id }) => id), force: false, retentionMs: null })
   expect(await statesOf(parents)).toEqual([null, null])
@@ -129,9 +129,12 @@ it('notifies all children once one of them detects a parent that an earlier rele
   const lease = await claimOne(backend)
   // An earlier release ignores this field. Deleting it simulates that.
   await server.command('HDEL', key('meta'), 'linked')
-  expect(await settle(await open(), complete(lease))).toBe('applied')
+  expect(await sendAck(await open(), complete(lease))).toBe('applied')
   expect((await due(backend)).pendingParents).toEqual([])
-  expect(await note(backend, parent.id, children[0].id)).toEqual({ state: 'completed', isResolvedByReplay: false })
+  expect(await registerChild(backend, parent.id, children[0].id)).toEqual({
+    state: 'completed',
+    isResolvedByReplay: false,
+  })
   const { pendingParents: ended } = await due(backend)
   expect(ended.map(({ state }) => state)).toEqual(['completed'])
   expect(ended[0]?.children).toContain(children[1].id)
@@ -154,12 +157,12 @@ it('needs no polling for a graph stored in one batch, unless an earlier release 
   expect(await askNow()).toEqual([])
   for (const lease of leases) {
     await server.command('HDEL', key('meta'), 'linked')
-    expect(await settle(await open(), complete(lease))).toBe('applied')
+    expect(await sendAck(await open(), complete(lease))).toBe('applied')
   }
   expect(await askNow()).toEqual([{ child: child.id, parents: [parent.id, other.id].sort() }])
   for (const { id } of [parent, other]) {
-    expect(await note(backend, id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-    await tell(backend, id, child.id, 'completed')
+    expect(await registerChild(backend, id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
+    await notifyChild(backend, id, child.id, 'completed')
   }
   expect((await claimOne(backend)).id).toBe(child.id)
   await sound()
@@ -173,8 +176,8 @@ it('resolves a child by polling when a failover lost its registration', async ()
   const lease = await claimOne(backend, { queues: ['far'] })
   const reply = await backend.call('job.ackAndClaim', { acks: [dead(lease)], claims: [], resend: false })
   expect(reply.finishedParents).toBeUndefined()
-  expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
-  expect(await tell(backend, parent.id, child.id, 'failed')).toBe('cancelled')
+  expect(await registerChild(backend, parent.id, child.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
+  expect(await notifyChild(backend, parent.id, child.id, 'failed')).toBe('cancelled')
   await sound()
 })
 
@@ -187,15 +190,15 @@ it('rejects keys of the wrong type before writing, and strands no child behind a
   expect(before).toBeNull()
   await server.command('RENAME', key('children'), key('aside-children'))
   await server.command('SET', key('children'), 'text')
-  await expect(settle(backend, complete(lease))).rejects.toMatchObject({ code: 'STORE_CORRUPT' })
+  await expect(sendAck(backend, complete(lease))).rejects.toMatchObject({ code: 'STORE_CORRUPT' })
   expect(await stored(backend, parent.id).catch(() => null)).toBeNull()
   await server.command('RENAME', key('aside-children'), key('children'))
   expect((await stored(backend, parent.id)).state).toBe('running')
 
   await server.command('HSET', key('parents'), local(parent), 'no such record')
-  expect(await settle(backend, complete(lease))).toBe('applied')
-  expect(await note(backend, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-  expect(await tell(backend, parent.id, child.id, 'completed')).toBe('released')
+  expect(await sendAck(backend, complete(lease))).toBe('applied')
+  expect(await registerChild(backend, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
+  expect(await notifyChild(backend, parent.id, child.id, 'completed')).toBe('released')
 })
 
 it('does not let retained parents block the retention count for other jobs', async () => {
@@ -223,12 +226,12 @@ it('keeps registered children when a queue becomes a topic', async () => {
   const backend = await open()
   const parent = await put(backend)
   const child = await putAfter(backend, [parent], { queue: 'far' })
-  await settle(backend, complete(await claimOne(backend)))
+  await sendAck(backend, complete(await claimOne(backend)))
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
   await backend.call('topic.describe', { changes: [register], backlogs: null })
   const { pendingParents: ended } = await due(backend)
   expect(ended).toMatchObject([{ parent: parent.id, children: [child.id] }])
-  expect(await note(await open(), parent.id, child.id)).toMatchObject({ state: 'completed' })
+  expect(await registerChild(await open(), parent.id, child.id)).toMatchObject({ state: 'completed' })
   await sound()
 })
 
@@ -274,7 +277,7 @@ it('bounds the work of each script for a parent with 10,000 children', async () 
     ended = (await backend.call('job.ackAndClaim', turn)).finishedParents ?? []
   })
   while (ended.length > 0) {
-    await cost(() => tellAll(backend, ended.flatMap(newsFrom)))
+    await cost(() => notifyAll(backend, ended.flatMap(notificationsFrom)))
     await cost(async () => {
       ended = (await due(backend, { notified: ended })).pendingParents
     })

@@ -17,7 +17,7 @@ import type {
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '#dist/src/core/job.js'
 import { MODEL_OPTIONS, MODEL_TIMEOUT_MS } from '../model/store/store-commands.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { LOST_AFTER_MS, newsFrom, newsOf } from '../support/dependencies.ts'
+import { LOST_AFTER_MS, notificationOf, notificationsFrom } from '../support/dependencies.ts'
 import { fc } from '../support/fast-check.ts'
 import { claimOf, definition } from '../support/protocol.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
@@ -73,13 +73,13 @@ class Side {
     const acks = [...this.tokens].sort().flatMap(([id, token]) => endOf(id, token) ?? [])
     for (const { id } of acks) this.tokens.delete(id)
     const reply = await this.call('job.ackAndClaim', { acks, claims: [], resend: false })
-    await this.tell(reply.finishedParents)
+    await this.notifyChildren(reply.finishedParents)
   }
 
   /** Notifies the children of finished parents, as `DependencyResolver` does. */
-  async tell(parents: readonly FinishedParent[] = []): Promise<void> {
+  async notifyChildren(parents: readonly FinishedParent[] = []): Promise<void> {
     for (let ended = parents; ended.length > 0; ) {
-      await this.send(ended.flatMap(newsFrom))
+      await this.send(ended.flatMap(notificationsFrom))
       ended = (await this.call('dependency.due', { notified: ended, forget: [], limit: 100 })).pendingParents
     }
   }
@@ -90,7 +90,7 @@ class Side {
       polls,
       expiring,
     } = await this.call('dependency.due', { notified: [], forget: [], limit: 100 })
-    await this.tell(ended)
+    await this.notifyChildren(ended)
     await this.answer(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
     const free: JobId[] = []
     for (const { parent, children } of expiring) {
@@ -108,14 +108,14 @@ class Side {
         const standing = parents[index] ?? null
         if (standing !== null && !isTerminal(standing.state)) return []
         const ended = standing === null ? 'missing' : standing.state === 'completed' ? 'completed' : 'failed'
-        return newsOf(parent, child, ended)
+        return notificationOf(parent, child, ended)
       }),
     )
   }
 
   private async send(notifications: readonly ParentNotification[]): Promise<void> {
     if (notifications.length > 0)
-      await this.tell(
+      await this.notifyChildren(
         (await this.call('dependency.notify', { notifications, lostAfterMs: LOST_AFTER_MS })).finishedParents,
       )
   }
@@ -213,7 +213,9 @@ async function take(asked: Step, sides: readonly Side[], known: JobDefinition[])
     if (id === undefined) return
     for (const side of sides) {
       if ('cancel' in asked)
-        await side.tell((await side.call('job.cancel', { ids: [id], force: true, retentionMs: null })).finishedParents)
+        await side.notifyChildren(
+          (await side.call('job.cancel', { ids: [id], force: true, retentionMs: null })).finishedParents,
+        )
       else await side.call('job.remove', { ids: [id] })
       await side.look()
     }

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
-import { claimOne, settle } from '../support/protocol.ts'
+import { claimOne, sendAck } from '../support/protocol.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { job, openBackend } from './support.ts'
 
@@ -28,7 +28,7 @@ async function fail(times: number): Promise<void> {
     const { id, token } = await claimOne(backend, { queues: ['mail'] })
     const failure = { code: 'BUSY', message: 'm', stack: 'at f\n'.repeat(200) }
     const ack = { kind: 'retry', id, token, failure, crashes: 0, retry, maxAttempts: 1_000 } as const
-    expect(await settle(backend, { ...ack, durationMs: 1, retentionMs: null, delayMs: 0 })).toBe('applied')
+    expect(await sendAck(backend, { ...ack, durationMs: 1, retentionMs: null, delayMs: 0 })).toBe('applied')
   }
 }
 

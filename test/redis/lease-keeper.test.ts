@@ -54,7 +54,7 @@ it('holds three connections per worker process, one of them for leases, and none
   await child.line('ready')
   const names = (await connectionsOf(server)).map(({ name }) => name.replace(/^holdfast:[^:]+/, ''))
   expect(names.sort()).toEqual(['', '', ':leases'])
-  child.tell('stop')
+  child.send('stop')
   expect(await child.line('threads')).toBe('threads 0')
   expect(await connectionsOf(server)).toEqual([])
 })

@@ -11,7 +11,7 @@ import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { ServerClock } from '../support/clock/server-clock.ts'
 import { eventually } from '../support/event.ts'
-import { claim, claimOf, claimOne, complete, dead, put, retryIn, settle } from '../support/protocol.ts'
+import { claim, claimOf, claimOne, complete, dead, put, retryIn, sendAck } from '../support/protocol.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { miscounts, RedisStage } from './stage.ts'
 import { openBackend } from './support.ts'
@@ -158,7 +158,7 @@ it('stores log lines, checkpoints and chunks from the same update, and deletes t
   expect((await read(id))?.chunks).toEqual(chunks(2))
   expect((await raw.call('job.steps', { queries: [{ id, after: 0 }] })).jobs).toMatchObject([{ steps }])
   expect((await raw.call('job.logs', { queries: [{ id, after: null, limit: 9 }] })).logs).toMatchObject([lines])
-  await settle(raw, { ...complete({ id, token }), retentionMs: 0 })
+  await sendAck(raw, { ...complete({ id, token }), retentionMs: 0 })
   await expectNoOutput()
 })
 
@@ -248,7 +248,7 @@ it('reports a missing chunk instead of skipping it', async () => {
 
 it('keeps the output of finished jobs when their queue becomes a topic', async () => {
   const job = await claimed()
-  await settle(raw, { ...complete(job), update: updateWith(chunks(2)) })
+  await sendAck(raw, { ...complete(job), update: updateWith(chunks(2)) })
   await makeTopic()
   expect((await read(job.id))?.chunks).toEqual(chunks(2))
 })
@@ -280,7 +280,7 @@ describe('notifications', () => {
     await allCalled(2)
     expect(await server.command('CLIENT', 'KILL', 'TYPE', 'PUBSUB')).toBe(1)
     await allCalled(3)
-    await Promise.all(jobs.map((job) => settle(raw, { ...complete(job), update: updateWith([chunk(2)]) })))
+    await Promise.all(jobs.map((job) => sendAck(raw, { ...complete(job), update: updateWith([chunk(2)]) })))
     await allCalled(4)
     expect(await server.command('KEYS', '*@*')).toEqual([])
   })

@@ -50,18 +50,18 @@ const replyOf = <T extends MessageType>(_type: T, reply: Reply<MessageType>): Re
 function alike(actual: unknown, expected: unknown): unknown {
   if (Array.isArray(actual) && Array.isArray(expected)) return actual.map((each, index) => alike(each, expected[index]))
   if (!(isRecord(actual) && isRecord(expected))) return actual
-  const told = Object.entries(actual).filter(([key]) => key in expected || !['pause', 'waitedMs'].includes(key))
-  return Object.fromEntries(told.map(([key, value]) => [key, alike(value, expected[key])]))
+  const reported = Object.entries(actual).filter(([key]) => key in expected || !['pause', 'waitedMs'].includes(key))
+  return Object.fromEntries(reported.map(([key, value]) => [key, alike(value, expected[key])]))
 }
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
 
-function excuse({ actual: told, ...others }: Answers): Reply<MessageType> {
+function excuse({ actual: reported, ...others }: Answers): Reply<MessageType> {
   const { type, request, expected } = others
   const actual = ['queue.policy', 'job.ackAndClaim'].includes(type)
-    ? (alike(told, expected) as Reply<MessageType>)
-    : told
+    ? (alike(reported, expected) as Reply<MessageType>)
+    : reported
   if (type === 'job.get') return excuseJobs(replyOf(type, actual), replyOf(type, expected))
   if (type === 'job.list') {
     const [reply, wanted] = [replyOf(type, actual), replyOf(type, expected)]
@@ -99,8 +99,8 @@ function isBehind({ type, request }: Answers): boolean {
 
 function excuseTurn(request: Request<'job.ackAndClaim'>, actual: Turn, expected: Turn): Turn {
   if (!mayPassBy(request)) return actual
-  const buried = (turn: Turn): readonly string[] => turn.claimResults.flatMap(({ deadlined }) => deadlined)
-  const [mine, theirs] = [buried(actual), buried(expected)]
+  const deadLettered = (turn: Turn): readonly string[] => turn.claimResults.flatMap(({ deadlined }) => deadlined)
+  const [mine, theirs] = [deadLettered(actual), deadLettered(expected)]
   if (new Set(mine).size !== mine.length || !mine.every((id) => theirs.includes(id))) return actual
   const claimResults = actual.claimResults.map((grant, index) => {
     const wanted = expected.claimResults[index]

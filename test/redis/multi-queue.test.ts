@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { QUICK, RedisStage } from './stage.ts'
 
 const stage = new RedisStage()
@@ -22,7 +22,7 @@ it('dead-letters a delayed job past its deadline in every queue, even with no re
   await setTimeout(300)
   const since = performance.now()
   for (const { id } of jobs)
-    await lookFor('it is dead', async () => ((await hf.get(id))?.dlqCode === 'DEADLINE_EXCEEDED' ? true : undefined))
+    await pollFor('it is dead', async () => ((await hf.get(id))?.dlqCode === 'DEADLINE_EXCEEDED' ? true : undefined))
   expect(performance.now() - since).toBeLessThan(3_000)
 })
 
@@ -36,6 +36,6 @@ it('runs due jobs in every queue while one queue has a large backlog', async () 
   await hf.worker({ handlers: [handler], queues: QUEUES, ...QUICK, concurrency: 2 })
   await hf.enqueueMany(QUEUES.map((queue) => ({ job: task, input: null, options: { queue, delay: 200 } })))
   await hf.enqueueMany(Array.from({ length: 3_000 }, () => ({ job: task, input: null, options: { queue: 'one' } })))
-  await lookFor('all are done', async () => ((await hf.stats()).counts.completed === 3_003 ? true : undefined))
+  await pollFor('all are done', async () => ((await hf.stats()).counts.completed === 3_003 ? true : undefined))
   expect(new Set(ran)).toEqual(new Set(QUEUES))
 })

@@ -5,8 +5,8 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
-import { LINGER_MS, lingeredMs, stopsWhileAway, WAYS_AWAY } from '../support/leaver.ts'
-import { lookFor } from '../support/poll.ts'
+import { LINGER_MS, lingeredMs, OUTAGE_KINDS, stopsDuringOutage } from '../support/leaver.ts'
+import { pollFor } from '../support/poll.ts'
 import { freePort } from '../support/servers/free-port.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { QUICK, RedisStage } from './stage.ts'
@@ -33,7 +33,7 @@ describe('process exit', () => {
     const server = await stage.server()
     const child = stage.child('leaver.mjs', server.url, 'worker')
     await child.line('ready')
-    child.tell('stop')
+    child.send('stop')
     expect(await lingeredMs(child)).toBeLessThan(LINGER_MS)
   })
 
@@ -45,11 +45,11 @@ describe('process exit', () => {
     expect((await (await stage.client(server.url)).get(id))?.state).toBe('queued')
   })
 
-  it.each(WAYS_AWAY)(
+  it.each(OUTAGE_KINDS)(
     'stops a worker within its deadline and exits while the server is unavailable: %s',
     async (how) => {
       const proxy = await stage.proxy(await stage.server())
-      await stopsWhileAway(stage.child('leaver.mjs', proxy.url, 'worker'), proxy, how)
+      await stopsDuringOutage(stage.child('leaver.mjs', proxy.url, 'worker'), proxy, how)
     },
   )
 })
@@ -82,7 +82,7 @@ describe.concurrent('outages and idle periods', () => {
       const hf = await own.client(server.url)
       const ran = new Set<string>()
       await hf.worker({ handlers: [handle(task, (_, { jobId }) => void ran.add(jobId))] })
-      await lookFor('it waits', async () =>
+      await pollFor('it waits', async () =>
         String(await server.command('CLIENT', 'LIST')).includes('cmd=blpop') ? true : undefined,
       )
       await server.kill()
@@ -94,7 +94,7 @@ describe.concurrent('outages and idle periods', () => {
       const readyAt = performance.now()
       const producer = await own.client(server.url)
       const { id } = await producer.enqueue(task, null)
-      await lookFor('it ran', async () => (ran.has(id) ? true : undefined))
+      await pollFor('it ran', async () => (ran.has(id) ? true : undefined))
       expect(performance.now() - readyAt).toBeLessThan(3_000)
       expect((await hf.health()).ok).toBe(true)
     },
@@ -116,7 +116,7 @@ describe.concurrent('outages and idle periods', () => {
     proxy.set('pass')
     const hf = await own.client(server.url)
     const { id } = await hf.enqueue('task', {})
-    await lookFor('the job ran', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await pollFor('the job ran', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
     const warnings = child.errors.split('\n').filter((line) => line.includes('"code":"STORE_UNAVAILABLE"'))
     expect(warnings.length).toBeLessThanOrEqual(8)
   })
@@ -133,16 +133,16 @@ describe.concurrent('outages and idle periods', () => {
     // Put a job in every queue first, because queues that were never used need no polling.
     await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
     await hf.worker({ handlers: [handle(task, () => {})], queues })
-    await lookFor('nothing is left', async () => {
+    await pollFor('nothing is left', async () => {
       const { counts, total } = await hf.stats()
       return counts.completed === total ? true : undefined
     })
-    await lookFor('no wake-up is left', async () => {
+    await pollFor('no wake-up is left', async () => {
       const lists = (await server.command('KEYS', `hf:{${stage.namespace}}:wake:*`)) as readonly string[]
       return lists.length === 0 ? true : undefined
     })
     // The outcome counts are written with the next heartbeat.
-    await lookFor('what ended is counted', async () => {
+    await pollFor('what ended is counted', async () => {
       const isCounted = await server.command('EXISTS', `hf:{${stage.namespace}}:series_names`)
       return isCounted === 1 ? true : undefined
     })
@@ -180,7 +180,7 @@ describe('connections', () => {
     const queues = Array.from({ length: 200 }, (_, index) => `lane-${index}`)
     await hf.worker({ handlers: [handle(task, () => {})], queues })
     await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
-    await lookFor('all have run', async () => ((await hf.stats()).counts.completed === 200 ? true : undefined))
+    await pollFor('all have run', async () => ((await hf.stats()).counts.completed === 200 ? true : undefined))
     expect(await connections(server)).toBeLessThanOrEqual(5)
   })
 
@@ -192,6 +192,6 @@ describe('connections', () => {
       )
       await Promise.all(clients.map((hf) => hf.close()))
     }
-    await lookFor('none is left', async () => ((await connections(server)) === 0 ? true : undefined))
+    await pollFor('none is left', async () => ((await connections(server)) === 0 ? true : undefined))
   })
 })

@@ -8,7 +8,7 @@ import { isHoldfastError } from '#dist/src/core/errors.js'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 import { QUEUES } from '../scenario/client.ts'
 import { severAt } from '../scenario/sever.ts'
-import type { Glimpse, Seen } from '../scenario/snapshot.ts'
+import type { Seen, Snapshot } from '../scenario/snapshot.ts'
 import type { ScenarioStore } from '../scenario/store.ts'
 import type { SeededRandom } from '../simulation/random.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
@@ -118,7 +118,7 @@ export class RedisScenarioStore implements ScenarioStore {
     await eventually(() => this.observer.ping().catch(() => false as const), 'the observer')
   }
 
-  async look(): Promise<Glimpse> {
+  async look(): Promise<Snapshot> {
     const jobs = new Map<string, Seen>()
     const paused = new Set<string>()
     for (const queue of QUEUES) {

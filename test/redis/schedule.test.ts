@@ -7,7 +7,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { type Place, severAt } from '../scenario/sever.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { announce, beatOf, claimOne, complete, settle } from '../support/protocol.ts'
+import { announce, claimOne, complete, heartbeatOf, sendAck } from '../support/protocol.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { changeSchedules, jobOf } from '../support/ticks.ts'
@@ -56,7 +56,7 @@ const ids = tick.jobs.map(({ id }) => id)
 
 const stateOf = async () => (await raw.call('job.states', { ids })).states[0]
 const look = () => raw.call('schedule.list', { due: true, after: null, limit: 10 })
-const nextInMs = async () => ((await announce(raw, [beatOf('w')])) as { scheduleInMs?: number }).scheduleInMs
+const nextInMs = async () => ((await announce(raw, [heartbeatOf('w')])) as { scheduleInMs?: number }).scheduleInMs
 
 /** Fires the tick in a simulated process that dies when the given request or its reply is lost. */
 async function fireAndDie(step: keyof typeof STEPS, lost: 'request' | 'reply'): Promise<void> {
@@ -86,7 +86,7 @@ it.each([
     // Other processes do not take over the pending jobs until 10 s have passed.
     await look()
     expect(await stateOf()).toBe(state)
-    if (state === 'queued') expect(await settle(raw, complete(await claimOne(raw)))).toBe('applied')
+    if (state === 'queued') expect(await sendAck(raw, complete(await claimOne(raw)))).toBe('applied')
     clock.advance(10_001)
     if (left !== undefined) expect(await nextInMs()).toBe(0)
     await look()
@@ -101,7 +101,7 @@ it('enqueues pending jobs immediately when the change is resent, and not again a
   await fireAndDie('change', 'reply')
   expect(await changeSchedules(raw, tick)).toEqual(['applied'])
   expect(await stateOf()).toBe('queued')
-  await settle(raw, { ...complete(await claimOne(raw)), retentionMs: 0 })
+  await sendAck(raw, { ...complete(await claimOne(raw)), retentionMs: 0 })
   expect(await changeSchedules(raw, tick)).toEqual(['applied'])
   expect([await stateOf(), await nextInMs()]).toEqual([null, undefined])
 })

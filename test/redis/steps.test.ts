@@ -7,7 +7,7 @@ import type { Ack, Checkpoint, ClaimedJob, LeaseRef } from '#dist/src/backends/p
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { ServerClock } from '../support/clock/server-clock.ts'
-import { claim, claimOf, claimOne, complete, definition, put, release, retryIn, settle } from '../support/protocol.ts'
+import { claim, claimOf, claimOne, complete, definition, put, release, retryIn, sendAck } from '../support/protocol.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { miscounts, RedisStage } from './stage.ts'
 import { openBackend } from './support.ts'
@@ -96,20 +96,20 @@ describe.each(['a queue', 'a queue with limits', 'a queue with dependencies', 'a
         () => clock.advance(2 * HOUR),
       ]
       for (const [round, wake] of wakers.entries()) {
-        expect(await settle(raw, wait(job, 2 + round))).toBe('applied')
-        expect(await settle(raw, release(job))).toBe('leaseLost')
+        expect(await sendAck(raw, wait(job, 2 + round))).toBe('applied')
+        expect(await sendAck(raw, release(job))).toBe('leaseLost')
         expect((await raw.call('job.states', { ids: [id] })).states).toEqual(['scheduled'])
         await put(raw, terms)
         const others = await claim(raw, wanted)
         expect(others).toHaveLength(isTopic ? 0 : 1)
-        for (const other of others) await settle(raw, complete(other))
+        for (const other of others) await sendAck(raw, complete(other))
         await isSound()
         await wake()
         await isSound()
         job = await claimOne(raw, wanted)
         expect(job).toMatchObject({ id, attempt: 1, resumed: true })
       }
-      await settle(raw, wait(job, 3))
+      await sendAck(raw, wait(job, 3))
       expect((await claimOne(raw, wanted)).id).toBe(id)
     })
 
@@ -126,18 +126,18 @@ describe.each(['a queue', 'a queue with limits', 'a queue with dependencies', 'a
       [
         'has outlived its retention',
         (job) =>
-          settle(raw, { ...complete(job), retentionMs: 1 })
+          sendAck(raw, { ...complete(job), retentionMs: 1 })
             .then(() => clock.advance(1_000))
             .then(maintain),
       ],
       [
         'is removed while suspended',
-        (job) => settle(raw, wait(job, 2)).then(() => raw.call('job.remove', { ids: [job.id] })),
+        (job) => sendAck(raw, wait(job, 2)).then(() => raw.call('job.remove', { ids: [job.id] })),
       ],
       [
         'is purged while suspended',
         (job) =>
-          settle(raw, wait(job, 2)).then(() =>
+          sendAck(raw, wait(job, 2)).then(() =>
             raw.call('queue.purge', {
               queue: 'default',
               states: ['scheduled'],
@@ -158,9 +158,9 @@ describe.each(['a queue', 'a queue with limits', 'a queue with dependencies', 'a
 
 it('creates no step keys for a job without steps', async () => {
   const { id } = await put(raw)
-  await settle(raw, retryIn(await claimOne(raw), HOUR))
+  await sendAck(raw, retryIn(await claimOne(raw), HOUR))
   await raw.call('job.promote', { ids: [id] })
-  await settle(raw, complete(await claimOne(raw)))
+  await sendAck(raw, complete(await claimOne(raw)))
   expect(await stepKeys()).toEqual([])
 })
 
@@ -172,7 +172,7 @@ it('leaves the payload and options intact when a signal arrives before the first
 
 it('marks a job as resumed again in a resent claim', async () => {
   await put(raw)
-  await settle(raw, wait(await claimOne(raw)))
+  await sendAck(raw, wait(await claimOne(raw)))
   clock.advance(2 * HOUR)
   const claims = [claimOf()]
   for (const resend of [false, true])
@@ -222,14 +222,14 @@ it('stores no checkpoints for a replay that is deduplicated or already exists', 
 it('does not treat corrupt steps as missing, and keeps other jobs readable', async () => {
   const [bad, good] = [await put(raw, { steps: records(1) }), await put(raw, { steps: records(1) })]
   await server.command('HSET', keyOf('steps'), `h ${localOf(bad.id)}`, 'junk')
-  await settle(raw, wait(await claimOne(raw, { limit: 1 })))
+  await sendAck(raw, wait(await claimOne(raw, { limit: 1 })))
   expect(await read(bad.id, good.id)).toMatchObject([{ steps: [{ head: '' }] }, { steps: [{ head: '{}' }] }])
   await expect(send(bad.id, 'a')).rejects.toMatchObject({ code: 'STORE_CORRUPT' })
 })
 
 it('keeps the steps of finished jobs when their queue becomes a topic', async () => {
   const { id } = await put(raw, { steps: records(2) })
-  await settle(raw, complete(await claimOne(raw)))
+  await sendAck(raw, complete(await claimOne(raw)))
   await makeTopic()
   expect((await read(id))[0]?.steps).toHaveLength(2)
 })

@@ -4,7 +4,7 @@ import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { systemRandom } from '#dist/src/core/random.js'
-import { announce, beatOf } from '../support/protocol.ts'
+import { announce, heartbeatOf } from '../support/protocol.ts'
 
 export const openBackend = (url: string, namespace: string): Promise<RedisBackend> =>
   RedisBackend.open({
@@ -116,7 +116,7 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('queue.stats', { queues: null })
   await backend.call('store.maintain', { limit: 100, deadRetentionMs: null })
   await backend.call('store.health', { rights: true })
-  await announce(backend, [beatOf(of('worker'))])
+  await announce(backend, [heartbeatOf(of('worker'))])
   await announce(backend, [], [of('worker')])
   await backend.call('worker.list', { forgetAfterMs: 60_000, limit: 10 })
   await backend.call('job.position', { ids: [`mail/${of('a')}`, `mail/${of('high')}`], limit: 10 })

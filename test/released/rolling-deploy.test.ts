@@ -8,12 +8,12 @@ import Database from 'better-sqlite3'
 import * as current from 'holdfast'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { FIELDS } from '../chaos/fields.ts'
 import { readLedger, violations } from '../chaos/ledgers/ledger.ts'
-import type { Field } from '../chaos/processes.suite.ts'
+import type { ChaosStore } from '../chaos/processes.suite.ts'
+import { CHAOS_STORES } from '../chaos/stores.ts'
 import { Child, START_MS } from '../support/child.ts'
 import { gate } from '../support/event.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
 import { buildRelease } from './build.ts'
@@ -81,29 +81,29 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
   }, BUILD_MS)
   afterAll(() => folder.remove())
 
-  describe.each(Object.entries(FIELDS))('on %s', (store, openStore) => {
-    let field: Field
+  describe.each(Object.entries(CHAOS_STORES))('on %s', (store, openStore) => {
+    let chaosStore: ChaosStore
     const children: Child[] = []
     const clients: current.Holdfast[] = []
 
     beforeEach(async () => {
-      field = await openStore()
+      chaosStore = await openStore()
     })
     afterEach(async () => {
       await Promise.all([
         ...children.splice(0).map((child) => child.kill()),
         ...clients.splice(0).map((hf) => hf.close()),
       ])
-      await field.stop()
+      await chaosStore.stop()
     })
 
     /** An earlier release rejects URL parameters that were added after it. */
-    const oldUrl = (): string => field.url.replace(/\?.*/, '')
+    const oldUrl = (): string => chaosStore.url.replace(/\?.*/, '')
 
     const importOld = (): Promise<typeof current> => import(join(oldDist, 'src/index.js'))
 
     async function connect(build: typeof current, options: current.ConnectOptions = {}): Promise<current.Holdfast> {
-      const hf = await build.connect(build === current ? field.url : oldUrl(), {
+      const hf = await build.connect(build === current ? chaosStore.url : oldUrl(), {
         namespace: NAMESPACE,
         logger: silent,
         ...options,
@@ -121,7 +121,7 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
         children.push(worker)
         await worker.line('ready', START_MS)
         const old = await connect(await importOld())
-        await lookFor('a heartbeat', async () => (await old.workers())[0])
+        await pollFor('a heartbeat', async () => (await old.workers())[0])
         await expect(connect(current)).rejects.toMatchObject({
           code: 'UNSUPPORTED',
           message: expect.stringContaining('of an earlier release is still running'),
@@ -152,7 +152,7 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
         const worker = await old.worker({ handlers: [task], lease: '1h', reap: WORKER.reap, poll: WORKER.poll })
         await started.passed
 
-        await current.migrate(field.url)
+        await current.migrate(chaosStore.url)
         const before = await allRows(oldUrl())
         migrated.open()
         for (const call of [
@@ -174,7 +174,7 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
         await hf.signal(suspended.id, 'paid', 5)
         await hf.runUntilEmpty({ handlers: workflowHandlers(current, effects, false).slice(0, 1) })
         expect(effects).toEqual(['charge upgraded', 'ship upgraded'])
-        expect(await field.miscounts(NAMESPACE)).toEqual([])
+        expect(await chaosStore.miscounts(NAMESPACE)).toEqual([])
       })
       return
     }
@@ -184,7 +184,7 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
       writeFileSync(ledger, '')
       const start = async (build: 'old' | 'new', script: string, ...args: string[]): Promise<Child> => {
         const env = build === 'old' ? { HOLDFAST_DIST: oldDist } : {}
-        const child = new Child(script, [build === 'old' ? oldUrl() : field.url, NAMESPACE, ledger, ...args], env)
+        const child = new Child(script, [build === 'old' ? oldUrl() : chaosStore.url, NAMESPACE, ledger, ...args], env)
         children.push(child)
         await child.line('ready', START_MS)
         return child
@@ -192,7 +192,7 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
       const startWorker = (build: 'old' | 'new') => start(build, 'crew.mjs', JSON.stringify(WORKER))
       const startProducer = (build: 'old' | 'new') => start(build, 'producer.mjs', build, JSON.stringify(PRODUCTION))
       const untilServed = (worker: Child, producer: 'old' | 'new') =>
-        lookFor(`a finished job of the ${producer} producer`, async () => {
+        pollFor(`a finished job of the ${producer} producer`, async () => {
           if (producersServedBy(worker, ledger).includes(producer)) return true
           throw new Error(children.map(({ errors }) => errors).join(''))
         })
@@ -210,18 +210,18 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
       await oldWorker.kill()
       const restartedWorker = await startWorker('old')
       await untilServed(restartedWorker, 'new')
-      restartedWorker.tell('stop')
+      restartedWorker.send('stop')
       await restartedWorker.line('stopped')
 
-      for (const producer of producers) producer.tell('stop')
+      for (const producer of producers) producer.send('stop')
       for (const producer of producers) await producer.line('done')
       const hf = await connect(current)
-      await lookFor('all jobs have completed', async () => {
+      await pollFor('all jobs have completed', async () => {
         const { counts, total } = await hf.stats()
         return counts.completed === total || undefined
       })
       expect(await violations(hf, readLedger(ledger), WORKER.lease)).toEqual([])
-      expect(await field.miscounts(NAMESPACE)).toEqual([])
+      expect(await chaosStore.miscounts(NAMESPACE)).toEqual([])
     })
 
     test("resume each other's suspended jobs without repeating a step", async () => {

@@ -198,7 +198,7 @@ describe('consumers of one group', () => {
       seen.push(`a ${event?.offset}`)
     })
     const lost: unknown[] = []
-    one.consumer.on('lost', (told) => lost.push(told))
+    one.consumer.on('lost', (reported) => lost.push(reported))
     const producer = scene.client('p')
     await scene.is(producer.orders.publishMany([1, 2, 3].map((value) => ({ type: 'created', value }))))
     await scene.pass(6_000)

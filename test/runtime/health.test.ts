@@ -170,7 +170,7 @@ describe("the store's clock", () => {
     [-3_000, -3_000],
     [0.3, 0],
     [-0.3, 0],
-  ])('reports an offset of %s ms as %s ms ahead', async (offMs, told) => {
+  ])('reports an offset of %s ms as %s ms ahead', async (offMs, reported) => {
     const { world, process, client } = virtualClient((store) => ({
       call: async (type, request) => {
         const reply = await store.call(type, request)
@@ -180,7 +180,7 @@ describe("the store's clock", () => {
     const health = client.health()
     await settledAt(world, health)
     // `toBe` distinguishes 0 from -0, which does not survive JSON.
-    expect((await health).store.clockAheadMs).toBe(told)
+    expect((await health).store.clockAheadMs).toBe(reported)
     const closed = client.close()
     await settledAt(world, closed)
   })

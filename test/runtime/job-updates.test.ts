@@ -143,12 +143,12 @@ describe('job updates', () => {
 
   it('reject the awaiting caller when the store refuses them, without failing the job', async () => {
     const virtual = watched(() => new HoldfastError('STORE_FULL', 'full', { details: { outcome: 'refused' } }))
-    const told: unknown[] = []
+    const reported: unknown[] = []
     const { outcome } = await ran(virtual, async (ctx) => {
-      told.push(await ctx.progress(1).catch((error: unknown) => error))
+      reported.push(await ctx.progress(1).catch((error: unknown) => error))
       return 'done'
     })
-    expect(told).toMatchObject([{ code: 'STORE_FULL' }])
+    expect(reported).toMatchObject([{ code: 'STORE_FULL' }])
     expect(outcome).toBe('done')
   })
 

@@ -40,15 +40,15 @@ function recordingHeartbeats(): VirtualClient & {
       const { workers, stoppedWorkerIds: gone, series = [] } = request as Request<'worker.heartbeat'>
       const ended = series.reduce((sum, { numbers }) => sum + outcomeIn(numbers, 'completed'), 0)
       heartbeats.push({ at: virtual.world.time, workers: workers.length, gone: gone.length, ended })
-      const { answer } = told
+      const { answer } = reported
       if (answer === 'denied') throw new HoldfastError('STORE_DENIED', 'no', { details: { outcome: 'refused' } })
       if (answer === 'never') return new Promise(() => {})
       if (answer === 'late') await new Promise<void>((resolve) => void virtual.process.set(resolve, 200))
       return store.call(type, request)
     },
   }))
-  const told = Object.assign(virtual, { answer: 'soon' as Answer, heartbeats })
-  return told
+  const reported = Object.assign(virtual, { answer: 'soon' as Answer, heartbeats })
+  return reported
 }
 
 async function timeOf(virtual: VirtualClient, work: Promise<unknown>): Promise<number> {
@@ -81,13 +81,13 @@ describe('a worker', () => {
     await world.run(12_000)
     virtual.answer = 'soon'
     await world.run(24_000)
-    const told = heartbeats.map(({ ended }) => ended)
-    expect(told.filter((ended) => ended > 0).length).toBeGreaterThan(1)
-    expect(told.at(-1)).toBe(0)
+    const reported = heartbeats.map(({ ended }) => ended)
+    expect(reported.filter((ended) => ended > 0).length).toBeGreaterThan(1)
+    expect(reported.at(-1)).toBe(0)
     await settledAt(world, client.enqueueMany([task, task].map((job) => ({ job, input: null }))))
     await world.run(world.time + 100)
     await settledAt(world, worker.stop())
-    expect(heartbeats.slice(told.length).reduce((sum, { ended }) => sum + ended, 0)).toBe(2)
+    expect(heartbeats.slice(reported.length).reduce((sum, { ended }) => sum + ended, 0)).toBe(2)
   })
 
   it('has at most one heartbeat in flight, however slow the store is', async () => {
@@ -131,13 +131,13 @@ describe('a worker', () => {
     virtual.answer = 'denied'
     await virtual.client.worker({ handlers })
     await virtual.world.run(60_000)
-    const told = () => virtual.warnings.filter(({ msg }) => msg.includes("worker's heartbeat")).length
-    expect([told(), virtual.heartbeats.length > 10]).toEqual([1, true])
+    const reported = () => virtual.warnings.filter(({ msg }) => msg.includes("worker's heartbeat")).length
+    expect([reported(), virtual.heartbeats.length > 10]).toEqual([1, true])
     virtual.answer = 'soon'
     await virtual.world.run(70_000)
     virtual.answer = 'denied'
     await virtual.world.run(120_000)
-    expect(told()).toBe(2)
+    expect(reported()).toBe(2)
   })
 
   it('reports its status and at most 200 job types', async () => {

@@ -277,11 +277,11 @@ describe('a store that another process has locked', () => {
     const { world, process, client, free, written } = locked(1_500)
     const outcomes: unknown[] = []
     const answers: Promise<unknown>[] = []
-    const told = (error: HoldfastError): void => {
+    const reported = (error: HoldfastError): void => {
       outcomes.push([error.code, error.details.outcome])
     }
     for (const atMs of [0, 1, 2, 2_000, 4_000, 7_000, 9_999])
-      process.set(() => answers.push(client.enqueue(task, atMs).then(() => outcomes.push('done'), told)), atMs)
+      process.set(() => answers.push(client.enqueue(task, atMs).then(() => outcomes.push('done'), reported)), atMs)
     await world.run(world.time + 25_000, () => outcomes.length === 7)
     expect(outcomes).toEqual(Array.from({ length: 7 }, () => ['STORE_BUSY', 'notDone']))
     free()

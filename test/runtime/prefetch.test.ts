@@ -72,12 +72,12 @@ describe('the prefetch buffer', () => {
     const timers = { set: (run: () => void) => due.push(run), clear: () => undefined, defer: () => undefined }
     const prefetch = prefetchAfter([0.1], 10)
     for (let count = 0; count < 6; count += 1) prefetch.add({} as JobActor, 0)
-    const told: boolean[] = []
-    const rest = (): void => prefetch.delayNextCall(timers, 2, () => told.push(prefetch.isDelayingCall))
+    const reported: boolean[] = []
+    const rest = (): void => prefetch.delayNextCall(timers, 2, () => reported.push(prefetch.isDelayingCall))
     rest()
     expect(prefetch.isDelayingCall).toBe(true)
     due.pop()?.()
-    expect(told).toEqual([false])
+    expect(reported).toEqual([false])
     rest()
     expect(prefetch.isDelayingCall).toBe(true)
     prefetch.take()

@@ -2,7 +2,7 @@
 import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
 import { delay } from '#dist/src/core/clock.js'
-import { announce, beatOf } from '../support/protocol.ts'
+import { announce, heartbeatOf } from '../support/protocol.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
 it.each([
@@ -12,7 +12,7 @@ it.each([
   const { client, world, process, store, warnings } = virtualClient(({ capabilities }) => ({
     capabilities: { ...capabilities, sameHostProcesses: true },
   }))
-  const otherHeartbeat = () => settledAt(world, announce(store, [beatOf('mailer', { host: 'other' })]))
+  const otherHeartbeat = () => settledAt(world, announce(store, [heartbeatOf('mailer', { host: 'other' })]))
   await otherHeartbeat()
   await settledAt(world, client.worker({ id: 'mailer', handlers: [handle(defineJob('task'), () => {})] }))
   for (let round = 0; round < 4; round += 1) {

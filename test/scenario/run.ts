@@ -21,7 +21,7 @@ import {
 import { SeededRandom } from '../simulation/random.ts'
 import { eventually } from '../support/event.ts'
 import { LEASE_MS, MAX_ATTEMPTS, QUEUES, ScenarioClient } from './client.ts'
-import { factsOfUnheard, type Glimpse, sameGlimpse } from './snapshot.ts'
+import { factsOfUnanswered, type Snapshot, sameSnapshot } from './snapshot.ts'
 import type { ScenarioBackend, ScenarioStore } from './store.ts'
 
 export interface ScenarioOutcome {
@@ -226,7 +226,7 @@ export class ScenarioRun {
       readonly type: T
       readonly request: Request<T>
       readonly outcome: string
-      readonly before: Glimpse
+      readonly before: Snapshot
       readonly storeNow: number
       /** True if an earlier send may have been applied. */
       readonly wasUnknown: boolean
@@ -239,25 +239,26 @@ export class ScenarioRun {
       await this.reached(party)
     }
     const after = await this.look()
-    const isSame = sameGlimpse(before, after)
+    const isSame = sameSnapshot(before, after)
     this.count(`${outcome} ${type}`)
     if (outcome === 'refused') this.report('R35', `${type} was refused`)
     if (outcome === 'notDone' && !isSame) this.report('R24', `${type} was told as not done, and changed something`)
     if (outcome === 'unknown') {
       this.count(isSame ? 'ambiguous was not done' : 'ambiguous was done')
       const unheard = { type, request, before, after, at: this.at, storeNow, maxAttemptsOf: () => MAX_ATTEMPTS }
-      const facts = factsOfUnheard(unheard)
+      const facts = factsOfUnanswered(unheard)
       this.facts.push(...facts)
       this.prune(facts, settlementsOf(type, request))
     }
     if (type === 'job.enqueue' && outcome === 'notDone' && !wasUnknown) {
-      for (const { traceId } of (request as Request<'job.enqueue'>).jobs) this.told(traceId ?? '', 'failed', null)
+      for (const { traceId } of (request as Request<'job.enqueue'>).jobs)
+        this.recordResult(traceId ?? '', 'failed', null)
       return
     }
     party.pending = { type, request, isUnknown: outcome === 'unknown' || wasUnknown }
   }
 
-  private told(ref: string, status: Produced['status'], id: string | null): void {
+  private recordResult(ref: string, status: Produced['status'], id: string | null): void {
     const known = this.produced.get(ref)
     if (known === undefined) return
     this.produced.set(ref, { ...known, status, id })
@@ -282,7 +283,7 @@ export class ScenarioRun {
     if (type === 'job.enqueue') {
       const { jobs } = request as Request<'job.enqueue'>
       ;(reply as Reply<'job.enqueue'>).results.forEach(({ id }, index) => {
-        this.told(jobs[index]?.traceId ?? '', 'ok', id)
+        this.recordResult(jobs[index]?.traceId ?? '', 'ok', id)
         this.heard.add(id)
       })
     }
@@ -354,7 +355,7 @@ export class ScenarioRun {
     await eventually(() => backend.call('store.health', {}).catch(() => null), 'a connection')
   }
 
-  private look(): Promise<Glimpse> {
+  private look(): Promise<Snapshot> {
     return this.store.look()
   }
 

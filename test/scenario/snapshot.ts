@@ -30,41 +30,41 @@ export interface Seen {
   readonly expiresAt: number | null
 }
 
-export interface Glimpse {
+export interface Snapshot {
   readonly jobs: ReadonlyMap<string, Seen>
   readonly paused: ReadonlySet<string>
 }
 
-export const sameGlimpse = (a: Glimpse, b: Glimpse): boolean =>
+export const sameSnapshot = (a: Snapshot, b: Snapshot): boolean =>
   JSON.stringify([[...a.jobs].sort(), [...a.paused]]) === JSON.stringify([[...b.jobs].sort(), [...b.paused]])
 
-export interface Unheard<T extends MessageType = MessageType> {
+export interface UnansweredCall<T extends MessageType = MessageType> {
   readonly type: T
   readonly request: Request<T>
-  readonly before: Glimpse
-  readonly after: Glimpse
+  readonly before: Snapshot
+  readonly after: Snapshot
   readonly at: number
   readonly storeNow: number
   maxAttemptsOf(id: string): number
 }
 
 /** Returns the facts of a call whose reply was lost, in the order in which the store applied them. */
-export function factsOfUnheard(unheard: Unheard): readonly Fact[] {
+export function factsOfUnanswered(unheard: UnansweredCall): readonly Fact[] {
   switch (unheard.type) {
     case 'job.enqueue':
-      return enqueueFacts(unheard as Unheard<'job.enqueue'>)
+      return enqueueFacts(unheard as UnansweredCall<'job.enqueue'>)
     case 'job.ackAndClaim':
-      return turnFacts(unheard as Unheard<'job.ackAndClaim'>)
+      return turnFacts(unheard as UnansweredCall<'job.ackAndClaim'>)
     case 'lease.reap':
       return settleFacts(unheard, (unheard.request as Request<'lease.reap'>).decisions, 'reap')
     case 'lease.renew':
-      return renewFacts(unheard as Unheard<'lease.renew'>)
+      return renewFacts(unheard as UnansweredCall<'lease.renew'>)
     case 'job.cancel':
-      return cancelFacts(unheard as Unheard<'job.cancel'>)
+      return cancelFacts(unheard as UnansweredCall<'job.cancel'>)
     case 'job.promote':
-      return promoteFacts(unheard as Unheard<'job.promote'>)
+      return promoteFacts(unheard as UnansweredCall<'job.promote'>)
     case 'queue.policy':
-      return policyFacts(unheard as Unheard<'queue.policy'>)
+      return policyFacts(unheard as UnansweredCall<'queue.policy'>)
     default:
       return []
   }
@@ -72,7 +72,7 @@ export function factsOfUnheard(unheard: Unheard): readonly Fact[] {
 
 const isHeld = (job: Seen | undefined): job is Seen => job?.state === 'R' || job?.state === 'X'
 
-function enqueueFacts({ request, before, after, at, storeNow }: Unheard<'job.enqueue'>): Fact[] {
+function enqueueFacts({ request, before, after, at, storeNow }: UnansweredCall<'job.enqueue'>): Fact[] {
   return request.jobs.flatMap((job) => {
     if (before.jobs.has(job.id) || !after.jobs.has(job.id)) return []
     const { id, queue, idempotencyKey: key, traceId: ref, deadlineAt } = job
@@ -82,7 +82,11 @@ function enqueueFacts({ request, before, after, at, storeNow }: Unheard<'job.enq
   })
 }
 
-function settleFacts({ before, after, at, storeNow }: Unheard, acks: readonly Ack[], via: 'turn' | 'reap'): Fact[] {
+function settleFacts(
+  { before, after, at, storeNow }: UnansweredCall,
+  acks: readonly Ack[],
+  via: 'turn' | 'reap',
+): Fact[] {
   return acks.flatMap((ack) => {
     const { id: job, token, kind: how } = ack
     const [was, is] = [before.jobs.get(job), after.jobs.get(job)]
@@ -94,13 +98,13 @@ function settleFacts({ before, after, at, storeNow }: Unheard, acks: readonly Ac
   })
 }
 
-function turnFacts(unheard: Unheard<'job.ackAndClaim'>): Fact[] {
+function turnFacts(unheard: UnansweredCall<'job.ackAndClaim'>): Fact[] {
   const { request, before, after, at, storeNow } = unheard
   const settled = settleFacts(unheard, request.acks, 'turn')
   const settledIds = new Set(settled.map(({ job }) => job))
-  const buried = [...after.jobs].flatMap(([job, { state }]): Fact[] => {
-    const isBuried = state === 'D' && before.jobs.get(job)?.state !== 'D' && !settledIds.has(job)
-    return isBuried ? [{ kind: 'bury', at, storeNow, job }] : []
+  const deadLettered = [...after.jobs].flatMap(([job, { state }]): Fact[] => {
+    const isDeadLettered = state === 'D' && before.jobs.get(job)?.state !== 'D' && !settledIds.has(job)
+    return isDeadLettered ? [{ kind: 'deadLetter', at, storeNow, job }] : []
   })
   const granted = request.claims.flatMap(({ workerId: worker, nonce, leaseMs }) =>
     [...after.jobs].flatMap(([job, { state, token, attempts: attempt }]): Fact[] => {
@@ -110,10 +114,10 @@ function turnFacts(unheard: Unheard<'job.ackAndClaim'>): Fact[] {
       return [{ kind: 'grant', at, storeNow, job, token, worker, attempt, ...limits, resend: request.resend }]
     }),
   )
-  return [...settled, ...buried, ...granted]
+  return [...settled, ...deadLettered, ...granted]
 }
 
-function renewFacts({ request, before, after, at, storeNow }: Unheard<'lease.renew'>): Fact[] {
+function renewFacts({ request, before, after, at, storeNow }: UnansweredCall<'lease.renew'>): Fact[] {
   return request.leases.flatMap(({ id: job, token }): Fact[] => {
     const [was, is] = [before.jobs.get(job), after.jobs.get(job)]
     if (is?.token !== token || is.expiresAt === null || is.expiresAt === was?.expiresAt) return []
@@ -122,7 +126,7 @@ function renewFacts({ request, before, after, at, storeNow }: Unheard<'lease.ren
   })
 }
 
-function cancelFacts({ request, before, after, at, storeNow }: Unheard<'job.cancel'>): Fact[] {
+function cancelFacts({ request, before, after, at, storeNow }: UnansweredCall<'job.cancel'>): Fact[] {
   return request.ids.flatMap((job): Fact[] => {
     const [was, is] = [before.jobs.get(job), after.jobs.get(job)]
     if (was === undefined || was.state === is?.state) return []
@@ -131,14 +135,14 @@ function cancelFacts({ request, before, after, at, storeNow }: Unheard<'job.canc
   })
 }
 
-function promoteFacts({ request, before, after, at, storeNow }: Unheard<'job.promote'>): Fact[] {
+function promoteFacts({ request, before, after, at, storeNow }: UnansweredCall<'job.promote'>): Fact[] {
   return request.ids.flatMap((job): Fact[] => {
     const hasMoved = before.jobs.get(job)?.state !== 'Q' && after.jobs.get(job)?.state === 'Q'
     return hasMoved ? [{ kind: 'promote', at, storeNow, job, outcome: 'promoted' }] : []
   })
 }
 
-function policyFacts({ request, before, after, at, storeNow }: Unheard<'queue.policy'>): Fact[] {
+function policyFacts({ request, before, after, at, storeNow }: UnansweredCall<'queue.policy'>): Fact[] {
   return request.changes.flatMap(({ queue, paused }): Fact[] =>
     after.paused.has(queue) === paused && before.paused.has(queue) !== paused
       ? [{ kind: 'policy', at, storeNow, job: '', queue, paused }]

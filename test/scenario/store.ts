@@ -4,7 +4,7 @@
  */
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { SeededRandom } from '../simulation/random.ts'
-import type { Glimpse } from './snapshot.ts'
+import type { Snapshot } from './snapshot.ts'
 
 export interface ScenarioBackend {
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
@@ -35,7 +35,7 @@ export interface ScenarioStore {
   /** Kills all connections without notifying the clients. */
   killConnections(): Promise<void>
   restart(random: SeededRandom): Promise<void>
-  look(): Promise<Glimpse>
+  look(): Promise<Snapshot>
   /** Returns the inconsistencies in the stored data. */
   recount(): Promise<readonly string[]>
   /** Closes the clients, even after a failure. Returns the names of other events that occurred. */

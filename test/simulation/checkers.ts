@@ -125,7 +125,7 @@ function illegality(fact: Fact, { phase, charged, cancelRequested }: Readonly<Si
       return fact.outcome === 'promoted' && phase !== 'waiting' ? `promoted while ${phase}` : null
     case 'edit':
       return phase === 'waiting' && charged === 0 ? null : `updated while ${phase}, after ${charged} attempts`
-    case 'bury':
+    case 'deadLetter':
       return phase === 'waiting' ? null : `dead-lettered while ${phase}`
     default:
       return null

@@ -19,13 +19,13 @@ export interface Crowd {
   /** Begins the work of a process that has just started. */
   readonly begin: (incarnation: Incarnation) => void
   /** Extra faults in addition to crashes, pauses and outages. */
-  readonly mishaps?: readonly ((incarnation: Incarnation | null) => void)[]
+  readonly incidents?: readonly ((incarnation: Incarnation | null) => void)[]
 }
 
 const PROCESSES = 3
 
 export async function runCrowd(crowd: Crowd): Promise<void> {
-  const { world, store, random, faultyMs, calmMs, begin, mishaps = [] } = crowd
+  const { world, store, random, faultyMs, calmMs, begin, incidents = [] } = crowd
   const alive: (Incarnation | null)[] = Array.from({ length: PROCESSES }, () => null)
   let faults = crowd.faults
   let incarnations = 0
@@ -49,7 +49,7 @@ export async function runCrowd(crowd: Crowd): Promise<void> {
       process?.pause()
       world.after(random.integer(1_000, 40_000), () => process?.resume())
     },
-    ...mishaps.map((happen) => (index: number) => happen(alive[index] ?? null)),
+    ...incidents.map((happen) => (index: number) => happen(alive[index] ?? null)),
     () => {
       store.isDown = true
       world.after(random.integer(1_000, 15_000), () => {

@@ -68,7 +68,7 @@ export type Fact =
       readonly outcome: 'cancelled' | 'requested' | 'already_terminal' | 'not_found'
     })
   | (Moment & { readonly kind: 'promote'; readonly outcome: 'promoted' | 'invalid_state' | 'not_found' })
-  | (Moment & { readonly kind: 'bury' })
+  | (Moment & { readonly kind: 'deadLetter' })
   /** `hf.update` changed the input and the delay of a job. */
   | (Moment & { readonly kind: 'edit'; readonly payload: string; readonly eligibleAt: number })
   /** A queue, or one of its concurrency keys, was paused or resumed; `job` is empty. */
@@ -179,7 +179,7 @@ const translators: Translators = {
     }),
   'store.maintain': ({ at, reply }, storeNow) =>
     [...(reply.deadlinedIds ?? []), ...(reply.unknownTypeIds ?? [])].map((job) => ({
-      kind: 'bury',
+      kind: 'deadLetter',
       at,
       storeNow,
       job,
@@ -215,12 +215,12 @@ function grantFacts(
   const { workerId: worker, leaseMs } = claim
   const { resend } = request
   // A claim dead-letters jobs past their deadline before it leases any.
-  const buried = grant.deadlined.map((job): Fact => ({ kind: 'bury', at, storeNow, job }))
+  const deadLettered = grant.deadlined.map((job): Fact => ({ kind: 'deadLetter', at, storeNow, job }))
   const granted = grant.jobs.map(({ id: job, token, attempt, maxAttempts }): Fact => {
     const expiresAt = storeNow + leaseMs
     return { kind: 'grant', at, storeNow, job, token, worker, attempt, maxAttempts, expiresAt, resend }
   })
-  return [...buried, ...granted]
+  return [...deadLettered, ...granted]
 }
 
 /** The facts of one executed message. `storeNow`: the store's clock when it was executed. */

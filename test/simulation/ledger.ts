@@ -53,7 +53,7 @@ export const isAccepted = (fact: Fact): boolean =>
 
 /** The terminal state that a fact leads to, or null. */
 export function endedBy(fact: Fact): JobState | null {
-  if (fact.kind === 'bury') return 'dlq'
+  if (fact.kind === 'deadLetter') return 'dlq'
   if (fact.kind === 'cancel') return fact.outcome === 'cancelled' ? 'cancelled' : null
   if (fact.kind !== 'settle' || !isAccepted(fact)) return null
   return fact.ackResult === 'cancelled' ? 'cancelled' : (TERMINAL_OF[fact.how] ?? null)
@@ -123,7 +123,7 @@ function apply(job: Situation, fact: Fact): void {
     case 'edit':
       job.eligibleAt = fact.eligibleAt
       return
-    case 'bury':
+    case 'deadLetter':
       end(job, 'dlq')
       return
     case 'progress':

@@ -20,7 +20,7 @@ function nameOf(fact: Fact): string | null {
       return fact.uniqueKey !== undefined && fact.result !== fact.job ? 'unique job dropped' : 'enqueue deduplicated'
     case 'edit':
       return 'updated'
-    case 'bury':
+    case 'deadLetter':
       return 'dead-lettered by its deadline'
     default:
       return null

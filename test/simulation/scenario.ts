@@ -34,7 +34,7 @@ export interface PlannedJob {
   readonly acts: readonly Act[]
 }
 
-export type Mishap =
+export type Incident =
   | {
       readonly kind: 'crash' | 'pause' | 'block' | 'stop'
       readonly at: number
@@ -76,7 +76,7 @@ export interface Scenario {
   readonly features: SimulatedFeatures
   readonly jobs: readonly PlannedJob[]
   readonly faults: Faults
-  readonly mishaps: readonly Mishap[]
+  readonly incidents: readonly Incident[]
   /** Faults end at this time. Liveness is checked afterwards. */
   readonly healAt: number
 }
@@ -145,12 +145,12 @@ function planFaults(random: SeededRandom, leaseMs: number, weather: Scenario['we
   }
 }
 
-interface MishapLimits extends JobLimits {
+interface IncidentLimits extends JobLimits {
   readonly jobs: number
   readonly weather: Scenario['weather']
 }
 
-function planMishap(random: SeededRandom, limits: MishapLimits): Mishap {
+function planIncident(random: SeededRandom, limits: IncidentLimits): Incident {
   const { leaseMs, untilMs, processes } = limits
   const at = random.integer(0, untilMs)
   const process = random.integer(0, processes - 1)
@@ -187,7 +187,7 @@ export function planScenario(seed: number): Scenario {
   const typeLeasesMs = random.chance(0.5) ? [] : [leaseMs / 2, 3 * leaseMs]
   const limits = { queues, leaseMs, processes, untilMs, types: typeLeasesMs.length }
   const jobs = random.integer(1, random.pick([3, 10, 40]))
-  const mishaps = weather === 'storm' ? random.integer(0, 8) : weather === 'blocks' ? random.integer(1, 4) : 0
+  const incidents = weather === 'storm' ? random.integer(0, 8) : weather === 'blocks' ? random.integer(1, 4) : 0
   return {
     seed,
     weather,
@@ -210,7 +210,7 @@ export function planScenario(seed: number): Scenario {
     features: planFeatures(seed, jobs),
     jobs: Array.from({ length: jobs }, (_, index) => planJob(random, index, limits)),
     faults: planFaults(random, leaseMs, weather),
-    mishaps: Array.from({ length: mishaps }, () => planMishap(random, { ...limits, jobs, weather })),
+    incidents: Array.from({ length: incidents }, () => planIncident(random, { ...limits, jobs, weather })),
     healAt: untilMs,
   }
 }
@@ -225,10 +225,10 @@ const longestAct = ({ acts, timeoutMs }: PlannedJob): number => {
  * delays, and the remaining work, at worst in a single slot.
  */
 export function livenessBoundMs(scenario: Scenario): number {
-  const { reapMs, pollMs, retryCapMs, callDeadlineMs, killGraceMs, jobs, mishaps } = scenario
+  const { reapMs, pollMs, retryCapMs, callDeadlineMs, killGraceMs, jobs, incidents } = scenario
   const leaseMs = Math.max(scenario.leaseMs, ...scenario.typeLeasesMs)
-  const setBack = mishaps.reduce(
-    (sum, mishap) => sum + (mishap.kind === 'storeJump' ? Math.max(0, -mishap.byMs) : 0),
+  const setBack = incidents.reduce(
+    (sum, incident) => sum + (incident.kind === 'storeJump' ? Math.max(0, -incident.byMs) : 0),
     0,
   )
   const work = jobs.reduce((sum, job) => sum + (longestAct(job) + killGraceMs + 20) * job.attempts, 0)

@@ -100,12 +100,12 @@ async function simulate(
     const startAgain = (): void => void start().catch(() => process.set(startAgain, 1_000))
     startAgain()
   }
-  const mishaps: Crowd['mishaps'] = [
+  const incidents: Crowd['incidents'] = [
     (each) => each?.process.jumpWallClock(random.integer(-3_600_000, 3_600_000)),
     () => store.jumpClock(random.integer(-20_000, 60_000)),
   ]
   const times = { faultyMs: FAULTY_MS, calmMs: CALM_MS }
-  await runCrowd({ world, store, random, faults: FAULTS, ...times, begin, mishaps })
+  await runCrowd({ world, store, random, faults: FAULTS, ...times, begin, incidents })
   const { schedules } = store.read('schedule.list', { due: false, after: null, limit: 100 })
   return { store, nextOf: (id) => schedules.find((schedule) => schedule.id === id)?.checkAt ?? 0 }
 }

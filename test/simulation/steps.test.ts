@@ -91,13 +91,22 @@ async function simulate(seed: number): Promise<StepStore> {
     start()
     act()
   }
-  const mishaps = [
+  const incidents = [
     (incarnation: Incarnation | null) => incarnation?.process.jumpWallClock(chance.integer(-3_600_000, 3_600_000)),
     () => store.jumpClock(chance.integer(1_000, 15_000)),
   ]
   for (let at = 0; at < FAULTY_MS + CALM_MS; at += 500)
     world.after(at, () => store.checkSleepers(at < QUIET_FROM_MS ? Number.POSITIVE_INFINITY : 1.5 * POLL_MS))
-  await runCrowd({ world, store, random: chance, faults: FAULTS, faultyMs: FAULTY_MS, calmMs: CALM_MS, begin, mishaps })
+  await runCrowd({
+    world,
+    store,
+    random: chance,
+    faults: FAULTS,
+    faultyMs: FAULTY_MS,
+    calmMs: CALM_MS,
+    begin,
+    incidents,
+  })
   return store
 }
 

@@ -39,7 +39,7 @@ import {
 } from './job-features.ts'
 import { checkLimits, checkRatePerKey, concurrencyKeyOf } from './limits.ts'
 import { SeededRandom } from './random.ts'
-import { type Act, livenessBoundMs, type Mishap, type PlannedJob, type Scenario } from './scenario.ts'
+import { type Act, type Incident, livenessBoundMs, type PlannedJob, type Scenario } from './scenario.ts'
 import { checkOrder, customerOf } from './topics.ts'
 import { type VirtualProcess, World } from './virtual-time.ts'
 
@@ -107,7 +107,7 @@ export class System {
     this.order()
     for (const index of scenario.slots.keys()) this.boot(index)
     for (const job of scenario.jobs) world.after(job.at, () => this.produce(job, this.featuresOf(job.ref)))
-    for (const mishap of scenario.mishaps) world.after(mishap.at, () => this.befall(mishap))
+    for (const incident of scenario.incidents) world.after(incident.at, () => this.injectIncident(incident))
     await world.run(scenario.healAt)
     this.heal()
     const deadline = scenario.healAt + livenessBoundMs(scenario)
@@ -129,14 +129,14 @@ export class System {
     if (topic === null) return
     this.store.count('ordered')
     const { queue, partitions, change } = topic
-    const tell = (kind: 'register' | 'repartition', count: number): void => {
+    const changeTopic = (kind: 'register' | 'repartition', count: number): void => {
       const changes = [{ topic: queue, partitions: count, kind }]
       this.store.execute('topic.describe', { changes, backlogs: [] }, { origin: 'operator', copy: 0 })
     }
-    tell('register', partitions)
+    changeTopic('register', partitions)
     if (change === null) return
     this.store.count('repartition')
-    this.world.after(change.at, () => tell('repartition', change.partitions))
+    this.world.after(change.at, () => changeTopic('repartition', change.partitions))
   }
 
   private boot(index: number): void {
@@ -291,7 +291,7 @@ export class System {
     if (incarnation === null || incarnation === undefined) return
     const { ref, queue, key } = job
     this.produced.set(ref, { ref, queue, key, status: 'ambiguous', id: null })
-    const told = (status: Produced['status'], id: string | null): void => {
+    const recordResult = (status: Produced['status'], id: string | null): void => {
       this.produced.set(ref, { ref, queue, key, status, id })
     }
     const isInTopic = queue === this.scenario.topic?.queue
@@ -316,7 +316,7 @@ export class System {
     const input = { acts: job.acts, postponement, isUpdated: false }
     client.enqueue(type, input, options).then(
       ({ id, deduplicated }) => {
-        told('ok', id)
+        recordResult('ok', id)
         if (update === null || deduplicated) return
         const changes = { input: { ...input, isUpdated: true }, delay: update.delayMs }
         process.set(() => this.expectTypedError(id, client.update(id, changes)), update.afterMs)
@@ -324,38 +324,38 @@ export class System {
       (error: unknown) => {
         const isDefinite = isHoldfastError(error) && error.details.outcome === 'notDone'
         this.store.count(isDefinite ? 'enqueue failed' : 'enqueue ambiguous')
-        told(isDefinite ? 'failed' : 'ambiguous', null)
+        recordResult(isDefinite ? 'failed' : 'ambiguous', null)
       },
     )
   }
 
-  private befall(mishap: Mishap): void {
+  private injectIncident(incident: Incident): void {
     if (this.isHealed) return
-    this.store.count(mishap.kind)
-    switch (mishap.kind) {
+    this.store.count(incident.kind)
+    switch (incident.kind) {
       case 'storeJump':
-        this.store.jumpClock(mishap.byMs)
+        this.store.jumpClock(incident.byMs)
         return
       case 'storeDown':
         this.store.isDown = true
-        this.world.after(mishap.forMs, () => {
+        this.world.after(incident.forMs, () => {
           this.store.isDown = false
         })
         return
       case 'pauseLane':
-        this.pauseQueue(mishap)
+        this.pauseQueue(incident)
         return
       case 'wallJump':
-        this.alive[mishap.process]?.process.jumpWallClock(mishap.byMs)
+        this.alive[incident.process]?.process.jumpWallClock(incident.byMs)
         return
       case 'crash':
       case 'pause':
       case 'block':
       case 'stop':
-        this.disturb(mishap)
+        this.disturb(incident)
         return
       default:
-        this.operate(mishap)
+        this.operate(incident)
     }
   }
 
@@ -363,7 +363,7 @@ export class System {
     kind,
     process: index,
     forMs,
-  }: Extract<Mishap, { readonly forMs: number; readonly process: number }>): void {
+  }: Extract<Incident, { readonly forMs: number; readonly process: number }>): void {
     const incarnation = this.alive[index]
     if (incarnation === null || incarnation === undefined || incarnation.process.isPaused) return
     const { process, thread } = incarnation
@@ -394,7 +394,7 @@ export class System {
   }
 
   /** Pauses and resumes the queue directly in the store, so that a network fault cannot leave it paused. */
-  private pauseQueue({ queue, forMs }: Extract<Mishap, { readonly queue: string }>): void {
+  private pauseQueue({ queue, forMs }: Extract<Incident, { readonly queue: string }>): void {
     const set = (paused: boolean): void => {
       this.store.execute('queue.policy', { changes: [{ queue, paused }] }, { origin: 'operator', copy: 0 })
     }
@@ -402,7 +402,7 @@ export class System {
     this.world.after(Math.min(forMs, this.scenario.healAt - this.world.time), () => set(false))
   }
 
-  private operate({ kind, process, job }: Extract<Mishap, { readonly job: number }>): void {
+  private operate({ kind, process, job }: Extract<Incident, { readonly job: number }>): void {
     const client = this.alive[process]?.client
     // Most jobs finish quickly, so a random pick would rarely be an unfinished job.
     const fits = kind === 'retryNow' ? ['scheduled', 'retry_wait'] : ['scheduled', 'queued', 'running', 'retry_wait']
@@ -474,7 +474,7 @@ export class System {
         this.report('I26', id, `holds the output ${String(output)}, completed by epoch ${leaseEpoch}`)
       }
     }
-    const isRoomy = scenario.jobs.length <= Math.min(...scenario.slots)
+    const hasEnoughSlots = scenario.jobs.length <= Math.min(...scenario.slots)
     const pausesJobs = scenario.features.jobs.some(({ postponement }) => (postponement?.scope ?? 'job') !== 'job')
     const violations = [
       ...this.violations,
@@ -491,7 +491,11 @@ export class System {
       ...(scenario.weather === 'cuts' ? checkNoneOrphaned(run) : []),
       ...(scenario.weather === 'blocks' ? checkNoneTaken(run, (id) => this.isTimed(id)) : []),
       ...(scenario.weather === 'calm' ? checkRunsExplained(run, { faultFree: true }) : []),
-      ...(scenario.weather === 'calm' && isRoomy && !pausesJobs && scenario.limits === null && scenario.topic === null
+      ...(scenario.weather === 'calm' &&
+      hasEnoughSlots &&
+      !pausesJobs &&
+      scenario.limits === null &&
+      scenario.topic === null
         ? checkPunctual(run, {
             calmFrom: this.world.startMs,
             boundMs: 1.2 * scenario.pollMs + 3 * scenario.faults.delayMs + 10,

@@ -6,7 +6,7 @@ import type { ClaimedJob, KeyChange, PolicyChange } from '#dist/src/backends/pro
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { openBackend } from '../postgres/support.ts'
 import { openStore } from '../sqlite/support.ts'
-import { complete, definition, grantOf, release } from '../support/protocol.ts'
+import { claimResultOf, complete, definition, release } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 
 interface Opened {
@@ -73,7 +73,7 @@ describe.each([
     const all: ClaimedJob[] = []
     for (let more = true, claims = 0; more; claims += 1) {
       expect(claims).toBeLessThan(200)
-      const result = await grantOf(store.backend, { limit, ...(types && { types }) })
+      const result = await claimResultOf(store.backend, { limit, ...(types && { types }) })
       all.push(...result.jobs)
       more = result.more && (result.jobs.length > 0 || result.throttled === undefined)
     }
@@ -104,17 +104,17 @@ describe.each([
   it('serves a retry before a backlog of jobs without a key', async () => {
     await setPolicy({ fair: true })
     await add(['a', ...times(3_000, null)])
-    const { jobs } = await grantOf(store.backend, { limit: 1 })
+    const { jobs } = await claimResultOf(store.backend, { limit: 1 })
     expect(keysOf(jobs)).toEqual(['a'])
     await ack(jobs.map(release))
-    expect(keysOf((await grantOf(store.backend, { limit: 2 })).jobs).sort()).toEqual(['a', null])
+    expect(keysOf((await claimResultOf(store.backend, { limit: 2 })).jobs).sort()).toEqual(['a', null])
   })
 
   it('indexes a backlog in batches when fair is turned on, and restores run order when it is turned off', async () => {
     const jobs = await add([...times(2_500, 'a'), null, 'b', null, 'b'])
     expect((await setPolicy({ fair: true })).isIndexing).toBe(true)
     while ((await setPolicy({ fair: true })).isIndexing);
-    const first = (await grantOf(store.backend, { limit: 3 })).jobs
+    const first = (await claimResultOf(store.backend, { limit: 3 })).jobs
     expect(keysOf(first)).toEqual(['a', null, 'b'])
     await setPolicy({ fair: false })
     const taken = new Set(first.map(({ id }) => id))
@@ -153,7 +153,7 @@ describe.each([
   it('applies key limits to jobs that were deferred for another worker', async () => {
     await setPolicy({ fair: true, maxPerKey: 2 })
     await add([...times(1_500, 'a'), 'b', null], (index) => ({ type: index === 1_500 ? 'mine' : 'theirs' }))
-    expect(keysOf((await grantOf(store.backend, { limit: 1, types: ['mine'] })).jobs)).toEqual(['b'])
+    expect(keysOf((await claimResultOf(store.backend, { limit: 1, types: ['mine'] })).jobs)).toEqual(['b'])
     expect(await drain(10, ['mine'])).toEqual([])
     expect(keysOf(await drain(10, ['theirs'])).sort()).toEqual(['a', 'a', null])
   })

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { type LeaseRef, OUTPUT_PAGE_BYTES, type OutputChunk, type Request } from '#dist/src/backends/protocol/index.js'
-import { claimOne, complete, put, retryIn, settle } from '../support/protocol.ts'
+import { claimOne, complete, put, retryIn, sendAck } from '../support/protocol.ts'
 
 export interface OutputStore {
   backend(): Backend
@@ -36,29 +36,29 @@ const purge = (backend: Backend, state: 'completed' | 'retry_wait') =>
   backend.call('queue.purge', { queue: 'default', states: [state], olderThanMs: 0, limit: 10, cursor: null })
 
 const DELETIONS: Readonly<Record<string, (backend: Backend, job: LeaseRef) => Promise<unknown>>> = {
-  'completed without retention': (backend, job) => settle(backend, { ...complete(job), retentionMs: 0 }),
+  'completed without retention': (backend, job) => sendAck(backend, { ...complete(job), retentionMs: 0 }),
   'cancelled without retention': (backend, { id }) =>
     backend.call('job.cancel', { ids: [id], force: true, retentionMs: 0 }),
   'pruned by count': async (backend, job) => {
-    await settle(backend, complete(job))
+    await sendAck(backend, complete(job))
     await put(backend)
-    await settle(backend, complete(await claimOne(backend)))
+    await sendAck(backend, complete(await claimOne(backend)))
     await maintain(backend, { retentionCounts: { all: { completed: 1, cancelled: 1, dlq: 1 }, queues: {} } })
   },
   'removed after it finished': async (backend, job) => {
-    await settle(backend, complete(job))
+    await sendAck(backend, complete(job))
     await backend.call('job.remove', { ids: [job.id] })
   },
   'removed between attempts': async (backend, job) => {
-    await settle(backend, retryIn(job, 3_600_000))
+    await sendAck(backend, retryIn(job, 3_600_000))
     await backend.call('job.remove', { ids: [job.id] })
   },
   'purged after it finished': async (backend, job) => {
-    await settle(backend, complete(job))
+    await sendAck(backend, complete(job))
     await purge(backend, 'completed')
   },
   'purged between attempts': async (backend, job) => {
-    await settle(backend, retryIn(job, 3_600_000))
+    await sendAck(backend, retryIn(job, 3_600_000))
     await purge(backend, 'retry_wait')
   },
 }
@@ -79,7 +79,7 @@ export function liveOutputTests(store: OutputStore, advance: (ms: number) => voi
   })
 
   const pruneByAge = async (backend: Backend, job: LeaseRef): Promise<void> => {
-    await settle(backend, { ...complete(job), retentionMs: 1_000 })
+    await sendAck(backend, { ...complete(job), retentionMs: 1_000 })
     advance(2_000)
     await maintain(backend)
   }

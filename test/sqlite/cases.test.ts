@@ -6,7 +6,7 @@ import { connect, defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { eventsOf, rejection } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { Stage } from '../support/stage.ts'
 import { miscounts } from './dump.ts'
 import { freshPath } from './support.ts'
@@ -20,7 +20,7 @@ const task = defineJob<unknown>('task')
 it('lets ten processes create the same file at once, and runs every job once', async () => {
   const path = freshPath()
   const children = await firstStarts(stage, `sqlite:${path}`, 10)
-  for (const child of children) child.tell('stop')
+  for (const child of children) child.send('stop')
   await Promise.all(children.map((child) => child.exited))
   expect(miscounts(path)).toEqual([])
 }, 60_000)
@@ -39,7 +39,7 @@ it('keeps a worker running after an additive migration, and stops it with a clea
   later.exec('CREATE INDEX later ON holdfast_job (later)')
   record(98, 0)
   for (let n = 0; n < 5; n += 1) await hf.enqueue(task, n)
-  await lookFor('all is done', async () => (await hf.stats()).counts.completed === 5 || undefined)
+  await pollFor('all is done', async () => (await hf.stats()).counts.completed === 5 || undefined)
   await hf.maintain()
   expect(errors).toEqual([])
   record(99, 1)
@@ -50,7 +50,7 @@ it('keeps a worker running after an additive migration, and stops it with a clea
   }
   expect(await rejection(hf.maintain())).toMatchObject(refusal)
   expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
-  await lookFor('the worker reports the error', async () => errors.length > 0 || undefined)
+  await pollFor('the worker reports the error', async () => errors.length > 0 || undefined)
   expect(errors[0]).toMatchObject(refusal)
 })
 

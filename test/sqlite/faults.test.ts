@@ -12,7 +12,7 @@ import { parseLedger, violations } from '../chaos/ledgers/ledger.ts'
 import { Child } from '../support/child.ts'
 import { FullDisk } from '../support/disk/full-disk.ts'
 import { eventsOf, gate, rejection } from '../support/event.ts'
-import { lookFor } from '../support/poll.ts'
+import { pollFor } from '../support/poll.ts'
 import { miscounts } from './dump.ts'
 import { freshPath, job, quiet } from './support.ts'
 
@@ -41,7 +41,7 @@ function open(path: string): Database.Database {
 }
 
 const allDone = (hf: Holdfast): Promise<true> =>
-  lookFor('all jobs are done', async () => {
+  pollFor('all jobs are done', async () => {
     const { counts, total } = await hf.stats()
     return counts.completed === total && total > 0 ? true : undefined
   })
@@ -60,7 +60,7 @@ describe('when another connection holds the lock', () => {
     const { id } = await hf.enqueue(task, 1)
     const worker = await hf.worker({ handlers: [handler], ...QUICK, prefetch: 0 })
     const lost = eventsOf(worker, 'lost')
-    await lookFor('the job runs', async () => (ran.length === 1 ? true : undefined))
+    await pollFor('the job runs', async () => (ran.length === 1 ? true : undefined))
     const rival = open(path)
     rival.exec('BEGIN EXCLUSIVE')
     let turns = 0
@@ -79,7 +79,7 @@ describe('when another connection holds the lock', () => {
     expect(await refused).toMatchObject({ code: 'STORE_TIMEOUT', retryable: true, details: { outcome: 'unknown' } })
     release.open()
     rival.exec('ROLLBACK')
-    await lookFor('its outcome is stored', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await pollFor('its outcome is stored', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
     // The timed-out enqueue may have succeeded. The idempotency key prevents a duplicate.
     const second = await again()
     await allDone(hf)
@@ -110,10 +110,10 @@ describe('when the disk is full', () => {
     closers.push(() => filler.kill())
     await filler.line('ready')
     await disk.fill()
-    filler.tell('go')
+    filler.send('go')
     await filler.line('STORE_FULL')
     await disk.free()
-    filler.tell('go')
+    filler.send('go')
     await filler.line('done')
     const events = await hf.stream<{ noted: { number: number } }>('orders').read({ limit: 1_000 })
     expect(events.length).toBeGreaterThan(1)
@@ -141,13 +141,13 @@ describe('when the disk is full', () => {
     closers.push(() => producer.kill())
     await Promise.all([crew.line('ready'), producer.line('ready')])
     const ended = async (): Promise<number> => (await hf.stats()).counts.completed
-    await lookFor('some are done', async () => ((await ended()) > 50 ? true : undefined))
+    await pollFor('some are done', async () => ((await ended()) > 50 ? true : undefined))
     await disk.fill()
-    await lookFor('an enqueue is refused', async () => parseLedger(noted).refused.size > 0 || undefined)
+    await pollFor('an enqueue is refused', async () => parseLedger(noted).refused.size > 0 || undefined)
     await disk.free()
     const before = await ended()
-    await lookFor('more are done', async () => ((await ended()) > before + 50 ? true : undefined))
-    producer.tell('stop')
+    await pollFor('more are done', async () => ((await ended()) > before + 50 ? true : undefined))
+    producer.send('stop')
     await producer.line('done')
     await allDone(hf)
     // The last lines can still be in the pipe. It ends only after both writers have exited and every line has been read.
@@ -179,7 +179,7 @@ describe('when a reader never finishes', () => {
     expect(log()).toBeGreaterThan(50_000_000)
     reader.exec('COMMIT')
     await maintain()
-    await lookFor('the WAL is truncated', async () => log() < 50_000_000 || undefined)
+    await pollFor('the WAL is truncated', async () => log() < 50_000_000 || undefined)
     await store.close()
     expect(log()).toBe(0)
     expect(warnings.length).toBe(1)

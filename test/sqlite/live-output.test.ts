@@ -3,7 +3,7 @@ import Database from 'better-sqlite3'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
 import { emit, emittingJob, liveOutputTests, maintain, readOutput } from '../sql/live-output.ts'
-import { claimOne, complete, put, settle } from '../support/protocol.ts'
+import { claimOne, complete, put, sendAck } from '../support/protocol.ts'
 import { freshPath, ManualClock, quiet } from './support.ts'
 
 const clock = new ManualClock()
@@ -29,7 +29,7 @@ const count = async (table: string) => Number(database.prepare(`SELECT count(*) 
 liveOutputTests({ backend: () => backend, count }, (ms) => clock.advance(ms))
 
 it('retains the output of an archived job until any release deletes the job', async () => {
-  await settle(backend, complete(await emittingJob(backend, 3)))
+  await sendAck(backend, complete(await emittingJob(backend, 3)))
   await maintain(backend)
   expect([await count('job_chunk'), await count('job_emitter')]).toEqual([3, 0])
   database.exec('DELETE FROM holdfast_archive')

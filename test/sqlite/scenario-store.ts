@@ -14,7 +14,7 @@ import { StoreHost } from '#dist/src/backends/sqlite/connection/host.js'
 import type { FromThread } from '#dist/src/backends/sqlite/connection/thread-messages.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
-import { type Glimpse, letterOf, type Seen } from '../scenario/snapshot.ts'
+import { letterOf, type Seen, type Snapshot } from '../scenario/snapshot.ts'
 import type { ScenarioBackend, ScenarioStore } from '../scenario/store.ts'
 import type { SeededRandom } from '../simulation/random.ts'
 import { recount } from '../sql/recount.ts'
@@ -197,7 +197,7 @@ export class SqliteScenarioStore implements ScenarioStore {
     this.observer = new Database(this.path)
   }
 
-  async look(): Promise<Glimpse> {
+  async look(): Promise<Snapshot> {
     const rows = this.observing.prepare(SNAPSHOT).all() as readonly SnapshotRow[]
     const queues = this.observing.prepare('SELECT queue FROM holdfast_queue_policy WHERE paused = 1').all()
     return {

@@ -10,7 +10,7 @@ import { write } from '#dist/src/backends/sql/plan.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { SqliteTransactional } from '#dist/src/backends/sqlite/transactional.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
-import { newsOf } from '../support/dependencies.ts'
+import { notificationOf } from '../support/dependencies.ts'
 import { freshPath, job, ManualClock, openStore } from './support.ts'
 
 const clock = new ManualClock()
@@ -50,7 +50,7 @@ test('notifies all children once one of them polls a parent that release 0.1.0 f
   expect(register('mail/a')).toEqual({ state: 'completed', isResolvedByReplay: false })
   const { pendingParents: ended } = due()
   expect(ended).toEqual([{ parent: 'mail/parent', state: 'completed', isResolvedByReplay: false, children }])
-  const notifications = children.map((child) => newsOf('mail/parent', child, 'completed'))
+  const notifications = children.map((child) => notificationOf('mail/parent', child, 'completed'))
   expect(store.call('dependency.notify', { notifications, lostAfterMs: 1 }).outcomes).toEqual([
     'released',
     'released',

@@ -70,7 +70,7 @@ export class Child {
     return within(found(), `line '${start}' of a child, which said: ${this.#errors.join('')}`, deadlineMs)
   }
 
-  tell(line: string): void {
+  send(line: string): void {
     this.#process.stdin?.write(`${line}\n`)
   }
 

@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, ClaimedJob, EnqueueResult } from '#dist/src/backends/protocol/index.js'
 import type { Deduplication, JobDefinition } from '#dist/src/core/job.js'
-import { cancelled, complete, dead, definition, retryIn, settle } from './protocol.ts'
+import { cancelled, complete, dead, definition, retryIn, sendAck } from './protocol.ts'
 
 export const MINUTE = 60_000
 export const HOUR = 3_600_000
@@ -50,12 +50,12 @@ interface Ending {
 const acked =
   (ackOf: (job: ClaimedJob) => Ack) =>
   ({ backend, job }: Ending): Promise<unknown> =>
-    settle(backend, ackOf(job))
+    sendAck(backend, ackOf(job))
 
 const afterRetry =
   (end: (ending: Ending) => Promise<unknown>) =>
   async (ending: Ending): Promise<unknown> => {
-    await settle(ending.backend, retryIn(ending.job, 100 * HOUR))
+    await sendAck(ending.backend, retryIn(ending.job, 100 * HOUR))
     return end(ending)
   }
 
@@ -72,7 +72,7 @@ export const ENDINGS: Readonly<Record<string, (ending: Ending) => Promise<unknow
   'is cancelled by force': (ending) => cancel(ending, true),
   'is cancelled instead of retried': async (ending) => {
     await cancel(ending, false)
-    return settle(ending.backend, retryIn(ending.job, 0))
+    return sendAck(ending.backend, retryIn(ending.job, 0))
   },
   'is dead-lettered by the reaper': async ({ backend, job, advance }) => {
     await advance(MINUTE)

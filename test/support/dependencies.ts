@@ -17,7 +17,7 @@ export const FAILURES = {
   missing: { code: 'PARENT_LOST', message: 'the parent is not there' },
 } as const
 
-export const newsOf = (
+export const notificationOf = (
   parent: JobId,
   child: JobId,
   parentOutcome: ParentNotification['parentOutcome'],
@@ -28,28 +28,34 @@ export const newsOf = (
     : { parentOutcome, failure: FAILURES[parentOutcome], cancelledRetentionMs: null, deadRetentionMs: null }),
 })
 
-export const newsFrom = ({
+export const notificationsFrom = ({
   parent,
   state,
   isResolvedByReplay,
   children,
 }: FinishedParent): readonly ParentNotification[] =>
-  children.map((child) => newsOf(parent, child, state === 'completed' || isResolvedByReplay ? 'completed' : 'failed'))
+  children.map((child) =>
+    notificationOf(parent, child, state === 'completed' || isResolvedByReplay ? 'completed' : 'failed'),
+  )
 
-export async function note(raw: Backend, parent: JobId, child: JobId): Promise<ParentStatus | null | undefined> {
+export async function registerChild(
+  raw: Backend,
+  parent: JobId,
+  child: JobId,
+): Promise<ParentStatus | null | undefined> {
   return (await raw.call('dependency.create', { dependencies: [{ parent, child }] })).parents[0]
 }
 
-export const tellAll = (
+export const notifyAll = (
   raw: Backend,
   notifications: readonly ParentNotification[],
 ): Promise<Reply<'dependency.notify'>> => raw.call('dependency.notify', { notifications, lostAfterMs: LOST_AFTER_MS })
 
-export async function tell(
+export async function notifyChild(
   raw: Backend,
-  ...notifications: Parameters<typeof newsOf>
+  ...notifications: Parameters<typeof notificationOf>
 ): Promise<NotificationOutcome | undefined> {
-  return (await tellAll(raw, [newsOf(...notifications)])).outcomes[0]
+  return (await notifyAll(raw, [notificationOf(...notifications)])).outcomes[0]
 }
 
 export const due = (

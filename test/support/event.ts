@@ -34,7 +34,7 @@ export async function within<T>(work: Promise<T>, what: string, deadlineMs = DEA
 /** Resolves with the payload of the next event of that name. */
 export function nextEvent<E extends keyof WorkerEvents>(worker: Worker, event: E): Promise<WorkerEvents[E][0]> {
   const next = new Promise<WorkerEvents[E][0]>((resolve) => {
-    worker.once(event, ((told: WorkerEvents[E][0]) => resolve(told)) as never)
+    worker.once(event, ((reported: WorkerEvents[E][0]) => resolve(reported)) as never)
   })
   return within(next, `event ${event}`)
 }
@@ -42,7 +42,7 @@ export function nextEvent<E extends keyof WorkerEvents>(worker: Worker, event: E
 /** Collects every event of that name. */
 export function eventsOf<E extends keyof WorkerEvents>(worker: Worker, event: E): WorkerEvents[E][0][] {
   const seen: WorkerEvents[E][0][] = []
-  worker.on(event, ((told: WorkerEvents[E][0]) => seen.push(told)) as never)
+  worker.on(event, ((reported: WorkerEvents[E][0]) => seen.push(reported)) as never)
   return seen
 }
 

@@ -37,7 +37,7 @@ export function losingReplies(backend: Backend, isLost: (type: MessageType) => b
 }
 
 /** Calls `onEmpty` whenever a claim returns no jobs. */
-export function tellingEmptyClaims(backend: Backend, onEmpty: () => void): Backend {
+export function reportingEmptyClaims(backend: Backend, onEmpty: () => void): Backend {
   return over(backend, {
     call: async (type, request) => {
       const reply = await backend.call(type, request)

@@ -1,18 +1,18 @@
 /** Starts several processes that open one store simultaneously. Each enqueues a job and runs a worker. */
 import { expect } from 'vitest'
 import type { Child } from './child.ts'
-import { lookFor } from './poll.ts'
+import { pollFor } from './poll.ts'
 import type { Stage } from './stage.ts'
 
 /** Returns when every job has run exactly once. The processes keep running. */
 export async function firstStarts(stage: Stage, url: string, count: number): Promise<readonly Child[]> {
   const children = Array.from({ length: count }, () => stage.child('starter.mjs', url))
   await Promise.all(
-    children.map((child) => lookFor('a start', async () => child.lines.includes('opened') || undefined)),
+    children.map((child) => pollFor('a start', async () => child.lines.includes('opened') || undefined)),
   )
-  for (const child of children) child.tell('go')
+  for (const child of children) child.send('go')
   const ran = (): string[] => children.flatMap(({ lines }) => lines.filter((line) => line.startsWith('ran')))
-  await lookFor('all have run', async () => ran().length >= count || undefined)
+  await pollFor('all have run', async () => ran().length >= count || undefined)
   expect(new Set(ran()).size).toBe(count)
   expect(children.map(({ errors }) => errors).join('')).toBe('')
   return children

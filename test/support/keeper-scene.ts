@@ -66,11 +66,11 @@ async function hold(stage: KeeperStage, how: 'spin' | 'spinUntil', held: '' | 'h
 /** The renewal thread is terminated and replaced. The main thread renews in the meantime. */
 export async function threadDies(stage: KeeperStage): Promise<void> {
   const { child, outlives, isKept } = await hold(stage, 'spin', 'held')
-  child.tell('terminate')
+  child.send('terminate')
   await child.line('keeper main')
   await outlives()
   await child.line('replaced')
-  child.tell('block')
+  child.send('block')
   await isKept()
 }
 

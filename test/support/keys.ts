@@ -10,7 +10,7 @@ import type {
   RateLimit,
 } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { complete, definition, grantOf } from './protocol.ts'
+import { claimResultOf, complete, definition } from './protocol.ts'
 
 export const QUEUE = 'default'
 export const HOUR = 3_600_000
@@ -65,7 +65,7 @@ export function countByKey(jobs: readonly ClaimedJob[]): Record<string, number> 
 export async function claimUpTo(raw: Backend, total: number, claim: Partial<Claim> = {}): Promise<ClaimResult> {
   const jobs: ClaimedJob[] = []
   for (;;) {
-    const result = await grantOf(raw, { ...claim, limit: Math.min(claim.limit ?? total, total - jobs.length) })
+    const result = await claimResultOf(raw, { ...claim, limit: Math.min(claim.limit ?? total, total - jobs.length) })
     jobs.push(...result.jobs)
     if (jobs.length >= total || !result.more) return { ...result, jobs }
   }

@@ -17,16 +17,20 @@ export async function lingeredMs(child: Child): Promise<number> {
   return exit - closed
 }
 
-export const WAYS_AWAY = ['cut', 'blackhole'] as const
+export const OUTAGE_KINDS = ['cut', 'blackhole'] as const
 
 /** Checks that the worker stops within its deadline and its process exits while the server is unavailable. */
-export async function stopsWhileAway(child: Child, proxy: FaultProxy, how: (typeof WAYS_AWAY)[number]): Promise<void> {
+export async function stopsDuringOutage(
+  child: Child,
+  proxy: FaultProxy,
+  how: (typeof OUTAGE_KINDS)[number],
+): Promise<void> {
   await child.line('ready')
   if (how === 'cut') {
     proxy.set('refuse')
     proxy.reset()
   } else proxy.set('blackhole')
-  child.tell('stop')
+  child.send('stop')
   const [, stopMs] = (await child.line('stopped')).split(' ')
   expect(Number(stopMs)).toBeLessThan(STOP_MS)
   expect(await lingeredMs(child)).toBeLessThan(LINGER_MS)

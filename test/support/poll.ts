@@ -8,7 +8,7 @@ const DEADLINE_MS = 40_000
 const LOOK_AGAIN_MS = 25
 
 /** Returns the first poll result that is not undefined. */
-export async function lookFor<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
+export async function pollFor<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
   const until = performance.now() + DEADLINE_MS
   for (;;) {
     let problem = ''

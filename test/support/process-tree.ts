@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
-import { lookFor } from './poll.ts'
+import { pollFor } from './poll.ts'
 
 export type TreeSignal = 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'
 
@@ -30,7 +30,7 @@ export async function signalTree(pid: number, name: TreeSignal): Promise<void> {
     return
   }
   for (const one of [...children, pid]) send(one, name)
-  await lookFor('the end of all processes of a server', async () =>
+  await pollFor('the end of all processes of a server', async () =>
     (await areGone([...children, pid])) ? true : undefined,
   )
 }
@@ -47,7 +47,7 @@ export async function childrenOf(parent: number): Promise<number[]> {
 
 async function stop(pids: readonly number[]): Promise<void> {
   for (const pid of pids) send(pid, 'SIGSTOP')
-  await lookFor('the halt of processes', async () => {
+  await pollFor('the halt of processes', async () => {
     const busy = (await running(pids)).filter(({ state }) => !'TZ'.includes(state))
     return busy.length === 0 || undefined
   })

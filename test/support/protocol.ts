@@ -66,7 +66,7 @@ export const claimOf = (overrides: Partial<Claim> = {}): Claim => ({
   ...overrides,
 })
 
-export async function grantOf(backend: Backend, overrides: Partial<Claim> = {}): Promise<ClaimResult> {
+export async function claimResultOf(backend: Backend, overrides: Partial<Claim> = {}): Promise<ClaimResult> {
   const { claimResults } = await backend.call('job.ackAndClaim', {
     acks: [],
     claims: [claimOf(overrides)],
@@ -78,7 +78,7 @@ export async function grantOf(backend: Backend, overrides: Partial<Claim> = {}):
 }
 
 export async function claim(backend: Backend, overrides: Partial<Claim> = {}): Promise<readonly ClaimedJob[]> {
-  return (await grantOf(backend, overrides)).jobs
+  return (await claimResultOf(backend, overrides)).jobs
 }
 
 /** Claims one job that must be there. */
@@ -88,7 +88,7 @@ export async function claimOne(backend: Backend, overrides: Partial<Claim> = {})
   return job
 }
 
-export async function settle(backend: Backend, ack: Ack): Promise<AckResult> {
+export async function sendAck(backend: Backend, ack: Ack): Promise<AckResult> {
   const { ackResults } = await backend.call('job.ackAndClaim', { acks: [ack], claims: [], resend: false })
   const [ackResult] = ackResults
   if (ackResult === undefined) throw new Error('the settlement was not answered')
@@ -134,7 +134,7 @@ export const requeue = (job: LeaseRef): ReapDecision => ({
 })
 
 /** Every kind of ack that a lease holder can send. */
-export const SETTLEMENTS = { complete, retry: (job: LeaseRef) => retryIn(job, 1_000), dead, cancel: cancelled, release }
+export const ACKS = { complete, retry: (job: LeaseRef) => retryIn(job, 1_000), dead, cancel: cancelled, release }
 
 export async function stored(backend: Backend, id: string): Promise<StoredJob> {
   const [job] = (await backend.call('job.get', { ids: [id] })).jobs
@@ -162,7 +162,7 @@ export async function progress(backend: Backend, job: LeaseRef): Promise<AckResu
 }
 
 /** A worker heartbeat with default values. */
-export const beatOf = (id: string, overrides: Partial<Heartbeat> = {}): Heartbeat => ({
+export const heartbeatOf = (id: string, overrides: Partial<Heartbeat> = {}): Heartbeat => ({
   id,
   queues: ['default'],
   types: ['task'],

@@ -156,8 +156,8 @@ interface History {
 function badHistory(job: JobRecord, { attempts, output, runs, leaseMs }: History): readonly string[] {
   const found: string[] = []
   const say = (what: string): void => {
-    const told = attempts.map(({ attempt, leaseEpoch, outcome }) => `${attempt}:${leaseEpoch}:${outcome}`).join(' ')
-    found.push(`${what}: ${job.id}, granted ${told}, ran as ${runs.map(({ epoch }) => epoch).join(' ')}`)
+    const reported = attempts.map(({ attempt, leaseEpoch, outcome }) => `${attempt}:${leaseEpoch}:${outcome}`).join(' ')
+    found.push(`${what}: ${job.id}, granted ${reported}, ran as ${runs.map(({ epoch }) => epoch).join(' ')}`)
   }
   const epochs = attempts.map(({ leaseEpoch }) => leaseEpoch)
   const last = attempts.at(-1)

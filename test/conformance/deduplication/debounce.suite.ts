@@ -4,7 +4,16 @@ import { describe, expect, it } from 'vitest'
 import { DEBOUNCE_SENDERS_MAX } from '#dist/src/backends/protocol/index.js'
 import { create, debounced, ENDINGS, HOUR, holders, MINUTE, send, unique } from '../../support/deduplication.ts'
 import { setPolicy } from '../../support/keys.ts'
-import { claim, claimOne, complete, definition, grantOf, retryIn, settle, stored } from '../../support/protocol.ts'
+import {
+  claim,
+  claimOne,
+  claimResultOf,
+  complete,
+  definition,
+  retryIn,
+  sendAck,
+  stored,
+} from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 export function debounceSuite({ harness, capabilities }: SuiteContext): void {
@@ -26,7 +35,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       expect(await stored(raw, id)).toMatchObject({ ...fields, createdAt, payload: '2', deduplication })
       expect((await raw.call('job.states', { ids: [second.id] })).states).toEqual([null])
       await harness().advance(HOUR + MINUTE)
-      expect(await grantOf(raw)).toMatchObject({ jobs: [], deadlined: [] })
+      expect(await claimResultOf(raw)).toMatchObject({ jobs: [], deadlined: [] })
       await harness().advance(HOUR)
       expect(await claim(raw, { limit: 5 })).toMatchObject([{ id, payload: '2', maxAttempts: 2, timeoutMs: 5_000 }])
       expect((await raw.call('job.steps', { queries: [{ id, after: 0 }] })).jobs[0]?.signals).toHaveLength(1)
@@ -78,7 +87,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       const followUp = debounced(3)
       await raw.call('job.enqueue', { jobs: [followUp, debounced(4, later)], resend: false })
       await send(raw, debounced(5, later))
-      await settle(raw, complete(running))
+      await sendAck(raw, complete(running))
       expect(await claimOne(raw)).toMatchObject({ id: followUp.id, payload: '5' })
     })
 
@@ -114,7 +123,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       const owner = await create(raw, debounced(1))
       const running = await claimOne(raw)
       const id = await create(raw, debounced(2))
-      await settle(raw, retryIn(running, HOUR))
+      await sendAck(raw, retryIn(running, HOUR))
       expect(await send(raw, debounced(3))).toEqual({ outcome: 'deduplicated', id, state: 'waiting' })
       expect(await send(raw, unique())).toEqual({ outcome: 'deduplicated', id, state: 'waiting' })
       expect(await stored(raw, id)).toMatchObject({ state: 'waiting', followUpOf: owner, payload: '3' })
@@ -126,12 +135,12 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       await (await harness().connect()).maintain()
       const retried = await claim(raw, { limit: 5 })
       expect(retried).toMatchObject([{ id: owner, payload: '1' }])
-      await settle(raw, complete(retried[0] ?? running))
+      await sendAck(raw, complete(retried[0] ?? running))
       expect(await stored(raw, id)).not.toHaveProperty('followUpOf')
       expect(await send(raw, debounced(4))).toMatchObject({ outcome: 'deduplicated', id })
       const followUp = await claimOne(raw)
       expect(followUp).toMatchObject({ id, payload: '4', attempt: 1 })
-      await settle(raw, complete(followUp))
+      await sendAck(raw, complete(followUp))
       expect(await holders(raw)).toEqual([])
     })
 
@@ -144,7 +153,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
         const id = await create(raw, debounced(2))
         await end({ backend: raw, job, advance: (ms) => harness().advance(ms) })
         expect([await holders(raw), (await stored(raw, id)).state], name).toEqual([[id], 'queued'])
-        await settle(raw, complete(await claimOne(raw)))
+        await sendAck(raw, complete(await claimOne(raw)))
         expect(await holders(raw), name).toEqual([])
       }
     })
@@ -155,7 +164,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       const job = await claimOne(raw)
       const id = await create(raw, debounced(2, { waitMs: HOUR }))
       await harness().advance(30 * MINUTE)
-      await settle(raw, complete(job))
+      await sendAck(raw, complete(job))
       const { state, runAt, createdAt } = await stored(raw, id)
       expect([state, runAt - createdAt]).toEqual(['scheduled', HOUR])
       await harness().advance(31 * MINUTE)
@@ -167,10 +176,10 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       const base = { durationMs: 0, retentionMs: null }
       await create(raw, debounced(1, { key: 'suspended' }))
       const { id, token } = await claimOne(raw)
-      await settle(raw, { ...base, id, token, kind: 'wait', delayMs: HOUR, awaits: [], signalsSeen: 0 })
+      await sendAck(raw, { ...base, id, token, kind: 'wait', delayMs: HOUR, awaits: [], signalsSeen: 0 })
       await create(raw, debounced(1, { key: 'released' }))
       const prefetched = await claimOne(raw)
-      await settle(raw, { ...base, id: prefetched.id, token: prefetched.token, kind: 'release', started: false })
+      await sendAck(raw, { ...base, id: prefetched.id, token: prefetched.token, kind: 'release', started: false })
       await create(raw, unique({}, 'unique'))
       for (const key of ['suspended', 'released', 'unique'])
         expect(await send(raw, debounced(2, { key })), key).toMatchObject({ outcome: 'created', state: 'waiting' })
@@ -194,7 +203,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
         await end(await create(raw, debounced(2, {}, { deadlineAt: harness().now() + MINUTE })))
         expect(await holders(raw)).toEqual([owner])
       }
-      await settle(raw, complete(job))
+      await sendAck(raw, complete(job))
       expect([await holders(raw), await claim(raw)]).toEqual([[], []])
     })
 
@@ -241,7 +250,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       await send(raw, resent)
       const job = await claimOne(raw)
       const id = await create(raw, debounced(3))
-      await settle(raw, complete(job))
+      await sendAck(raw, complete(job))
       expect(await send(raw, resent, true)).toMatchObject({ outcome: 'deduplicated', id })
       expect((await stored(raw, id)).payload).toBe('3')
     })
@@ -300,7 +309,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       const job = await claimOne(raw)
       expect(job).toMatchObject({ id: owner, payload: '2' })
       const followUp = await create(raw, debounced(3, {}, { concurrencyKey: 'paused' }))
-      await settle(raw, complete(job))
+      await sendAck(raw, complete(job))
       await hf.update(followUp, { input: 4, priority: 1 })
       expect(await claim(raw)).toEqual([])
       await hf.resume('default', { key: 'paused' })
@@ -319,7 +328,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
         await harness().restart()
         const raw = await harness().raw()
         await send(raw, resent, true)
-        await settle(raw, complete(job))
+        await sendAck(raw, complete(job))
         expect(await claimOne(raw)).toMatchObject({ id, payload: '4' })
       })
   })

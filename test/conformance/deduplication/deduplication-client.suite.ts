@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { HOUR, MINUTE } from '../../support/deduplication.ts'
 import { codeOf, gate, within } from '../../support/event.ts'
 import { losingReplies } from '../../support/faulty-backend.ts'
-import { claimOne, complete, dead, settle } from '../../support/protocol.ts'
+import { claimOne, complete, dead, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 interface Doc {
@@ -85,7 +85,7 @@ export function deduplicationClientSuite({ harness, capabilities }: SuiteContext
       const followUp = await hf.enqueue(index, { id: 1, version: 2 })
       const delayed = await hf.enqueue(sync, { id: 1, version: 3 }, { delay: '1h' })
       await harness().worker(hf, { handlers })
-      await settle(raw, complete(job))
+      await sendAck(raw, complete(job))
       await hf.update(delayed.id, { delay: 0 })
       expect([await followUp.result(), await delayed.result()]).toEqual([2, 3])
     })
@@ -129,7 +129,7 @@ export function deduplicationClientSuite({ harness, capabilities }: SuiteContext
       const child = await hf.enqueue(sync, { id: 1, version: 3 }, { after: followUp })
       const doomed = await hf.enqueue(sync, { id: 2 }, { after: owner })
       await hf.enqueue(index, { id: 1, version: 4 })
-      await settle(raw, dead(job))
+      await sendAck(raw, dead(job))
       await harness().advance(HOUR)
       await hf.maintain()
       await hf.runUntilEmpty({ handlers })

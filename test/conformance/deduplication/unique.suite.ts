@@ -1,7 +1,7 @@
 /** Tests the store's rules for `unique` and `throttle` keys, as stated in `deduplication-messages.ts`. */
 import { describe, expect, it } from 'vitest'
 import { create, ENDINGS, HOUR, holders, MINUTE, send, throttled, unique } from '../../support/deduplication.ts'
-import { claimOne, complete, definition, release, requeue, retryIn, settle, stored } from '../../support/protocol.ts'
+import { claimOne, complete, definition, release, requeue, retryIn, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
@@ -17,9 +17,9 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       await expectDuplicate('queued')
       const first = await claimOne(raw)
       await expectDuplicate('running')
-      await settle(raw, release(first))
+      await sendAck(raw, release(first))
       await expectDuplicate('queued')
-      await settle(raw, retryIn(await claimOne(raw), HOUR))
+      await sendAck(raw, retryIn(await claimOne(raw), HOUR))
       await expectDuplicate('retry_wait')
       await raw.call('job.promote', { ids: [id] })
       const crashed = await claimOne(raw)
@@ -27,7 +27,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       await raw.call('lease.reap', { decisions: [requeue(crashed)], limit: 1 })
       await expectDuplicate('queued')
       const { token } = await claimOne(raw)
-      await settle(raw, {
+      await sendAck(raw, {
         id,
         token,
         kind: 'wait',
@@ -91,7 +91,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       const job = unique()
       await create(raw, job)
       expect(await send(raw, job, true)).toMatchObject({ outcome: 'created', id: job.id })
-      await settle(raw, complete(await claimOne(raw)))
+      await sendAck(raw, complete(await claimOne(raw)))
       expect(await send(raw, job, true)).toEqual({ outcome: 'created', id: job.id, state: 'completed' })
       expect(await holders(raw)).toEqual([])
       const next = await create(raw, unique())
@@ -103,12 +103,12 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
     it('does not free the key of a newer job when an older job is acknowledged again, pruned or removed', async () => {
       const raw = await harness().raw()
       await create(raw, unique())
-      await settle(raw, { ...complete(await claimOne(raw)), retentionMs: MINUTE })
+      await sendAck(raw, { ...complete(await claimOne(raw)), retentionMs: MINUTE })
       const removed = await create(raw, unique())
       const ack = complete(await claimOne(raw))
-      await settle(raw, ack)
+      await sendAck(raw, ack)
       const owner = await create(raw, unique())
-      expect(await settle(raw, ack)).toBe('alreadyApplied')
+      expect(await sendAck(raw, ack)).toBe('alreadyApplied')
       await raw.call('job.remove', { ids: [removed] })
       await harness().advance(HOUR)
       expect(await raw.call('store.maintain', { limit: 100, deadRetentionMs: null })).toMatchObject({ pruned: 1 })
@@ -150,7 +150,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       await create(raw, throttled(MINUTE))
       await harness().advance(2 * MINUTE)
       const second = await create(raw, throttled(HOUR))
-      await settle(raw, { ...complete(await claimOne(raw)), retentionMs: 0 })
+      await sendAck(raw, { ...complete(await claimOne(raw)), retentionMs: 0 })
       await raw.call('store.maintain', { limit: 100, deadRetentionMs: null })
       expect(await holders(raw)).toEqual([second])
     })

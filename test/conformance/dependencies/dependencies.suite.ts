@@ -14,12 +14,12 @@ import {
   due,
   FAILURES,
   LOST_AFTER_MS,
-  newsFrom,
-  newsOf,
-  note,
+  notificationOf,
+  notificationsFrom,
+  notifyAll,
+  notifyChild,
   putAfter,
-  tell,
-  tellAll,
+  registerChild,
 } from '../../support/dependencies.ts'
 import {
   cancelled,
@@ -87,7 +87,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       expect((await due(raw)).pendingParents).toEqual(ended)
       expect(await due(raw, { limit: 0 })).toEqual({ pendingParents: [], polls: [], expiring: [] })
       expect((await due(raw)).pendingParents).toEqual(ended)
-      expect(await tell(raw, parent.id, child.id, 'failed')).toBe('released')
+      expect(await notifyChild(raw, parent.id, child.id, 'failed')).toBe('released')
       expect(await claimOne(raw)).toMatchObject({ id: child.id, attempt: 1 })
       expect((await due(raw, { notified: [{ parent: parent.id, children: [child.id] }] })).pendingParents).toEqual([])
       expect(await dependenciesDue(raw)).toBe(false)
@@ -102,7 +102,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
         ['queued', 'queued'],
       ]) {
         const { finishedParents = [] } = await endNext(raw, complete)
-        await tellAll(raw, finishedParents.flatMap(newsFrom))
+        await notifyAll(raw, finishedParents.flatMap(notificationsFrom))
         await due(raw, { notified: finishedParents })
         expect((await raw.call('job.states', { ids: children.map(({ id }) => id) })).states).toEqual(states)
       }
@@ -159,14 +159,14 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = definition({ after: { parents: [parent.id], onFailure: 'cancel' } })
-      expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isResolvedByReplay: false })
+      expect(await registerChild(raw, parent.id, child.id)).toEqual({ state: 'queued', isResolvedByReplay: false })
       const { finishedParents = [] } = await endNext(raw, complete)
-      const { outcomes } = await tellAll(raw, finishedParents.flatMap(newsFrom))
+      const { outcomes } = await notifyAll(raw, finishedParents.flatMap(notificationsFrom))
       expect(outcomes.filter((outcome) => outcome !== 'gone')).toEqual([])
       await due(raw, { notified: finishedParents })
       await put(raw, child)
-      expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-      expect(await tell(raw, parent.id, child.id, 'completed')).toBe('released')
+      expect(await registerChild(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
+      expect(await notifyChild(raw, parent.id, child.id, 'completed')).toBe('released')
     })
 
     for (const { onFailure, outcome, state } of [
@@ -180,9 +180,9 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
         const parent = await put(raw)
         const child = await putAfter(raw, [parent], { onFailure })
         await endNext(raw, dead)
-        expect(await tell(raw, parent.id, child.id, 'failed')).toBe(outcome)
+        expect(await notifyChild(raw, parent.id, child.id, 'failed')).toBe(outcome)
         const again = { cancelled: 'gone', released: 'gone', blocked: 'blocked' }[outcome]
-        expect(await tell(raw, parent.id, child.id, 'failed')).toBe(again)
+        expect(await notifyChild(raw, parent.id, child.id, 'failed')).toBe(again)
         const failure = onFailure === 'cancel' ? FAILURES.failed : null
         const finishedAt = onFailure === 'cancel' ? expect.any(Number) : null
         expect(await stored(raw, child.id)).toMatchObject({ state, lastFailure: failure, finishedAt, attempts: 0 })
@@ -195,10 +195,13 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       const child = await putAfter(raw, [parent])
       const grandchild = await putAfter(raw, [child])
       const brief = await putAfter(raw, [parent])
-      const news = [newsOf(parent.id, child.id, 'failed'), newsOf(parent.id, brief.id, 'failed')]
-      const { outcomes, finishedParents } = await tellAll(
+      const notifications = [
+        notificationOf(parent.id, child.id, 'failed'),
+        notificationOf(parent.id, brief.id, 'failed'),
+      ]
+      const { outcomes, finishedParents } = await notifyAll(
         raw,
-        news.map((each, index) => ({ ...each, cancelledRetentionMs: index === 0 ? null : 0 })),
+        notifications.map((each, index) => ({ ...each, cancelledRetentionMs: index === 0 ? null : 0 })),
       )
       expect(outcomes).toEqual(['cancelled', 'cancelled'])
       const ended = { parent: child.id, state: 'cancelled', isResolvedByReplay: false, children: [grandchild.id] }
@@ -230,11 +233,11 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       const child = await putAfter(raw, parents, { delayMs: HOUR })
       const later = await putAfter(raw, [parents[0]], { runAt: harness().now() + HOUR })
       await harness().advance(HOUR / 2)
-      expect(await tell(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
-      expect(await tell(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
+      expect(await notifyChild(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
+      expect(await notifyChild(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
       expect((await stored(raw, child.id)).blockingParents).toEqual([parents[0].id])
-      expect(await tell(raw, parents[0].id, child.id, 'completed')).toBe('released')
-      expect(await tell(raw, parents[0].id, later.id, 'completed')).toBe('released')
+      expect(await notifyChild(raw, parents[0].id, child.id, 'completed')).toBe('released')
+      expect(await notifyChild(raw, parents[0].id, later.id, 'completed')).toBe('released')
       const [waits, hurries] = [await stored(raw, child.id), await stored(raw, later.id)]
       expect([waits.state, hurries.state]).toEqual(['scheduled', 'scheduled'])
       expect(waits.blockingParents).toBeUndefined()
@@ -253,15 +256,15 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       for (const resend of [false, true]) {
         const { results } = await raw.call('job.enqueue', { jobs: [waiting], resend })
         expect(results).toEqual([{ outcome: 'created', id: child.id, state: 'waiting' }])
-        expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isResolvedByReplay: false })
+        expect(await registerChild(raw, parent.id, child.id)).toEqual({ state: 'queued', isResolvedByReplay: false })
       }
       expect((await stored(raw, parent.id)).children).toEqual({ count: 1, ids: [child.id] })
       const acks = [dead(await claimOne(raw))]
       for (const resend of [false, true]) await raw.call('job.ackAndClaim', { acks, claims: [], resend })
       expect((await due(raw)).pendingParents).toHaveLength(1)
-      expect(await tell(raw, parent.id, child.id, 'failed')).toBe('released')
-      expect(await tell(raw, parent.id, child.id, 'failed')).toBe('gone')
-      expect(await tell(raw, parent.id, child.id, 'completed')).toBe('gone')
+      expect(await notifyChild(raw, parent.id, child.id, 'failed')).toBe('released')
+      expect(await notifyChild(raw, parent.id, child.id, 'failed')).toBe('gone')
+      expect(await notifyChild(raw, parent.id, child.id, 'completed')).toBe('gone')
       const notified = [{ parent: parent.id, children: [child.id] }]
       for (const _ of [1, 2])
         expect(await due(raw, { notified })).toEqual({ pendingParents: [], polls: [], expiring: [] })
@@ -280,7 +283,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
         await harness().advance(1_500)
         expect([seconds, await dependenciesDue(raw), (await due(raw)).polls]).toEqual([seconds, true, question])
       }
-      for (const { id } of parents) await tell(raw, id, child.id, 'completed')
+      for (const { id } of parents) await notifyChild(raw, id, child.id, 'completed')
       await harness().advance(HOUR)
       expect([await dependenciesDue(raw), (await due(raw)).polls]).toEqual([false, []])
     })
@@ -289,13 +292,13 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       const [gone] = [definition()]
       const child = await putAfter(raw, [gone], { onFailure: 'run' })
-      expect(await note(raw, gone.id, child.id)).toBe(null)
-      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('blocked')
+      expect(await registerChild(raw, gone.id, child.id)).toBe(null)
+      expect(await notifyChild(raw, gone.id, child.id, 'missing')).toBe('blocked')
       await harness().advance(LOST_AFTER_MS - 2_000)
-      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('blocked')
+      expect(await notifyChild(raw, gone.id, child.id, 'missing')).toBe('blocked')
       await harness().advance(2_000)
-      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('dead')
-      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('gone')
+      expect(await notifyChild(raw, gone.id, child.id, 'missing')).toBe('dead')
+      expect(await notifyChild(raw, gone.id, child.id, 'missing')).toBe('gone')
       expect(await stored(raw, child.id)).toMatchObject({ state: 'dlq', dlqCode: 'PARENT_LOST' })
       await put(raw, gone)
       expect((await stored(raw, gone.id)).children).toBeUndefined()
@@ -314,8 +317,8 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       await maintain(raw)
       expect(await stored(raw, late.id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
       expect((await due(raw)).polls).toEqual([])
-      const news = [first, second, late].map(({ id }) => newsOf(parent.id, id, 'completed'))
-      expect((await tellAll(raw, news)).outcomes).toEqual(['gone', 'gone', 'gone'])
+      const notifications = [first, second, late].map(({ id }) => notificationOf(parent.id, id, 'completed'))
+      expect((await notifyAll(raw, notifications)).outcomes).toEqual(['gone', 'gone', 'gone'])
       expect([await stateOf(raw, first), await stateOf(raw, second)]).toEqual(['cancelled', null])
     })
 
@@ -382,7 +385,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       expect(await stateOf(raw, parent)).toBe(null)
       const { pendingParents: ended } = await due(raw)
       expect(ended).toEqual([{ parent: parent.id, state: 'dlq', isResolvedByReplay: false, children: [child.id] }])
-      expect((await tellAll(raw, ended.flatMap(newsFrom))).outcomes).toEqual(['released'])
+      expect((await notifyAll(raw, ended.flatMap(notificationsFrom))).outcomes).toEqual(['released'])
       expect(await due(raw, { notified: ended })).toEqual({ pendingParents: [], polls: [], expiring: [] })
     })
 
@@ -391,21 +394,24 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       const source = await put(raw)
       const [waits, runs] = [await putAfter(raw, [source], { onFailure: 'wait' }), await putAfter(raw, [source])]
       const { finishedParents: bad = [] } = await endNext(raw, dead)
-      expect((await tellAll(raw, bad.flatMap(newsFrom))).outcomes.toSorted()).toEqual(['blocked', 'cancelled'])
+      expect((await notifyAll(raw, bad.flatMap(notificationsFrom))).outcomes.toSorted()).toEqual([
+        'blocked',
+        'cancelled',
+      ])
       await due(raw, { notified: bad })
       const replay = await put(raw, { replayOf: source.id })
       expect((await endNext(raw, dead)).finishedParents).toBeUndefined()
-      expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
+      expect(await registerChild(raw, source.id, waits.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
       const again = await put(raw, { replayOf: replay.id })
       const { finishedParents: good = [] } = await endNext(raw, complete)
       expect(good).toMatchObject([{ parent: source.id, state: 'dlq', isResolvedByReplay: true }])
       expect(good[0]?.children.toSorted()).toEqual([waits.id, runs.id].sort())
-      expect(await note(raw, source.id, waits.id)).toEqual({
+      expect(await registerChild(raw, source.id, waits.id)).toEqual({
         state: 'dlq',
         isResolvedByReplay: true,
         resolvedBy: again.id,
       })
-      expect(await tell(raw, source.id, waits.id, 'completed')).toBe('released')
+      expect(await notifyChild(raw, source.id, waits.id, 'completed')).toBe('released')
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
     })
 
@@ -417,7 +423,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       await harness().advance(2_000)
       expect((await due(raw)).polls).toEqual([{ child: child.id, parents: [parent.id] }])
       const { finishedParents = [] } = await endNext(raw, complete)
-      await tellAll(raw, finishedParents.flatMap(newsFrom))
+      await notifyAll(raw, finishedParents.flatMap(notificationsFrom))
       expect(await stateOf(raw, child)).toBe('queued')
     })
 
@@ -445,7 +451,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       await endNext(raw, dead)
       const { id: resolvedBy } = await put(raw, { replayOf: source.id })
       await endNext(raw, complete)
-      expect(await note(raw, source.id, definition().id)).toEqual({
+      expect(await registerChild(raw, source.id, definition().id)).toEqual({
         state: 'dlq',
         isResolvedByReplay: true,
         resolvedBy,
@@ -490,11 +496,11 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
       expect(await claim(raw, heads)).toEqual([])
       const [line] = (await raw.call('topic.describe', { changes: [], backlogs: ['orders'] })).topics[0]?.backlogs ?? []
       expect(line).toMatchObject({ depth: 2, head: { id: head.id, state: 'waiting' } })
-      expect(await tell(raw, parent.id, head.id, 'completed')).toBe('released')
+      expect(await notifyChild(raw, parent.id, head.id, 'completed')).toBe('released')
       expect((await claim(raw, heads)).map(({ id }) => id)).toEqual([head.id])
       const { position = 0 } = (await raw.call('job.get', { ids: [head.id] })).jobs[0] ?? {}
       const other = await putAfter(raw, [parent], { ...topic, replayOf: head.id, position })
-      expect(await tell(raw, parent.id, other.id, 'failed')).toBe('cancelled')
+      expect(await notifyChild(raw, parent.id, other.id, 'failed')).toBe('cancelled')
       expect(await claim(raw, heads)).toEqual([])
       expect(await stateOf(raw, follower)).toBe('queued')
     })
@@ -514,7 +520,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
             const acks = jobs.map((job) => complete(job))
             const { finishedParents = [] } = await worker.call('job.ackAndClaim', { acks, claims: [], resend: false })
             if (finishedParents.length === 0 || isLost()) continue
-            await tellAll(worker, finishedParents.flatMap(newsFrom))
+            await notifyAll(worker, finishedParents.flatMap(notificationsFrom))
             // With a limit, the call would also take the polls that are due by now, and postpone them.
             if (!isLost()) await due(worker, { notified: finishedParents, limit: 0 })
           }
@@ -559,8 +565,8 @@ function inParts<T>(all: readonly T[], random: SeededRandom): readonly (readonly
 /** Checks the state of the parents, and notifies the children of completed parents. */
 async function answer(raw: Backend, dependencies: readonly Dependency[]): Promise<void> {
   const { parents } = await raw.call('dependency.create', { dependencies })
-  const news = dependencies.flatMap(({ parent, child }, index) =>
-    parents[index]?.state === 'completed' ? [newsOf(parent, child, 'completed')] : [],
+  const notifications = dependencies.flatMap(({ parent, child }, index) =>
+    parents[index]?.state === 'completed' ? [notificationOf(parent, child, 'completed')] : [],
   )
-  await tellAll(raw, news)
+  await notifyAll(raw, notifications)
 }

@@ -9,7 +9,16 @@ import { awaitSteps, runSteps } from '#dist/src/backends/transactional.js'
 import type { JobDefinition, JobId, TerminalState } from '#dist/src/core/job.js'
 import { recogniseTransaction } from '#dist/src/transactions/recognise.js'
 import { debounced, HOUR, send, unique } from '../../support/deduplication.ts'
-import { due, LOST_AFTER_MS, newsFrom, newsOf, note, putAfter, tell, tellAll } from '../../support/dependencies.ts'
+import {
+  due,
+  LOST_AFTER_MS,
+  notificationOf,
+  notificationsFrom,
+  notifyAll,
+  notifyChild,
+  putAfter,
+  registerChild,
+} from '../../support/dependencies.ts'
 import {
   cancelled,
   claim as claimMany,
@@ -20,7 +29,7 @@ import {
   definition,
   put,
   release,
-  settle,
+  sendAck,
   stored,
 } from '../../support/protocol.ts'
 import { changeSchedules } from '../../support/ticks.ts'
@@ -64,7 +73,7 @@ const acked =
     ack(raw, result(await claimOne(raw, claim)))
 
 function notifyFailure({ raw, id }: Scene, outcome: 'failed' | 'missing') {
-  const notification = { ...newsOf('other/parent', id, outcome), cancelledRetentionMs: 0, deadRetentionMs: 0 }
+  const notification = { ...notificationOf('other/parent', id, outcome), cancelledRetentionMs: 0, deadRetentionMs: 0 }
   return raw.call('dependency.notify', { notifications: [notification], lostAfterMs: 0 })
 }
 
@@ -79,7 +88,7 @@ const FINISHES: Readonly<Record<string, Finish>> = {
     async run({ raw, id, claim }) {
       const { token } = await claimOne(raw, claim)
       const wait = { kind: 'wait', delayMs: HOUR, awaits: ['go'], signalsSeen: 0 } as const
-      await settle(raw, { ...wait, id, token, durationMs: 1, retentionMs: 0 })
+      await sendAck(raw, { ...wait, id, token, durationMs: 1, retentionMs: 0 })
       return cancel(raw, id)
     },
   },
@@ -149,7 +158,7 @@ const FINISHES: Readonly<Record<string, Finish>> = {
 async function checkFinish(scene: Scene, job: JobDefinition, { state, isRemoval, run }: Finish): Promise<void> {
   const { raw, id } = scene
   await put(raw, { ...job, children: [HOOK] })
-  await note(raw, id, OUTPUT)
+  await registerChild(raw, id, OUTPUT)
   const finished = [{ parent: id, state, children: [HOOK, OUTPUT] }]
   expect(sorted((await run(scene)).finishedParents)).toEqual(finished)
   await maintain(raw)
@@ -205,8 +214,8 @@ export function triggerSuite({ harness }: SuiteContext): void {
       expect((await listAll(raw, id)).toSorted()).toEqual([...children, HOOK, SUBJOB])
 
       const { finishedParents = [] } = await ack(raw, complete(await claimOne(raw)))
-      const toJobs = finishedParents.flatMap(newsFrom).filter(({ child }) => children.includes(child))
-      await tellAll(raw, toJobs)
+      const toJobs = finishedParents.flatMap(notificationsFrom).filter(({ child }) => children.includes(child))
+      await notifyAll(raw, toJobs)
       expect((await raw.call('job.states', { ids: children })).states).toEqual(['queued', 'queued'])
       await ack(raw, complete(await claimOne(raw)))
       await maintain(raw)
@@ -278,7 +287,7 @@ export function triggerSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       const jobs = [await put(raw, { children: [OUTPUT] }), await put(raw, { children: [OUTPUT] }), await put(raw)]
       const [forgotten = '', removed = '', plain = ''] = jobs.map(({ id }) => id)
-      for (const _ of jobs) await settle(raw, complete(await claimOne(raw)))
+      for (const _ of jobs) await sendAck(raw, complete(await claimOne(raw)))
       const retentionCounts = { all: { completed: 1, cancelled: null, dlq: null }, queues: {} }
       await maintain(raw, { retentionCounts })
       expect((await due(raw)).expiring.map(({ parent }) => parent).toSorted()).toEqual([forgotten, removed])
@@ -323,8 +332,8 @@ export function triggerSuite({ harness }: SuiteContext): void {
       const detail = await hf.get(id)
       expect(detail?.state).toBe('waiting')
       expect(JSON.stringify([detail, await hf.explain(id)])).not.toContain('~')
-      expect(await tell(raw, gate, id, 'completed')).toBe('released')
-      expect(await tell(raw, gate, id, 'completed')).toBe('gone')
+      expect(await notifyChild(raw, gate, id, 'completed')).toBe('released')
+      expect(await notifyChild(raw, gate, id, 'completed')).toBe('gone')
       expect((await claimOne(raw)).id).toBe(id)
     })
 
@@ -332,7 +341,7 @@ export function triggerSuite({ harness }: SuiteContext): void {
       const [raw, other] = [await harness().raw(), await harness().raw()]
       for (let round = 0; round < 10; round += 1) {
         const { id } = await put(raw, unique())
-        const [, status] = await Promise.all([cancel(raw, id), note(other, id, OUTPUT)])
+        const [, status] = await Promise.all([cancel(raw, id), registerChild(other, id, OUTPUT)])
         const { pendingParents } = await due(raw)
         expect(pendingParents.some(({ parent }) => parent === id)).toBe(status?.state === 'queued')
       }

@@ -290,7 +290,7 @@ export function casesSuite(context: SuiteContext): void {
         const hf = await harness().connect()
         const children = Array.from({ length: 4 }, () => harness().spawn('keys.mjs', '200', '50'))
         await Promise.all(children.map((child) => child.line('ready')))
-        for (const child of children) child.tell('go')
+        for (const child of children) child.send('go')
         const answers = await Promise.all(children.map((child) => child.line('answers')))
         const pairs = new Set(answers.flatMap((line) => JSON.parse(line.slice('answers '.length)) as string[]))
         expect(pairs.size).toBe(50)
@@ -312,11 +312,11 @@ export function casesSuite(context: SuiteContext): void {
         Array.from({ length: 8 }, () => harness().worker(hf, { handlers, concurrency: 50 })),
       )
       const drained = gate()
-      let told = 0
+      let reported = 0
       for (const worker of workers)
         worker.on('completed', () => {
-          told += 1
-          if (told === jobs) drained.open()
+          reported += 1
+          if (reported === jobs) drained.open()
         })
       await hf.resume('default')
       await within(drained.passed, 'all have ended', 60_000)

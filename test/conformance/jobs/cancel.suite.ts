@@ -6,15 +6,15 @@ import {
   cancelled,
   claim,
   claimOne,
+  claimResultOf,
   complete,
-  grantOf,
   picture,
   put,
   release,
   renew,
   requeue,
   retryIn,
-  settle,
+  sendAck,
   stored,
 } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -30,7 +30,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       const queued = await hf.enqueue(task, 'queued')
       const scheduled = await hf.enqueue(task, 'scheduled', { delay: '1h' })
       const { id: retrying } = await put(raw, { queue: 'other' })
-      await settle(raw, retryIn(await claimOne(raw, { queues: ['other'] }), 3_600_000))
+      await sendAck(raw, retryIn(await claimOne(raw, { queues: ['other'] }), 3_600_000))
       const ids = [queued.id, scheduled.id, retrying]
       for (const id of ids) expect(await hf.cancel(id)).toBe('cancelled')
       for (const id of ids) expect(await hf.cancel(id)).toBe('already_terminal')
@@ -65,10 +65,10 @@ export function cancelSuite({ harness }: SuiteContext): void {
         expect([outcome, jobs.length]).toEqual([outcome, outcome === 'cancelled' ? 0 : 1])
         const job = await stored(raw, id)
         expect(job.state).toBe(outcome === 'cancelled' ? 'cancelled' : 'running')
-        for (const lease of jobs) expect(await settle(raw, cancelled(lease))).toBe('applied')
+        for (const lease of jobs) expect(await sendAck(raw, cancelled(lease))).toBe('applied')
       }
       expect(wins.cancelled + wins.requested).toBe(100)
-      expect((await grantOf(raw)).jobs).toEqual([])
+      expect((await claimResultOf(raw)).jobs).toEqual([])
     })
 
     it('rejects a force option that is not a boolean', async () => {
@@ -85,7 +85,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       await put(raw)
       const lease = await claimOne(raw)
       const before = await stored(raw, lease.id)
-      expect(await settle(raw, cancelled({ id: lease.id, token: 'not:the:token' }))).toBe('leaseLost')
+      expect(await sendAck(raw, cancelled({ id: lease.id, token: 'not:the:token' }))).toBe('leaseLost')
       expect(await stored(raw, lease.id)).toEqual(before)
       expect(await hf.cancel(lease.id)).toBe('requested')
       expect(await hf.cancel(lease.id)).toBe('requested')
@@ -98,7 +98,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
       })
       expect(await renew(raw, lease)).toBe('cancelRequested')
       // A handler that completes anyway keeps its result.
-      expect(await settle(raw, complete(lease))).toBe('applied')
+      expect(await sendAck(raw, complete(lease))).toBe('applied')
       expect(await hf.get(lease.id)).toMatchObject({ state: 'completed', output: 'done' })
     })
 
@@ -109,7 +109,7 @@ export function cancelSuite({ harness }: SuiteContext): void {
         await put(raw)
         const lease = await claimOne(raw)
         expect(await hf.cancel(lease.id)).toBe('requested')
-        expect(await settle(raw, give(lease))).toBe('cancelled')
+        expect(await sendAck(raw, give(lease))).toBe('cancelled')
         expect((await hf.get(lease.id))?.state).toBe('cancelled')
       }
       await put(raw)
@@ -216,8 +216,8 @@ export function cancelSuite({ harness }: SuiteContext): void {
         attempts: [{ attempt: 1, outcome: 'cancelled', workerId: 'owner', failure: { code: 'CANCELLED' } }],
       })
       expect(await renew(raw, lease)).toBe('leaseLost')
-      expect(await settle(raw, complete(lease))).toBe('leaseLost')
-      expect(await settle(raw, cancelled(lease))).toBe('leaseLost')
+      expect(await sendAck(raw, complete(lease))).toBe('leaseLost')
+      expect(await sendAck(raw, cancelled(lease))).toBe('leaseLost')
       expect(await picture(raw, lease.id)).toEqual(before)
     })
   })

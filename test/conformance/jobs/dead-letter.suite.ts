@@ -2,7 +2,7 @@
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../../support/event.ts'
-import { claimOf, claimOne, dead, picture, put, retryIn, settle } from '../../support/protocol.ts'
+import { claimOf, claimOne, dead, picture, put, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -39,7 +39,7 @@ export function deadLetterSuite({ harness }: SuiteContext): void {
       expect(await kept()).toEqual(numbers(1, 61))
       await fail(11)
       expect(await kept()).toEqual([...numbers(1, 10), ...numbers(22, 72)])
-      expect(await settle(raw, dead(job))).toBe('applied')
+      expect(await sendAck(raw, dead(job))).toBe('applied')
       expect(await kept()).toEqual([...numbers(1, 10), ...numbers(23, 72)])
       const events = (await hf.explain(id))?.events ?? []
       const omitted = events.filter(({ omittedBefore }) => omittedBefore !== undefined)

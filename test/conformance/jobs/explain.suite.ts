@@ -3,7 +3,7 @@ import { defineJob, type Explanation, type Holdfast, handle, retry } from 'holdf
 import { describe, expect, it } from 'vitest'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { over } from '../../support/faulty-backend.ts'
-import { announce, beatOf, claimOne, put, release, retryIn, settle } from '../../support/protocol.ts'
+import { announce, claimOne, heartbeatOf, put, release, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -165,7 +165,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect((await explainChecked(hf, gone.id)).summary).toMatch(/cancelled before it ran/)
       await put(raw)
       const lease = await claimOne(raw)
-      await settle(raw, retryIn(lease, 5_000))
+      await sendAck(raw, retryIn(lease, 5_000))
       await hf.cancel(lease.id)
       expect(await explainChecked(hf, lease.id)).toMatchObject({ state: 'cancelled', attempts: 1 })
     })
@@ -175,7 +175,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       await put(raw)
       const lease = await claimOne(raw, { workerId: 'leaver' })
-      await settle(raw, release(lease))
+      await sendAck(raw, release(lease))
       const explained = await explainChecked(hf, lease.id)
       expect(explained.events.map(({ kind, state }) => [kind, state])).toContainEqual(['attempt_ended', 'released'])
       expect(explained.workers).toEqual(['leaver'])
@@ -201,10 +201,13 @@ export function explainSuite({ harness }: SuiteContext): void {
       ])
       expect(never.summary).toBe('ready; no live worker serves queue default')
       expect(never.suggestedAction).toMatch(/start a worker/i)
-      await announce(raw, [beatOf('elsewhere', { queues: ['other'] }), beatOf('dead'), beatOf('leaves')])
+      await announce(raw, [heartbeatOf('elsewhere', { queues: ['other'] }), heartbeatOf('dead'), heartbeatOf('leaves')])
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
       await harness().advance(20_000)
-      await announce(raw, [beatOf('elsewhere', { queues: ['other'] }), beatOf('leaves', { isStopping: true })])
+      await announce(raw, [
+        heartbeatOf('elsewhere', { queues: ['other'] }),
+        heartbeatOf('leaves', { isStopping: true }),
+      ])
       const [stopping] = (await explainChecked(hf, id)).blockers
       expect(stopping).toMatchObject({ kind: 'no_worker', lastWorkerId: 'leaves' })
       const elsewhere = 'elsewhere has a handler for task, but serves other'
@@ -220,24 +223,24 @@ export function explainSuite({ harness }: SuiteContext): void {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const { id } = await hf.enqueue(task, null)
-      await announce(raw, [beatOf('a', { types: ['other'] }), beatOf('b', { types: ['another'] })])
+      await announce(raw, [heartbeatOf('a', { types: ['other'] }), heartbeatOf('b', { types: ['another'] })])
       const explained = await explainChecked(hf, id)
       const text = "no live worker has a handler for task; the queue's 2 workers can handle another, other"
       expect(explained.blockers).toEqual([
         { kind: 'no_handler', type: 'task', workers: 2, types: ['another', 'other'], text },
       ])
       expect(explained.suggestedAction).toMatch(/handler/)
-      await announce(raw, [beatOf('b', { types: ['task'] })])
+      await announce(raw, [heartbeatOf('b', { types: ['task'] })])
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
-      await announce(raw, [beatOf('b', { types: ['another'] })])
-      await announce(raw, [beatOf('a', { types: ['other'], moreTypes: 5 })])
+      await announce(raw, [heartbeatOf('b', { types: ['another'] })])
+      await announce(raw, [heartbeatOf('a', { types: ['other'], moreTypes: 5 })])
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
     })
 
     it('reports a paused queue', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
-      await announce(raw, [beatOf('a')])
+      await announce(raw, [heartbeatOf('a')])
       const { id } = await hf.enqueue(task, null)
       await hf.pause('elsewhere')
       expect(kindsOf(await explainChecked(hf, id))).toEqual([])
@@ -253,27 +256,30 @@ export function explainSuite({ harness }: SuiteContext): void {
     it('reports a pending delay, a pending retry and a passed deadline', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
-      await announce(raw, [beatOf('a')])
+      await announce(raw, [heartbeatOf('a')])
       const later = await hf.enqueue(task, null, { delay: '1h' })
       const [notDue] = (await explainChecked(hf, later.id)).blockers
       expect(notDue).toMatchObject({ kind: 'not_due', at: (await hf.get(later.id))?.runAt })
       expect(notDue?.text).toMatch(/^it is due in (60 min|1 h)$/)
       await put(raw)
       const lease = await claimOne(raw)
-      await settle(raw, retryIn(lease, 50_000))
+      await sendAck(raw, retryIn(lease, 50_000))
       const [again] = (await explainChecked(hf, lease.id)).blockers
       expect(again?.text).toMatch(/^its next attempt is due in (50|49(\.\d)?) s$/)
       const late = await hf.enqueue(task, null, { deadline: harness().now() + 60_000 })
       await hf.pause('default')
       await harness().advance(61_000)
-      await announce(raw, [beatOf('a')])
+      await announce(raw, [heartbeatOf('a')])
       expect(kindsOf(await explainChecked(hf, late.id))).toEqual(['deadline_passed', 'paused'])
     })
 
     it('reports the queue position and that all worker slots are busy', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
-      await announce(raw, [beatOf('a', { running: 3 }), beatOf('b', { running: 3, queues: ['default', 'x'] })])
+      await announce(raw, [
+        heartbeatOf('a', { running: 3 }),
+        heartbeatOf('b', { running: 3, queues: ['default', 'x'] }),
+      ])
       await hf.enqueue(task, null)
       const second = await hf.enqueue(task, null)
       await hf.enqueue(task, null, { queue: 'x', priority: 9 })
@@ -291,7 +297,7 @@ export function explainSuite({ harness }: SuiteContext): void {
       expect((await explainChecked(hf, low.id)).blockers).toContainEqual(
         expect.objectContaining({ kind: 'behind', ahead: 5 }),
       )
-      await announce(raw, [beatOf('b', { running: 2 })])
+      await announce(raw, [heartbeatOf('b', { running: 2 })])
       expect(kindsOf(await explainChecked(hf, urgent.id))).toEqual([])
       const { positions: ahead } = await raw.call('job.position', {
         ids: [low.id, cancelled.id, urgent.id, 'x/none'],
@@ -303,7 +309,7 @@ export function explainSuite({ harness }: SuiteContext): void {
     it("reports missed heartbeats of the job's worker and an expired lease", async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
-      await announce(raw, [beatOf('owner')])
+      await announce(raw, [heartbeatOf('owner')])
       await put(raw)
       const { id } = await claimOne(raw, { workerId: 'owner', leaseMs: 30_000 })
       expect(await explainChecked(hf, id)).toMatchObject({ blockers: [], nextAction: { owner: 'alive' } })

@@ -7,7 +7,17 @@ import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { codeOf } from '../../support/event.ts'
 import { losingReplies } from '../../support/faulty-backend.ts'
 import { claimUpTo, fill, KEYLESS, keyOf, setPolicy } from '../../support/keys.ts'
-import { claim, claimOf, claimOne, complete, grantOf, history, put, settle, stored } from '../../support/protocol.ts'
+import {
+  claim,
+  claimOf,
+  claimOne,
+  claimResultOf,
+  complete,
+  history,
+  put,
+  sendAck,
+  stored,
+} from '../../support/protocol.ts'
 import type { Harness, SuiteContext } from '../harness.ts'
 
 const task = defineJob<number, number>('task')
@@ -151,9 +161,9 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       for (const queue of ['plain', 'limited']) {
         const payload = `"${randomBytes(150_000).toString('base64')}"`
         for (let n = 0; n < 9; n += 1) await put(raw, { queue, payload })
-        const two = await grantOf(raw, { queues: [queue], limit: 9, bytes: 350_000 })
-        const one = await grantOf(raw, { queues: [queue], limit: 1, bytes: 1 })
-        const rest = await grantOf(raw, { queues: [queue], limit: 9 })
+        const two = await claimResultOf(raw, { queues: [queue], limit: 9, bytes: 350_000 })
+        const one = await claimResultOf(raw, { queues: [queue], limit: 1, bytes: 1 })
+        const rest = await claimResultOf(raw, { queues: [queue], limit: 9 })
         // A store may check the byte limit only every four jobs.
         expect([queue, two.jobs.length >= 1 && two.jobs.length <= 4, two.more]).toEqual([queue, true, true])
         expect(one.jobs).toHaveLength(1)
@@ -259,7 +269,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
       )
       const [ended] = first?.jobs ?? []
       if (ended === undefined) throw new Error('nothing was given')
-      expect(await settle(raw, complete(ended))).toBe('applied')
+      expect(await sendAck(raw, complete(ended))).toBe('applied')
       const third = (await raw.call('job.ackAndClaim', { ...turn, resend: true })).claimResults[0]
       expect(third?.jobs.map(({ id }) => id)).not.toContain(ended.id)
       expect(await stored(raw, ended.id)).toMatchObject({ state: 'completed', attempts: 1 })

@@ -2,7 +2,7 @@
 import { runInNewContext } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { codeOf, rejection } from '../../support/event.ts'
-import { claim, grantOf } from '../../support/protocol.ts'
+import { claim, claimResultOf } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const HOUR = 3_600_000
@@ -97,7 +97,7 @@ export function jobEnqueueSuite({ harness }: SuiteContext): void {
       const delayed = await hf.enqueue('later', 1, { delay: '1h' })
       const dated = await hf.enqueue('later', 2, { runAt: harness().now() + 2 * HOUR })
       for (const { id } of [delayed, dated]) expect((await hf.get(id))?.state).toBe('scheduled')
-      const grant = await grantOf(raw, { limit: 10 })
+      const grant = await claimResultOf(raw, { limit: 10 })
       expect(grant.jobs).toEqual([])
       expect(grant.more).toBe(false)
       expect(grant.dueInMs).toBeGreaterThan(HOUR - 60_000)

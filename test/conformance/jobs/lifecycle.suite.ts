@@ -6,6 +6,7 @@ import type { LeaseRef } from '#dist/src/backends/protocol/index.js'
 import { nextState } from '#dist/src/core/job-machine.js'
 import { codeOf } from '../../support/event.ts'
 import {
+  ACKS,
   cancelled,
   claim,
   claimOne,
@@ -19,8 +20,7 @@ import {
   renew,
   requeue,
   retryIn,
-  SETTLEMENTS,
-  settle,
+  sendAck,
   stored,
   ulid,
 } from '../../support/protocol.ts'
@@ -57,7 +57,7 @@ async function inState(raw: Backend, state: JobState): Promise<LeaseRef> {
     cancelled,
     dlq: dead,
   }[state]
-  if (ending !== null) expect(await settle(raw, ending(lease))).toBe('applied')
+  if (ending !== null) expect(await sendAck(raw, ending(lease))).toBe('applied')
   expect((await stored(raw, id)).state).toBe(state)
   return { id, token: lease.token }
 }
@@ -73,19 +73,19 @@ const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef
     },
   ],
   queued: [
-    (raw, ref) => settle(raw, release(ref)),
+    (raw, ref) => sendAck(raw, release(ref)),
     async (raw, { id }) => (await raw.call('job.promote', { ids: [id] })).outcomes[0],
     async (raw, ref) => (await raw.call('lease.reap', { decisions: [requeue(ref)], limit: 1 })).ackResults[0],
   ],
   running: [async (raw, { id }) => (await claim(raw, { queues: [id.split('/')[0] ?? ''] })).length],
-  retry_wait: [(raw, ref) => settle(raw, retryIn(ref, 1_000))],
-  completed: [(raw, ref) => settle(raw, complete(ref, '"other"'))],
+  retry_wait: [(raw, ref) => sendAck(raw, retryIn(ref, 1_000))],
+  completed: [(raw, ref) => sendAck(raw, complete(ref, '"other"'))],
   cancelled: [
-    (raw, ref) => settle(raw, cancelled(ref)),
+    (raw, ref) => sendAck(raw, cancelled(ref)),
     async (raw, { id }) =>
       (await raw.call('job.cancel', { ids: [id], force: true, retentionMs: null })).outcomes[0] ?? 'none',
   ],
-  dlq: [(raw, ref) => settle(raw, dead(ref))],
+  dlq: [(raw, ref) => sendAck(raw, dead(ref))],
 }
 
 const REFUSALS: readonly unknown[] = ['leaseLost', 'alreadyApplied', 'invalid_state', 'already_terminal', 0]
@@ -116,9 +116,9 @@ export function lifecycleSuite({ harness }: SuiteContext): void {
         const lease = await inState(raw, state)
         const before = await picture(raw, lease.id)
         await harness().advance(60_000)
-        for (const make of Object.values(SETTLEMENTS)) {
-          expect(['leaseLost', 'alreadyApplied']).toContain(await settle(raw, make(lease)))
-          expect(await settle(raw, make({ ...lease, token: FORGED }))).toBe('leaseLost')
+        for (const make of Object.values(ACKS)) {
+          expect(['leaseLost', 'alreadyApplied']).toContain(await sendAck(raw, make(lease)))
+          expect(await sendAck(raw, make({ ...lease, token: FORGED }))).toBe('leaseLost')
         }
         expect(await renew(raw, lease)).toBe('leaseLost')
         expect(await progress(raw, lease)).toBe('leaseLost')
@@ -179,15 +179,15 @@ export function lifecycleSuite({ harness }: SuiteContext): void {
       ]
       const before = await picture(raw, lease.id)
       for (const token of tokens) {
-        for (const make of Object.values(SETTLEMENTS)) {
-          expect([token, await settle(raw, make({ id: lease.id, token }))]).toEqual([token, 'leaseLost'])
+        for (const make of Object.values(ACKS)) {
+          expect([token, await sendAck(raw, make({ id: lease.id, token }))]).toEqual([token, 'leaseLost'])
         }
         expect(await renew(raw, { id: lease.id, token }, 999_999)).toBe('leaseLost')
         expect(await progress(raw, { id: lease.id, token })).toBe('leaseLost')
       }
       expect(await picture(raw, lease.id)).toEqual(before)
-      expect(await settle(raw, complete({ id: `default/${ulid()}`, token: lease.token }))).toBe('gone')
-      expect(await settle(raw, complete(lease))).toBe('applied')
+      expect(await sendAck(raw, complete({ id: `default/${ulid()}`, token: lease.token }))).toBe('gone')
+      expect(await sendAck(raw, complete(lease))).toBe('applied')
       expect((await hf.get(lease.id))?.state).toBe('completed')
     })
 

@@ -2,7 +2,7 @@
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf } from '../../support/event.ts'
-import { claim, claimOne, complete, definition, put, retryIn, settle } from '../../support/protocol.ts'
+import { claim, claimOne, complete, definition, put, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -26,7 +26,7 @@ export function removeSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty({ handlers: [handler] })
       expect(await hf.get(ended.id)).toMatchObject({ state: 'completed', attempts: 2 })
       const { id: retrying } = await put(raw, { idempotencyKey: 'two' })
-      await settle(raw, retryIn(await claimOne(raw), HOUR))
+      await sendAck(raw, retryIn(await claimOne(raw), HOUR))
       const queued = await hf.enqueue(task, 1, { idempotencyKey: 'three', deadline: new Date(harness().now() + HOUR) })
       const scheduled = await hf.enqueue(task, 1, { delay: '1h', priority: 3 })
       for (const id of [ended.id, retrying, queued.id, scheduled.id]) {
@@ -56,9 +56,9 @@ export function removeSuite({ harness }: SuiteContext): void {
           message: expect.stringContaining('state is missing: pass the states to delete'),
         })
       expect(await hf.purge('default', { state: ['queued', 'scheduled', 'retry_wait', 'completed'] })).toBe(0)
-      expect(await settle(raw, complete(lease))).toBe('applied')
+      expect(await sendAck(raw, complete(lease))).toBe('applied')
       await hf.remove(id)
-      expect(await settle(raw, complete(lease))).toBe('gone')
+      expect(await sendAck(raw, complete(lease))).toBe('gone')
     })
 
     it('rejects pending result() calls when the job is removed', async () => {
@@ -87,7 +87,7 @@ export function removeSuite({ harness }: SuiteContext): void {
       expect(await hf.purge('default', { state: 'queued' })).toBe(1)
       expect(await hf.policy('default')).toMatchObject({ parked: 0, inFlight: 1 })
       const last = await keyed()
-      await settle(raw, complete(lease))
+      await sendAck(raw, complete(lease))
       expect((await claim(raw, { limit: 3 })).map(({ id }) => id)).toEqual([last.id])
     })
 
@@ -99,7 +99,7 @@ export function removeSuite({ harness }: SuiteContext): void {
         for (const queue of ['a', 'b']) {
           await raw.call('job.enqueue', { jobs: [...jobs(queue), ...jobs(queue, 100 * HOUR)] })
           for (let index = 0; index < 2; index += 1)
-            await settle(raw, complete(await claimOne(raw, { queues: [queue], leaseMs: HOUR })))
+            await sendAck(raw, complete(await claimOne(raw, { queues: [queue], leaseMs: HOUR })))
         }
       }
       await fill()

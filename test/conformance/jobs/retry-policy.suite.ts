@@ -120,16 +120,16 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
 
     it('passes the failure to a policy function and uses the policy that it returns', async () => {
       const hf = await harness().connect()
-      const told: unknown[] = []
+      const reported: unknown[] = []
       const handler = failing({
         retry: async (failure, { jobId, type, queue, attempt, metadata }) => {
-          told.push({ code: failure.code, jobId, type, queue, attempt, metadata })
+          reported.push({ code: failure.code, jobId, type, queue, attempt, metadata })
           return retry.fixed(9, '3s')
         },
       })
       const { id } = await hf.enqueue('task', null, { metadata: { tenant: 'a' } })
       await hf.runUntilEmpty({ handlers: [handler], retry: retry.none() })
-      expect(told).toEqual([
+      expect(reported).toEqual([
         { code: 'HANDLER_ERROR', jobId: id, type: 'task', queue: 'default', attempt: 1, metadata: { tenant: 'a' } },
       ])
       const job = await hf.get(id)

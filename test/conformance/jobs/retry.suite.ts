@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { retryDelayMs } from '#dist/src/backends/rules.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { fc } from '../../support/fast-check.ts'
-import { claim, claimOne, complete, put, renew, retryIn, settle, stored } from '../../support/protocol.ts'
+import { claim, claimOne, complete, put, renew, retryIn, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -114,15 +114,15 @@ export function retrySuite({ harness }: SuiteContext): void {
       const { id } = await put(raw)
       const lease = await claimOne(raw)
       const before = Math.floor(harness().now())
-      expect(await settle(raw, retryIn(lease, 90_000))).toBe('applied')
+      expect(await sendAck(raw, retryIn(lease, 90_000))).toBe('applied')
       const job = await stored(raw, id)
       expect(job).toMatchObject({ state: 'retry_wait', attempts: 1, leaseExpiresAt: null, finishedAt: null })
       expect(job.runAt).toBeGreaterThanOrEqual(before + 90_000)
       expect(job.retry?.kind).toBe('exponential')
       expect(await renew(raw, lease)).toBe('leaseLost')
-      expect(await settle(raw, complete(lease))).toBe('leaseLost')
+      expect(await sendAck(raw, complete(lease))).toBe('leaseLost')
       // Resending the ack after a lost reply does not postpone the retry.
-      expect(await settle(raw, retryIn(lease, 90_000))).toBe('alreadyApplied')
+      expect(await sendAck(raw, retryIn(lease, 90_000))).toBe('alreadyApplied')
       expect((await stored(raw, id)).runAt).toBe(job.runAt)
     })
 
@@ -145,7 +145,7 @@ export function retrySuite({ harness }: SuiteContext): void {
     it('hands out a retry when it is due and not before', async () => {
       const raw = await harness().raw()
       const { id } = await put(raw)
-      await settle(raw, retryIn(await claimOne(raw), 3_600_000))
+      await sendAck(raw, retryIn(await claimOne(raw), 3_600_000))
       expect(await claim(raw)).toEqual([])
       await harness().advance(3_540_000)
       expect(await claim(raw)).toEqual([])
@@ -157,11 +157,11 @@ export function retrySuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       const [slow, fast] = [await put(raw), await put(raw)]
       const leases = await claim(raw, { limit: 2 })
-      for (const lease of leases) await settle(raw, retryIn(lease, lease.id === slow.id ? 7_200_000 : 3_600_000))
+      for (const lease of leases) await sendAck(raw, retryIn(lease, lease.id === slow.id ? 7_200_000 : 3_600_000))
       await harness().advance(3_600_001)
       const again = await claimOne(raw)
       expect(again.id).toBe(fast.id)
-      await settle(raw, retryIn(again, 1_800_000))
+      await sendAck(raw, retryIn(again, 1_800_000))
       await harness().advance(1_800_001)
       expect((await claimOne(raw)).id).toBe(fast.id)
       await harness().advance(1_800_001)

@@ -6,7 +6,7 @@ import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { codeOf, eventsOf, eventually, gate } from '../../support/event.ts'
 import { HOUR, QUEUE } from '../../support/keys.ts'
-import { claim, claimOne, history, put, release, settle, stored } from '../../support/protocol.ts'
+import { claim, claimOne, history, put, release, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 interface Call {
@@ -52,14 +52,14 @@ function releaseTests({ harness }: SuiteContext): void {
     const raw = await harness().raw()
     const { id } = await put(raw)
     const job = await claimOne(raw)
-    expect(await settle(raw, snooze(job))).toBe('applied')
-    expect(await settle(raw, snooze(job))).toBe('alreadyApplied')
+    expect(await sendAck(raw, snooze(job))).toBe('applied')
+    expect(await sendAck(raw, snooze(job))).toBe('alreadyApplied')
     expect(await stored(raw, id)).toMatchObject({ state: 'scheduled', attempts: 0 })
     expect(await history(raw, id)).toMatchObject([{ outcome: 'released', failure: null }])
     expect(await claim(raw)).toEqual([])
     await harness().advance(HOUR)
     expect(await claimOne(raw)).toMatchObject({ id, attempt: 1 })
-    expect(await settle(raw, snooze(job))).toBe('leaseLost')
+    expect(await sendAck(raw, snooze(job))).toBe('leaseLost')
   })
 
   it('cancels the job if its cancellation was requested', async () => {
@@ -67,16 +67,16 @@ function releaseTests({ harness }: SuiteContext): void {
     const { id } = await put(raw)
     const job = await claimOne(raw)
     await hf.cancel(id)
-    expect(await settle(raw, snooze(job))).toBe('cancelled')
+    expect(await sendAck(raw, snooze(job))).toBe('cancelled')
     expect((await stored(raw, id)).state).toBe('cancelled')
   })
 
   it('is not woken by a signal that an earlier suspension awaited', async () => {
     const [raw, hf] = [await harness().raw(), await harness().connect()]
     const { id } = await put(raw)
-    await settle(raw, { ...snooze(await claimOne(raw)), kind: 'wait', delayMs: HOUR, awaits: ['go'], signalsSeen: 0 })
+    await sendAck(raw, { ...snooze(await claimOne(raw)), kind: 'wait', delayMs: HOUR, awaits: ['go'], signalsSeen: 0 })
     await harness().advance(HOUR)
-    await settle(raw, snooze(await claimOne(raw)))
+    await sendAck(raw, snooze(await claimOne(raw)))
     await hf.signal(id, 'go')
     expect((await stored(raw, id)).state).toBe('scheduled')
   })

@@ -3,7 +3,7 @@ import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { HOUR, MINUTE } from '../../support/deduplication.ts'
 import { codeOf } from '../../support/event.ts'
-import { claim, claimOne, complete, picture, release, retryIn, settle } from '../../support/protocol.ts'
+import { claim, claimOne, complete, picture, release, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -54,12 +54,12 @@ export function updateSuite({ harness }: SuiteContext): void {
       const { id } = await hf.enqueue(task, 1)
       const job = await claimOne(raw)
       await expectRejected(id, 'running')
-      await settle(raw, release(job))
+      await sendAck(raw, release(job))
       await expectRejected(id, 'queued')
-      await settle(raw, retryIn(await claimOne(raw), HOUR))
+      await sendAck(raw, retryIn(await claimOne(raw), HOUR))
       await expectRejected(id, 'retry_wait')
       await hf.retryNow(id)
-      await settle(raw, complete(await claimOne(raw)))
+      await sendAck(raw, complete(await claimOne(raw)))
       await expectRejected(id, 'completed')
       const cancelled = await hf.enqueue(task, 1)
       await hf.cancel(cancelled.id)
@@ -78,7 +78,7 @@ export function updateSuite({ harness }: SuiteContext): void {
       const [hf, raw] = [await harness().connect(), await harness().raw()]
       const { id } = await hf.enqueue(task, 1)
       const { token } = await claimOne(raw)
-      await settle(raw, { id, token, kind: 'release', started: false, durationMs: 0, retentionMs: null })
+      await sendAck(raw, { id, token, kind: 'release', started: false, durationMs: 0, retentionMs: null })
       await hf.update(id, { input: 2 })
       expect(await claimOne(raw)).toMatchObject({ payload: '2', attempt: 1 })
     })
@@ -105,7 +105,7 @@ export function updateSuite({ harness }: SuiteContext): void {
       const { id } = await hf.enqueue(task, 2, { debounce: { key: 'k', wait: '1h' } })
       await hf.update(id, { input: 3, delay: 0 })
       expect(await hf.findByKey(task, 'k')).toMatchObject([{ id: owner.id }, { id, state: 'waiting' }])
-      await settle(raw, complete(job))
+      await sendAck(raw, complete(job))
       expect(await claimOne(raw)).toMatchObject({ id, payload: '3' })
     })
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { MOVED_PER_CLAIM_MAX } from '#dist/src/backends/sql/jobs/due.js'
 import { claimUpTo, countByKey, fill, HOUR, idsOf, keyOf, perHour, QUEUE, setPolicy } from '../../support/keys.ts'
-import { grantOf, put } from '../../support/protocol.ts'
+import { claimResultOf, put } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 // Guarantees: L6.
@@ -19,7 +19,7 @@ export function dueBacklogSuite({ harness }: SuiteContext): void {
       const [urgent] = await fill(raw, { urgent: 1 }, { delayMs: HOUR, priority: 1 })
       const other = await put(raw, { queue: 'other' })
       await harness().advance(HOUR + 1)
-      const result = await grantOf(raw, { queues: [QUEUE, 'other'], limit: 3 })
+      const result = await claimResultOf(raw, { queues: [QUEUE, 'other'], limit: 3 })
       expect(result.limited).toEqual([QUEUE])
       expect(idsOf(result.jobs).at(-1)).toBe(other.id)
       const rest = result.more ? (await claimUpTo(raw, 2)).jobs : []
@@ -42,11 +42,11 @@ export function dueBacklogSuite({ harness }: SuiteContext): void {
       await fill(raw, { large: INDEX_BACKLOG, small: 1 }, { delayMs: HOUR })
       await harness().advance(HOUR + 1)
       const claim = { limit: 1, ignoresDueBacklogs: true } as const
-      expect((await grantOf(raw, claim)).jobs.map(keyOf)).toEqual(['large'])
+      expect((await claimResultOf(raw, claim)).jobs.map(keyOf)).toEqual(['large'])
       // The rate limit allows no start, so these claims only work off the backlog.
       expect(await claimUpTo(raw, 1, claim)).toMatchObject({ jobs: [], throttled: [{ reason: 'RATE_EXCEEDED' }] })
       await setPolicy(raw, { rate: null })
-      expect(countByKey((await grantOf(raw, { ...claim, limit: 2 })).jobs)).toEqual({ large: 1, small: 1 })
+      expect(countByKey((await claimResultOf(raw, { ...claim, limit: 2 })).jobs)).toEqual({ large: 1, small: 1 })
     })
   })
 }

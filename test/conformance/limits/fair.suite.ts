@@ -22,7 +22,17 @@ import {
   setPolicy,
   startAll,
 } from '../../support/keys.ts'
-import { claim, claimOf, claimOne, grantOf, release, requeue, retryIn, settle, stored } from '../../support/protocol.ts'
+import {
+  claim,
+  claimOf,
+  claimOne,
+  claimResultOf,
+  release,
+  requeue,
+  retryIn,
+  sendAck,
+  stored,
+} from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 /** Checks that the jobs are shared by weight, give or take one turn per key. */
@@ -83,7 +93,7 @@ export function fairSuite({ harness }: SuiteContext): void {
     it('fills a claim from the remaining keys when the others have no jobs left', async () => {
       const raw = await fairQueue()
       await fill(raw, { a: 30, b: 2 })
-      const { jobs, more } = await grantOf(raw, { limit: 20 })
+      const { jobs, more } = await claimResultOf(raw, { limit: 20 })
       expect(countByKey(jobs)).toEqual({ a: 18, b: 2 })
       expect(more).toBe(true)
       const rest = await claimUpTo(raw, 100)
@@ -185,11 +195,11 @@ export function fairSuite({ harness }: SuiteContext): void {
       await fill(raw, { backlog: 100 })
       await fill(raw, { delayed: 1 }, { delayMs: HOUR })
       const promoted = await fill(raw, { promoted: 1 }, { delayMs: 9 * HOUR })
-      await settle(raw, retryIn(leaseOf('retried'), HOUR))
+      await sendAck(raw, retryIn(leaseOf('retried'), HOUR))
       const early = await claimUpTo(raw, 5, { leaseMs: 9 * HOUR })
       expect(countByKey(early.jobs)).toEqual({ backlog: 5 })
       await harness().advance(HOUR + 1)
-      await settle(raw, release(leaseOf('released')))
+      await sendAck(raw, release(leaseOf('released')))
       await raw.call('lease.reap', { decisions: [requeue(leaseOf('reaped'))], limit: 10 })
       await raw.call('job.promote', { ids: promoted })
       const counts = countByKey(await claimExactly(raw, 7))

@@ -21,7 +21,7 @@ import {
   startAll,
   usageOfKey,
 } from '../../support/keys.ts'
-import { claim, retryIn, settle, stored } from '../../support/protocol.ts'
+import { claim, retryIn, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 /** The store's clock also runs in real time, so a remaining time may be up to a minute shorter than expected. */
@@ -196,7 +196,7 @@ function limitTests({ harness }: SuiteContext, open: () => Promise<Backend>): vo
     const raw = await open()
     await setPolicy(raw, { ratePerKey: perHour(1) })
     await fill(raw, { a: 1 })
-    for (const job of (await claimUpTo(raw, 1)).jobs) await settle(raw, retryIn(job, 0))
+    for (const job of (await claimUpTo(raw, 1)).jobs) await sendAck(raw, retryIn(job, 0))
     expect(await startAll(raw)).toEqual({})
     await harness().advance(HOUR)
     expect(await startAll(raw)).toEqual({ a: 1 })

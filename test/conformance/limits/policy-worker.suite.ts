@@ -5,7 +5,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import type { Request } from '#dist/src/backends/protocol/index.js'
 import { codeOf, eventually, gate } from '../../support/event.ts'
 import { over, watchingIdleness } from '../../support/faulty-backend.ts'
-import { claimOne, complete, settle } from '../../support/protocol.ts'
+import { claimOne, complete, sendAck } from '../../support/protocol.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<number, number>('task')
@@ -76,7 +76,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       )
       for (const [index, job] of held.entries()) {
         await eventually(isIdle, 'the worker to wait')
-        expect(await settle(raw, complete(job))).toBe('applied')
+        expect(await sendAck(raw, complete(job))).toBe('applied')
         await eventually(() => ran.length === index + 1, `a job of ${job.queue}`)
         await eventually(async () => (await hf.stats(job.queue)).counts.completed === 2, 'its end')
       }

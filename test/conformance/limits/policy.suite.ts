@@ -8,14 +8,14 @@ import {
   claim,
   claimOf,
   claimOne,
+  claimResultOf,
   complete,
   dead,
   definition,
-  grantOf,
   release,
   requeue,
   retryIn,
-  settle,
+  sendAck,
   stored,
 } from '../../support/protocol.ts'
 import type { Harness, SuiteContext } from '../harness.ts'
@@ -85,11 +85,11 @@ export function policySuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       const ids = await fill(raw, 3)
       await limit(raw, { maxInFlight: 1 })
-      const first = await grantOf(raw, { limit: 3 })
+      const first = await claimResultOf(raw, { limit: 3 })
       expect(first.jobs.map(({ id }) => id)).toEqual(ids.slice(0, 1))
       expect(first.more).toBe(false)
       expect(first.throttled).toEqual([{ queue: QUEUE, reason: 'IN_FLIGHT_EXCEEDED', inMs: null }])
-      await grantOf(raw)
+      await claimResultOf(raw)
       expect((await stored(raw, ids[1] ?? '')).attempts).toBe(0)
       expect(await stored(raw, ids[1] ?? '')).toMatchObject({ state: 'queued' })
       const [throttle] = (await usageOf(raw)).throttles
@@ -112,10 +112,10 @@ export function policySuite({ harness }: SuiteContext): void {
         await raw.call('job.enqueue', { jobs: tenants(['t', 't']) })
         const job = await claimOne(raw)
         expect([name, await claim(raw)]).toEqual([name, []])
-        expect(await settle(raw, end(job))).toBe('applied')
+        expect(await sendAck(raw, end(job))).toBe('applied')
         expect([name, (await usageOf(raw)).inFlight]).toEqual([name, 0])
         const next = await claimOne(raw)
-        expect(await settle(raw, dead(next))).toBe('applied')
+        expect(await sendAck(raw, dead(next))).toBe('applied')
       }
       const last = await claimOne(raw, { leaseMs: 100 })
       expect(await claim(raw)).toEqual([])
@@ -153,7 +153,7 @@ export function policySuite({ harness }: SuiteContext): void {
       await limit(raw, { maxInFlight: 5 })
       expect((await claim(raw, { limit: 10 })).length).toBe(2)
       await limit(raw, { maxInFlight: 1 })
-      for (const job of running) await settle(raw, complete(job))
+      for (const job of running) await sendAck(raw, complete(job))
       expect(await claim(raw, { limit: 10 })).toEqual([])
       await limit(raw, { maxInFlight: null })
       expect((await claim(raw, { limit: 10 })).length).toBe(5)
@@ -176,7 +176,7 @@ export function policySuite({ harness }: SuiteContext): void {
         // Claims that were sent before the change may arrive after it. The new limit then applies to them.
         expect(held.length).toBe(change.paused === true ? inFlight : Math.max(1, inFlight))
         if (inFlight > 0 || change.paused === true) expect(given).toEqual([])
-        for (const job of held) await settle(raw, complete(job))
+        for (const job of held) await sendAck(raw, complete(job))
         await limit(raw, { paused: false, maxInFlight: null })
       }
     })
@@ -190,7 +190,7 @@ export function policySuite({ harness }: SuiteContext): void {
       const startedAt = harness().now()
       let granted = (await claimAll(stores)).length
       expect(granted).toBeGreaterThanOrEqual(4)
-      const grant = await grantOf(raw, { limit: 5 })
+      const grant = await claimResultOf(raw, { limit: 5 })
       expect(grant.throttled?.[0]).toMatchObject({ queue: QUEUE, reason: 'RATE_EXCEEDED' })
       const inMs = grant.throttled?.[0]?.inMs ?? 0
       expect(inMs).toBeGreaterThan(0)
@@ -228,7 +228,7 @@ export function policySuite({ harness }: SuiteContext): void {
       const [stats] = (await raw.call('queue.stats', { queues: [QUEUE] })).queues
       expect(stats?.counts).toMatchObject({ queued: 2_499, running: 5 })
       for (let next = 2; next < 6; next += 1) {
-        await settle(raw, complete(granted.shift() ?? { id: '', token: '' }))
+        await sendAck(raw, complete(granted.shift() ?? { id: '', token: '' }))
         const job = await claimOne(raw, { limit: 10 })
         expect(job.id).toBe(flood[next]?.id)
         granted.unshift(job)
@@ -255,14 +255,14 @@ export function policySuite({ harness }: SuiteContext): void {
       ])
       expect((await raw.call('job.promote', { ids: [urgent.id] })).outcomes).toEqual(['promoted'])
       await harness().advance(60_001)
-      expect((await grantOf(raw, { limit: 10 })).deadlined).toEqual([late.id])
+      expect((await claimResultOf(raw, { limit: 10 })).deadlined).toEqual([late.id])
       expect(await stored(raw, late.id)).toMatchObject({
         state: 'dlq',
         dlqCode: 'DEADLINE_EXCEEDED',
         concurrencyKey: 't',
       })
       expect(await usageOf(raw)).toMatchObject({ parked: 4, inFlight: 1 })
-      await settle(raw, complete(first))
+      await sendAck(raw, complete(first))
       const hf = await harness().connect()
       const { id } = await hf.replay(first.id)
       expect((await hf.get(id))?.concurrencyKey).toBe('t')
@@ -270,7 +270,7 @@ export function policySuite({ harness }: SuiteContext): void {
       for (const wanted of order) {
         const job = await claimOne(raw, { limit: 10 })
         expect(job.id).toBe(wanted)
-        await settle(raw, complete(job))
+        await sendAck(raw, complete(job))
       }
       expect(await usageOf(raw)).toMatchObject({ parked: 0, inFlight: 0 })
     })

@@ -3,7 +3,7 @@ import { describe, it, onTestFinished } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { type LeaseRef, outputHint } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../support/event.ts'
-import { claimOne, put, release, settle } from '../../support/protocol.ts'
+import { claimOne, put, release, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const QUEUE = 'q'.repeat(64)
@@ -19,7 +19,7 @@ const WRITES: Readonly<Record<string, (raw: Backend, job: LeaseRef, end: number)
     return { id, token }
   },
   'an ack': async (raw, job, end) => {
-    await settle(raw, { ...release(job), update: updateWith(end) })
+    await sendAck(raw, { ...release(job), update: updateWith(end) })
     return claimOne(raw, { queues: [QUEUE] })
   },
 }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { type LeaseRef, OUTPUT_PAGE_CHUNKS, type OutputChunk } from '#dist/src/backends/protocol/index.js'
-import { claimOne, put, SETTLEMENTS, settle } from '../../support/protocol.ts'
+import { ACKS, claimOne, put, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const chunk = (end: number): OutputChunk => ({ end, data: `["${end}"]` })
@@ -46,27 +46,27 @@ export function outputProtocolSuite({ harness }: SuiteContext): void {
       const readValues = async () =>
         (await read(raw, job.id))?.chunks.map(({ data }) => (typeof data === 'string' ? data : Uint8Array.from(data)))
       expect(await readValues()).toEqual(values)
-      await settle(raw, SETTLEMENTS.complete(job))
+      await sendAck(raw, ACKS.complete(job))
       expect(await readValues()).toEqual(values)
     })
 
     it('stores the chunks of every kind of ack', async () => {
       const raw = await harness().raw()
-      for (const [queue, ackOf] of Object.entries(SETTLEMENTS)) {
+      for (const [queue, ackOf] of Object.entries(ACKS)) {
         await put(raw, { queue })
         const job = await claimOne(raw, { queues: [queue] })
         await write(raw, job, [chunk(1)])
-        await settle(raw, { ...ackOf(job), update: updateWith([chunk(1), chunk(2)]) })
+        await sendAck(raw, { ...ackOf(job), update: updateWith([chunk(1), chunk(2)]) })
         expect(await read(raw, job.id), queue).toMatchObject({ last: 2, chunks: [1, 2].map(chunk) })
       }
     })
 
     it('rejects the chunks of an earlier lease', async () => {
       const { raw, job } = await claimed()
-      await settle(raw, { ...SETTLEMENTS.release(job), update: updateWith([chunk(1)]) })
+      await sendAck(raw, { ...ACKS.release(job), update: updateWith([chunk(1)]) })
       const next = await claimOne(raw)
       expect(await write(raw, job, [chunk(2)])).toBe('leaseLost')
-      await settle(raw, { ...SETTLEMENTS.complete(job), update: updateWith([chunk(3)]) })
+      await sendAck(raw, { ...ACKS.complete(job), update: updateWith([chunk(3)]) })
       await write(raw, next, [chunk(4)])
       expect((await read(raw, job.id))?.chunks).toEqual([1, 4].map(chunk))
     })
@@ -83,7 +83,7 @@ export function outputProtocolSuite({ harness }: SuiteContext): void {
     it('deletes the output with the job', async () => {
       const { raw, job } = await claimed()
       await write(raw, job, [chunk(1)])
-      await settle(raw, SETTLEMENTS.complete(job))
+      await sendAck(raw, ACKS.complete(job))
       await raw.call('job.remove', { ids: [job.id] })
       expect(await read(raw, job.id)).toBeNull()
       await put(raw, { id: job.id })

@@ -7,7 +7,7 @@ import { SERIES_BUCKETS } from '#dist/src/backends/protocol/index.js'
 import { addNumbers, outcomeIn, quantileIn, SERIES_OUTCOMES } from '#dist/src/core/series.js'
 import { valueIn } from '../../observe/exposition.ts'
 import { codeOf, eventually } from '../../support/event.ts'
-import { beatOf, claimOne, definition, put, release, settle } from '../../support/protocol.ts'
+import { claimOne, definition, heartbeatOf, put, release, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -69,14 +69,14 @@ const point = (queue: string, type: string, ...numbers: readonly number[]): Seri
 
 const beat = (raw: Backend, series: readonly SeriesPoint[], workers: readonly string[] = ['w']) =>
   raw.call('worker.heartbeat', {
-    workers: workers.map((id) => beatOf(id)),
+    workers: workers.map((id) => heartbeatOf(id)),
     stoppedWorkerIds: [],
     forgetAfterMs: 300_000,
     series,
   })
 
 /** Normalizes buckets for comparison: trims trailing zeros and sorts the points by queue and type. */
-const toldOf = (buckets: readonly SeriesBucket[]): readonly (readonly SeriesPoint[])[] =>
+const reportedPoints = (buckets: readonly SeriesBucket[]): readonly (readonly SeriesPoint[])[] =>
   buckets.map(({ points }) =>
     points
       .map((each) => ({
@@ -104,16 +104,16 @@ function series({ harness }: SuiteContext): void {
     await beat(raw, [point('mail', 'other', 3)], [])
     const sum = [point('', '', 7), point('mail', 'other', 3), point('mail', 'send "ü"', 2, 1, 2, 4, 5)]
     const { buckets, nowMs } = await read(other)
-    expect(toldOf(buckets)).toEqual([sum])
+    expect(reportedPoints(buckets)).toEqual([sum])
     expect(Math.abs(nowMs - harness().now())).toBeLessThan(5_000)
     expect(buckets[0]?.at).toBe(nowMs - (nowMs % MINUTES.everyMs))
     await harness().advance(MINUTES.everyMs)
     await beat(raw, [point('mail', 'other', 1)])
     const { buckets: both } = await read(raw)
     expect(both.map(({ at }) => at)).toEqual([buckets[0]?.at, (buckets[0]?.at ?? 0) + MINUTES.everyMs])
-    expect(toldOf(both)).toEqual([sum, [point('mail', 'other', 1)]])
-    expect(toldOf((await read(raw, MINUTES, both[1]?.at)).buckets)).toEqual([[point('mail', 'other', 1)]])
-    const [ten, ...rest] = toldOf((await read(raw, TENS)).buckets)
+    expect(reportedPoints(both)).toEqual([sum, [point('mail', 'other', 1)]])
+    expect(reportedPoints((await read(raw, MINUTES, both[1]?.at)).buckets)).toEqual([[point('mail', 'other', 1)]])
+    const [ten, ...rest] = reportedPoints((await read(raw, TENS)).buckets)
     expect([ten, rest]).toEqual([[point('', '', 7), point('mail', 'other', 4), ...sum.slice(2)], []])
   })
 
@@ -147,15 +147,15 @@ function series({ harness }: SuiteContext): void {
     await toStart()
     await beat(raw, [point('mail', 'send', 1)])
     await beat(other, [point('mail', 'send', 2)])
-    expect(toldOf((await read(other)).buckets)).toEqual([[point('mail', 'send', 2)]])
+    expect(reportedPoints((await read(other)).buckets)).toEqual([[point('mail', 'send', 2)]])
     await harness().advance(MINUTES.retentionMs + 2 * MINUTES.everyMs)
     await beat(raw, [point('mail', 'send', 4)])
-    expect(toldOf((await read(raw)).buckets)).toEqual([[point('mail', 'send', 4)]])
-    expect(toldOf((await read(raw, TENS)).buckets)).toHaveLength(2)
+    expect(reportedPoints((await read(raw)).buckets)).toEqual([[point('mail', 'send', 4)]])
+    expect(reportedPoints((await read(raw, TENS)).buckets)).toHaveLength(2)
     await harness().advance(TENS.retentionMs + 2 * TENS.everyMs)
     // A store may remove only one bucket per heartbeat.
     for (let beats = 0; beats < 3; beats += 1) await beat(raw, [point('mail', 'send', 8)])
-    expect(toldOf((await read(raw, TENS)).buckets)).toEqual([[point('mail', 'send', 24)]])
+    expect(reportedPoints((await read(raw, TENS)).buckets)).toEqual([[point('mail', 'send', 24)]])
   })
 }
 
@@ -175,7 +175,7 @@ function waits({ harness }: SuiteContext): void {
     await harness().advance(60_000)
     const [first, atOnce] = await waited()
     expectAbout(atOnce, about(60_000))
-    await settle(raw, release(first))
+    await sendAck(raw, release(first))
     await raw.call('job.remove', { ids: [first.id] })
     await put(raw, { delayMs: 600_000 })
     await harness().advance(700_000)

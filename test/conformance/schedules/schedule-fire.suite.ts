@@ -3,7 +3,7 @@
  */
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { announce, beatOf } from '../../support/protocol.ts'
+import { announce, heartbeatOf } from '../../support/protocol.ts'
 import { addDue, changeSchedules, fireAll, jobOf } from '../../support/ticks.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -25,7 +25,7 @@ export function scheduleFireSuite({ harness }: SuiteContext): void {
     const fired = await Promise.all(raws.map((each, who) => fireAll(each, jobOf, who === 1)))
     expect(fired.reduce((sum, count) => sum + count, 0)).toBe(1_000)
     expect(await countOf(raw)).toBe(1_000)
-    expect((await announce(raw, [beatOf('w')])) as object).toEqual({ recorded: 1 })
+    expect((await announce(raw, [heartbeatOf('w')])) as object).toEqual({ recorded: 1 })
   })
 
   it("enqueues a tick's jobs to several queues and a topic, deduplicating by id and key", async () => {
@@ -81,8 +81,13 @@ export function scheduleFireSuite({ harness }: SuiteContext): void {
       expect(await changeSchedules(raw, tick)).toEqual(['applied'])
     } else {
       expect(
-        (await raw.call('worker.heartbeat', { workers: [beatOf('w')], stoppedWorkerIds: [], forgetAfterMs: SECOND }))
-          .scheduleInMs,
+        (
+          await raw.call('worker.heartbeat', {
+            workers: [heartbeatOf('w')],
+            stoppedWorkerIds: [],
+            forgetAfterMs: SECOND,
+          })
+        ).scheduleInMs,
       ).toBe(0)
       await raw.call('schedule.list', { due: true, after: null, limit: 1 })
     }

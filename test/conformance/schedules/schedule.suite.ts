@@ -8,7 +8,7 @@ import type {
   ScheduleRecord,
   StoredSchedule,
 } from '#dist/src/backends/protocol/index.js'
-import { announce, beatOf, claimOne, complete, definition, settle, stored } from '../../support/protocol.ts'
+import { announce, claimOne, complete, definition, heartbeatOf, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const HOUR = 3_600_000
@@ -95,7 +95,7 @@ export function scheduleSuite({ harness }: SuiteContext): void {
       const first = { id: 'a', from: null, to: recordOf('r1', harness().now()), jobs }
       expect(await change(raw, first)).toEqual(['applied'])
       const job = await claimOne(raw)
-      expect(await settle(raw, { ...complete(job), retentionMs: HOUR })).toBe('applied')
+      expect(await sendAck(raw, { ...complete(job), retentionMs: HOUR })).toBe('applied')
       expect(await change(raw, first)).toEqual(['applied'])
       expect(await jobsIn(raw)).toBe(2)
       // Another client enqueues the same jobs without knowing that they exist.
@@ -163,7 +163,7 @@ export function scheduleSuite({ harness }: SuiteContext): void {
 
     it('returns the time until the next schedule in the heartbeat reply, if there is one', async () => {
       const raw = await harness().raw()
-      const beat = () => announce(raw, [beatOf('worker-a')])
+      const beat = () => announce(raw, [heartbeatOf('worker-a')])
       expect(await beat()).toEqual({ recorded: 1 })
       await change(raw, { id: 'never', from: null, to: recordOf('r1', null) })
       expect(await beat()).toEqual({ recorded: 1 })

@@ -6,7 +6,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef, Request } from '#dist/src/backends/protocol/index.js'
 import { rejection, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
-import { release, settle } from '../../support/protocol.ts'
+import { release, sendAck } from '../../support/protocol.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -24,7 +24,7 @@ const KILLS = [
   ['killed behind the commit', true],
 ] as const
 /** Each failure, whether the first run's transaction commits, and the number of attempts needed. */
-const MISHAPS = [
+const INCIDENTS = [
   ['function throws', false, 2],
   ['commit refused', false, 2],
   ['reply lost', true, 1],
@@ -108,20 +108,20 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
         await rowsOf('')
         await harness().worker(hf, booking(where))
         const kills = where === 'process' ? KILLS : []
-        for (const [mishap, isFirst, runs = 2] of [...MISHAPS, ...kills]) {
-          const job = await hf.enqueue(task, { url: harness().store.url, mishap })
-          expect(await job.result(), mishap).toEqual({ isFirst, at: new Date(5) })
-          expect([await rowsOf(job.id), (await hf.attempts(job.id)).length], mishap).toEqual([1, runs])
+        for (const [incident, isFirst, runs = 2] of [...INCIDENTS, ...kills]) {
+          const job = await hf.enqueue(task, { url: harness().store.url, incident })
+          expect(await job.result(), incident).toEqual({ isFirst, at: new Date(5) })
+          expect([await rowsOf(job.id), (await hf.attempts(job.id)).length], incident).toEqual([1, runs])
           expect(await hf.steps(job.id)).toMatchObject([{ name: 'run' }, { name: 'book', kind: 'transaction' }])
         }
       })
     }
 
-    for (const [mishap, isFirst] of KILLS) {
-      it(`writes the row exactly once when the worker is ${mishap}`, async () => {
+    for (const [incident, isFirst] of KILLS) {
+      it(`writes the row exactly once when the worker is ${incident}`, async () => {
         const hf = await harness().connect()
         await rowsOf('')
-        const job = await hf.enqueue(task, { url: harness().store.url, mishap })
+        const job = await hf.enqueue(task, { url: harness().store.url, incident })
         const child = harness().spawn('booker.mjs', String(LEASE_MS))
         await within(child.exited, 'the death of the worker', 25_000)
         expect((await hf.get(job.id))?.state, child.errors).toBe('running')
@@ -147,7 +147,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       const options = booking('inline')
       let refusal = ''
       const transaction: WorkerOptions['transaction'] = async (work) => {
-        await settle(await harness().raw(), release(leases[0] as LeaseRef))
+        await sendAck(await harness().raw(), release(leases[0] as LeaseRef))
         // The next worker holds the job and is about to use the same checkpoint number.
         const next = booking('inline')
         const stale = async (own: typeof work): Promise<unknown> => {

@@ -249,7 +249,7 @@ export function stepWaitSuite({ harness }: SuiteContext): void {
         })
         expect(seen).toEqual({
           ...{ isOne: true, thrown: true, tries: [1, 2, 3], failed: ['STEP_FAILED', 'never'], nested: 'nested' },
-          ...{ late: 'TIMEOUT', isTold: true, taken: 'name_taken' },
+          ...{ late: 'TIMEOUT', isNotified: true, taken: 'name_taken' },
         })
         expect(answer).toEqual(new Date(7))
         await worker.stop()

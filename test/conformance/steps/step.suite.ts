@@ -21,7 +21,7 @@ import {
   release,
   requeue,
   retryIn,
-  settle,
+  sendAck,
   stored,
 } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -78,7 +78,7 @@ export function stepSuite({ harness }: SuiteContext): void {
       const before = harness().now()
       expect(await write(raw, job, entry(1), entry(2, { value: new Uint8Array([1, 2, 255]) }))).toBe('applied')
       const update = { ...NOTE, steps: [entry(3, { value: '' })] }
-      expect(await settle(raw, { ...retryIn(job, 0), update })).toBe('applied')
+      expect(await sendAck(raw, { ...retryIn(job, 0), update })).toBe('applied')
       const next = await claimOne(raw)
       expect(next.resumed).toBe(true)
       const { steps, ...rest } = await read(raw, job.id)
@@ -113,8 +113,8 @@ export function stepSuite({ harness }: SuiteContext): void {
       expect(await write(raw, job, entry(2))).toBe('leaseLost')
       const next = await claimOne(raw)
       expect(await write(raw, job, entry(2))).toBe('leaseLost')
-      expect(await settle(raw, { ...complete(job), update: { ...NOTE, steps: [entry(2)] } })).toBe('leaseLost')
-      expect(await settle(raw, wait(job))).toBe('leaseLost')
+      expect(await sendAck(raw, { ...complete(job), update: { ...NOTE, steps: [entry(2)] } })).toBe('leaseLost')
+      expect(await sendAck(raw, wait(job))).toBe('leaseLost')
       expect(numbersOf(await read(raw, job.id))).toEqual([1])
       expect(await write(raw, next, entry(2, { value: '"mine"' }))).toBe('applied')
     })
@@ -157,8 +157,8 @@ export function stepSuite({ harness }: SuiteContext): void {
     // Guarantees: M5.
     it('stores a suspended job as scheduled without a lease, and makes it claimable when due', async () => {
       const { raw, job } = await claimed()
-      expect(await settle(raw, { ...wait(job), update: { ...NOTE, steps: [entry(1)] } })).toBe('applied')
-      expect(await settle(raw, wait(job))).toBe('alreadyApplied')
+      expect(await sendAck(raw, { ...wait(job), update: { ...NOTE, steps: [entry(1)] } })).toBe('applied')
+      expect(await sendAck(raw, wait(job))).toBe('alreadyApplied')
       const asleep = await stored(raw, job.id)
       expect(asleep).toMatchObject({ state: 'scheduled', leaseExpiresAt: null, finishedAt: null })
       expect(Math.abs(asleep.runAt - harness().now() - HOUR)).toBeLessThan(60_000)
@@ -170,7 +170,7 @@ export function stepSuite({ harness }: SuiteContext): void {
 
     it('adds an unnamed signal when a suspended job is promoted, but not for a delayed job', async () => {
       const { raw, job } = await claimed()
-      await settle(raw, wait(job))
+      await sendAck(raw, wait(job))
       expect((await raw.call('job.promote', { ids: [job.id] })).outcomes).toEqual(['promoted'])
       expect((await claimOne(raw)).id).toBe(job.id)
       expect((await read(raw, job.id)).signals).toMatchObject([{ number: 1, name: '', value: '' }])
@@ -182,10 +182,10 @@ export function stepSuite({ harness }: SuiteContext): void {
     it('keeps the attempt and crash counts on retry, and resets them on suspension', async () => {
       const { raw, job } = await claimed()
       expect(job).not.toHaveProperty('resumed')
-      await settle(raw, { ...retryIn(job, 0), crashes: 2 } as Ack)
+      await sendAck(raw, { ...retryIn(job, 0), crashes: 2 } as Ack)
       const second = await claimOne(raw)
       expect(second).toMatchObject({ attempt: 2, crashes: 2 })
-      await settle(raw, wait(second, { delayMs: 0 }))
+      await sendAck(raw, wait(second, { delayMs: 0 }))
       expect(await claimOne(raw)).toMatchObject({ attempt: 1, crashes: 0 })
       expect((await history(raw, job.id)).map(({ outcome }) => outcome)).toEqual(['failed', 'running'])
     })
@@ -203,7 +203,7 @@ export function stepSuite({ harness }: SuiteContext): void {
       })
       await write(raw, job, entry(1, { takes: 1 }))
       expect(await read(raw, id)).toMatchObject({ signals: [], signalCount: 1 })
-      expect(await settle(raw, wait(job, { awaits: ['go'], signalsSeen: 1 }))).toBe('applied')
+      expect(await sendAck(raw, wait(job, { awaits: ['go'], signalsSeen: 1 }))).toBe('applied')
       expect(await signalTo(raw, id, { name: 'other' })).toBe('stored')
       expect(await claim(raw)).toEqual([])
       expect(await signalTo(raw, id)).toBe('delivered')
@@ -220,12 +220,12 @@ export function stepSuite({ harness }: SuiteContext): void {
       for (let round = 0; round < RACES; round += 1) {
         const { id } = await put(raw)
         const job = await claimOne(raw)
-        const sleeping = () => settle(raw, wait(job, { awaits: ['go'] }))
+        const sleeping = () => sendAck(raw, wait(job, { awaits: ['go'] }))
         const sending = () => signalTo(other, id)
         await Promise.all(round % 2 === 0 ? [sleeping(), sending()] : [sending(), sleeping()])
         const woken = await claimOne(raw)
         expect(woken.id).toBe(id)
-        await settle(raw, complete(woken))
+        await sendAck(raw, complete(woken))
       }
     })
 
@@ -241,7 +241,7 @@ export function stepSuite({ harness }: SuiteContext): void {
 
     it('reports a signal to a finished or unknown job', async () => {
       const { raw, job } = await claimed()
-      await settle(raw, complete(job))
+      await sendAck(raw, complete(job))
       expect(await signalTo(raw, job.id)).toBe('already_terminal')
       const other = job.id.replace(/.$/, (last) => (last === '0' ? '1' : '0'))
       expect(await signalTo(raw, other)).toBe('not_found')
@@ -250,19 +250,19 @@ export function stepSuite({ harness }: SuiteContext): void {
     it('does not wake a suspended job for a signal that it does not wait for', async () => {
       const { raw, job } = await claimed()
       await signalTo(raw, job.id)
-      expect(await settle(raw, wait(job))).toBe('applied')
+      expect(await sendAck(raw, wait(job))).toBe('applied')
       expect(await claim(raw)).toEqual([])
     })
 
     it('cancels a suspended job immediately, and does not suspend a job with a cancel request', async () => {
       const { raw, job } = await claimed()
-      await settle(raw, wait(job))
+      await sendAck(raw, wait(job))
       const cancel = { ids: [job.id], force: false, retentionMs: null }
       expect((await raw.call('job.cancel', cancel)).outcomes).toEqual(['cancelled'])
       await put(raw)
       const second = await claimOne(raw)
       expect((await raw.call('job.cancel', { ...cancel, ids: [second.id] })).outcomes).toEqual(['requested'])
-      expect(await settle(raw, wait(second))).toBe('cancelled')
+      expect(await sendAck(raw, wait(second))).toBe('cancelled')
       await harness().advance(2 * HOUR)
       expect(await claim(raw)).toEqual([])
       expect(await stored(raw, second.id)).toMatchObject({ state: 'cancelled', lastFailure: { code: 'CANCELLED' } })
@@ -270,7 +270,7 @@ export function stepSuite({ harness }: SuiteContext): void {
 
     it('dead-letters a job whose deadline passes while it is suspended', async () => {
       const { raw, job } = await claimed({ deadlineAt: harness().now() + HOUR })
-      await settle(raw, wait(job, { delayMs: 5 * HOUR }))
+      await sendAck(raw, wait(job, { delayMs: 5 * HOUR }))
       await harness().advance(2 * HOUR)
       await raw.call('store.maintain', { limit: 500, deadRetentionMs: null })
       expect(await stored(raw, job.id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
@@ -293,7 +293,7 @@ export function stepSuite({ harness }: SuiteContext): void {
       const { raw, job } = await claimed()
       await write(raw, job, entry(1))
       await signalTo(raw, job.id)
-      await settle(raw, release(job))
+      await sendAck(raw, release(job))
       expect((await raw.call('job.remove', { ids: [job.id] })).outcomes).toEqual(['removed'])
       expect((await raw.call('job.steps', { queries: [{ id: job.id, after: 0 }] })).jobs).toEqual([null])
       await put(raw, { id: job.id })

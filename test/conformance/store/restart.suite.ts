@@ -1,7 +1,7 @@
 /** Tests what survives when a process exits and another one opens the store. */
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { claim, claimOne, complete, picture, put, settle } from '../../support/protocol.ts'
+import { claim, claimOne, complete, picture, put, sendAck } from '../../support/protocol.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -69,7 +69,7 @@ export function restartSuite(context: SuiteContext): void {
       await again.resume('default')
       expect((await claim(rawAgain, { limit: 10 })).map(({ id }) => id)).toEqual([queued.id])
       // A lease belongs to its token, not to a connection.
-      expect(await settle(rawAgain, complete(lease))).toBe('applied')
+      expect(await sendAck(rawAgain, complete(lease))).toBe('applied')
       await harness().advance(3_600_001)
       const due = (await claim(rawAgain, { limit: 10 })).map(({ id }) => id)
       expect(new Set(due)).toEqual(new Set([retrying.id, scheduled.id]))
@@ -79,7 +79,7 @@ export function restartSuite(context: SuiteContext): void {
       const raw = await harness().raw()
       const first = await put(raw)
       const lease = await claimOne(raw)
-      await settle(raw, {
+      await sendAck(raw, {
         kind: 'release',
         id: lease.id,
         token: lease.token,

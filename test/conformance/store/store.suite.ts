@@ -4,7 +4,7 @@ import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Capabilities } from '#dist/src/backends/capabilities.js'
 import { codeOf, rejection } from '../../support/event.ts'
-import { claim, claimOne, history, put, retryIn, settle } from '../../support/protocol.ts'
+import { claim, claimOne, history, put, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -84,7 +84,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       expect(lease.id).toBe(inB.id)
       await harness().advance(60_001)
       expect((await a.maintain()).reaped).toBe(0)
-      expect(await settle(rawA, { ...retryIn(lease, 0) })).toBe('gone')
+      expect(await sendAck(rawA, { ...retryIn(lease, 0) })).toBe('gone')
       expect((await b.maintain()).reaped).toBe(1)
       await a.resume('default')
       const seen: unknown[] = []
@@ -113,7 +113,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const running = await put(raw, { queue: 'held' })
       await claimOne(raw, { queues: ['held'], leaseMs: 1_000 * HOUR })
       const retrying = await put(raw, { queue: 'again' })
-      await settle(raw, retryIn(await claimOne(raw, { queues: ['again'] }), 1_000 * HOUR))
+      await sendAck(raw, retryIn(await claimOne(raw, { queues: ['again'] }), 1_000 * HOUR))
       const alive = [queued.id, scheduled.id, running.id, retrying.id, failed.id]
       const here = async (id: string) => (await hf.get(id)) !== null
 

@@ -19,7 +19,7 @@ const publish = (orders: EventStream<Orders>, last: number, from = 1) =>
 
 const next = <E extends keyof ConsumerEvents>(consumer: Consumer, event: E): Promise<ConsumerEvents[E][0]> =>
   within(
-    new Promise((resolve) => consumer.once(event, ((told: ConsumerEvents[E][0]) => resolve(told)) as never)),
+    new Promise((resolve) => consumer.once(event, ((reported: ConsumerEvents[E][0]) => resolve(reported)) as never)),
     `event ${event}`,
   )
 
@@ -217,9 +217,9 @@ export function consumeSuite(context: SuiteContext): void {
     const take = () => orders.consume('billing', ([event]) => seen.push(event?.value ?? 0), { ...quick, lease: 300 })
     const consumer = await take()
     await eventually(async () => seen.length === 2 && (await orders.lag('billing')) === 0, 'what was there')
-    const told = next(consumer, 'error')
+    const reported = next(consumer, 'error')
     await orders.dropGroup('billing')
-    expect(await told).toMatchObject({ code: 'INVALID_STATE', details: { group: 'billing' } })
+    expect(await reported).toMatchObject({ code: 'INVALID_STATE', details: { group: 'billing' } })
     await consumer.stop()
     expect([seen, await orders.groups()]).toEqual([[1, 2], []])
   })
@@ -230,14 +230,14 @@ export function consumeSuite(context: SuiteContext): void {
     await orders.readNext('billing')
     await publish(orders, 5)
     await orders.prune({ through: 3, force: true })
-    const told: (readonly [number, number])[] = []
+    const reported: (readonly [number, number])[] = []
     const consumer = await orders.consume(
       'billing',
-      ([event], { missed }) => told.push([event?.value ?? 0, missed]),
+      ([event], { missed }) => reported.push([event?.value ?? 0, missed]),
       quick,
     )
-    await eventually(() => told.length === 2, 'the rest')
-    expect(told).toEqual([
+    await eventually(() => reported.length === 2, 'the rest')
+    expect(reported).toEqual([
       [4, 3],
       [5, 0],
     ])

@@ -4,7 +4,7 @@
 import { defineJob, type Holdfast, handle, type JobChanges, retry } from 'holdfast'
 import { expect, it } from 'vitest'
 import { eventually } from '../../support/event.ts'
-import { claimOne, complete, put, release, requeue, settle } from '../../support/protocol.ts'
+import { claimOne, complete, put, release, requeue, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const ALL = { feed: { changes: 'all' } } as const
@@ -78,12 +78,12 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
     await harness().advance(1_001)
     await hf.maintain()
     const first = release(await claimOne(raw))
-    await settle(raw, first)
-    await settle(raw, first)
+    await sendAck(raw, first)
+    await sendAck(raw, first)
     const crashed = await claimOne(raw, { leaseMs: 1_000 })
     await harness().advance(1_001)
     await raw.call('lease.reap', { decisions: [requeue(crashed)], limit: 10 })
-    await settle(raw, complete(await claimOne(raw)))
+    await sendAck(raw, complete(await claimOne(raw)))
     const way = 'scheduled 0, queued 0, running 1, queued 0, running 1, queued 1, running 2, completed 2'
     expect(await ways(hf)).toEqual({ [sent.id]: way })
   })

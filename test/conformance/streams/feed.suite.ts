@@ -9,7 +9,7 @@ const task = defineJob<string>('task', { queue: 'work' })
 const FEED = '$jobs'
 
 /** Returns the group's unread events by job id, and acknowledges them. */
-async function news(hf: Holdfast, group = 'audit') {
+async function unreadEvents(hf: Holdfast, group = 'audit') {
   const jobs = hf.stream(FEED)
   const found = new Map<string, string>()
   for (;;) {
@@ -80,8 +80,8 @@ export function feedSuite({ harness }: SuiteContext): void {
       expected.set('default/crashed', 'dlq default task 1 CRASH_LIMIT')
       await hf.maintain()
       await eventually(async () => (await hf.stats()).counts.waiting === 0, 'the children')
-      expect(await news(hf)).toEqual(expected)
-      expect(await news(hf)).toEqual(new Map())
+      expect(await unreadEvents(hf)).toEqual(expected)
+      expect(await unreadEvents(hf)).toEqual(new Map())
     })
 
   it('writes to the feed when a job of an unknown type is dead-lettered', async () => {
@@ -105,7 +105,7 @@ export function feedSuite({ harness }: SuiteContext): void {
     const unknown = [{ queue: 'default', type: 'nobody' }]
     const types = { known: [], unknown, maxReportGapMs: 60_000, deadAfterMs: 0 }
     await raw.call('store.maintain', { limit: 10, deadRetentionMs: null, types })
-    expect(await news(hf)).toEqual(new Map([[id, 'dlq default nobody 0 UNKNOWN_JOB_TYPE']]))
+    expect(await unreadEvents(hf)).toEqual(new Map([[id, 'dlq default nobody 0 UNKNOWN_JOB_TYPE']]))
   })
 
   it('enables the feed for all clients once connect resolves, until a client disables it', async () => {
@@ -125,17 +125,17 @@ export function feedSuite({ harness }: SuiteContext): void {
     const { states } = await raw.call('job.states', { ids })
     const left = ids.filter((_, index) => states[index] !== 'completed')
     await Promise.all(jobs.map((job) => job.result()))
-    const seen = await news(hf)
+    const seen = await unreadEvents(hf)
     expect(left.filter((id) => !seen.has(id))).toEqual([])
     await harness().connect()
     const next = await run()
-    expect([...(await news(hf)).keys()]).toEqual([next])
+    expect([...(await unreadEvents(hf)).keys()]).toEqual([next])
     await harness().connect({ feed: false })
     await run()
-    expect(await news(hf)).toEqual(new Map())
+    expect(await unreadEvents(hf)).toEqual(new Map())
     await harness().connect({ feed: true })
     const last = await run()
-    expect([...(await news(hf)).keys()]).toEqual([last])
+    expect([...(await unreadEvents(hf)).keys()]).toEqual([last])
   })
 
   it('caps the feed despite unread events, and reports the missed count to a lagging group', async () => {

@@ -5,7 +5,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import { hashOfKey } from '#dist/src/partitions/partition.js'
 import { eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
-import { claim, complete, settle } from '../../support/protocol.ts'
+import { claim, complete, sendAck } from '../../support/protocol.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -120,7 +120,7 @@ export function topicReplaySuite({ harness }: SuiteContext): void {
       expect(running).toHaveLength(1)
       await hf.replay(source)
       expect(await claim(raw, heads)).toEqual([])
-      for (const job of running) await settle(raw, complete(job))
+      for (const job of running) await sendAck(raw, complete(job))
       expect(await starts(hf)).toEqual(['source'])
     })
 

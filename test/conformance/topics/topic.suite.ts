@@ -6,16 +6,16 @@ import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
 import { codeOf, eventually, gate, nextEvent } from '../../support/event.ts'
 import {
+  ACKS,
   announce,
-  beatOf,
   claim,
   claimOne,
   complete,
+  heartbeatOf,
   progress,
   release,
   requeue,
-  SETTLEMENTS,
-  settle,
+  sendAck,
 } from '../../support/protocol.ts'
 import type { Harness, SuiteContext } from '../harness.ts'
 
@@ -63,7 +63,7 @@ const KEYS = [0, 1, 2, 3].map((partition) => keyIn(partition))
 /** Registers the workers first, so that they share the topic from their first claim. They never poll during a test. */
 async function sharedTopic(harness: Harness, ids: readonly string[]) {
   const hf = await harness.connect({ topics })
-  const beats = ids.map((id) => beatOf(id, { queues: ['orders'], topics: ['orders'], concurrency: 6 }))
+  const beats = ids.map((id) => heartbeatOf(id, { queues: ['orders'], topics: ['orders'], concurrency: 6 }))
   await announce(await harness.raw(), beats)
   const join = async (options: WorkerOptions) =>
     harness.worker(await harness.connect({ topics }), { poll: '1m', ...options })
@@ -160,14 +160,14 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()
       await put(hf, a, 4)
-      for (const [n, end] of [SETTLEMENTS.complete, SETTLEMENTS.dead, SETTLEMENTS.cancel].entries()) {
+      for (const [n, end] of [ACKS.complete, ACKS.dead, ACKS.cancel].entries()) {
         const [head, ...others] = await heads(raw)
         expect([others, head === undefined ? null : inputOf(head).n]).toEqual([[], n + 1])
         expect(await heads(raw)).toEqual([])
-        if (head !== undefined) expect(await settle(raw, end(head))).toBe('applied')
+        if (head !== undefined) expect(await sendAck(raw, end(head))).toBe('applied')
       }
       const last = await claimOne(raw, everywhere)
-      expect(await settle(raw, release(last))).toBe('applied')
+      expect(await sendAck(raw, release(last))).toBe('applied')
       expect((await claimOne(raw, everywhere)).id).toBe(last.id)
     })
 
@@ -206,7 +206,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const running = await claim(raw, { queues: ['orders', 'bills'], partitions, limit: 10 })
       expect(running.map(({ type }) => type).sort()).toEqual(['bill', 'order', 'order'])
       await hf.pause('orders')
-      for (const job of running) expect(await settle(raw, complete(job))).toBe('applied')
+      for (const job of running) expect(await sendAck(raw, complete(job))).toBe('applied')
       expect(await heads(raw)).toEqual([])
       await hf.resume('orders')
       expect(await heads(raw, { partitions: { orders: [1, 2] } })).toHaveLength(1)
@@ -226,7 +226,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const [first] = await heads(raw, types)
       expect(first === undefined ? null : inputOf(first).customer).toBe(a)
       expect(await heads(raw, types)).toEqual([])
-      if (first !== undefined) await settle(raw, complete(first))
+      if (first !== undefined) await sendAck(raw, complete(first))
       expect((await heads(raw, types)).map(inputOf)).toEqual([{ customer: b, n: 1 }])
       expect((await heads(raw)).map(({ type }) => type)).toEqual(['other'])
     })
@@ -307,7 +307,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       ])
       const [topic] = await hf.topics()
       expect([topic?.partitions.length, topic?.draining.length]).toEqual([8, 1])
-      if (first !== undefined) await settle(raw, complete(first))
+      if (first !== undefined) await sendAck(raw, complete(first))
       expect((await heads(raw, all)).map(inputOf)).toEqual([{ customer: moved, n: 2 }])
       await hf.repartition('orders', 2)
     })
@@ -395,7 +395,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await raw.call('lease.reap', { decisions: [requeue(old)], limit: 1 })
       const now = await claimOne(raw, { ...everywhere, workerId: 'worker-b' })
       expect(now.id).toBe(old.id)
-      for (const end of Object.values(SETTLEMENTS)) expect(await settle(raw, end(old))).toBe('leaseLost')
+      for (const end of Object.values(ACKS)) expect(await sendAck(raw, end(old))).toBe('leaseLost')
       expect(await progress(raw, old)).toBe('leaseLost')
       expect(await heads(raw)).toEqual([])
       const [topic] = await hf.topics()
@@ -408,7 +408,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       })
       expect(topic?.partitions[1]).toEqual({ partition: 1, depth: 0, head: null, owner: null, epoch: null })
       // Epochs never decrease within a partition, so applications can use them as fencing tokens.
-      await settle(raw, complete(now))
+      await sendAck(raw, complete(now))
       await harness().advance(1)
       expect(Number((await claimOne(raw, everywhere)).token.split(':')[0])).toBeGreaterThan(epochs[0])
     })

@@ -69,7 +69,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       const blockedMs = Number((await child.line('blocked')).split(' ')[1])
       expect(blockedMs).toBeGreaterThan(2.5 * LEASE_MS)
       expect(child.lines).not.toContain(`lost ${job.id}`)
-      child.tell('stop')
+      child.send('stop')
       expect(await child.line('threads')).toBe('threads 0')
     })
 
@@ -109,13 +109,13 @@ export function leaseKeeperSuite(context: SuiteContext): void {
     // Guarantees: L12, L13.
     it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', async () => {
       const { hf, job, child } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })
-      child.tell('freeze')
+      child.send('freeze')
       expect(await job.result()).toBe('of the second')
       const before = await hf.get(job.id)
       child.signal('SIGCONT')
       expect(await child.line('signal')).toBe('signal LEASE_LOST')
       expect(child.lines[child.lines.indexOf('resumed') + 1]).toBe('call lease.renew')
-      child.tell('write')
+      child.send('write')
       expect(await child.line('progress')).toBe('progress LEASE_LOST')
       expect(await child.line('enqueue')).toBe('enqueue LEASE_LOST')
       expect(await child.line('lost')).toBe(`lost ${job.id}`)

@@ -4,20 +4,20 @@ import { describe, expect, it } from 'vitest'
 import type { Ack } from '#dist/src/backends/protocol/index.js'
 import { eventsOf, eventually } from '../../support/event.ts'
 import {
+  ACKS,
   announce,
-  beatOf,
   claim,
   claimOf,
   claimOne,
   complete,
+  heartbeatOf,
   history,
   picture,
   put,
   release,
   renew,
   requeue,
-  SETTLEMENTS,
-  settle,
+  sendAck,
   stored,
 } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -43,7 +43,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
         expect((await hf.maintain()).reaped).toBe(0)
         expect(await claim(raw, { workerId: 'other' })).toEqual([])
       }
-      expect(await settle(raw, complete(lease))).toBe('applied')
+      expect(await sendAck(raw, complete(lease))).toBe('applied')
       expect(await history(raw, lease.id)).toHaveLength(1)
     })
 
@@ -57,7 +57,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       const before = await picture(raw, lease.id)
       expect(await renew(raw, lease)).toBe('leaseLost')
       // Every kind of ack is rejected too, and none is mistaken for a resend.
-      for (const make of Object.values(SETTLEMENTS)) expect(await settle(raw, make(lease))).toBe('leaseLost')
+      for (const make of Object.values(ACKS)) expect(await sendAck(raw, make(lease))).toBe('leaseLost')
       expect(await picture(raw, lease.id)).toEqual(before)
       expect((await claim(raw, { workerId: 'other' })).map(({ id }) => id)).toEqual([lease.id])
       expect(await renew(raw, lease)).toBe('leaseLost')
@@ -113,7 +113,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await renew(raw, lease, LEASE_MS)).toBe('renewed')
       const { ackResults } = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 10 })
       expect(ackResults).toEqual(['leaseLost'])
-      expect(await settle(raw, complete(lease))).toBe('applied')
+      expect(await sendAck(raw, complete(lease))).toBe('applied')
     })
 
     // Guarantees: L2.
@@ -125,10 +125,10 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(await expireAndReap(hf)).toBe(1)
       const b = await claimOne(raw, { workerId: 'b', leaseMs: LEASE_MS })
       const before = await picture(raw, a.id)
-      for (const make of Object.values(SETTLEMENTS)) expect(await settle(raw, make(a))).toBe('leaseLost')
+      for (const make of Object.values(ACKS)) expect(await sendAck(raw, make(a))).toBe('leaseLost')
       expect(await picture(raw, a.id)).toEqual(before)
-      expect(await settle(raw, complete(b, '"of b"'))).toBe('applied')
-      expect(await settle(raw, complete(a, '"of a"'))).toBe('leaseLost')
+      expect(await sendAck(raw, complete(b, '"of b"'))).toBe('applied')
+      expect(await sendAck(raw, complete(a, '"of a"'))).toBe('leaseLost')
       expect(await stored(raw, a.id)).toMatchObject({ state: 'completed', output: '"of b"', workerId: 'b' })
       expect((await history(raw, a.id)).map(({ workerId, outcome }) => [workerId, outcome])).toEqual([
         ['a', 'crashed'],
@@ -142,7 +142,7 @@ export function leaseSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       await put(raw)
       const first = await claimOne(raw, { workerId: 'same' })
-      expect(await settle(raw, release(first))).toBe('applied')
+      expect(await sendAck(raw, release(first))).toBe('applied')
       // Claim again immediately, so that the tokens cannot differ by elapsed time alone.
       const second = await claimOne(raw, { workerId: 'same', leaseMs: LEASE_MS })
       expect(second.id).toBe(first.id)
@@ -154,9 +154,9 @@ export function leaseSuite({ harness }: SuiteContext): void {
       expect(epochs[1]).toBeGreaterThan(epochs[0] ?? Number.NaN)
       expect(epochs[2]).toBeGreaterThan(epochs[1] ?? Number.NaN)
       for (const stale of [first, second]) {
-        for (const make of Object.values(SETTLEMENTS)) expect(await settle(raw, make(stale))).toBe('leaseLost')
+        for (const make of Object.values(ACKS)) expect(await sendAck(raw, make(stale))).toBe('leaseLost')
       }
-      expect(await settle(raw, complete(third))).toBe('applied')
+      expect(await sendAck(raw, complete(third))).toBe('applied')
     })
 
     // A store may take a fast path for a job with no history and zero retention. That path must still check the token.
@@ -166,13 +166,13 @@ export function leaseSuite({ harness }: SuiteContext): void {
         for (const claims of [[], [claimOf({ queues: ['none'] })]]) {
           const { id } = await put(raw)
           const first = await claimOne(raw)
-          expect(await settle(raw, { ...release(first), started: false } as Ack)).toBe('applied')
+          expect(await sendAck(raw, { ...release(first), started: false } as Ack)).toBe('applied')
           const second = await claimOne(raw)
           const acks = [{ ...complete(first), retentionMs }]
           const { ackResults } = await raw.call('job.ackAndClaim', { acks, claims, resend: false })
           expect([retentionMs, claims.length, ackResults]).toEqual([retentionMs, claims.length, ['leaseLost']])
           expect((await stored(raw, id)).state).toBe('running')
-          expect(await settle(raw, { ...complete(second), retentionMs })).toBe('applied')
+          expect(await sendAck(raw, { ...complete(second), retentionMs })).toBe('applied')
         }
       }
     })
@@ -181,13 +181,13 @@ export function leaseSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       await put(raw)
       const first = await claimOne(raw, { workerId: 'same' })
-      expect(await settle(raw, release(first))).toBe('applied')
+      expect(await sendAck(raw, release(first))).toBe('applied')
       await harness().advance(-3_600_000)
       // The time at which the job became ready is now an hour in the future.
       const second = await claimOne(raw, { workerId: 'same' })
       expect(Number(second.token.split(':')[0])).toBeGreaterThan(Number(first.token.split(':')[0]))
-      expect(await settle(raw, complete(first))).toBe('leaseLost')
-      expect(await settle(raw, complete(second))).toBe('applied')
+      expect(await sendAck(raw, complete(first))).toBe('leaseLost')
+      expect(await sendAck(raw, complete(second))).toBe('applied')
     })
 
     // Guarantees: L3.
@@ -231,16 +231,16 @@ export function leaseSuite({ harness }: SuiteContext): void {
       const raw = await harness().raw()
       const { id } = await put(raw, { maxAttempts: 2, maxCrashes: 2 })
       for (let round = 1; round <= 3; round += 1) {
-        await announce(raw, [beatOf('w', { upMs: 3_600_000, leaseMs: LEASE_MS })])
+        await announce(raw, [heartbeatOf('w', { upMs: 3_600_000, leaseMs: LEASE_MS })])
         expect(await claimOne(raw, { workerId: 'w', leaseMs: LEASE_MS })).toMatchObject({ id, attempt: 1, crashes: 0 })
         await harness().advance(LEASE_MS + 1_000)
-        await announce(raw, [beatOf('w', { upMs: 3_600_000, leaseMs: LEASE_MS })])
+        await announce(raw, [heartbeatOf('w', { upMs: 3_600_000, leaseMs: LEASE_MS })])
         expect((await hf.maintain()).reaped).toBe(1)
         expect(await stored(raw, id)).toMatchObject({ state: 'queued', attempts: 0, crashes: 0 })
       }
       await claimOne(raw, { workerId: 'w', leaseMs: LEASE_MS })
       await harness().advance(LEASE_MS + 1_000)
-      await announce(raw, [beatOf('w', { upMs: 1_000, leaseMs: LEASE_MS })])
+      await announce(raw, [heartbeatOf('w', { upMs: 1_000, leaseMs: LEASE_MS })])
       expect((await hf.maintain()).reaped).toBe(1)
       expect(await stored(raw, id)).toMatchObject({ state: 'queued', attempts: 1, crashes: 1 })
     })
@@ -250,24 +250,24 @@ export function leaseSuite({ harness }: SuiteContext): void {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const handlers = [handle(defineJob('task', { queue: 'other' }), () => {})]
-      const told: unknown[] = []
+      const reported: unknown[] = []
       for (const id of ['one', 'two']) {
         const worker = await harness().worker(hf, { id, handlers, reap: 50, poll: 50 })
         worker.on('dead', ({ jobId, type, state, dlqCode, failure }) =>
-          told.push([jobId, type, state, dlqCode, failure?.code]),
+          reported.push([jobId, type, state, dlqCode, failure?.code]),
         )
       }
       const { id } = await put(raw, { maxCrashes: 1 })
       await claimOne(raw, { workerId: 'gone', leaseMs: LEASE_MS })
       await harness().advance(LEASE_MS + 1)
-      await eventually(() => told.length > 0, 'the dead event for the crash')
-      expect(told).toEqual([[id, 'task', 'dlq', 'CRASH_LOOP', 'LEASE_EXPIRED']])
+      await eventually(() => reported.length > 0, 'the dead event for the crash')
+      expect(reported).toEqual([[id, 'task', 'dlq', 'CRASH_LOOP', 'LEASE_EXPIRED']])
       await hf.pause('other')
       const late = await hf.enqueue('task', 1, { queue: 'other', deadline: new Date(harness().now() + 60_000) })
       await harness().advance(60_001)
       await hf.resume('other')
-      await eventually(() => told.length > 1, 'the dead event for the deadline')
-      expect(told.slice(1)).toEqual([[late.id, 'task', 'dlq', 'DEADLINE_EXCEEDED', 'DEADLINE_EXCEEDED']])
+      await eventually(() => reported.length > 1, 'the dead event for the deadline')
+      expect(reported.slice(1)).toEqual([[late.id, 'task', 'dlq', 'DEADLINE_EXCEEDED', 'DEADLINE_EXCEEDED']])
     })
 
     // Guarantees: F15.
@@ -275,14 +275,14 @@ export function leaseSuite({ harness }: SuiteContext): void {
       const hf = await harness().connect()
       const raw = await harness().raw()
       const worker = await harness().worker(hf, { handlers: [handle(defineJob('task', { queue: 'other' }), () => {})] })
-      const told = eventsOf(worker, 'dead')
+      const reported = eventsOf(worker, 'dead')
       const { id } = await put(raw, { maxCrashes: 1 })
       await claimOne(raw, { workerId: 'gone', leaseMs: LEASE_MS })
       const late = await put(raw, { deadlineAt: harness().now() + LEASE_MS })
       await harness().advance(LEASE_MS + 1)
       expect(await hf.maintain()).toMatchObject({ reaped: 1, deadlined: 1 })
-      await eventually(() => told.length > 1, 'both dead events')
-      expect(told.map(({ jobId }) => jobId).sort()).toEqual([id, late.id].sort())
+      await eventually(() => reported.length > 1, 'both dead events')
+      expect(reported.map(({ jobId }) => jobId).sort()).toEqual([id, late.id].sort())
     })
 
     // Guarantees: L4.

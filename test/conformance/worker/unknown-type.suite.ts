@@ -7,14 +7,14 @@ import { expect, it } from 'vitest'
 import { codeOf } from '../../support/event.ts'
 import {
   announce,
-  beatOf,
   claim,
+  claimResultOf,
   complete,
   definition,
-  grantOf,
+  heartbeatOf,
   put,
   release,
-  settle,
+  sendAck,
   stored,
 } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -69,7 +69,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     )
     await raw.call('job.enqueue', { jobs })
     const idsOf = (type: string) => jobs.filter((job) => job.type === type).map(({ id }) => id)
-    const first = await grantOf(raw, { types: ['a'], limit: 9 })
+    const first = await claimResultOf(raw, { types: ['a'], limit: 9 })
     expect(first.jobs.map(({ id }) => id)).toEqual(idsOf('a'))
     expect(first.jobs.map(({ attempt }) => attempt)).toEqual([1, 1, 1, 1])
     expect(first).toMatchObject({ more: false })
@@ -106,11 +106,11 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await stored(raw, unwanted.id)).toMatchObject({ state: 'cancelled', concurrencyKey: 'k' })
     // A running job of another type occupies the key.
     expect(await claim(raw, { types: ['b'], limit: 5 })).toEqual([])
-    if (own !== undefined) expect(await settle(raw, complete(own))).toBe('applied')
+    if (own !== undefined) expect(await sendAck(raw, complete(own))).toBe('applied')
     expect(await claim(raw, { types: ['a'], limit: 5 })).toEqual([])
     const given = await claim(raw, { types: ['b'], limit: 5 })
     expect(given.map(({ id }) => id)).toEqual([first.id])
-    for (const job of given) expect(await settle(raw, release(job))).toBe('applied')
+    for (const job of given) expect(await sendAck(raw, release(job))).toBe('applied')
     expect((await claim(raw, { types: ['b'], limit: 1 })).map(({ id }) => id)).toEqual([first.id])
     expect(await stored(raw, second.id)).toMatchObject({ state: 'queued', concurrencyKey: 'k' })
   })
@@ -125,7 +125,10 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await claim(raw, { types: ['a'], limit: 5 })).toEqual([])
     const unknown: number[] = []
     for (let minutes = 0; minutes <= 60; minutes += 5) {
-      await announce(raw, [beatOf('a', { types: ['a', 'c'] }), beatOf('b', { types: ['b'], queues: ['other'] })])
+      await announce(raw, [
+        heartbeatOf('a', { types: ['a', 'c'] }),
+        heartbeatOf('b', { types: ['b'], queues: ['other'] }),
+      ])
       expect((await patient.maintain()).unknown).toBe(0)
       unknown.push((await hf.maintain()).unknown)
       await harness().advance(300_000)
@@ -138,7 +141,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
 
   it('dead-letters jobs in maintenance only if their type was continuously unknown for long enough', async () => {
     const raw = await harness().raw()
-    await announce(raw, [beatOf('a')])
+    await announce(raw, [heartbeatOf('a')])
     const job = await put(raw, { type: 'b' })
     const known = await put(raw, { type: 'c' })
     expect(await claim(raw, { types: ['a'], limit: 5 })).toEqual([])

@@ -8,7 +8,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { eventually, gate } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
-import { announce, beatOf } from '../../support/protocol.ts'
+import { announce, heartbeatOf } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -85,9 +85,9 @@ export function workerListSuite({ harness }: SuiteContext): void {
     it('marks a worker dead after 15 s without a heartbeat, and removes it after 5 minutes', async () => {
       const hf = await harness().connect()
       const raw = await harness().raw()
-      await announce(raw, [beatOf('dies'), beatOf('lives')])
+      await announce(raw, [heartbeatOf('dies'), heartbeatOf('lives')])
       await harness().advance(14_000)
-      await announce(raw, [beatOf('lives', { running: 2, upMs: 74_000 })])
+      await announce(raw, [heartbeatOf('lives', { running: 2, upMs: 74_000 })])
       expect((await find(hf, 'dies')).isAlive).toBe(true)
       await harness().advance(2_000)
       const [first, second] = await hf.workers()
@@ -97,7 +97,7 @@ export function workerListSuite({ harness }: SuiteContext): void {
       expect(Math.abs((first?.startedAt ?? 0) - (second?.startedAt ?? 0))).toBeLessThan(5_000)
       await harness().advance(FORGET_MS - 15_000)
       expect(await idsOf(hf)).toEqual(['lives'])
-      await announce(raw, [beatOf('lives')])
+      await announce(raw, [heartbeatOf('lives')])
       await harness().advance(-FORGET_MS)
       // Turning the clock back shows that the record was deleted, not just hidden by its age.
       expect(await idsOf(hf)).toEqual(['lives'])
@@ -106,12 +106,15 @@ export function workerListSuite({ harness }: SuiteContext): void {
     it('updates and removes workers by id, and keeps namespaces separate', async () => {
       const [hf, other] = [await harness().connect(), await harness().connect({ namespace: 'b' })]
       const raw = await harness().raw()
-      await announce(raw, [beatOf('a'), beatOf('b')])
-      await announce(raw, [beatOf('a'), beatOf('c', { queues: ['x'], types: ['t.ü "quoted"\\'], moreTypes: 3 })])
+      await announce(raw, [heartbeatOf('a'), heartbeatOf('b')])
+      await announce(raw, [
+        heartbeatOf('a'),
+        heartbeatOf('c', { queues: ['x'], types: ['t.ü "quoted"\\'], moreTypes: 3 }),
+      ])
       expect(await idsOf(hf)).toEqual(['a', 'b', 'c'])
       expect(await find(hf, 'c')).toMatchObject({ queues: ['x'], types: ['t.ü "quoted"\\'], moreTypes: 3 })
       expect(await other.workers()).toEqual([])
-      await announce(raw, [beatOf('d')], ['a', 'never there'])
+      await announce(raw, [heartbeatOf('d')], ['a', 'never there'])
       expect(await idsOf(hf)).toEqual(['b', 'c', 'd'])
       await announce(raw, [], ['b', 'c', 'd'])
       expect(await hf.workers()).toEqual([])

@@ -2,7 +2,7 @@
 import { defineJob, handle, inThread } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, eventually, gate, within } from '../../support/event.ts'
-import { tellingEmptyClaims } from '../../support/faulty-backend.ts'
+import { reportingEmptyClaims } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -90,7 +90,7 @@ export function workerSuite({ harness }: SuiteContext): void {
 
     it('notifies an idle worker of every job', async () => {
       let idle = gate()
-      const hf = await harness().connect({ wrap: (backend) => tellingEmptyClaims(backend, () => idle.open()) })
+      const hf = await harness().connect({ wrap: (backend) => reportingEmptyClaims(backend, () => idle.open()) })
       const producer = await harness().connect()
       await harness().worker(hf, { handlers: [handle(task, (x) => x)], poll: '10m' })
       for (let round = 0; round < 5; round += 1) {

@@ -3,7 +3,7 @@
 import type { Ack, Claim, JobUpdate, ReapDecision } from '#dist/src/backends/protocol/index.js'
 import { JOB_STATES, type JobDefinition } from '#dist/src/core/job.js'
 import { fc } from '../../support/fast-check.ts'
-import { beatOf } from '../../support/protocol.ts'
+import { heartbeatOf } from '../../support/protocol.ts'
 import { seed } from '../../support/seeds.ts'
 import type { Lease, Pair } from './store-pair.ts'
 import { STREAM_COMMANDS } from './stream-commands.ts'
@@ -365,7 +365,7 @@ const workers = fc.record({ present: workerIds, gone: workerIds, running: fc.nat
     async (pair) => {
       const beats = present
         .filter((id) => !gone.includes(id))
-        .map((id) => beatOf(id, { running, types: ['send', 'ü'] }))
+        .map((id) => heartbeatOf(id, { running, types: ['send', 'ü'] }))
       await pair.send('worker.heartbeat', {
         workers: beats,
         stoppedWorkerIds: gone,

@@ -93,7 +93,7 @@ export class Pair {
 
   async send<T extends MessageType>(type: T, request: Request<T>, memoryRequest = request): Promise<Reply<T>> {
     this.log.push(`${this.clock.now()} ${type} ${JSON.stringify(request)}`)
-    const expected = this.asTold(this.ask(type, memoryRequest))
+    const expected = this.asReported(this.ask(type, memoryRequest))
     const actual = await this.subject.call(type, request).catch((cause: unknown) => {
       throw new Error(this.story, { cause })
     })
@@ -119,7 +119,7 @@ export class Pair {
   }
 
   /** Removes the fields that the store does not report. */
-  private asTold<R extends Reply<MessageType>>(reply: R): R {
+  private asReported<R extends Reply<MessageType>>(reply: R): R {
     const { hasPauses = false, hasWaits = false } = this.subject
     if ('policies' in reply && !hasPauses)
       return { ...reply, policies: reply.policies.map(({ pause: _, ...policy }) => policy) }

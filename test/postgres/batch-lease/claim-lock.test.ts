@@ -6,8 +6,8 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import type { ClaimResult } from '#dist/src/backends/protocol/index.js'
-import { lookFor } from '../../support/poll.ts'
-import { claim, claimOf, complete, grantOf } from '../../support/protocol.ts'
+import { pollFor } from '../../support/poll.ts'
+import { claim, claimOf, claimResultOf, complete } from '../../support/protocol.ts'
 import { storeOptions } from '../../support/store-options.ts'
 import { at, BatchStore, idsOf, PAUSE_CLAIMS } from './support.ts'
 
@@ -32,7 +32,7 @@ async function whileLocked(during: (unlock: () => Promise<unknown>) => Promise<v
   try {
     await blocker.query('SELECT pg_advisory_lock(1)')
     store.clock.freeze(store.clock.now())
-    const held = grantOf(paused, { workerId: 'holder', limit: LARGE })
+    const held = claimResultOf(paused, { workerId: 'holder', limit: LARGE })
     await store.untilWaiting(1)
     await during(() => blocker.query('SELECT pg_advisory_unlock_all()'))
     await blocker.query('SELECT pg_advisory_unlock_all()')
@@ -44,11 +44,11 @@ async function whileLocked(during: (unlock: () => Promise<unknown>) => Promise<v
 }
 
 const claimBriefly = (backend: Backend, limit: number, queue = 'default') =>
-  grantOf(backend, { limit, queues: [queue], leaseMs: SHORT_LEASE_MS })
+  claimResultOf(backend, { limit, queues: [queue], leaseMs: SHORT_LEASE_MS })
 
 /** Repeats a large claim like a worker does after a timeout. */
 const claimUntilServed = (leaseMs: number) =>
-  lookFor('claimed jobs', async () => {
+  pollFor('claimed jobs', async () => {
     const jobs = await claim(store.backend, { limit: LARGE, leaseMs })
     return jobs.length > 0 ? jobs : undefined
   })
@@ -98,7 +98,7 @@ it('a claim that gives up waiting takes no jobs from its later queues', async ()
   await store.add(LARGE)
   await whileLocked(async () => {
     const queues = ['default', 'limited']
-    const result = await grantOf(store.backend, { limit: LARGE, queues, leaseMs: SHORT_LEASE_MS })
+    const result = await claimResultOf(store.backend, { limit: LARGE, queues, leaseMs: SHORT_LEASE_MS })
     expect(result).toMatchObject({ jobs: [], more: true })
   })
 })
@@ -109,7 +109,7 @@ it('a claim that gives up waiting leaves the jobs of a later topic for the next 
   const ids = await store.add(1, () => ({ queue: 'orders', keyHash: 0 }))
   const request = { limit: LARGE, queues: ['default', 'orders'], partitions: { orders: [0] }, leaseMs: SHORT_LEASE_MS }
   await whileLocked(async () => {
-    expect(await grantOf(store.backend, request)).toEqual({ jobs: [], more: true, dueInMs: null, deadlined: [] })
+    expect(await claimResultOf(store.backend, request)).toEqual({ jobs: [], more: true, dueInMs: null, deadlined: [] })
   })
   expect(idsOf(await claim(store.backend, request))).toEqual(ids)
 })
@@ -117,8 +117,8 @@ it('a claim that gives up waiting leaves the jobs of a later topic for the next 
 it('counts the wait in the time until the next job is due', async () => {
   await store.add(1, () => ({ delayMs: 60_000 }))
   await whileLocked(async (unlock) => {
-    const { dueInMs: before } = await grantOf(await store.open(), { limit: 0 })
-    const waiting = grantOf(store.backend, { limit: LARGE })
+    const { dueInMs: before } = await claimResultOf(await store.open(), { limit: 0 })
+    const waiting = claimResultOf(store.backend, { limit: LARGE })
     await store.untilWaiting(2)
     store.clock.advance(500)
     await unlock()

@@ -8,14 +8,14 @@ import { runInProcess } from '../../support/cli.ts'
 import {
   claim,
   claimOf,
+  claimResultOf,
   complete,
   definition,
-  grantOf,
   picture,
   progress,
   release,
   renew,
-  settle,
+  sendAck,
   stored,
 } from '../../support/protocol.ts'
 import { at, BatchStore, idsOf } from './support.ts'
@@ -88,7 +88,7 @@ describe('a claim', () => {
 
   it('skips members, and reports no more jobs when only members are left', async () => {
     const members = await openBatch()
-    const rest = await grantOf(store.backend, { workerId: 'worker-b', limit: 10 })
+    const rest = await claimResultOf(store.backend, { workerId: 'worker-b', limit: 10 })
     expect(rest).toMatchObject({ jobs: { length: 10 }, more: false })
     expect(new Set(idsOf([...members, ...rest.jobs])).size).toBe(50)
   })
@@ -128,7 +128,7 @@ describe('a batch', () => {
     const members = await openBatch()
     expect(await progress(store.backend, at(members, 0))).toBe('applied')
     expect(await renew(store.backend, at(members, 1))).toBe('renewed')
-    expect(await settle(store.backend, release(at(members, 2)))).toBe('applied')
+    expect(await sendAck(store.backend, release(at(members, 2)))).toBe('applied')
     expect(await store.leases()).toEqual({ rows: 2, members: 37, batches: 1 })
     expect(idsOf(await claim(store.backend))).toEqual([at(members, 2).id])
   })
@@ -143,8 +143,8 @@ describe('a batch', () => {
       token.replace(/0$/, '999'),
       token.replace('.b.', '.'),
     ]
-    for (const other of forged) expect(await settle(store.backend, complete({ id, token: other }))).toBe('leaseLost')
-    for (const member of members.slice(0, 2)) expect(await settle(store.backend, complete(member))).toBe('applied')
+    for (const other of forged) expect(await sendAck(store.backend, complete({ id, token: other }))).toBe('leaseLost')
+    for (const member of members.slice(0, 2)) expect(await sendAck(store.backend, complete(member))).toBe('applied')
   })
 
   it('rejects a wrong token for a job that is leased in its row, in the same call as a member', async () => {
@@ -214,7 +214,7 @@ describe('a statement that treats a member as a queued job', () => {
     const before = await stored(store.backend, member.id)
     expect(await change(text, member.id)).toEqual([])
     expect(await stored(store.backend, member.id)).toEqual(before)
-    expect(await settle(store.backend, complete(member))).toBe('applied')
+    expect(await sendAck(store.backend, complete(member))).toBe('applied')
     expect(await store.leases()).toEqual({ rows: 0, members: 39, batches: 1 })
   })
 

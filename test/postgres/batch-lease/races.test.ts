@@ -6,7 +6,7 @@ import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { SeededRandom } from '../../simulation/random.ts'
-import { claim, claimOf, complete, grantOf, progress, release, settle, stored } from '../../support/protocol.ts'
+import { claim, claimOf, claimResultOf, complete, progress, release, sendAck, stored } from '../../support/protocol.ts'
 import { seed } from '../../support/seeds.ts'
 import { storeOptions } from '../../support/store-options.ts'
 import { at, BatchStore, idsOf, PAUSE_CLAIMS } from './support.ts'
@@ -26,7 +26,7 @@ it.each(['read committed', 'repeatable read'])(
     try {
       await blocker.query('SELECT pg_advisory_lock(1)')
       // Claims that list different queues first do not share a claim lock.
-      const late = grantOf(paused, { workerId: 'worker-b', limit: 45, queues: ['empty', 'default'] })
+      const late = claimResultOf(paused, { workerId: 'worker-b', limit: 45, queues: ['empty', 'default'] })
       await store.untilWaiting(1)
       expect(idsOf(await claim(store.backend, { limit: 40 }))).toEqual(ids.slice(0, 40))
       await blocker.query('SELECT pg_advisory_unlock(1)')
@@ -90,7 +90,7 @@ it('sets a limit while a member is completed with progress, and causes no deadlo
     // Stops the ack's transaction after it has locked the batch.
     await blocker.query('BEGIN')
     await blocker.query('SELECT FROM holdfast.job WHERE id = $1 FOR UPDATE', [member.id])
-    const acked = settle(store.backend, { ...complete(member), update: { progress: '1', lines: [], maxLogLines: 0 } })
+    const acked = sendAck(store.backend, { ...complete(member), update: { progress: '1', lines: [], maxLogLines: 0 } })
     await store.untilWaiting(1)
     const limited = operator.call('queue.policy', { changes: [{ queue: 'default', maxInFlight: 42 }] })
     await store.untilWaiting(2)
@@ -115,7 +115,7 @@ it('respects priorities and finds every job while other workers have many batche
   const ids = await store.add(163)
   const [low] = await store.add(1, () => ({ priority: -1, runAt: 1 }))
   const released = at(await openBatches(), 40)
-  await settle(store.backend, release(released))
+  await sendAck(store.backend, release(released))
   const [high] = await store.add(1, () => ({ priority: 1 }))
   const claimed = idsOf(await claim(store.backend, { limit: 10 }))
   expect([claimed[0], claimed.at(-1)]).toEqual([high, low])
@@ -127,7 +127,7 @@ it("claims in exact order next to a worker's own batches", async () => {
   const members: ClaimedJob[] = []
   for (let batch = 0; batch < 5; batch += 1) members.push(...(await claim(store.backend, { limit: 32 })))
   for (const member of members.slice(0, 5)) {
-    await settle(store.backend, release(member))
+    await sendAck(store.backend, release(member))
     expect(idsOf(await claim(store.backend))).toEqual([member.id])
   }
 })
@@ -135,7 +135,7 @@ it("claims in exact order next to a worker's own batches", async () => {
 it('claims a released job before the backlog is drained while other workers have many batches', async () => {
   await store.add(1_000)
   const released = at(await openBatches(), 0)
-  await settle(store.backend, release(released))
+  await sendAck(store.backend, release(released))
   const claimed: string[] = []
   while (!claimed.includes(released.id)) claimed.push(...idsOf(await claim(store.backend)))
   expect(claimed.length).toBeLessThan(500)

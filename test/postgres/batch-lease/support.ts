@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { ServerClock } from '../../support/clock/server-clock.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { definition } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { openBackend } from '../support.ts'
@@ -57,7 +57,7 @@ export class BatchStore {
   }
 
   async untilWaiting(sessions: number): Promise<void> {
-    await lookFor(
+    await pollFor(
       `${sessions} sessions wait for a lock`,
       async () => (await this.server.query('SELECT FROM pg_locks WHERE NOT granted'))[sessions - 1],
     )

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import { eventually } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { open, statement } from '../opening.ts'
@@ -119,7 +119,7 @@ describe('server faults', () => {
     const db = await open(server.url)
     for (let round = 0; round < 5; round += 1) {
       await server.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'holdfast'")
-      await lookFor('the end of the connections', async () => ((await backends()).length === 0 ? true : undefined))
+      await pollFor('the end of the connections', async () => ((await backends()).length === 0 ? true : undefined))
       await eventually(
         () =>
           db.query(ADD, [round]).then(
@@ -136,7 +136,7 @@ describe('server faults', () => {
   it('reports unknown if a connection is terminated during a statement', async () => {
     const db = await open(server.url)
     const ended = failureOf(db.query(SLOW, []))
-    const pid = await lookFor('the statement', async () => {
+    const pid = await pollFor('the statement', async () => {
       const [row] = await server.query<{ pid: number }>(
         "SELECT pid FROM pg_stat_activity WHERE query LIKE 'INSERT%sleep%' AND state = 'active'",
       )
@@ -156,7 +156,7 @@ describe('server faults', () => {
       greedy.push(client)
     }
     await greedy[0]?.query('SELECT pg_terminate_backend($1)', [pid])
-    const last = await lookFor('the last free connection', () => server.connect())
+    const last = await pollFor('the last free connection', () => server.connect())
     expect(
       await eventually(async () => {
         const failure = await failureOf(db.query(ADD, [1]))

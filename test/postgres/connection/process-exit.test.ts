@@ -1,6 +1,6 @@
 /** Tests that a process exits on its own after closing the store, even if the server is unavailable. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { LINGER_MS, lingeredMs, stopsWhileAway, WAYS_AWAY } from '../../support/leaver.ts'
+import { LINGER_MS, lingeredMs, OUTAGE_KINDS, stopsDuringOutage } from '../../support/leaver.ts'
 import type { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { PostgresStage } from '../stage.ts'
 
@@ -15,7 +15,7 @@ describe('a process that closes its PostgreSQL store', () => {
   it('exits promptly after stopping an idle worker', async () => {
     const child = stage.child('leaver.mjs', server.url, 'worker')
     await child.line('ready')
-    child.tell('stop')
+    child.send('stop')
     expect(await lingeredMs(child)).toBeLessThan(LINGER_MS)
   })
 
@@ -26,8 +26,8 @@ describe('a process that closes its PostgreSQL store', () => {
     expect((await (await stage.client(server.url)).get(id))?.state).toBe('queued')
   })
 
-  it.each(WAYS_AWAY)('exits within its deadline while the server is unavailable: %s', async (how) => {
+  it.each(OUTAGE_KINDS)('exits within its deadline while the server is unavailable: %s', async (how) => {
     const proxy = await stage.proxy(server)
-    await stopsWhileAway(stage.child('leaver.mjs', server.urlOf({ port: proxy.port }), 'worker'), proxy, how)
+    await stopsDuringOutage(stage.child('leaver.mjs', server.urlOf({ port: proxy.port }), 'worker'), proxy, how)
   })
 })

@@ -14,7 +14,7 @@ import { statementsIn } from '#dist/src/backends/sql/sql-texts.js'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { statementsOf } from '#dist/src/backends/sqlite/statement.js'
 import { openStore } from '../../sqlite/support.ts'
-import { claimOf, claimOne, complete, put, release, settle } from '../../support/protocol.ts'
+import { claimOf, claimOne, complete, put, release, sendAck } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { openBackend } from '../support.ts'
 
@@ -134,9 +134,9 @@ describe('PostgreSQL statements', () => {
   it('clearing a reaped token does not clear the token of a later claim', async () => {
     await put(backend, { id: 'mail/1', queue: 'mail' })
     const first = await claimOne(backend, { queues: ['mail'] })
-    await settle(backend, release(first))
+    await sendAck(backend, release(first))
     const second = await claimOne(backend, { queues: ['mail'] })
-    await settle(backend, release(second))
+    await sendAck(backend, release(second))
     const forget = async (row: Row): Promise<void> => {
       const statement = statements.get('lease_clear_token')
       await client.query(statement.text, valuesFor(statement, ns, { rows: [row] }))
@@ -153,7 +153,7 @@ describe('PostgreSQL statements', () => {
     const queues = ['turned']
     await put(backend, { id: 'turned/1', queue: 'turned' })
     const first = await claimOne(backend, { queues })
-    await settle(backend, { ...release(first), started: false } as Ack)
+    await sendAck(backend, { ...release(first), started: false } as Ack)
     const second = await claimOne(backend, { queues })
     const end = (job: ClaimedJob) =>
       backend.call('job.ackAndClaim', { acks: [complete(job)], claims: [claimOf({ queues })], resend: false })

@@ -6,7 +6,7 @@ import { outputHint } from '#dist/src/backends/protocol/index.js'
 import { emit, emittingJob, liveOutputTests, maintain, readOutput } from '../../sql/live-output.ts'
 import { ServerClock } from '../../support/clock/server-clock.ts'
 import { eventually } from '../../support/event.ts'
-import { complete, settle } from '../../support/protocol.ts'
+import { complete, sendAck } from '../../support/protocol.ts'
 import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { openBackend } from '../support.ts'
@@ -50,7 +50,7 @@ liveOutputTests({ backend: () => backend, count }, advance)
 
 it('deletes the output of a job whose archive partition is dropped', async () => {
   const job = await emittingJob(backend, 3)
-  await settle(backend, { ...complete(job), retentionMs: 2 * DAY_MS })
+  await sendAck(backend, { ...complete(job), retentionMs: 2 * DAY_MS })
   advance(DAY_MS)
   await maintain(backend)
   expect(await counts()).toEqual([3, 1])
@@ -76,7 +76,7 @@ it('deletes a long output in bounded batches', async () => {
   const job = await emittingJob(backend, 1)
   await admin.query(`INSERT INTO holdfast.job_chunk
     SELECT job_seq, number, is_text, data FROM holdfast.job_chunk, generate_series(2, 20005) AS number`)
-  await settle(backend, { ...complete(job), retentionMs: 0 })
+  await sendAck(backend, { ...complete(job), retentionMs: 0 })
   expect(await counts()).toEqual([10_005, 1])
   expect([(await maintain(backend)).more, await counts()]).toEqual([true, [5, 1]])
   expect([(await maintain(backend)).more, await counts()]).toEqual([false, [0, 0]])
@@ -91,7 +91,7 @@ it('reads a consistent page while the job moves to the archive', async () => {
       while (page?.state === 'running') page = await readOutput(backend, job.id)
       expect(page).toMatchObject({ state: 'completed', last: 2, chunks: [{ end: 1 }, { end: 2 }] })
     }
-    await Promise.all([readUntilFinished(), readUntilFinished(), settle(backend, { ...complete(job), update })])
+    await Promise.all([readUntilFinished(), readUntilFinished(), sendAck(backend, { ...complete(job), update })])
   }
 })
 

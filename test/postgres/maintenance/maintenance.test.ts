@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { ServerClock } from '../../support/clock/server-clock.ts'
-import { claimOne, put, settle } from '../../support/protocol.ts'
+import { claimOne, put, sendAck } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { openBackend } from '../support.ts'
 
@@ -52,7 +52,7 @@ async function complete(id: string, retentionMs: number | null, key: string | nu
   await put(backend, { id, queue: 'mail', idempotencyKey: key })
   const job = await claimOne(backend, { queues: ['mail'] })
   const ending = { retentionMs, durationMs: 1, output: null, outputRetentionMs: null }
-  expect(await settle(backend, { kind: 'complete', id: job.id, token: job.token, ...ending })).toBe('applied')
+  expect(await sendAck(backend, { kind: 'complete', id: job.id, token: job.token, ...ending })).toBe('applied')
 }
 
 const partitionOf = async (id: string): Promise<unknown> =>
@@ -136,7 +136,7 @@ it("deletes log lines with their job's record, and deletes orphaned lines", asyn
   const live = await claimOne(backend, { queues: ['mail'] })
   for (const { id, token } of [ended, live]) await sendProbe(id, token)
   const ending = { retentionMs: 3 * DAY_MS, durationMs: 1, output: null, outputRetentionMs: null }
-  await settle(backend, { kind: 'complete', id: ended.id, token: ended.token, ...ending })
+  await sendAck(backend, { kind: 'complete', id: ended.id, token: ended.token, ...ending })
   const linesOf = async (id: string) =>
     (await backend.call('job.logs', { queries: [{ id, after: null, limit: 9 }] })).logs[0]?.length
   const rows = async () => (await sql('SELECT count(*)::integer AS count FROM holdfast.job_log'))[0]?.count

@@ -12,7 +12,7 @@ import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { type Migrated, migrate, planMigration, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { type Migration, migrationOf } from '#dist/src/backends/sql/migration.js'
 import { failureOf } from '../../support/failure-of.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { open, optionsOf, statement } from '../opening.ts'
@@ -135,7 +135,7 @@ describe('a schema', () => {
       outcome: 'notDone',
     })
     const waiting = run(urlOf(), BOTH)
-    await lookFor('a session waiting for the lock', async () =>
+    await pollFor('a session waiting for the lock', async () =>
       (await query("SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")).length > 0 ? true : undefined,
     )
     await rival.query('COMMIT')

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { migrate as applyMigrations, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { MAIN, startNode } from '../../support/cli.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { Stage } from '../../support/stage.ts'
 import { open, optionsOf } from '../opening.ts'
@@ -127,11 +127,11 @@ describe('a large archive', () => {
     const builder = async () =>
       (await query("SELECT pid FROM pg_stat_progress_create_index WHERE phase = 'waiting for old snapshots'"))[0]?.pid
     const interrupted = expect(migrate(url)).rejects.toMatchObject({ code: 'STORE_UNAVAILABLE' })
-    await query(`SELECT pg_terminate_backend(${await lookFor('the first build', builder)})`)
+    await query(`SELECT pg_terminate_backend(${await pollFor('the first build', builder)})`)
     await interrupted
 
     const migrating = migrate(url)
-    await lookFor('the second build', builder)
+    await pollFor('the second build', builder)
     await runAndRemove(JOBS)
     // A second process leaves the work to the first.
     await migrate(url)

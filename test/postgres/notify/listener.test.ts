@@ -12,7 +12,7 @@ import { openWake } from '#dist/src/backends/postgres/notify/open-wake.js'
 import type { Wake } from '#dist/src/backends/postgres/notify/wake.js'
 import { systemTimers, type TimerHandle, type Timers } from '#dist/src/core/clock.js'
 import { eventually } from '../../support/event.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
@@ -102,7 +102,7 @@ describe('a process', () => {
     for (const queue of ['a', 'b', 'c']) await reliable(listenTo(wake, queue))
     expect((await server.query(LISTENING)).length).toBe(1)
     await wake.close()
-    await lookFor('the connection to close', async () =>
+    await pollFor('the connection to close', async () =>
       (await server.query(LISTENING)).length === 0 ? true : undefined,
     )
   })
@@ -151,7 +151,7 @@ describe('a process', () => {
     await eventually(() => ears[0]?.heard.includes(null) === true, 'the hint of a new connection')
     await allHear([1, 0, 1, 0])
     for (const wake of stores) await wake.close()
-    await lookFor('the connection to close', async () =>
+    await pollFor('the connection to close', async () =>
       (await server.query(LISTENING)).length === 0 ? true : undefined,
     )
     await pool.end()

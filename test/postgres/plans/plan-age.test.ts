@@ -3,7 +3,7 @@ import type { PoolClient } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { PlanAge } from '#dist/src/backends/postgres/connection/plan-age.js'
 import { LIMITS, type Limits } from '#dist/src/backends/postgres/connection/wiring.js'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { open, statement } from '../opening.ts'
 
@@ -91,7 +91,7 @@ async function openTimed(limits: Partial<Limits> = {}) {
   /** Runs the statement on both connections at once, and advances the clock by `ms` meanwhile. */
   const passWhile = async (text: string, ms: number): Promise<void> => {
     const work = both(text)
-    await lookFor('both statements are running', async () => {
+    await pollFor('both statements are running', async () => {
       const rows = await server.query(
         "SELECT FROM pg_stat_activity WHERE application_name = 'holdfast' AND wait_event = 'PgSleep'",
       )

@@ -4,7 +4,16 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vite
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { claim, claimOf, claimOne, complete, definition, grantOf, release, settle } from '../../support/protocol.ts'
+import {
+  claim,
+  claimOf,
+  claimOne,
+  claimResultOf,
+  complete,
+  definition,
+  release,
+  sendAck,
+} from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { idsOf } from '../batch-lease/support.ts'
 import { openBackend } from '../support.ts'
@@ -104,7 +113,7 @@ it('claims a late commit and a released job within a second, ahead of a backlog'
   await application.query(`BEGIN; ${insert('late', 1)}`)
   const ids = await backlogAfterPosition(10)
   const released = await claimOne(store)
-  await settle(store, release(released))
+  await sendAck(store, release(released))
   await application.query('COMMIT')
   await application.end()
   expect(await take(1)).toEqual([ids[1]])
@@ -123,7 +132,7 @@ it('claims higher priorities first, and jobs before the position ahead of lower 
 it('reports more jobs if the only ready job is before the position', async () => {
   const backlog = await backlogAfterPosition(1)
   const early = await add(1, { runAt: 1 })
-  expect(await grantOf(store)).toMatchObject({ jobs: [{ id: backlog[0] }], more: true })
+  expect(await claimResultOf(store)).toMatchObject({ jobs: [{ id: backlog[0] }], more: true })
   expect(await take(1)).toEqual(early)
 })
 

@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { QueueKeys, registryKey } from '#dist/src/backends/redis/key.js'
 import { producer } from '../../chaos/crew.ts'
 import { disorders, everyJob, parseLedger, violations } from '../../chaos/ledgers/ledger.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { RedisStage } from '../stage.ts'
@@ -41,16 +41,16 @@ async function refusals(node: RedisServer, word: string): Promise<number> {
 }
 
 /** Resolves once the node has sent another error reply with this prefix. */
-async function isTold(node: RedisServer, word: string): Promise<void> {
+async function untilReported(node: RedisServer, word: string): Promise<void> {
   const before = await refusals(node, word)
-  await lookFor(`a ${word} reply`, async () => ((await refusals(node, word)) > before ? true : undefined))
+  await pollFor(`a ${word} reply`, async () => ((await refusals(node, word)) > before ? true : undefined))
 }
 
 /** Restarts the nodes and waits until every primary has a replica that has caught up. */
 async function bringBack(...nodes: readonly RedisServer[]): Promise<void> {
   await Promise.all(nodes.map((node) => node.restart()))
   await cluster.inOrder()
-  await lookFor('every primary has a replica', async () => {
+  await pollFor('every primary has a replica', async () => {
     for (const node of cluster.nodes) {
       const [role, , replicas] = (await node.command('ROLE')) as readonly unknown[]
       if (role === 'master' && Array.isArray(replicas) && replicas.length === 0) return undefined
@@ -92,9 +92,9 @@ it('keeps working while a busy queue migrates back and forth', { timeout: TEST_M
     const migration = await cluster.migrate(slot, await cluster.otherMaster(from))
     const keys = Number(await from.command('CLUSTER', 'COUNTKEYSINSLOT', slot))
     await migration.moveKeys(Math.ceil(keys / 2))
-    await isTold(from, 'TRYAGAIN')
+    await untilReported(from, 'TRYAGAIN')
     await migration.moveKeys()
-    await isTold(from, 'ASK')
+    await untilReported(from, 'ASK')
     await migration.finish()
     await workResumes(at, [queue], `move ${round}`)
   }
@@ -127,17 +127,17 @@ it('keeps every key in order while the slot of a topic migrates back and forth',
       const migration = await cluster.migrate(slot, await cluster.otherMaster(from))
       const keys = Number(await from.command('CLUSTER', 'COUNTKEYSINSLOT', slot))
       await migration.moveKeys(Math.ceil(keys / 2))
-      await isTold(from, 'TRYAGAIN')
+      await untilReported(from, 'TRYAGAIN')
       await migration.moveKeys()
-      await isTold(from, 'ASK')
+      await untilReported(from, 'ASK')
       await migration.finish()
       const { completed } = (await hf.stats()).counts
       const workResumes = async () => ((await hf.stats()).counts.completed >= completed + 50 ? true : undefined)
-      await lookFor('work resumes', workResumes)
+      await pollFor('work resumes', workResumes)
     }
-    making.tell('stop')
+    making.send('stop')
     await making.line('done')
-    await lookFor('all jobs are done', async () => {
+    await pollFor('all jobs are done', async () => {
       const { counts, total } = await hf.stats()
       return counts.completed === total ? true : undefined
     })
@@ -191,7 +191,7 @@ it('recovers from CLUSTERDOWN after two of three primaries restart', {
   const killed = cluster.nodes.filter((node, index) => node !== survivor && roles[index]?.[0] === 'master')
   expect(killed).toHaveLength(2)
   await Promise.all(killed.map((node) => node.kill()))
-  await isTold(survivor, 'CLUSTERDOWN')
+  await untilReported(survivor, 'CLUSTERDOWN')
   await bringBack(...killed)
   await workResumes(at, at.queues, 'cluster down')
   await endsWell(at, 'cluster down')

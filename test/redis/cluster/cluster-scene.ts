@@ -9,7 +9,7 @@ import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { type Production, producer } from '../../chaos/crew.ts'
 import { type Ledger, readLedger, violations } from '../../chaos/ledgers/ledger.ts'
 import type { Child } from '../../support/child.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { type RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import { type Dump, Dumper } from '../dump.ts'
 import { recount } from '../recount/recount.ts'
@@ -118,7 +118,7 @@ export class ClusterScene {
   async resumes(queue: string, jobs = 1): Promise<number> {
     const before = this.startsIn(queue)
     const sinceMs = performance.now()
-    await lookFor(`a job of ${queue} starts`, async () => (this.startsIn(queue) >= before + jobs ? true : undefined))
+    await pollFor(`a job of ${queue} starts`, async () => (this.startsIn(queue) >= before + jobs ? true : undefined))
     return performance.now() - sinceMs
   }
 
@@ -129,9 +129,9 @@ export class ClusterScene {
 
   /** Stops the producers, waits for the last job, and checks all invariants. */
   async settle(): Promise<void> {
-    for (const each of this.#producers) each.tell('stop')
+    for (const each of this.#producers) each.send('stop')
     await Promise.all(this.#producers.map((each) => each.line('done')))
-    await lookFor('all jobs are done', async () => {
+    await pollFor('all jobs are done', async () => {
       const { counts, total } = await this.hf.stats()
       return counts.completed === total ? true : undefined
     })
@@ -155,7 +155,7 @@ export class ClusterScene {
     for (const queue of this.queues) {
       const sinceMs = performance.now()
       const { id } = await this.hf.enqueue(task, {}, { queue })
-      await lookFor('an idle worker starts it', async () => (this.ledger().runs.has(id) ? true : undefined))
+      await pollFor('an idle worker starts it', async () => (this.ledger().runs.has(id) ? true : undefined))
       longest = Math.max(longest, performance.now() - sinceMs)
     }
     return longest

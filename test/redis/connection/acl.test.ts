@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { aclRules, CONDITIONAL, redisCommands } from '../../../scripts/redis-commands.mjs'
 import { eventually, rejection } from '../../support/event.ts'
-import { claimOne, complete, put, settle } from '../../support/protocol.ts'
+import { claimOne, complete, put, sendAck } from '../../support/protocol.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { silent } from '../../support/silent.ts'
 import { job, openBackend, wholeLife } from '../support.ts'
@@ -63,7 +63,7 @@ async function ends(waiting: RedisBackend, telling: RedisBackend, name: string):
   // The listener also fires once when the subscription starts, so wait for two calls.
   for (let round = 0; heard < 2 && (await denied()).length === 0; round += 1) {
     await put(telling, { id: `mail/${name}-e${round}`, queue: 'mail' })
-    await settle(telling, complete(await claimOne(telling, { queues: ['mail'] })))
+    await sendAck(telling, complete(await claimOne(telling, { queues: ['mail'] })))
   }
   stop()
 }

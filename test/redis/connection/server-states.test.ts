@@ -212,13 +212,13 @@ describe('an unavailable server', () => {
   test('delays claims by at most two seconds if a change listener hangs', async () => {
     const server = await start()
     const store = await open(server.url)
-    let isTold = false
+    let isNotified = false
     store.onChange(() => {
-      isTold = true
+      isNotified = true
       return new Promise(() => {})
     })
     await server.restart()
-    await eventually(() => isTold, 'the change')
+    await eventually(() => isNotified, 'the change')
     const startedMs = performance.now()
     await store.settled()
     expect(performance.now() - startedMs).toBeGreaterThan(1000)

@@ -11,7 +11,7 @@ import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { rejection } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { definition, put } from '../../support/protocol.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { ECHO, INCREMENT, open } from '../opening.ts'
@@ -29,11 +29,11 @@ beforeEach(async () => {
   primary = await stage.server()
   replica = await stage.server({ replicaOf: primary })
   url = `${primary.url}?waitReplicas=1`
-  await lookFor('the replica follows', async () => ((await primary.command('WAIT', 1, 100)) === 1 ? true : undefined))
+  await pollFor('the replica follows', async () => ((await primary.command('WAIT', 1, 100)) === 1 ? true : undefined))
   // A primary counts a new replica before it forwards writes to it. On a busy machine, forwarding can start a second
   // later, which is longer than a write waits for its confirmation.
   await primary.command('SET', 'forwarded', 1)
-  await lookFor('the replica receives writes', async () => (await replica.command('GET', 'forwarded')) ?? undefined)
+  await pollFor('the replica receives writes', async () => (await replica.command('GET', 'forwarded')) ?? undefined)
 })
 afterEach(() => stage.clear())
 
@@ -58,7 +58,7 @@ test('resolves an enqueue only once the replica has the job', async () => {
     isAccepted = true
     return id
   })
-  await lookFor('the primary has it', async () => ((await jobsOn(primary)) === 21 ? true : undefined))
+  await pollFor('the primary has it', async () => ((await jobsOn(primary)) === 21 ? true : undefined))
   expect(isAccepted).toBe(false)
   await replica.resume()
   expect((await hf.get(await accepted))?.state).toBe('queued')
@@ -106,13 +106,13 @@ test('fails concurrent writes in time while the replica is frozen, without affec
   const idOf = async (): Promise<number> => Number(await store.command('CLIENT', '', ['ID']))
   const before = await idOf()
   // On a busy machine, a replica that has just started or resumed confirms late. Wait until it is responsive.
-  const inTouch = (): Promise<unknown> => lookFor('the replica confirms', () => store.run(INCREMENT, ['touch'], []))
+  const inTouch = (): Promise<unknown> => pollFor('the replica confirms', () => store.run(INCREMENT, ['touch'], []))
   await inTouch()
   expect(await store.run(INCREMENT, ['n'], [])).toBe(1)
   await replica.pause()
   const startedMs = performance.now()
   const first = failureOf(store.run(INCREMENT, ['n'], []))
-  await lookFor('it waits for the replica', async () =>
+  await pollFor('it waits for the replica', async () =>
     (await primary.command('GET', 'n')) === '2' ? true : undefined,
   )
   const others = Array.from({ length: 50 }, () => failureOf(store.run(INCREMENT, ['n'], [])))

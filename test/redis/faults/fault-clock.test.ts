@@ -3,7 +3,7 @@ import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import type { ServerClock } from '../../support/clock/server-clock.ts'
 import { gate } from '../../support/event.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import { QUICK, RedisStage, unexplained } from '../stage.ts'
 
 // Guarantees: D7.
@@ -40,12 +40,12 @@ async function scene(): Promise<Scene & { readonly held: string }> {
   })
   const worker = await hf.worker({ handlers: [handler], ...QUICK })
   const { id: held } = await hf.enqueue(task, { holds: true })
-  await lookFor('it runs', async () => (ran.includes(held) ? true : undefined))
+  await pollFor('it runs', async () => (ran.includes(held) ? true : undefined))
   return { clock, hf, worker, ran, epochs, held, release: () => released.open() }
 }
 
 const done = (hf: Holdfast, ids: readonly string[]): Promise<true> =>
-  lookFor('the jobs are done', async () => {
+  pollFor('the jobs are done', async () => {
     const states = await Promise.all(ids.map(async (id) => (await hf.get(id))?.state))
     return states.every((state) => state === 'completed') ? true : undefined
   })

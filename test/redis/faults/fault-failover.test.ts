@@ -7,7 +7,7 @@ import { afterEach, expect, it } from 'vitest'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 import { everyJob } from '../../chaos/ledgers/ledger.ts'
 import { codeOf, eventsOf, gate } from '../../support/event.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import type { FaultProxy } from '../../support/servers/proxy.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, RedisStage } from '../stage.ts'
@@ -34,7 +34,7 @@ async function pair(): Promise<Pair> {
   const primary = await stage.server()
   const link = await stage.proxy(primary)
   const replica = await stage.server({ replicaOf: link })
-  await lookFor('the replica has its data', async () => {
+  await pollFor('the replica has its data', async () => {
     const [role, , , state] = (await replica.command('ROLE')) as readonly unknown[]
     return role === 'slave' && state === 'connected' ? true : undefined
   })
@@ -42,7 +42,7 @@ async function pair(): Promise<Pair> {
 }
 
 const caughtUp = (primary: RedisServer, replica: RedisServer): Promise<true> =>
-  lookFor('the replica has all', async () => {
+  pollFor('the replica has all', async () => {
     const offsetOf = async (server: RedisServer, name: string): Promise<string | undefined> =>
       new RegExp(`${name}:(\\d+)`).exec(String(await server.command('INFO', 'replication')))?.[1]
     const [sent, had] = [await offsetOf(primary, 'master_repl_offset'), await offsetOf(replica, 'slave_repl_offset')]
@@ -72,7 +72,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   const safe = await holdingWorker(hf, ['default'])
   const [held, delayed] = [await hf.enqueue(task, 'held'), await hf.enqueue(task, 'delayed', { delay: '1h' })]
   const claimedTooLate = await hf.enqueue(late, 'its claim is lost')
-  await lookFor('one job runs', async () => (safe.claimResults.length === 1 ? true : undefined))
+  await pollFor('one job runs', async () => (safe.claimResults.length === 1 ? true : undefined))
   await caughtUp(primary, replica)
 
   link.set('blackhole')
@@ -82,7 +82,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   ])
   const unsafe = await holdingWorker(hf, ['late'])
   const lostEvents = eventsOf(unsafe.worker, 'lost')
-  await lookFor('its job runs', async () => (unsafe.claimResults.length === 1 ? true : undefined))
+  await pollFor('its job runs', async () => (unsafe.claimResults.length === 1 ? true : undefined))
 
   const sent: string[] = []
   const { lease_renew, job_ack_and_claim, job_claim } = loadCatalog()
@@ -100,7 +100,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   proxy.reset()
   sent.length = 0
 
-  await lookFor('the job whose claim was lost is granted again', async () =>
+  await pollFor('the job whose claim was lost is granted again', async () =>
     unsafe.claimResults.length === 2 ? true : undefined,
   )
   expect(sent[0]).toBe('renewal')
@@ -110,7 +110,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   expect(after?.epoch).toBeGreaterThan(before?.epoch ?? 0)
   safe.release()
   unsafe.release()
-  await lookFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
+  await pollFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
 
   expect(safe.claimResults.length).toBe(1)
   expect((await hf.get(held.id))?.output).toBe(safe.claimResults[0]?.epoch)
@@ -147,19 +147,19 @@ it('reruns a topic job whose ack was lost before its followers, and fences off t
   const worker = await hf.worker({ handlers: [handler], lease: 3_000, reap: 200, poll: 200, killGrace: '1m' })
   const lost = eventsOf(worker, 'lost')
   const jobs = await hf.enqueueMany([1, 2, 3].map((input) => ({ job: order, input })))
-  await lookFor('the head runs', async () => (started.length === 1 ? true : undefined))
+  await pollFor('the head runs', async () => (started.length === 1 ? true : undefined))
   await caughtUp(primary, replica)
 
   link.set('blackhole')
   first.open()
-  await lookFor('the next one runs', async () => (started.length === 2 ? true : undefined))
+  await pollFor('the next one runs', async () => (started.length === 2 ? true : undefined))
   await primary.kill()
   await replica.command('REPLICAOF', 'NO', 'ONE')
   proxy.retarget(replica)
 
   await Promise.all(jobs.map((job) => job.result({ timeout: '20s' })))
   second.open()
-  await lookFor('it hears of its loss', async () => (lost.length > 0 ? true : undefined))
+  await pollFor('it hears of its loss', async () => (lost.length > 0 ? true : undefined))
   expect(lost.map(({ jobId }) => jobId)).toEqual([jobs[1]?.id])
   const outputs = await Promise.all(jobs.map(async ({ id }) => (await hf.get(id))?.output))
   expect(started).toEqual([1, 2, 1, 2, 3])
@@ -173,15 +173,15 @@ it('resumes without losing jobs or results after the server was briefly a read-o
   const hf = await stage.client(server.url)
   const { claimResults, release } = await holdingWorker(hf, ['default'])
   const { id } = await hf.enqueue(task, 'under way')
-  await lookFor('it runs', async () => (claimResults.length === 1 ? true : undefined))
+  await pollFor('it runs', async () => (claimResults.length === 1 ? true : undefined))
   await server.command('REPLICAOF', '127.0.0.1', '1')
   const enqueued = hf.enqueue(task, 'meanwhile')
   release()
-  await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+  await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
   await server.command('REPLICAOF', 'NO', 'ONE')
   const since = performance.now()
   const other = await enqueued
-  await lookFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
+  await pollFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
   expect(performance.now() - since).toBeLessThan(5_000)
   // On a busy machine the lease may expire meanwhile. The job then runs again, and its history shows why.
   const expired = (await hf.attempts(id)).filter(({ failure }) => failure?.code === 'LEASE_EXPIRED')

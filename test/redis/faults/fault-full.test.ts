@@ -6,7 +6,7 @@ import { defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { FullDisk } from '../../support/disk/full-disk.ts'
 import { eventsOf, gate, rejection } from '../../support/event.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, QUICK, RedisStage } from '../stage.ts'
 
@@ -50,14 +50,14 @@ describe('at maxmemory', () => {
     const held = await hf.enqueue(task, 'small')
     const worker = await hf.worker({ handlers: [handler], ...QUICK, concurrency: 1, prefetch: 0 })
     const [lost, completed] = [eventsOf(worker, 'lost'), eventsOf(worker, 'completed')]
-    await lookFor('one job runs', async () => (running === 1 ? true : undefined))
+    await pollFor('one job runs', async () => (running === 1 ? true : undefined))
     await limitMemory(server, 2_000_000)
     const { ids, error } = await fill(hf)
     expect(error).toMatchObject({ code: 'STORE_FULL', retryable: true, details: { outcome: 'notDone' } })
     expect(ids.length).toBeGreaterThan(5)
     expect((await hf.stats()).total).toBe(ids.length + 1)
     const expiresAt = (await hf.get(held.id))?.leaseExpiresAt ?? 0
-    await lookFor('the lease is renewed twice', async () =>
+    await pollFor('the lease is renewed twice', async () =>
       ((await hf.get(held.id))?.leaseExpiresAt ?? 0) > expiresAt + QUICK.lease / 2 ? true : undefined,
     )
     // Check the batch before cancelling a job, because the memory freed by one cancellation lets small jobs fit again.
@@ -75,15 +75,15 @@ describe('at maxmemory', () => {
     expect(await miscounts(server, stage.namespace)).toEqual([])
     expect(await hf.cancel(ids.at(-1) ?? '')).toBe('cancelled')
     release.open()
-    await lookFor('all is worked off', async () => ((await hf.stats()).total === 0 ? true : undefined))
+    await pollFor('all is worked off', async () => ((await hf.stats()).total === 0 ? true : undefined))
     // The worker emits `completed` when its ack is answered, which can be after the store shows the result.
-    await lookFor('the last ack is answered', async () => (completed.length >= ids.length ? true : undefined))
+    await pollFor('the last ack is answered', async () => (completed.length >= ids.length ? true : undefined))
     expect(running).toBe(ids.length)
     expect(lost).toEqual([])
     expect(completed.length).toBe(ids.length)
     expect(await miscounts(server, stage.namespace)).toEqual([])
     const late = await hf.enqueue(task, PAYLOAD)
-    await lookFor('a new one runs', async () => ((await hf.get(late.id)) === null ? true : undefined))
+    await pollFor('a new one runs', async () => ((await hf.get(late.id)) === null ? true : undefined))
   })
 })
 
@@ -100,7 +100,7 @@ describe('at maxmemory while jobs run', () => {
     })
     const jobs = await Promise.all([1, 2, 3].map((input) => hf.enqueue(task, input, { maxAttempts: 1 })))
     await hf.worker({ handlers: [handler], ...QUICK })
-    await lookFor('all run', async () => ((await hf.stats()).counts.running === 3 ? true : undefined))
+    await pollFor('all run', async () => ((await hf.stats()).counts.running === 3 ? true : undefined))
     await limitMemory(server, 0)
     expect(await rejection(hf.enqueue(task, PAYLOAD))).toMatchObject({ code: 'STORE_FULL' })
     full.open()
@@ -126,19 +126,19 @@ describe('with a full disk', () => {
   it('rejects writes with appendfsync everysec, and recovers once there is space', async () => {
     const { disk, hf, ran } = await onFullDisk('everysec')
     const first = await hf.enqueue(task, 1)
-    await lookFor('it ran', async () => ((await hf.get(first.id))?.state === 'completed' ? true : undefined))
+    await pollFor('it ran', async () => ((await hf.get(first.id))?.state === 'completed' ? true : undefined))
     await disk.fill()
-    const refused = await lookFor('an enqueue is refused', () =>
+    const refused = await pollFor('an enqueue is refused', () =>
       hf.enqueue(task, 2).then(
         () => undefined,
         (error: unknown) => error,
       ),
     )
     expect(refused).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true, details: { reply: 'MISCONF' } })
-    await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+    await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
     await disk.free()
-    await lookFor('an enqueue is taken', () => hf.enqueue(task, 3).then(() => true as const))
-    await lookFor('all is done', async () => {
+    await pollFor('an enqueue is taken', () => hf.enqueue(task, 3).then(() => true as const))
+    await pollFor('all is done', async () => {
       const { counts, total } = await hf.stats()
       return counts.completed === total ? true : undefined
     })
@@ -153,12 +153,12 @@ describe('with a full disk', () => {
     for (let n = 0; n < 20; n += 1) accepted.push((await hf.enqueue(task, n)).id)
     await disk.fill()
     expect(await rejection(hf.enqueue(task, 'too late'))).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true })
-    await lookFor('the server has ended', async () => (server.pid === null ? true : undefined))
+    await pollFor('the server has ended', async () => (server.pid === null ? true : undefined))
     await disk.free()
     await server.restart()
-    await lookFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
+    await pollFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
     for (const id of accepted) {
-      await lookFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+      await pollFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
     }
   })
 })

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 import { type Ledger, readLedger, violations } from '../../chaos/ledgers/ledger.ts'
 import { Child } from '../../support/child.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import type { FaultProxy } from '../../support/servers/proxy.ts'
 import { miscounts, QUICK, RedisStage } from '../stage.ts'
 
@@ -38,7 +38,7 @@ async function scene(): Promise<Scene> {
   // Preload the scripts. Otherwise the first reply to each would be NOSCRIPT.
   for (const { source } of Object.values(scripts)) await server.command('SCRIPT', 'LOAD', source)
   const settle = async (): Promise<void> => {
-    await lookFor('all jobs are done', async () => {
+    await pollFor('all jobs are done', async () => {
       const { counts, total } = await hf.stats()
       return counts.completed === total ? true : undefined
     })
@@ -70,7 +70,7 @@ const isCall =
 describe('a process is killed between a request and its reply', () => {
   const ends = ['dropRequests', 'dropReplies'] as const
   const hit = ({ counters }: FaultProxy): Promise<true> =>
-    lookFor('the request came', async () => (counters.droppedRequests + counters.droppedReplies > 0 ? true : undefined))
+    pollFor('the request came', async () => (counters.droppedRequests + counters.droppedReplies > 0 ? true : undefined))
 
   it.each(ends)('enqueue with %s: the next process reuses the key, and one job exists', async (mode) => {
     const { hf, proxy, path, url, crew, settle, ledger } = await scene()
@@ -140,10 +140,10 @@ it('renews first after being frozen past the lease, reports the loss, and stores
   }
   proxy.set({ mode: 'dropRequests', when })
   const frozen = crew(proxy.url)
-  await lookFor('it runs', async () => (ledger().runs.has(id) ? true : undefined))
+  await pollFor('it runs', async () => (ledger().runs.has(id) ? true : undefined))
   frozen.signal('SIGSTOP')
   crew(url)
-  await lookFor('the other one has done it', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+  await pollFor('the other one has done it', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
   sent.length = 0
   frozen.signal('SIGCONT')
   await frozen.line('lost')
@@ -157,7 +157,7 @@ it('keeps the job and reports the block when a handler blocks the event loop for
   const blocked = crew(url)
   await blocked.line('ready')
   const { id } = await hf.enqueue(task, { blockMs: 3 * QUICK.lease })
-  await lookFor('it runs', async () => (ledger().runs.has(id) ? true : undefined))
+  await pollFor('it runs', async () => (ledger().runs.has(id) ? true : undefined))
   crew(url)
   await settle()
   await blocked.line('blocked')

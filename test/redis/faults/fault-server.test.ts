@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises'
 import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { eventsOf, rejection } from '../../support/event.ts'
-import { lookFor } from '../../support/poll.ts'
+import { pollFor } from '../../support/poll.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, QUICK, RedisStage, unexplained } from '../stage.ts'
 
@@ -43,7 +43,7 @@ async function enqueue(hf: Holdfast, count: number, workMs?: number): Promise<re
 }
 
 const allDone = (hf: Holdfast): Promise<true> =>
-  lookFor('all jobs are done', async () => {
+  pollFor('all jobs are done', async () => {
     const { counts, total } = await hf.stats()
     return counts.completed === total ? true : undefined
   })
@@ -93,7 +93,7 @@ async function slowToLoad(): Promise<RedisServer> {
   const server = await stage.server({ args: DEBUG, config: ['loading-process-events-interval-bytes 1024'] })
   await server.command('DEBUG', 'POPULATE', 10_000)
   await server.command('BGREWRITEAOF')
-  await lookFor('the log is rewritten', async () =>
+  await pollFor('the log is rewritten', async () =>
     String(await server.command('INFO', 'persistence')).includes('aof_rewrite_in_progress:0') ? true : undefined,
   )
   await appendFile(join(server.folder, 'redis.conf'), 'key-load-delay 200\n')
@@ -106,7 +106,7 @@ it('survives SIGKILL and a slow restart, and a new client waits until loading en
   const ids = await enqueue(crew.hf, 20, 5)
   await server.kill()
   const restarted = server.restart()
-  await lookFor('it is loading', async () => {
+  await pollFor('it is loading', async () => {
     const error = await rejection(server.command('PING'))
     return error.message.startsWith('LOADING') ? true : undefined
   })
@@ -176,7 +176,7 @@ describe('a server that rejects writes', () => {
       const server = await stage.server()
       const { hf, ran } = await start(server.url)
       const [underWay = ''] = await enqueue(hf, 1, 500)
-      await lookFor('it runs', async () => (ran.length === 1 ? true : undefined))
+      await pollFor('it runs', async () => (ran.length === 1 ? true : undefined))
       const hasty = await stage.client(server.url, { callDeadline: 300 })
       for (const command of begin) await server.command(...command)
       expect(await rejection(hasty.enqueue(task, {}))).toMatchObject({
@@ -184,7 +184,7 @@ describe('a server that rejects writes', () => {
         retryable: true,
         details: { outcome: 'notDone' },
       })
-      await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+      await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
       for (const command of end) await server.command(...command)
       const ids = [underWay, ...(await enqueue(hf, 5))]
       await allDone(hf)
@@ -209,7 +209,7 @@ describe('lost wake-ups', () => {
         .filter((line) => line.includes('cmd=blpop'))
         .map((line) => /id=(\d+)/.exec(line)?.[1] ?? '')
       for (const each of blocked) await server.command('CLIENT', 'KILL', 'ID', each)
-      await lookFor('it ran', async () => (ran.includes(id) ? true : undefined))
+      await pollFor('it ran', async () => (ran.includes(id) ? true : undefined))
       lateness.push(performance.now() - before)
     }
     await allDone(hf)

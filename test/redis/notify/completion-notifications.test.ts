@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { streamHint } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { eventually } from '../../support/event.ts'
-import { claimOne, complete, put, settle } from '../../support/protocol.ts'
+import { claimOne, complete, put, sendAck } from '../../support/protocol.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { openBackend } from '../support.ts'
 
@@ -42,7 +42,7 @@ let jobs = 0
 async function endOne(backend: RedisBackend): Promise<void> {
   jobs += 1
   await put(backend, { id: `mail/${jobs}`, queue: 'mail' })
-  await settle(backend, complete(await claimOne(backend, { queues: ['mail'] })))
+  await sendAck(backend, complete(await claimOne(backend, { queues: ['mail'] })))
 }
 
 describe('completion notifications', () => {

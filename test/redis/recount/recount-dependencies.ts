@@ -28,7 +28,7 @@ const nearOf = (text: string, words: number): readonly string[] =>
     .slice(words)
     .filter((id) => id !== '')
 
-export function linkFaults(columns: Columns): readonly string[] {
+export function dependencyFaults(columns: Columns): readonly string[] {
   const faults: string[] = []
   const [defs, runs, waits, parents] = ['defs', 'run', 'waits', 'parents'].map((role) => hash(columns, role)) as [
     ReadonlyMap<string, string>,

@@ -17,7 +17,7 @@ const zset = (columns: Columns, role: string): ReadonlyMap<string, number> => {
   return column?.type === 'zset' ? column.scores : new Map()
 }
 
-export function lineFaults(columns: Columns): readonly string[] {
+export function partitionFaults(columns: Columns): readonly string[] {
   const faults: string[] = []
   const [defs, runs, places] = ['defs', 'run', 'places'].map((role) => hash(columns, role)) as [
     ReadonlyMap<string, string>,

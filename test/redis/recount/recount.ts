@@ -6,12 +6,12 @@
 import { createHash } from 'node:crypto'
 import type { Column, Dump } from '../dump.ts'
 import { deduplicationFaults, followUpsIn } from './recount-deduplication.ts'
-import { LINK_TYPES, linkFaults } from './recount-dependencies.ts'
+import { dependencyFaults, LINK_TYPES } from './recount-dependencies.ts'
 import { KEY_META_FIELDS, KEY_TYPES, keyFaults } from './recount-keys.ts'
 import { scheduleFaults } from './recount-schedules.ts'
 import { stepFaults } from './recount-steps.ts'
 import { streamFaults, streamKeyOf } from './recount-streams.ts'
-import { asOrdinary, lineFaults } from './recount-topic.ts'
+import { asOrdinary, partitionFaults } from './recount-topic.ts'
 
 const TYPES: Readonly<Record<string, Column['type']>> = {
   meta: 'hash',
@@ -116,12 +116,12 @@ export function recount(dump: Dump, namespace: string): readonly string[] {
     if (!registry.has(name)) faults.push(`${name}: not in the registry of queues`)
     new QueueCount(columns, (what) => faults.push(`${name}: ${what}`)).check()
     faults.push(...keyFaults(columns).map((fault) => `${name}: ${fault}`))
-    faults.push(...linkFaults(columns).map((fault) => `${name}: ${fault}`))
+    faults.push(...dependencyFaults(columns).map((fault) => `${name}: ${fault}`))
   }
   for (const [name, columns] of topics) {
-    faults.push(...lineFaults(columns).map((fault) => `topic ${name}: ${fault}`))
+    faults.push(...partitionFaults(columns).map((fault) => `topic ${name}: ${fault}`))
     new QueueCount(asOrdinary(columns), (what) => faults.push(`topic ${name}: ${what}`)).check()
-    faults.push(...linkFaults(columns).map((fault) => `topic ${name}: ${fault}`))
+    faults.push(...dependencyFaults(columns).map((fault) => `topic ${name}: ${fault}`))
   }
   return faults
 }
@@ -344,8 +344,9 @@ class QueueCount {
         if (!this.jobs.has(role === 'history' ? id.replace(/#\d*$/, '') : id))
           this.report(`${role} has ${id}, which is not in defs`)
     for (const [id, text] of this.hash('run')) {
-      const tellsEnd = RUN.exec(text)?.[9] !== ''
-      if (tellsEnd !== this.isIn(id, TERMINAL)) this.report(`the run of ${id} ${tellsEnd ? 'tells' : 'lacks'} an end`)
+      const hasFinishTime = RUN.exec(text)?.[9] !== ''
+      if (hasFinishTime !== this.isIn(id, TERMINAL))
+        this.report(`the run of ${id} ${hasFinishTime ? 'tells' : 'lacks'} an end`)
     }
     for (const [id, text] of this.hash('logs')) {
       const [head = '', ...lines] = text.split('\n').slice(0, -1)

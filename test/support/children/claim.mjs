@@ -1,5 +1,5 @@
 // Claims one job and idles. On command, it tries every operation that needs the lease.
-import { args, openRaw, say, told } from './store.mjs'
+import { args, openRaw, receivedLine, say } from './store.mjs'
 
 const backend = await openRaw()
 const claim = {
@@ -13,7 +13,7 @@ const claim = {
 const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim], resend: false })
 const { id, token } = claimResults[0].jobs[0]
 say('claimed', id)
-await told('settle')
+await receivedLine('settle')
 const base = { id, token, durationMs: 1, retentionMs: null }
 const acks = [
   { ...base, kind: 'complete', output: '"of the child"', outputRetentionMs: null },

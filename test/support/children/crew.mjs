@@ -2,7 +2,7 @@
 // parent.
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const { defineJob, handle, PermanentError } = holdfast
 const [ledger, options] = args
@@ -18,10 +18,10 @@ const task = handle(defineJob('task'), async (input, { jobId, attempt, leaseEpoc
   while (performance.now() < blockedUntil);
   const heldMs = attempt === 1 && input.holdMs !== undefined ? input.holdMs : Math.random() * workMs
   if (heldMs > 0) await setTimeout(heldMs)
-  if (input.failsFirst && attempt === 1) throw new Error('as it was told')
+  if (input.failsFirst && attempt === 1) throw new Error('planned failure')
   if (input.isBad) {
     note('bad', jobId, attempt, leaseEpoch, process.pid)
-    throw new PermanentError('as it was told')
+    throw new PermanentError('planned failure')
   }
   note('end', jobId, attempt, leaseEpoch, process.pid)
   return leaseEpoch
@@ -29,7 +29,7 @@ const task = handle(defineJob('task'), async (input, { jobId, attempt, leaseEpoc
 const worker = await hf.worker({ handlers: [task], ...workerOptions })
 for (const event of ['lost', 'blocked']) worker.on(event, () => say(event))
 say('ready')
-await told('stop')
+await receivedLine('stop')
 await worker.stop({ deadline: '10s' })
 await hf.close()
 say('stopped')

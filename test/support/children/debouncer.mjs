@@ -2,7 +2,7 @@
 // therefore the order of the events, across processes. Exits with its parent.
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const [ledger, options] = args
 const { producer, worker } = JSON.parse(options)
@@ -40,4 +40,4 @@ if (producer === undefined) {
   await produce(producer)
   say('done')
 }
-await told('stop')
+await receivedLine('stop')

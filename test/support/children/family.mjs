@@ -2,7 +2,7 @@
 // same idempotency keys, also after a restart. Late children depend on jobs that have just started.
 import { openSync, readFileSync, readSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const [ledger, name, path, from] = args
 const { isLate, everyMs, families } = JSON.parse(readFileSync(path, 'utf8'))
@@ -43,7 +43,7 @@ function requestOf({ number, queue, after, onFailure, input }) {
 
 const hf = await connect()
 say('ready')
-await told('go')
+await receivedLine('go')
 for (const family of families.filter((jobs) => jobs.at(-1).number >= Number(from))) {
   // If the most recently started job failed, no further job may ever start.
   for (let looks = 0; isLate && !look() && (looks < LOOKS_MAX || started.length === 0); looks += 1)

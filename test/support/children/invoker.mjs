@@ -2,7 +2,7 @@
 // as the test's plan says. A timer alone would rarely hit the short gaps between store calls. Exits with its parent.
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { args, connect, holdfast, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine } from './store.mjs'
 
 const [ledger, options] = args
 const { worker, afterRuns, delayMs, fatalCall } = JSON.parse(options)
@@ -52,4 +52,4 @@ const subJob = handle(multiply, async ({ factor, index }, { jobId: id, leaseEpoc
 
 const running = await hf.worker({ handlers: [caller, subJob], ...worker })
 running.on('completed', ({ jobId }) => runs.has(jobId) && record({ event: 'completed', ...runs.get(jobId) }))
-await told('stop')
+await receivedLine('stop')

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { block, blockUntil } from '../block.mjs'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const { defineJob, handle } = holdfast
 const [how, detail, options, isHeld, lease] = args
@@ -25,7 +25,7 @@ const ways = {
   spinUntil: () => blockUntil(() => existsSync(detail)),
   wait: async (ctx) => {
     ctx.signal.addEventListener('abort', () => say('signal', ctx.signal.reason.code))
-    await told('write')
+    await receivedLine('write')
     say('progress', await codeOf(ctx.progress('of the child')))
     say('enqueue', await codeOf(ctx.enqueue('other', null)))
   },
@@ -42,7 +42,7 @@ const hf = await connect((type) => {
 
 // A SIGSTOP from outside can land between a clock check and the call that follows it, which no check can prevent. It can
 // also land in a write that locks the store. So the process freezes itself, when no call is in flight or about to start.
-void told('freeze').then(async () => {
+void receivedLine('freeze').then(async () => {
   while (callsInFlight > 0 || process.getActiveResourcesInfo().includes('Immediate')) await setTimeout(1)
   process.kill(process.pid, 'SIGSTOP')
   say('resumed')
@@ -50,7 +50,7 @@ void told('freeze').then(async () => {
 
 const handler = handle(defineJob('task', lease === undefined ? {} : { lease: Number(lease) }), async (_input, ctx) => {
   say('started', ctx.jobId)
-  if (isHeld === 'held') await told('block')
+  if (isHeld === 'held') await receivedLine('block')
   await ways[how](ctx)
   return 'of the child'
 })
@@ -64,13 +64,13 @@ const keeperIs = async (who) => {
 }
 await keeperIs(JSON.parse(options).maxBlocked === 0 ? 'main' : 'thread')
 say('ready')
-void told('terminate').then(async () => {
+void receivedLine('terminate').then(async () => {
   await threads[0].terminate()
   await keeperIs('main')
   await keeperIs('thread')
   say('replaced')
 })
-await told('stop')
+await receivedLine('stop')
 await worker.stop()
 await hf.close()
 say('threads', threads.length)

@@ -1,7 +1,7 @@
 // A worker with poison jobs that kill its process. Its other jobs take a few milliseconds.
 import { setTimeout } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
-import { args, connect, holdfast, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine } from './store.mjs'
 
 const { defineJob, handle } = holdfast
 const hf = await connect()
@@ -15,6 +15,6 @@ const handler = handle(defineJob('task'), async (input) => {
   await setTimeout(5)
 })
 await hf.worker({ handlers: [handler], poll: 20, reap: 50, ...JSON.parse(args[0]) })
-await told('stop')
+await receivedLine('stop')
 await hf.close()
 process.exit()

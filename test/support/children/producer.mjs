@@ -2,7 +2,7 @@
 // same idempotency keys until they are accepted, also after a restart.
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const [ledger, name, options] = args
 // Jobs rotate through `queues` (or use the default queue) and through `types`. Jobs of those types have no options and
@@ -25,7 +25,7 @@ const placeOf = (n) => {
 const hf = await connect()
 say('ready')
 let isStopped = false
-void told('stop').then(() => {
+void receivedLine('stop').then(() => {
   isStopped = true
 })
 for (let n = from; n < to && !isStopped; n += batch) {

@@ -1,7 +1,7 @@
 // A typical service with handlers for the given types, some in threads. It uses default settings except for the lease,
 // and records every run in a ledger, like crew.mjs.
 import { openSync, writeSync } from 'node:fs'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const { defineJob, handle, inThread } = holdfast
 const [ledger, options] = args
@@ -21,7 +21,7 @@ const handlers = [
 ]
 await hf.worker({ handlers, ...workerOptions })
 say('ready')
-await told('stop')
+await receivedLine('stop')
 await hf.close({ deadline: '10s' })
 say('stopped')
 process.exit()

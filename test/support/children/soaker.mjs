@@ -4,7 +4,7 @@ import { openSync, readdirSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { args, holdfast, say, told } from './store.mjs'
+import { args, holdfast, receivedLine, say } from './store.mjs'
 
 const { connect, defineJob, handle, inThread, retry } = holdfast
 const [, , url, namespace] = process.argv
@@ -27,7 +27,7 @@ const taskHandler = handle(task, async (input, { jobId, attempt, leaseEpoch, pro
   await progress({ attempt }).catch(() => {})
   log.debug({ attempt }, 'runs')
   await setTimeout(Math.random() * 10)
-  if (input.failsFirst && attempt === 1) throw new Error('as it was told')
+  if (input.failsFirst && attempt === 1) throw new Error('planned failure')
   note('end', jobId, attempt, leaseEpoch, process.pid)
   return leaseEpoch
 })
@@ -113,11 +113,11 @@ async function measure() {
 
 let wanted = 1
 let isStopped = false
-const asked = () => told(`measure ${wanted}`)
+const asked = () => receivedLine(`measure ${wanted}`)
 let isAsked = false
 const listen = () => void asked().then(() => (isAsked = true))
 listen()
-void told('stop').then(() => (isStopped = true))
+void receivedLine('stop').then(() => (isStopped = true))
 say('ready')
 for (let round = 0; !isStopped; ) {
   if (isAsked) {

@@ -1,7 +1,7 @@
 // A worker whose jobs use steps. Appends each effect and step result to a ledger (O_APPEND, one write per line).
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const { defineJob, handle } = holdfast
 const [ledger, options] = args
@@ -26,5 +26,5 @@ const task = handle(defineJob('task'), async ({ steps, workMs, sleepMs, awaits }
 })
 await hf.worker({ handlers: [task], ...JSON.parse(options) })
 say('ready')
-await told('stop')
+await receivedLine('stop')
 process.exit()

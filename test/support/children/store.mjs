@@ -64,7 +64,7 @@ ears.on('line', (line) => {
 ears.on('close', () => process.exit())
 
 /** Resolves once the parent has sent this line. */
-export const told = (line) =>
+export const receivedLine = (line) =>
   new Promise((resolve) => {
     if (heard.has(line)) resolve()
     else waiting.set(line, resolve)

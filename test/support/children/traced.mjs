@@ -11,7 +11,7 @@ trace.setGlobalTracerProvider(new BasicTracerProvider({ spanProcessors: [new Sim
 context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable())
 propagation.setGlobalPropagator(new W3CTraceContextPropagator())
 
-const { args, connect, holdfast, say, told } = await import('./store.mjs')
+const { args, connect, holdfast, say, receivedLine } = await import('./store.mjs')
 const { defineJob, handle, inThread, retry } = holdfast
 const order = defineJob('order.place', { queue: 'orders', retry: retry.immediate(2) })
 const invoice = defineJob('order.invoice', { queue: 'orders' })
@@ -50,14 +50,23 @@ if (args[0] === 'front') {
   worker.once('completed', () => say('sent'))
   say('ready')
 }
-await told('stop')
+await receivedLine('stop')
 await hf.close()
 for (const span of exporter.getFinishedSpans()) {
   const { name, kind, attributes, status, events, parentSpanContext } = span
   const { traceId, spanId } = span.spanContext()
   const parentId = parentSpanContext?.spanId ?? null
-  const told = { name, kind, attributes, status, events: events.map((event) => event.name), traceId, spanId, parentId }
-  say('span', JSON.stringify(told))
+  const fields = {
+    name,
+    kind,
+    attributes,
+    status,
+    events: events.map((event) => event.name),
+    traceId,
+    spanId,
+    parentId,
+  }
+  say('span', JSON.stringify(fields))
 }
 say('stopped')
 process.exit()

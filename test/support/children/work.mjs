@@ -1,10 +1,10 @@
 // A worker whose handler appends its job id to a file. It then returns (`go`), hangs (`hold`) or waits (`untilTold`).
 import { appendFileSync } from 'node:fs'
-import { args, connect, holdfast, say, told } from './store.mjs'
+import { args, connect, holdfast, receivedLine, say } from './store.mjs'
 
 const [lease, path, how] = args
 const { defineJob, handle } = holdfast
-const endings = { go: () => 'of the child', hold: () => new Promise(() => {}), untilTold: () => told('end') }
+const endings = { go: () => 'of the child', hold: () => new Promise(() => {}), untilTold: () => receivedLine('end') }
 const hf = await connect()
 const handler = handle(defineJob('task'), async (_input, ctx) => {
   appendFileSync(path, `${ctx.jobId}\n`)

@@ -2,7 +2,7 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { rejection, within } from '../event.ts'
-import { lookFor } from '../poll.ts'
+import { pollFor } from '../poll.ts'
 import { PostgresServer } from '../servers/postgres-server.ts'
 import { ServerClock } from './server-clock.ts'
 
@@ -51,7 +51,7 @@ async function wait(setting: string): Promise<Wait> {
   await holder.query('SELECT pg_advisory_lock(1)')
   await waiter.query(`SET ${setting}`)
   const ended = rejection(waiter.query('SELECT pg_advisory_lock(1)'))
-  await lookFor('the wait', async () => {
+  await pollFor('the wait', async () => {
     const { rowCount } = await holder.query("SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")
     return rowCount === 1 || undefined
   })

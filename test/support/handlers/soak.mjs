@@ -2,7 +2,7 @@
 const acts = {
   echo: ({ n }) => n,
   throws: () => {
-    throw new Error('as it was told')
+    throw new Error('planned failure')
   },
   exits: () => process.exit(3),
   loops: () => {

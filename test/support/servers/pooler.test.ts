@@ -2,7 +2,7 @@
 import { Client, type ClientConfig } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { eventually, gate, rejection, within } from '../event.ts'
-import { lookFor } from '../poll.ts'
+import { pollFor } from '../poll.ts'
 import { TransactionPooler } from './pooler.ts'
 import { PostgresServer } from './postgres-server.ts'
 
@@ -79,14 +79,14 @@ describe('the transaction pooler', () => {
     const notices: string[] = []
     client.on('notification', ({ channel }) => notices.push(channel))
     const direct = await server.connect()
-    const isTold = gate()
-    direct.on('notification', () => isTold.open())
+    const isNotified = gate()
+    direct.on('notification', () => isNotified.open())
     await direct.query('LISTEN c')
     await client.query('LISTEN c')
     const heard = await client.query('SELECT pg_listening_channels() AS name')
     expect(heard.rows).toEqual([])
     await server.query("NOTIFY c, 'told'")
-    await isTold.passed
+    await isNotified.passed
     for (let n = 0; n < 4; n += 1) await pidOf(client)
     expect(notices).toEqual([])
     await client.query("SET application_name = 'mine'")
@@ -119,7 +119,7 @@ describe('the transaction pooler', () => {
     await client.query('BEGIN')
     await client.query('LOCK TABLE t')
     await client.end()
-    await lookFor('the lock', async () => ((await count()) === 0 ? true : undefined))
+    await pollFor('the lock', async () => ((await count()) === 0 ? true : undefined))
     await eventually(() => pooler.connections.backends <= 1, 'its connection is gone')
     await pidOf(await open())
   })
@@ -127,10 +127,10 @@ describe('the transaction pooler', () => {
   it('reports a server outage to clients and recovers afterwards', async () => {
     const [idle, busy] = [await open(), await open()]
     await busy.query('BEGIN')
-    const told = new Promise<unknown>((resolve) => busy.once('error', resolve))
+    const reported = new Promise<unknown>((resolve) => busy.once('error', resolve))
     await server.restart('immediate')
-    expect(await within(told, 'the loss')).toMatchObject({ code: expect.stringMatching(/^(57P0[12]|08P01)$/) })
-    await lookFor('a new connection', () => pidOf(idle))
+    expect(await within(reported, 'the loss')).toMatchObject({ code: expect.stringMatching(/^(57P0[12]|08P01)$/) })
+    await pollFor('a new connection', () => pidOf(idle))
     const missing = server.urlOf({ port: pooler.port, database: 'missing' })
     expect(await rejection(open({ connectionString: missing }))).toMatchObject({
       code: '08P01',

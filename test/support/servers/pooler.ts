@@ -234,7 +234,7 @@ class Pool {
     const socket = connect({ port: this.#options.upstream, host: '127.0.0.1', noDelay: true })
     const backend: Backend = { socket, client: null }
     const messages = new Messages(1)
-    const told: Buffer[] = []
+    const reported: Buffer[] = []
     let isReady = false
     this.size += 1
     this.#all.add(socket)
@@ -243,10 +243,10 @@ class Pool {
     socket.on('data', (piece) => {
       for (const message of messages.of(piece)) {
         if (isReady) answer(backend, message)
-        else if (message.toString('latin1', 0, 1) !== 'Z') told.push(message)
+        else if (message.toString('latin1', 0, 1) !== 'Z') reported.push(message)
         else {
           isReady = true
-          this.greeting = told.filter((one) => 'SK'.includes(one.toString('latin1', 0, 1)))
+          this.greeting = reported.filter((one) => 'SK'.includes(one.toString('latin1', 0, 1)))
           this.give(backend)
         }
       }
@@ -256,7 +256,7 @@ class Pool {
       this.size -= 1
       const place = this.#resting.indexOf(backend)
       if (place >= 0) this.#resting.splice(place, 1)
-      if (!isReady) this.#takers.shift()?.(new Error(refusal(told)))
+      if (!isReady) this.#takers.shift()?.(new Error(refusal(reported)))
       if (this.#takers.length > 0) this.#open()
       if (backend.client !== null) refuse(backend.client, '08P01', 'server conn crashed?')
     })
@@ -306,8 +306,8 @@ function parametersOf(startupMessage: Buffer): Map<string, string> {
 }
 
 /** The server's reason for rejecting the login, if it gave one. */
-function refusal(told: readonly Buffer[]): string {
-  const error = told.find((one) => one.toString('latin1', 0, 1) === 'E')
+function refusal(reported: readonly Buffer[]): string {
+  const error = reported.find((one) => one.toString('latin1', 0, 1) === 'E')
   const field = error
     ?.toString('utf8', 5)
     .split('\0')

@@ -30,7 +30,7 @@ export interface ClusterFiles {
 }
 
 /** Removes the shared memory segment that a killed local server leaves behind. Run it in the server's folder. */
-export const FAREWELL = `
+export const CLEANUP_COMMAND = `
   if [ -f data/postmaster.pid ]; then
     { for n in 1 2 3 4 5 6; do read -r line; done; read -r key id; } <data/postmaster.pid
     [ -z "$id" ] || ipcrm -m "$id"

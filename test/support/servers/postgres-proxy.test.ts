@@ -2,7 +2,7 @@
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { eventually, rejection } from '../event.ts'
-import { lookFor } from '../poll.ts'
+import { pollFor } from '../poll.ts'
 import { PostgresServer } from './postgres-server.ts'
 import { isAnswered, isQuery, isQueryOf } from './postgres-traffic.ts'
 import { FaultProxy } from './proxy.ts'
@@ -65,14 +65,14 @@ describe('the fault proxy with PostgreSQL', () => {
     expect((await rejection(client.query({ text, values: [1] }))).message).toMatch(LOST)
     expect(await count()).toBe(0)
     await holder.end()
-    await lookFor('the row', async () => (await count()) === 1 || undefined)
+    await pollFor('the row', async () => (await count()) === 1 || undefined)
   })
 
   it('cutAfter: a partial request is not executed', async () => {
     const client = await open()
     proxy.set({ mode: 'cutAfter', side: 'requests', bytes: 40, when: isQueryOf('INSERT') })
     expect((await rejection(client.query(INSERT))).message).toMatch(LOST)
-    await lookFor('the end of its backend', async () => (await backends()) === 1 || undefined)
+    await pollFor('the end of its backend', async () => (await backends()) === 1 || undefined)
     expect(await count()).toBe(0)
   })
 

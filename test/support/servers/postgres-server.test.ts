@@ -9,7 +9,7 @@ import { promisify } from 'node:util'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { eventually, rejection, within } from '../event.ts'
-import { lookFor } from '../poll.ts'
+import { pollFor } from '../poll.ts'
 import { areGone, childrenOf } from '../process-tree.ts'
 import { PostgresServer, type PostgresServerOptions } from './postgres-server.ts'
 import { service } from './services.ts'
@@ -81,7 +81,7 @@ describe('a private PostgreSQL server', () => {
     await shared.killBackend(rows[0]?.pid ?? 0)
     await asleep
     await within(isCutOff, 'the end of all connections')
-    const kept = await lookFor('the recovery', () => shared.query('SELECT n FROM kept'))
+    const kept = await pollFor('the recovery', () => shared.query('SELECT n FROM kept'))
     expect(kept).toEqual([{ n: 1 }])
     expect(shared.pid).toBe(pid)
     expect((await rejection(shared.killBackend(process.pid))).message).toMatch(/was not started by|took no/)

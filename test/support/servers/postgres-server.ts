@@ -9,13 +9,13 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { Client, type ClientConfig } from 'pg'
 import { within } from '../event.ts'
-import { lookFor } from '../poll.ts'
+import { pollFor } from '../poll.ts'
 import { launchInContainer } from './container.ts'
 import { freePort } from './free-port.ts'
 import {
   admit,
+  CLEANUP_COMMAND,
   type ClusterFiles,
-  FAREWELL,
   makeCluster,
   readableEnvironment,
   runTool,
@@ -103,7 +103,7 @@ export class PostgresServer {
   static async #prepare(options: PostgresServerOptions): Promise<PostgresServer> {
     const { tls = 'none', settings } = options
     const place = await service('postgres')
-    const folder = await ServerFolder.make('postgres', place.kind === 'local' ? FAREWELL : '')
+    const folder = await ServerFolder.make('postgres', place.kind === 'local' ? CLEANUP_COMMAND : '')
     const files: ClusterFiles = {
       folder: folder.path,
       place,
@@ -281,7 +281,7 @@ export class PostgresServer {
     await this.query(`ALTER ROLE ${SUPERUSER} PASSWORD '${password.replaceAll("'", "''")}'`)
     await admit(this.#files, 'scram-sha-256')
     await this.query('SELECT pg_reload_conf()')
-    await lookFor('the question for the password', async () => {
+    await pollFor('the question for the password', async () => {
       const isRefused = await this.query('SELECT 1').then(
         () => false,
         () => true,

@@ -3,7 +3,7 @@
  * one by one, with a stop half way, so that clients meet MOVED, ASK and TRYAGAIN.
  */
 import keySlot from 'cluster-key-slot'
-import { lookFor } from '../poll.ts'
+import { pollFor } from '../poll.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 
 export interface RedisClusterOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {
@@ -74,7 +74,7 @@ export class RedisCluster {
 
   /** The node that serves a slot, according to the running nodes. */
   async masterOf(slot: number): Promise<RedisServer> {
-    return lookFor(`a master of slot ${slot}`, async () => {
+    return pollFor(`a master of slot ${slot}`, async () => {
       const ranges = (await this.#anyone().command('CLUSTER', 'SLOTS')) as readonly [number, number, [string, number]][]
       const range = ranges.find(([first, last]) => first <= slot && slot <= last)
       return range === undefined ? undefined : this.nodes.find(({ port }) => port === range[2][1])
@@ -85,7 +85,7 @@ export class RedisCluster {
   async failover(slot: number): Promise<{ readonly killed: RedisServer; readonly promoted: RedisServer }> {
     const killed = await this.masterOf(slot)
     await killed.kill()
-    const promoted = await lookFor(`another master of slot ${slot}`, async () => {
+    const promoted = await pollFor(`another master of slot ${slot}`, async () => {
       const found = await this.masterOf(slot)
       return found === killed ? undefined : found
     })
@@ -95,7 +95,7 @@ export class RedisCluster {
 
   /** Resolves when all running nodes see every slot served and agree on the owners. */
   async inOrder(): Promise<void> {
-    await lookFor('the cluster in order', async () => {
+    await pollFor('the cluster in order', async () => {
       const running = this.nodes.filter(({ pid }) => pid !== null)
       const views = await Promise.all(
         running.map(async (node) => {
@@ -157,7 +157,7 @@ export class RedisCluster {
       all.slice(masters).map(({ server }, n) => {
         const master = all[n % masters]
         if (master === undefined) throw new Error('a replica without a master')
-        return lookFor('a replica knows its master', async () => {
+        return pollFor('a replica knows its master', async () => {
           const known = String(await server.command('CLUSTER', 'NODES'))
           if (!known.includes(master.id)) return undefined
           return server.command('CLUSTER', 'REPLICATE', master.id)
@@ -170,7 +170,7 @@ export class RedisCluster {
 
   /** A replica can only be elected after it has synced. */
   #follows(replica: RedisServer): Promise<true> {
-    return lookFor('a replica has its data', async () => {
+    return pollFor('a replica has its data', async () => {
       const [role, , , state] = (await replica.command('ROLE')) as readonly unknown[]
       return role === 'slave' && state === 'connected' ? true : undefined
     })

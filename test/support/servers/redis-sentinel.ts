@@ -2,7 +2,7 @@
  * A private Redis master with replicas and Sentinels. The master can be killed, frozen or demoted, so that clients must
  * find the new one. The old master returns as a replica, or still acts as master for a while.
  */
-import { lookFor } from '../poll.ts'
+import { pollFor } from '../poll.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 
 export interface RedisSentinelsOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {
@@ -73,7 +73,7 @@ export class RedisSentinels {
 
   /** The master according to a majority of the running Sentinels. */
   async master(): Promise<RedisServer> {
-    return lookFor('Sentinels agree on a master', async () => {
+    return pollFor('Sentinels agree on a master', async () => {
       const running = this.sentinels.filter(({ pid }) => pid !== null)
       const ports = await Promise.all(
         running.map(async (sentinel) => {
@@ -94,7 +94,7 @@ export class RedisSentinels {
     if (how === 'kill') await old.kill()
     else if (how === 'pause') await old.pause()
     else await this.sentinels[0]?.command('SENTINEL', 'FAILOVER', NAME)
-    const promoted = await lookFor('another master', async () => {
+    const promoted = await pollFor('another master', async () => {
       const found = await this.master()
       if (found === old) return undefined
       const [role] = (await found.command('ROLE')) as readonly unknown[]
@@ -105,7 +105,7 @@ export class RedisSentinels {
 
   /** Resolves when a server follows the master and has its data. */
   async follows(replica: RedisServer): Promise<void> {
-    await lookFor('a replica has its data', async () => {
+    await pollFor('a replica has its data', async () => {
       const master = await this.master()
       const [role, , port, state] = (await replica.command('ROLE')) as readonly unknown[]
       return role === 'slave' && port === master.port && state === 'connected' ? true : undefined
@@ -114,7 +114,7 @@ export class RedisSentinels {
 
   async #ready(): Promise<void> {
     for (const replica of this.servers.slice(1)) await this.follows(replica)
-    await lookFor('Sentinels know each other', async () => {
+    await pollFor('Sentinels know each other', async () => {
       const states = await Promise.all(
         this.sentinels.map((each) => each.command('SENTINEL', 'MASTER', NAME) as Promise<string[]>),
       )

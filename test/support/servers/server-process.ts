@@ -66,9 +66,9 @@ export class ServerFolder {
   readonly path: string
   readonly #watch: ChildProcess
 
-  private constructor(path: string, farewell: string) {
+  private constructor(path: string, cleanupCommand: string) {
     this.path = path
-    this.#watch = spawn('sh', ['-c', WATCH, 'watch', path, farewell], {
+    this.#watch = spawn('sh', ['-c', WATCH, 'watch', path, cleanupCommand], {
       stdio: ['pipe', 'ignore', 'ignore'],
       detached: true,
     })
@@ -77,9 +77,9 @@ export class ServerFolder {
     this.#watch.unref()
   }
 
-  /** `farewell` is a shell command that runs in the folder after the server dies and before the folder is removed. */
-  static async make(name: string, farewell = ''): Promise<ServerFolder> {
-    return new ServerFolder(await mkdtemp(join(tmpdir(), `holdfast-${name}-`)), farewell)
+  /** `cleanupCommand` is a shell command that runs in the folder after the server dies and before the folder is removed. */
+  static async make(name: string, cleanupCommand = ''): Promise<ServerFolder> {
+    return new ServerFolder(await mkdtemp(join(tmpdir(), `holdfast-${name}-`)), cleanupCommand)
   }
 
   watch(pid: number | null): void {

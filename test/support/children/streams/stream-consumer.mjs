@@ -24,7 +24,7 @@ for (const [group, batch] of Object.entries(groups)) {
     note('start', ...about, attempt, ...events.map(({ offset, value }) => `${offset}=${value.name}-${value.n}`))
     // Slow down some handlers so that faults interrupt them.
     if (first.offset % 50 < batch) await setTimeout(Math.random() * 20)
-    if (first.offset % 997 === 500 && attempt === 1) throw new Error('as it was told')
+    if (first.offset % 997 === 500 && attempt === 1) throw new Error('planned failure')
     note('end', ...about, events.at(-1).offset)
   }
   const retry = holdfast.retry.fixed(1_000, 20)

@@ -1,4 +1,4 @@
-// Inserts a row with `ctx.transaction` in the store's database. The first attempt suffers `input.mishap`.
+// Inserts a row with `ctx.transaction` in the store's database. The first attempt suffers `input.incident`.
 const die = () => process.kill(process.pid, 'SIGKILL')
 const isFile = (url) => url.startsWith('sqlite:')
 const TABLE = 'CREATE TABLE IF NOT EXISTS booking (job text)'
@@ -25,38 +25,38 @@ export async function bookings(url) {
 
 export const setup = () => ({})
 
-export async function transaction(work, { url, mishap }) {
+export async function transaction(work, { url, incident }) {
   const db = await connected(url)
   let committed
   try {
     await execute(db, isFile(url) ? 'BEGIN IMMEDIATE' : 'BEGIN')
     await work(db)
-    if (mishap === 'killed before the commit') die()
-    if (mishap === 'commit refused') throw new Error(mishap)
+    if (incident === 'killed before the commit') die()
+    if (incident === 'commit refused') throw new Error(incident)
     // The server is still committing when the next lines run.
-    const isSlow = !isFile(url) && (mishap === 'killed in the commit' || mishap === 'reply lost')
+    const isSlow = !isFile(url) && (incident === 'killed in the commit' || incident === 'reply lost')
     committed = execute(db, isSlow ? 'SELECT pg_sleep(0.3); COMMIT' : 'COMMIT')
-    if (mishap === 'killed in the commit') die()
-    if (mishap === 'reply lost') throw new Error(mishap)
+    if (incident === 'killed in the commit') die()
+    if (incident === 'reply lost') throw new Error(incident)
     await committed
-    if (mishap === 'killed behind the commit') die()
+    if (incident === 'killed behind the commit') die()
   } finally {
     void Promise.resolve(committed).then(() => close(db))
   }
 }
 
-export default async ({ url, mishap }, ctx) => {
+export default async ({ url, incident }, ctx) => {
   const isFirst = (await ctx.step('run', () => ctx.leaseEpoch)) === ctx.leaseEpoch
-  Object.assign(ctx.context, { url, mishap: isFirst ? mishap : null })
+  Object.assign(ctx.context, { url, incident: isFirst ? incident : null })
   const booked = () => {
-    if (isFirst && mishap === 'killed in the function') die()
-    if (isFirst && mishap === 'function throws') throw new Error(mishap)
+    if (isFirst && incident === 'killed in the function') die()
+    if (isFirst && incident === 'function throws') throw new Error(incident)
     return { isFirst, at: new Date(5) }
   }
   const result = await ctx.transaction('book', (db) => {
     const inserted = execute(db, `INSERT INTO booking (job) VALUES ('${ctx.jobId}')`)
     return isFile(url) ? booked() : inserted.then(booked)
   })
-  if (isFirst && mishap === 'handler throws') throw new Error(mishap)
+  if (isFirst && incident === 'handler throws') throw new Error(incident)
   return result
 }

@@ -24,17 +24,17 @@ export default async (_, ctx) => {
   }
   const isOne = await ctx.step('enqueues', enqueues, { retry })
   const nested = await ctx.step('outer', () => codeOf(ctx.step('inner', () => 1)))
-  let isTold = false
+  let isNotified = false
   const waits = ({ signal }) =>
     new Promise((resolve) => {
       signal.addEventListener('abort', () => {
-        isTold = signal.reason.code === 'TIMEOUT'
+        isNotified = signal.reason.code === 'TIMEOUT'
         resolve()
       })
     })
   const late = await codeOf(ctx.step('late', waits, { timeout: 20 }))
   const taken = await codeOf(ctx.step('first', () => 1))
-  const before = { isOne, thrown, tries, failed, nested, late, isTold, taken }
+  const before = { isOne, thrown, tries, failed, nested, late, isNotified, taken }
   const seen = await ctx.step('seen', () => before)
   await ctx.sleep('nap', '1h')
   return { first, seen, answer: await ctx.waitFor('answer', { timeout: '1d' }) }

@@ -9,14 +9,14 @@ import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisCluster } from '../support/servers/redis-cluster.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
-import type { Field } from './processes.suite.ts'
+import type { ChaosStore } from './processes.suite.ts'
 
-interface InspectedField extends Field {
+interface InspectedStore extends ChaosStore {
   /** Names the tables that have rows, or the keys that exist, apart from those that describe queues and workers. */
   storedJobData(namespace: string): Promise<readonly string[]>
 }
 
-interface CountedField extends InspectedField {
+interface CountedStore extends InspectedStore {
   /** Counts the raw records of unique and debounce keys. On Redis, it reads the default queue only. */
   storedKeys(namespace: string): Promise<number>
 }
@@ -72,7 +72,7 @@ async function redisJobKeys(server: RedisServer, namespace: string): Promise<rea
   return keys.filter((key) => !QUEUE_KEY.test(key))
 }
 
-export const FIELDS: Readonly<Record<string, () => Promise<CountedField>>> = {
+export const CHAOS_STORES: Readonly<Record<string, () => Promise<CountedStore>>> = {
   sqlite: async () => {
     const path = freshPath()
     return {
@@ -106,7 +106,7 @@ export const FIELDS: Readonly<Record<string, () => Promise<CountedField>>> = {
 }
 
 /** A Redis Cluster of three primaries. */
-export async function clusterField(): Promise<InspectedField> {
+export async function clusterStore(): Promise<InspectedStore> {
   const cluster = await RedisCluster.start({ replicas: 0 })
   return {
     url: cluster.url,
