@@ -1,4 +1,9 @@
 -- Fragments that the statements of several features use. sql/sql-texts.ts describes the syntax.
+--
+-- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. A
+-- job that waits for a handler has a label. A label replaces the job's `concurrency_key`, which moves to `own_key`. It
+-- starts with byte 0x01 and the job's type. Real keys have no control characters, so only labels sort below 0x02 (see
+-- `deferred-types.ts`).
 
 -- fragment: job_by_id
 -- Forces one index lookup per job id, regardless of table statistics. After a vacuum leaves many nearly empty pages,
@@ -25,8 +30,7 @@ archive.namespace_id + 0 = :ns AND archive.id = ANY (ARRAY[input.id])
 ) AS job
 
 -- fragment: key_without_label
--- The value of `concurrency_key` once the job is unparked. A job that a worker deferred because of its type has a label
--- in that column, and its key in `own_key`. Only labels sort below byte 0x02 (see `deferred-types.ts`).
+-- The value of `concurrency_key` once the job is unparked: a label gives way to the job's own key.
 CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END
 
 -- fragment: real_concurrency_key

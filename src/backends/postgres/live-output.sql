@@ -9,6 +9,7 @@
 -- Appends chunks of live output, and skips those that are not after the job's last chunk. The lock on the job's row
 -- makes the chunks commit before the job finishes or gets another lease. Maintenance first checks the job after an
 -- hour.
+-- `data` arrives as `\x` followed by the bytes in hex.
 --! rows: id text, token text, last_number bigint, is_text integer, data value
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
@@ -84,6 +85,7 @@ due AS MATERIALIZED (
 ),
 checked AS MATERIALIZED (
   SELECT input.job_seq, target_job.seq IS NULL AS is_gone, target_job.dropped_at
+  -- The fragment `job_by_id` needs a small integer `i` that depends on the row. Its value does not matter.
   FROM (SELECT job_seq, id, job_seq % 2 AS i FROM due) AS input
   LEFT JOIN LATERAL (
     SELECT job.seq, NULL::bigint AS dropped_at

@@ -2,11 +2,12 @@
 --
 -- The store does not interpret a schedule's `body`. `check_at` is the time at which a process must next check the
 -- schedule. A writer compares `revision` first, so that only one of two concurrent changes applies.
--- Every read returns at least one row, which has the store's time and the earliest `check_at` of all (`next_at`).
+-- The find, list and due statements always return a row, with the store's time and the earliest `check_at` (`next_at`).
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: schedule_add
 -- Inserts the schedules whose ids are new. The id order prevents deadlocks between concurrent calls.
+-- Returns the 1-based position of each inserted input row (`i`). The caller needs no time, so `now` is 0.
 --! rows: id text, revision text, check_at bigint, body value
 WITH input AS MATERIALIZED (
   SELECT *

@@ -61,7 +61,8 @@ CREATE TABLE holdfast.job (
   payload_bytes bytea,
   progress json,
   progress_bytes bytea,
-  -- While the job is parked by type, or without a key, this is a label that starts with character 1.
+  -- While the job is `parked`, this can be a label instead of a key. A label starts with byte 0x01. The job's type
+  -- follows if it waits for a handler. The byte alone stands for a missing key in a fair queue.
   concurrency_key text COLLATE "C",
   -- The job waits for its concurrency key, its partition or a worker with its handler. It is not in the ready index, so
   -- claims reach the jobs behind it without reading it again.
@@ -128,7 +129,7 @@ CREATE TABLE holdfast.batch_lease (
   queues text[] NOT NULL,
   -- Element n is the job whose token is `token` followed by n - 1, or 0 once that job has left the batch.
   seqs bigint[] NOT NULL,
-  -- The physical addresses of the same jobs, which are only hints.
+  -- The physical addresses of the same jobs when they were claimed. A row may have moved since.
   tids tid[] NOT NULL,
   PRIMARY KEY (namespace_id, token)
 ) WITH (
@@ -347,7 +348,7 @@ CREATE TABLE holdfast.queue_policy (
   max_per_key bigint,
   -- Claims must check limits or parked jobs.
   limited boolean NOT NULL DEFAULT false,
-  -- The key after which the next claim continues through the parked jobs, or through the hints if `by_key` is set.
+  -- The key after which the next claim continues through the parked jobs, or through `key_hint` if `by_key` is set.
   parked_after text COLLATE "C" NOT NULL DEFAULT '',
   pause_since bigint,
   pause_by text,

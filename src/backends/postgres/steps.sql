@@ -3,6 +3,9 @@
 -- A checkpoint stores which step ran (`head`) and its result (`value`), so that a resumed job does not run the step
 -- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
 -- caller which request a row answers.
+--
+-- A replay is a new job that reruns a finished one. `has_history` marks a job that has rows in other tables. `i` is the
+-- 1-based position of an input row. Some writes return it for each row they changed.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: step_add

@@ -2,6 +2,9 @@
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
 -- stores the key. `name` identifies a key within its namespace.
+--
+-- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition.
+-- Meanwhile, `own_key` may hold its concurrency key.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: deduplication_lock

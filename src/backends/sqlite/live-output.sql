@@ -3,6 +3,8 @@
 -- The values of a job are numbered, and stored in chunks. `last_number` is the number of a chunk's last value.
 -- `job_emitter` lists jobs with chunks, so that maintenance can find the chunks of deleted jobs. A read returns its
 -- `query` parameter, which tells the caller which request a row answers.
+--
+-- A later job can reuse the `seq` of a deleted job, so `job_seq` and `job_created_at` together identify a job.
 
 -- name: chunk_add
 -- Appends a chunk of live output to a running job, unless the chunk is not after the job's last one.

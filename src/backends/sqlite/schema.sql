@@ -55,7 +55,8 @@ CREATE TABLE holdfast_job (
   -- A value is JSON text if possible, and otherwise a blob.
   payload ANY NOT NULL,
   progress ANY,
-  -- While the job is parked by type, or without a key, this is a label that starts with character 1.
+  -- While the job is `parked`, this can be a label instead of a key. A label starts with byte 0x01. The job's type
+  -- follows if it waits for a handler. The byte alone stands for a missing key in a fair queue.
   concurrency_key TEXT,
   -- The job waits for its concurrency key, its partition or a worker with its handler. It is not in the ready index, so
   -- claims reach the jobs behind it without reading it again.
@@ -267,7 +268,8 @@ CREATE TABLE holdfast_queue_policy (
   max_per_key INTEGER,
   -- Claims must check limits or parked jobs.
   limited INTEGER NOT NULL DEFAULT 0,
-  -- The key after which the next claim continues through the parked jobs, or through the hints if `by_key` is set.
+  -- The key after which the next claim continues through the parked jobs, or through `holdfast_key_hint` if `by_key` is
+  -- set.
   parked_after TEXT NOT NULL DEFAULT '',
   pause_since INTEGER,
   pause_by TEXT,

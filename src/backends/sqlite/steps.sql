@@ -4,6 +4,9 @@
 -- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
 -- caller which request a row answers.
 -- The key of a checkpoint is the job's `seq << 14` plus the checkpoint's number, which keeps a job's rows together.
+-- A replay is a new job that reruns a finished one.
+--
+-- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
 
 -- name: step_add
 -- Stores a step checkpoint, and consumes the signal numbered `takes` if there is one. `job_update` has already verified

@@ -1,8 +1,12 @@
 -- Topics, which are queues whose jobs run in order within each partition.
 --
--- A job's `key_hash` selects its partition. The jobs of partition N wait in partition queue `first_partition_queue` +
--- N, and only the first one, the head, can run. They are always parked, so ordinary claims skip them. A repartition
+-- A job's `key_hash` selects its partition. The jobs of partition N form the partition queue with the number
+-- `first_partition_queue` + N. They are ordered by `position`, and only the first one, the head, can run. A repartition
 -- starts a new range of 256 partition queues, and `partitions_before` has the old count until the old range is empty.
+--
+-- Topic jobs always have `parked` set, which hides them from ordinary claims, and their concurrency key is in
+-- `own_key`. `admitted` is 1 if a job has passed the enqueue rate limit. A replay is a new job that reruns a finished
+-- one, its source.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: topic_add

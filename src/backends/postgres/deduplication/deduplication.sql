@@ -2,6 +2,11 @@
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
 -- stores the key. `name` identifies a key within its namespace.
+--
+-- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition.
+-- Meanwhile, `own_key` may hold its concurrency key.
+--
+-- `i` is the 1-based position of an input row. Some writes return it for each row they changed.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: deduplication_lock
@@ -25,10 +30,12 @@ locked_jobs AS MATERIALIZED (
 )
 SELECT unnest(names) AS name
 FROM locked_jobs
+-- Always true. Reading `locked` makes the server call `debounced_lock`.
 WHERE locked IS NOT NULL
 
 -- name: deduplication_try_lock
--- Locks the keys of finished jobs without waiting. Keys that it cannot lock are recorded as deferred, and returned.
+-- Locks the keys of finished jobs without waiting. It returns the keys that it cannot lock, and records them in
+-- `deduplication_deferred` to be updated later.
 --! rows: name text
 WITH locked AS MATERIALIZED (
   SELECT key.name

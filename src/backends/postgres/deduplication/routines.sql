@@ -1,6 +1,10 @@
--- Locks keys in sorted order. A missing key is inserted with its intended owner. With `wait_ms`, the function returns
--- the keys that stay locked for longer than that, and locks the others. Only a function can recover from a lock
--- timeout, and nothing else can skip a row that an open transaction has inserted.
+-- Locks for the keys of unique and debounced jobs. `space` is the namespace id, and `+ 0` on that column makes the
+-- planner look a key up by name. Sequential scans are disabled because a session keeps its plans, and may have made
+-- them while the tables were empty.
+
+-- Locks the keys `names` in sorted order. A missing key is inserted with the job id in `owners`. With `wait_ms`, the
+-- function returns the keys that stay locked for longer than that, and locks the others. Only a function can recover
+-- from a lock timeout, and nothing else can skip a row that an open transaction has inserted.
 CREATE OR REPLACE FUNCTION holdfast.deduplication_lock(space integer, names text[], owners text[], wait_ms integer)
 RETURNS text[] LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 DECLARE
@@ -23,6 +27,7 @@ BEGIN
     INSERT INTO holdfast.deduplication (namespace_id, name, owner_id)
     SELECT space, given.name, given.owner FROM unnest(names, owners) AS given (name, owner)
     ORDER BY given.name COLLATE "C"
+    -- `WHERE false` locks an existing row without writing it.
     ON CONFLICT (name, namespace_id) DO UPDATE SET owner_id = excluded.owner_id WHERE false;
     RETURN busy;
   END IF;
@@ -30,6 +35,7 @@ BEGIN
   BEGIN
     PERFORM holdfast.deduplication_lock(space, names, owners, NULL);
   EXCEPTION WHEN lock_not_available THEN
+    -- Some key is busy. Try the keys one by one, waiting at most 1 ms for each.
     PERFORM set_config('lock_timeout', '1', true);
     FOR input IN SELECT * FROM unnest(names, owners) AS given (name, owner) LOOP
       PERFORM FROM holdfast.deduplication AS key WHERE key.name = input.name AND key.namespace_id + 0 = space
@@ -53,8 +59,9 @@ BEGIN
 END
 $body$;
 
--- Locks the debounced jobs of these keys that were never claimed. A plain FOR UPDATE that races with a claim would keep
--- a lock on the running job and block its ack. Such a lock is released here by rolling back the subtransaction.
+-- Locks the debounced jobs of these keys that were never claimed (`lease_epoch` is 0), and returns how many it found. A
+-- plain FOR UPDATE that races with a claim would keep a lock on the running job and block its ack. Raising and catching
+-- an exception releases such a lock, because it rolls back the subtransaction.
 CREATE OR REPLACE FUNCTION holdfast.debounced_lock(space integer, names text[]) RETURNS integer
 LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 DECLARE
@@ -64,6 +71,7 @@ DECLARE
   skipped bigint;
 BEGIN
   LOOP
+    -- First lock all jobs that need no wait. Start again if one of them was claimed in the meantime.
     unclaimed := ARRAY(
       SELECT found.seq FROM unnest(names) AS input (name) CROSS JOIN LATERAL (
         SELECT key.namespace_id, key.debounced_id FROM holdfast.deduplication AS key
@@ -84,6 +92,7 @@ BEGIN
       NULL;
     END;
   END LOOP;
+  -- Then wait for the other jobs, one at a time.
   FOR skipped IN SELECT unnest(unclaimed) EXCEPT SELECT unnest(locked) LOOP
     BEGIN
       SELECT lease_epoch > 0 INTO is_claimed FROM holdfast.job WHERE seq = skipped FOR UPDATE;
@@ -96,8 +105,9 @@ BEGIN
 END
 $body$;
 
--- Locks this version of a job for a claim, or returns false without waiting. If the job is parked, the claim may then
--- take its concurrency key for empty, so a hint makes the next claim check the key again.
+-- Locks a job for a claim. Returns false without waiting if the row is locked, or if its `xmin` is no longer `version`.
+-- If the job was set aside under its concurrency key (`parked`), the claim may then conclude that the key has no jobs.
+-- A row in `key_hint` makes the next claim check that key again.
 CREATE OR REPLACE FUNCTION holdfast.job_try_lock(wanted bigint, version xid) RETURNS boolean
 LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 BEGIN

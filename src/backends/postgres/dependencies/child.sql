@@ -1,8 +1,14 @@
 -- Children, which are jobs that wait for other jobs, and their dependencies.
 --
 -- A waiting job has one `child` row, whose JSON `waits` lists its parents, and one `dependency` row per parent. A
--- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents, next
--- after `in_ms`. A trigger is a dependent that is not a job, such as a failure hook.
+-- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents.
+-- `in_ms` is the delay until its next poll. A finished parent is pinned (exempt from retention) while children need it.
+--
+-- A trigger here is not a SQL trigger, but work that must follow when a job finishes (see core/trigger.ts). It is
+-- stored as a child of that job. Its id starts with `~`, which sorts after all job ids.
+--
+-- `i` is the 1-based position of an input row. Some writes return it for each row they changed. `0 AS now` stands in
+-- for the store's time where the caller does not need it. `RETURNING 1` lets the caller count the changed rows.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: child_block
@@ -19,13 +25,14 @@ blocked AS (
     polls = 0,
     waits = excluded.waits
 )
--- A fair queue has parked the job. It must be released into the ready index, where a claim finds it without a hint.
+-- The job becomes `waiting`. A fair queue has also set `parked`, which hides a job from ordinary claims. That is undone
+-- now, so that claims find the job after `child_release`. Only topic jobs, which have a `partition_queue`, stay parked.
 UPDATE holdfast.job AS job
 SET
   state = 'waiting',
   has_dependencies = true,
   parked = job.partition_queue IS NOT NULL,
-  -- Character 1 is the label under which a fair queue parks jobs that have no key.
+  -- A fair queue stores byte 0x01 in place of a missing concurrency key. Restore the NULL.
   concurrency_key = nullif(job.concurrency_key, E'\x01')
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 -- An epoch of 0 means that the job was never claimed.
@@ -80,6 +87,7 @@ RETURNING input.i, clock.now
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
+  -- The fragment `job_by_id` needs a column `i`. Its value does not matter.
   SELECT child.id, child.waits, child.polls, 1 AS i
   FROM holdfast.child AS child
   WHERE child.namespace_id = :ns
@@ -122,8 +130,7 @@ ON CONFLICT DO NOTHING
 RETURNING 1
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers. The id of a trigger starts with `~`, which sorts
--- after all job ids.
+-- Counts the children of a parent, and how many of them are triggers.
 --! rows: id text
 SELECT counts.*
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
@@ -181,8 +188,9 @@ CROSS JOIN LATERAL (
 ) AS page
 
 -- name: dependency_pending_trigger
--- Returns a row for a parent with a hook or caller trigger that has not been confirmed (`notified_version` is 0). Such
--- a trigger needs the parent's record. The id of a trigger starts with `~`, which sorts after all job ids.
+-- Returns a row if a parent must not be deleted yet, because a trigger that reads it is not known to have run
+-- (`notified_version` is 0). A `~hook/` trigger enqueues the job's `onDead` or `onCancelled` job, and a `~caller/`
+-- trigger cancels its unfinished sub-jobs.
 --! rows: id text
 SELECT pending.*
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)

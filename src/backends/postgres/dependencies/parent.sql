@@ -3,6 +3,10 @@
 -- A parent's `outcome_version` is 1 when it has finished, and 2 once a replay has resolved its failure. `is_notifying`
 -- is set until every child has been notified of that version. A finished parent is pinned while children need it: its
 -- retention times move from the archive to its `parent` row, and maintenance checks at `check_at` whether to unpin it.
+--
+-- A replay is a new job that reruns a finished one. `i` is the 1-based position of an input row. A write returns it for
+-- each row that it changed. `0 AS now` stands in for the store's time where the caller does not need it. `RETURNING 1`
+-- lets the caller count the changed rows.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: parent_mark
@@ -45,7 +49,8 @@ RETURNING 1
 
 -- name: parent_find
 -- Locks unfinished jobs whose outcome affects other jobs, because they have dependencies or a deduplication key, or are
--- replays. It also locks jobs with signals. `token` makes the runner sort the rows into lock order.
+-- replays. It also locks jobs with signals. The SQL does not use `token`, but rows that have one are sorted before they
+-- are sent, which prevents deadlocks (see `lock-order.ts`).
 --! rows: id text, token text
 SELECT
   job.id, job.replay_of, job.queue, job.type, job.deduplication, job.seq, job.signals,
@@ -100,8 +105,8 @@ FROM clock, unnest(:rows) AS input (id, queue, state, keep_ms, keep_output_ms, c
 RETURNING 1
 
 -- name: parent_resolve
--- Records the completed replay that resolved a failed parent. The version of the parent's outcome becomes 2 and its
--- pending flag is set, so that its children are notified again.
+-- Records the completed replay (`by`) that resolved a failed parent. `outcome_version` becomes 2, so the parent's
+-- children are notified again.
 --! rows: id text, by text
 WITH resolved AS (
   UPDATE holdfast.archive AS archive
@@ -129,9 +134,8 @@ ORDER BY id
 LIMIT :limit
 
 -- name: parent_notified
--- Clears a parent's pending flag if every child has been notified of its latest outcome, that is, if no dependency's
--- `notified_version` is below the parent's `outcome_version`. The cast stops the planner from scanning the index of all
--- pending parents.
+-- Clears `is_notifying` if every child has been notified of the parent's latest outcome. The cast to integer stops the
+-- planner from scanning the index of all notifying parents.
 --! rows: id text
 UPDATE holdfast.parent AS parent
 SET is_notifying = false

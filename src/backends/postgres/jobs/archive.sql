@@ -3,6 +3,11 @@
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
 -- The table is partitioned by the day on which a record expires. `counter` has its size per queue and state, as rows of
 -- changes that a reader sums.
+--
+-- Listings return the empty value, `\x`, in place of the payload. The header `reversible` also generates a variant that
+-- lists the oldest jobs first. `+ 0` on a column stops the planner from choosing an index for it. `i` is the 1-based
+-- position of an input row. Some writes return it for each row they changed. `0 AS now` stands in for the store's time
+-- where the caller does not need it.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: archive_find

@@ -4,6 +4,9 @@
 -- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
 -- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs. A write returns `i`, the
 -- 1-based position of each input row that it applied to.
+--
+-- `0 AS now` stands in for the store's time where the caller does not need it. The feed is the optional stream of job
+-- events. A replay is a new job that reruns a finished one.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish
@@ -221,7 +224,8 @@ RETURNING input.i, clock.now
 
 -- name: cancel_request
 -- Requests the cancellation of running jobs. A worker sees the request when it next renews the lease.
--- If the job is a member of a batch, the guard trigger spills its lease as part of the update.
+-- A job under a batch lease is running although its row says `queued`. The update fires the trigger
+-- `batch_lease_guard`, which copies that lease into the row.
 --! rows: id text
 UPDATE holdfast.job AS job
 SET cancel_requested = true

@@ -3,6 +3,10 @@
 -- Each claim gives a job a higher `lease_epoch`, so the epoch identifies and orders its attempts. Log lines are
 -- numbered within an attempt. A worker's write applies only while its lease `token` matches. When a job finishes, its
 -- attempts and logs move into the JSON columns `history` and `log` of the archive.
+--
+-- `i` is the 1-based position of an input row. Some writes return it for each row they changed. `0 AS now` stands in
+-- for the store's time where the caller does not need it. `+ 0` on a column stops the planner from choosing an index
+-- for it. Progress arrives as JSON, or as `\x` followed by bytes in hex.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_update
@@ -131,6 +135,7 @@ ORDER BY 1, 5
 -- name: attempt_last
 -- Reads the running or completing attempt, which is stored in the job's own row. `trimmed_attempts` counts the attempts
 -- that `attempt_trim` deleted.
+-- The `batch_` columns take precedence if the job shares one lease row with other jobs (see batch-lease/).
 --! rows: id text
 SELECT
   id, coalesce(batch_state, state) AS state, coalesce(batch_attempts, attempts) AS attempt,

@@ -3,6 +3,11 @@
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
 -- filter matches all jobs, and `states` is a JSON array. Listings return the empty value, `\x`, in place of the
 -- payload.
+--
+-- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. A
+-- batch lease is one row that leases many jobs, its members, whose own rows still say `queued`. The `batch_` columns
+-- have the real values for such a job. `+ 0` on a column stops the planner from choosing an index for it. The header
+-- `reversible` also generates a variant that lists the oldest jobs first.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_get

@@ -1,4 +1,7 @@
 -- Counting jobs by queue and state, at a cost that is bounded however long the queues are.
+--
+-- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. A
+-- batch lease is one row that leases many jobs, its members, whose own rows still say `queued`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: stats_count

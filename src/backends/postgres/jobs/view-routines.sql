@@ -1,5 +1,5 @@
--- The public view of all unfinished and finished jobs. It shows the members of a batch lease as running. Users' queries
--- and views depend on its columns, so never rename or remove one.
+-- The public view of all unfinished and finished jobs. A job that `batch_lease` lists is shown as running, although its
+-- own row says `queued`. Users' queries and views depend on the columns, so never rename or remove one.
 --
 -- One job must not fail a query over all jobs, so the view shows NULL for times before the year 1 and for JSON that the
 -- server cannot read. `unreadable` matches the escape of a NUL character or a lone surrogate.

@@ -1,8 +1,13 @@
 -- The state of each concurrency key, for fair queues and per-key limits.
 --
--- Such a queue parks its ready jobs under their keys. Claims serve the keys in the order of the three `rank_` columns,
--- and skip a key while it has a `wake_at`. In a fair queue, `rank_seq` is the key's turn in a round-robin rotation.
--- `KeyRow` in sql/limits/keys/key-table.ts describes the columns.
+-- Such a queue is served by key (`by_key`). It parks its jobs: they stay queued, but move from the ready index to an
+-- index by key. An enqueue that parks jobs adds a hint, a row in `key_hint` that tells claims to check the key. A
+-- deferred job is one that a worker had no handler for. It is parked under a label instead of a key: a text that starts
+-- with byte 0x01 and the job's type.
+--
+-- Claims serve the keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
+-- queue, `rank_seq` is the key's turn in a round-robin rotation. `KeyRow` in sql/limits/keys/key-table.ts describes the
+-- columns.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: key_find
@@ -205,14 +210,13 @@ SELECT
   @now_ms AS now
 
 -- name: hint_queues
--- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue
--- has parked jobs under a concurrency key.
+-- Lists the queues that have hints, with one index lookup per queue.
 --@include scan_queues(holdfast.key_hint, true)
 
 -- name: hint_take
 -- Deletes the hints of the first `limit` keys after `after`, and returns each key with the `seq` of its oldest hint.
--- A hint says that an enqueue parked jobs under a key. The scan skips from key to key, so the many hints of one key
--- cannot hide another key. Finding a key costs more than deleting a hint, so the keys share about 5,000 deletions.
+-- The scan skips from key to key, so the many hints of one key cannot hide another key. Finding a key costs more than
+-- deleting a hint, so the keys share about 5,000 deletions.
 --! args: queue text, after text, limit bigint
 WITH RECURSIVE keys AS (
   (
@@ -272,6 +276,7 @@ WHERE namespace_id = :ns AND queue = :queue
 -- name: queue_rescan
 -- Makes claims serve a queue by key, and restarts the scan that brings the state of every key up to date.
 --! rows: queue text
+-- `limited` tells claims to check the queue's limits and parked jobs.
 INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited, by_key, is_rescanning)
 SELECT :ns, queue, false, true, true, true
 FROM unnest(:rows) AS input (queue)

@@ -3,6 +3,8 @@
 -- The claim locks the queue's policy, counts the running jobs, and picks from the ready and parked jobs (see
 -- sql/limits/limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
 -- so later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
+-- A label replaces the job's `concurrency_key`, which moves to `own_key`. It starts with byte 0x01 and the job's type.
+-- Real keys have no control characters, so only labels sort below 0x02 (see `deferred-types.ts`).
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_lock
@@ -36,6 +38,7 @@ WHERE queue.namespace_id = :ns AND queue.queue = input.queue
 
 -- name: running_count_by_key
 -- Counts running jobs per concurrency key. There is no separate counter, because running jobs are always few.
+-- The second branch adds the jobs under a batch lease, which are running although their rows say `queued`.
 --! rows: queue text
 SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
 FROM (
@@ -67,8 +70,6 @@ LIMIT :limit OFFSET :offset
 
 -- name: job_park
 -- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
--- A label stands for a job type and replaces `concurrency_key`, so the job's real key moves to `own_key`. Labels start
--- with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! rows: seq bigint, label text
 WITH
 --@include batch_guard_off

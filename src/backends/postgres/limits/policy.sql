@@ -1,8 +1,11 @@
 -- Queue policies (pauses and limits), throttle counters and enqueue rate limiters.
 --
--- A queue without a pause, limits or parked jobs needs no policy row. `limited` tells claims to check the limits and
--- the parked jobs. A rate limit allows `rate_limit` jobs per `rate_per_ms`, and `rate_debt` and `rate_at` are the state
--- of its token bucket (see shared/limits.ts).
+-- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. The
+-- column `limited` tells claims to check the queue's limits and parked jobs, so it can be set on a queue without
+-- limits. A queue that is neither paused nor `limited` needs no policy row.
+--
+-- A rate limit allows `rate_limit` jobs per `rate_per_ms`, and `rate_debt` and `rate_at` are the state of its token
+-- bucket (see shared/limits.ts). schema.sql describes the other columns.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_list

@@ -7,7 +7,8 @@
 --@include scan_queues(holdfast.job, state IN ('scheduled', 'retry_wait'))
 
 -- name: due_promote
--- Promotes due jobs to `queued`, and returns the queue of each. As in a claim, the update goes by primary key.
+-- Promotes due jobs to `queued`, and returns the queue of each. `+ 0` and `unindexed` hide their columns from the
+-- planner, so that the update goes by primary key.
 --! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 due AS MATERIALIZED (

@@ -6,6 +6,7 @@
 
 -- name: worker_heartbeat
 -- Records heartbeats and deletes expired workers. Rows locked by another heartbeat are skipped.
+-- Returns the store's time and the time of the next schedule check.
 --! rows: id text, info text, forget_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (SELECT * FROM unnest(:rows) AS row (id, info, forget_ms)),

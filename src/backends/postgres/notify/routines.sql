@@ -5,6 +5,7 @@
 CREATE OR REPLACE FUNCTION holdfast.enqueue_notify(namespace text, queue text) RETURNS void
 LANGUAGE plpgsql AS $body$
 DECLARE
+  -- The loader substitutes the store's schema in qualified names, so parsing one yields the name of that schema.
   schema_name text := (parse_ident('holdfast.job'))[1];
   entry text := format('[%s/%s/%s]', schema_name, namespace, queue);
   notified text := coalesce(current_setting('holdfast_enqueue.notified', true), '');
@@ -22,8 +23,8 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_notify FROM PUBLIC;
 
--- SHA-1 (FIPS 180-4) as hexadecimal text. Workers derive their NOTIFY channel and the marks of their queues from it,
--- and PostgreSQL has it only in an extension.
+-- SHA-1 (FIPS 180-4) as hexadecimal text, which PostgreSQL has only in an extension. Workers expect the channel to be a
+-- hash of the schema and namespace, and the payload to be a hash of the queue name.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_sha1(message bytea) RETURNS text
 LANGUAGE plpgsql IMMUTABLE AS $body$
 DECLARE

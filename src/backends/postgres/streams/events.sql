@@ -8,6 +8,7 @@
 -- Publishes events and returns each partition's previous last offset. `nth` numbers the events of each partition from
 -- 1. It writes nothing if a partition does not exist. Unless `force` is set, it also writes nothing if earlier
 -- committed events still need offsets. Partitions are locked in a fixed order, and the time is read afterwards.
+-- `nonce` identifies the call, and is the key of its receipt.
 --! args: stream text, nonce text, force integer
 --! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (
@@ -135,6 +136,7 @@ WHERE events = 5000
 
 -- name: event_write
 -- Publishes inside the application's transaction without locking the stream. The events get their offsets later.
+-- `hash` selects the partition. `placed` is the JSON array `[partition, null]`, where null stands for the offset.
 --! args: stream text
 --! rows: hash bigint, type text, key text, payload value, trace text
 SELECT holdfast.event_publish_tx(:ns, :stream, :hash, :type, :key, :payload, :trace) AS placed

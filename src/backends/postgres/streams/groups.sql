@@ -1,5 +1,6 @@
 -- Consumer groups. A group has one row per partition of its stream, with the last offset that it has acknowledged. One
 -- consumer at a time (`holder`) leases the partition, and `epoch` is the fencing token of that lease.
+-- Consumers count their crashes in `crash_record`, which the store does not interpret.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: group_ack_and_renew

@@ -1,5 +1,6 @@
 -- Stores the events of `publishTx`. Returns a row per event, or no row if the stream does not exist. Statements cannot
 -- be prepared on the application's connection, but a session caches the plans of a function.
+-- The events wait in `event_waiting` without an offset, because assigning one would lock the partition until commit.
 CREATE OR REPLACE FUNCTION holdfast.event_publish_tx(
   in_ns integer, in_stream text, hashes bigint[], types text[], keys text[], payloads text[], traces text[]
 ) RETURNS SETOF text LANGUAGE plpgsql AS $body$

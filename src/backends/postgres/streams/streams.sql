@@ -2,6 +2,7 @@
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
+-- Feed events and events from application transactions are in `event_waiting` until they get their offsets.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: stream_add
@@ -186,6 +187,7 @@ feed_events AS (
 
 -- fragment: feed
 -- The stream of the job event feed. It has no row if the feed is disabled.
+-- The test of `fence` is always true. It only makes the statement take that lock (see jobs/claim/claim.sql).
 feed AS MATERIALIZED (
   SELECT stream.stream_id, stream.partitions
   FROM holdfast.stream AS stream

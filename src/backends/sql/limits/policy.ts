@@ -1,6 +1,12 @@
 /**
  * Sets and reads queue policies. A change is made behind a fence, which waits for all claims in progress. As a result,
  * no job is claimed after a pause has returned, and a new limit counts every running job.
+ *
+ * A parked job is queued, but was set aside until its concurrency key may run or a worker has its handler. Limits and
+ * parked jobs need a slower claim (see `limited-claim.ts`). Three similar names differ as follows:
+ * - `limitsClaims(limits)`: a concurrency or rate limit restricts claims.
+ * - `isLimited(limits)`: any setting is in use, which includes an enqueue rate limit and fairness.
+ * - The column `limited`: claims must take the slower path. That can be so without any limit (see `changeQueue`).
  */
 import { isDeepStrictEqual } from 'node:util'
 import {
@@ -39,6 +45,7 @@ import {
 /** Waits for the claims in progress. Null if the dialect runs one writer at a time. */
 export type Fence = (() => Plan<unknown>) | null
 
+/** Applies the changes in one transaction. Returns all policies, and the usage of the queues listed in `usage`. */
 export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence: Fence): Plan<Reply<'queue.policy'>> {
   if (changes.length > 0) {
     yield* atomically(function* () {
@@ -46,6 +53,7 @@ export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence:
       for (const policyChange of changes) yield* changeQueue(policyChange)
     })
   }
+  // A fair queue must park its existing jobs by key. One call does a part of that, and reports whether more remain.
   let isIndexing = false
   for (const { queue, fair } of changes) {
     if (fair !== true) continue
@@ -103,6 +111,10 @@ export function* dropUnusedRows(queue: string): Plan<void> {
     yield* change('throttle_drop', [{ queue }])
 }
 
+/**
+ * Applies one change to the queue's two rows: the policy, which claims read, and the enqueue rate limiter, which
+ * enqueues read. A row that is no longer needed is deleted, so that the queue returns to the fast path.
+ */
 function* changeQueue(requested: PolicyChange): Plan<void> {
   const { queue } = requested
   const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
@@ -111,10 +123,12 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   const after = applyLimitChange(before, requested)
   const pauseState = yield* pauseStateAfter(row, requested)
   const isFair = after.fair === true
-  // The ranks and wake times of the keys depend on these two settings.
+  // These two settings decide in which order and when concurrency keys are served, so a change must revisit every key.
   const mustRescan =
     isFair !== (before.fair === true) || !isDeepStrictEqual(before.ratePerKey ?? null, after.ratePerKey ?? null)
   const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
+  // Stored as `limited`. It outlasts the last limit while jobs are parked or claims still serve the queue by key
+  // (`by_key`), because the fast claim would never find those jobs.
   const needsLimitedClaim = limitsClaims(after) || hasParked || mustRescan || row?.by_key === 1
   if (pauseState.paused || needsLimitedClaim) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, storedBucket(row))
@@ -130,6 +144,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
     yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [enqueueRateRow(queue, rate, bucket)])
     if (mustRescan) yield* change('enqueue_limiter_set_fair', [{ queue, fair: Number(isFair) }])
   } else if (rateRow !== undefined) yield* change('enqueue_limiter_drop', [{ queue }])
+  // The counts of how often the queue was throttled are deleted with its last limit.
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }
 

@@ -1,8 +1,11 @@
 -- Children, which are jobs that wait for other jobs, and their dependencies.
 --
 -- A waiting job has one `child` row, whose JSON `waits` lists its parents, and one `dependency` row per parent. A
--- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents, next
--- after `in_ms`. A trigger is a dependent that is not a job, such as a failure hook.
+-- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents.
+-- `in_ms` is the delay until its next poll. A finished parent is pinned (exempt from retention) while children need it.
+--
+-- A trigger here is not a SQL trigger, but work that must follow when a job finishes (see core/trigger.ts). It is
+-- stored as a child of that job. Its id starts with `~`, which sorts after all job ids.
 
 -- name: child_block
 -- Makes a newly inserted job wait for its parents. Release 0.1.0 may have finished a job with the same id and left its
@@ -14,13 +17,14 @@ ON CONFLICT (namespace_id, id) DO UPDATE SET
   polls = 0,
   waits = excluded.waits;
 
--- A fair queue has parked the job under its key, or under the label 0x01 if it has none. Undo that, so that the job is
--- released into the ready index, where a claim finds it without a hint. Topic jobs are always parked.
+-- The job becomes `waiting`. A fair queue has also set `parked`, which hides a job from ordinary claims. That is undone
+-- now, so that claims find the job after `child_release`. Only topic jobs, which have a `partition_queue`, stay parked.
 UPDATE holdfast_job
 SET
   state = 'waiting',
   has_dependencies = 1,
   parked = partition_queue IS NOT NULL,
+  -- A fair queue stores byte 0x01 in place of a missing concurrency key. Restore the NULL.
   concurrency_key = nullif(concurrency_key, char(1))
 WHERE namespace_id = :ns AND id = :id
 
@@ -88,8 +92,7 @@ VALUES (:ns, :parent, :child, :notified_version)
 ON CONFLICT DO NOTHING
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers. The id of a trigger starts with `~`, which sorts
--- after all job ids.
+-- Counts the children of a parent, and how many of them are triggers.
 SELECT count(*) AS children, count(*) FILTER (WHERE child >= '~') AS triggers
 FROM holdfast_dependency
 WHERE namespace_id = :ns AND parent = :id
@@ -138,8 +141,9 @@ ORDER BY child
 LIMIT :limit
 
 -- name: dependency_pending_trigger
--- Returns a row for a parent with a hook or caller trigger that has not been confirmed (`notified_version` is 0). Such
--- a trigger needs the parent's record. The id of a trigger starts with `~`, which sorts after all job ids.
+-- Returns a row if a parent must not be deleted yet, because a trigger that reads it is not known to have run
+-- (`notified_version` is 0). A `~hook/` trigger enqueues the job's `onDead` or `onCancelled` job, and a `~caller/`
+-- trigger cancels its unfinished sub-jobs.
 SELECT parent
 FROM holdfast_dependency
 WHERE namespace_id = :ns

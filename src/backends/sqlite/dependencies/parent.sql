@@ -3,6 +3,8 @@
 -- A parent's `outcome_version` is 1 when it has finished, and 2 once a replay has resolved its failure. `is_notifying`
 -- is set until every child has been notified of that version. A finished parent is pinned while children need it: its
 -- retention times move from the archive to its `parent` row, and maintenance checks at `check_at` whether to unpin it.
+--
+-- A replay is a new job that reruns a finished one.
 
 -- name: parent_mark
 -- Marks an unfinished job as a parent, so that finishing it also notifies its children.
@@ -73,8 +75,8 @@ WHERE true
 --@include overwrite_parent
 
 -- name: parent_resolve
--- Records the completed replay that resolved a failed parent. The version of the parent's outcome becomes 2 and its
--- pending flag is set, so that its children are notified again.
+-- Records the completed replay (`by`) that resolved a failed parent. `outcome_version` becomes 2, so the parent's
+-- children are notified again.
 UPDATE holdfast_archive
 SET resolved_by = :by
 WHERE namespace_id = :ns AND id = :id AND state <> 'completed';
@@ -98,8 +100,7 @@ ORDER BY id
 LIMIT :limit
 
 -- name: parent_notified
--- Clears a parent's pending flag if every child has been notified of its latest outcome, that is, if no dependency's
--- `notified_version` is below the parent's `outcome_version`.
+-- Clears `is_notifying` if every child has been notified of the parent's latest outcome.
 UPDATE holdfast_parent
 SET is_notifying = 0
 WHERE namespace_id = :ns
@@ -126,6 +127,7 @@ SELECT
     WHERE dependency.namespace_id = :ns AND dependency.parent = :id AND notified_version = 0
   ),
   finished_at, keep_until, output_until,
+  -- The earlier of the two times. A plain `min` would return NULL if either is NULL.
   min(coalesce(keep_until, output_until), coalesce(output_until, keep_until))
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id

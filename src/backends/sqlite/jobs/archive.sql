@@ -1,6 +1,9 @@
 -- The archive of finished jobs, and its retention by age (`keep_until`) and by count.
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
+--
+-- A pinned parent is a finished job that is retained because other jobs depend on it. The header `reversible` also
+-- generates a variant that lists the oldest jobs first.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: archive_find

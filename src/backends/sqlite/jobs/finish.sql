@@ -3,6 +3,9 @@
 -- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
 -- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
 -- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs.
+--
+-- A replay is a new job that reruns a finished one. A statement with a `when` header runs only if the listed parameters
+-- are neither NULL nor 0.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish

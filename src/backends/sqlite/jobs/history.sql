@@ -2,6 +2,8 @@
 --
 -- Each claim gives a job a higher `lease_epoch`, so the epoch identifies and orders its attempts. Log lines are
 -- numbered within an attempt. A worker's write applies only while its lease `token` matches.
+--
+-- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
 
 -- name: job_update
 -- Stores a running job's progress, and deletes its oldest log lines to make room for new ones. Resent lines are not

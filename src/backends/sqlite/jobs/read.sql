@@ -2,6 +2,9 @@
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
 -- filter matches all jobs, and `states` is a JSON array.
+--
+-- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. The
+-- header `reversible` also generates a variant that lists the oldest jobs first.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_get

@@ -1,8 +1,13 @@
 -- The state of each concurrency key, for fair queues and per-key limits.
 --
--- Such a queue parks its ready jobs under their keys. Claims serve the keys in the order of the three `rank_` columns,
--- and skip a key while it has a `wake_at`. In a fair queue, `rank_seq` is the key's turn in a round-robin rotation.
--- `KeyRow` in sql/limits/keys/key-table.ts describes the columns.
+-- Such a queue is served by key (`by_key`). It parks its jobs: they stay queued, but move from the ready index to an
+-- index by key. An enqueue that parks jobs adds a hint, a row in `key_hint` that tells claims to check the key. A
+-- deferred job is one that a worker had no handler for. It is parked under a label instead of a key: a text that starts
+-- with byte 0x01 and the job's type.
+--
+-- Claims serve the keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
+-- queue, `rank_seq` is the key's turn in a round-robin rotation. `KeyRow` in sql/limits/keys/key-table.ts describes the
+-- columns.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: key_find
@@ -133,12 +138,11 @@ SELECT
   :now AS now
 
 -- name: hint_queues
--- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue
--- has parked jobs under a concurrency key.
+-- Lists the queues that have hints, with one index lookup per queue.
 --@include scan_queues(holdfast_key_hint, true)
 
 -- name: hint_take
--- Deletes and returns the hints of the first keys after `after`. A hint says that an enqueue parked jobs under a key.
+-- Deletes and returns the hints of the first `limit` keys after `after`.
 DELETE FROM holdfast_key_hint
 WHERE namespace_id = :ns
   AND queue = :queue
@@ -166,6 +170,7 @@ WHERE namespace_id = :ns AND queue = :queue
 
 -- name: queue_rescan
 -- Makes claims serve a queue by key, and restarts the scan that brings the state of every key up to date.
+-- `limited` tells claims to check the queue's limits and parked jobs.
 INSERT INTO holdfast_queue_policy (namespace_id, queue, paused, limited, by_key, is_rescanning)
 VALUES (:ns, :queue, 0, 1, 1, 1)
 ON CONFLICT (namespace_id, queue) DO UPDATE SET

@@ -21,7 +21,7 @@ WHERE seq IN (
 )
 
 -- name: deadline_queues
--- Lists the queues that have waiting jobs with a deadline, with one index lookup per queue.
+-- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.
 --@include scan_queues(holdfast_job INDEXED BY holdfast_job_deadline, deadline_at IS NOT NULL AND state <> 'running')
 
 -- name: deadline_passed

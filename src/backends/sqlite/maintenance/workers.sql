@@ -2,6 +2,8 @@
 --
 -- A worker expires `forget_ms` after its last heartbeat. A `series` row holds the counters (`numbers`) of one queue and
 -- job type for the `every_ms` milliseconds that start at `at`.
+--
+-- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: worker_heartbeat

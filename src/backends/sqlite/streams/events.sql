@@ -22,6 +22,7 @@ VALUES ((:partition_id << 40) | :event_offset, :now, :type, :key, :payload, :tra
 -- name: event_write
 -- Publishes an event. Runs in a caller's transaction, which holds the write lock from here on. Each statement returns
 -- rows with a single column, because libraries expect rows and some of their plugins rename columns.
+-- `hash` selects the partition. `placed` is the JSON array `[partition, offset]`.
 UPDATE holdfast_stream_partition
 SET last = last + 1
 WHERE (stream_id, partition) = (
@@ -44,6 +45,7 @@ RETURNING json_array(
 -- name: event_list
 -- Reads up to `limit` events of a partition, after the offset `after`. The first row has no event and carries the
 -- partition's bounds. `i` is the index of the request.
+-- `waiting` is always 0, because only PostgreSQL has events that still need an offset.
 -- If `bytes` is set, the last event returned is the one that reaches that total. Finding it takes half the time of a
 -- read, so this is done only if the page is too large.
 --! arrays

@@ -107,7 +107,7 @@ WHERE (stream_id, partition) = (
     )
 );
 
--- `json_patch` omits `code` if it is null.
+-- The key of an event is its partition id, followed by 40 bits of offset. `json_patch` omits `code` if it is null.
 INSERT INTO holdfast_event (seq, at, type, key, payload)
 SELECT
   (stream_partition.partition_id << 40) | stream_partition.last, :now, :to, job.id,

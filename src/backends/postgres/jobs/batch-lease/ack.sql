@@ -3,6 +3,9 @@
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
+--
+-- A member's ordinal is its 0-based index in `seqs`. The feed is the optional stream of job events. `OFFSET 0` stops
+-- the planner from merging a subquery into the outer query, which fixes the order of evaluation.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_ack (PostgreSQL only)

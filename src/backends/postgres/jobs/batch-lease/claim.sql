@@ -61,8 +61,8 @@ claim_lock AS MATERIALIZED (
 )
 
 -- fragment: batch_claim_jobs
--- Like `claim`, but leases the plain jobs as a batch if there are enough of them. It has its own scan, because
--- `scan_range` would make every small claim about 13 % slower.
+-- Like `claim`, but leases the eligible jobs (see `batch_member_text`) as a batch if there are enough of them. It has
+-- its own scan, because `scan_range` would make every small claim about 13 % slower.
 --@include claimable_queues,
 --@include batch_claim_lock,
 --@include batch_open,
@@ -160,10 +160,12 @@ scan_range AS MATERIALIZED (
 
 -- fragment: batch_add
 -- Leases the jobs in `taken` that can be members with one row, if there are at least `batch_min` of them. A member's
--- ordinal is its index in `seqs`, so only the first statement of a claim adds a batch. The feed needs row leases.
+-- token ends with its index in `seqs`, so only the first statement of a claim (`ordinal` = 0) adds a batch. No batch is
+-- added while the job event feed is enabled, because the feed needs each lease in the job's own row.
 batch_jobs AS MATERIALIZED (
   SELECT
     array_agg(CASE WHEN member_text IS NULL THEN 0 ELSE seq END) AS seqs, array_agg(tid) AS tids,
+    -- Byte 0x01 separates the four fields of each member. A gap has four empty fields.
     string_agg(coalesce(member_text, E'\x01\x01\x01'), E'\x01') AS member_list, count(member_text) AS members,
     count(*) AS jobs, max(seq) AS max_seq, greatest(max(lease_epoch) + 1, (SELECT now_us FROM clock)) AS epoch
   FROM taken
@@ -196,6 +198,7 @@ new_batch AS (
 -- Describes `job` for `member-list.ts` if it can be a member of a batch, and is NULL otherwise. Deleting a member's row
 -- must finish it, and no statement may read the row to find out whether the job has started. The payload is small, so
 -- that the list of a whole batch fits in a string even if the stored payloads are compressed.
+-- Byte 0x01 separates the four fields, and 0x02 separates the parts of the last field.
 CASE
   WHEN :limit >= :batch_min
     AND NOT job.has_history
@@ -237,9 +240,9 @@ late_member AS MATERIALIZED (
 )
 
 -- fragment: batch_guard_off
--- A guard trigger spills a member's lease before its row is updated. This turns the trigger off for the rest of the
--- transaction. The statement must check the batches itself, or change only a queue that is locked as limited or shared
--- and so has no batches.
+-- Turns off the trigger `batch_lease_guard` for the rest of the transaction. That trigger copies a member's lease into
+-- its row before the row is updated. The statement must check the batches itself, or hold the lock on a queue policy
+-- with `limited` set, because such a queue has no batches.
 batch_guard_off AS MATERIALIZED (
   SELECT set_config('holdfast_batch.checked', 'on', true)
 )

@@ -6,8 +6,9 @@
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_spill (PostgreSQL only)
--- Spills members of batches. The batches are locked in the order of the input.
--- The fence comes first. A transaction that finishes the job needs it later, and a new limit takes it before it spills.
+-- Spills members of batches. `batch` is the batch's token, and `ordinal` is the member's 0-based index in `seqs`. The
+-- batches are locked in input order, after the lock on the policy table (`fence`). A policy change takes these locks in
+-- the same order, so the two cannot deadlock.
 --! rows: batch text, ordinal integer
 WITH
 --@include fence
@@ -43,8 +44,8 @@ FROM (
 ) AS leased
 
 -- name: batch_spill_in_transaction (PostgreSQL only)
--- Makes the guard trigger write a member's lease into its row. It runs in the application's transaction, which must not
--- lock the batch: that would block the acks of the other members.
+-- Spills one member with an update that changes nothing, but fires the trigger `batch_lease_guard`. It runs in the
+-- application's transaction, which must not lock the batch: that would block the acks of the other members.
 --! args: id text
 WITH touched AS (
   UPDATE holdfast.job AS job

@@ -1,11 +1,13 @@
--- Reads, spills and protects batch leases. `token.ts` states the invariant.
+-- Reads, spills and protects batch leases. A batch lease is one row that leases many jobs, its members, whose own rows
+-- still say `queued`. `seqs` lists the members, with 0 for a gap. An entry counts only while the batch's `epoch` is
+-- above the job's `lease_epoch` (see `token.ts`). To spill a lease is to copy it into the job's own row.
 --
 -- The table has few live rows and many dead ones. Only a plain index scan marks the dead ones so that later scans skip
--- them, so every search of the table uses one of these functions.
+-- them, so every search of the table uses one of these functions, whose SET clauses disable other scans.
 
--- The batches of a namespace, in the snapshot of the calling statement. The sweep may have rewritten the table since
--- that snapshot was taken, because the statement locks the table only here. The table then looks empty, so the function
--- reads it with a new snapshot.
+-- The batches of a namespace, in the snapshot of the calling statement. Maintenance may have truncated and refilled the
+-- table since that snapshot was taken, because the statement locks the table only here. The table then looks empty and
+-- has a new file (`relfilenode`), so the function reads it with a new snapshot.
 CREATE OR REPLACE FUNCTION holdfast.batch_leases(in_ns integer) RETURNS SETOF holdfast.batch_lease
 LANGUAGE plpgsql STABLE ROWS 10 SET enable_seqscan = off SET enable_bitmapscan = off AS $body$
 BEGIN
@@ -18,6 +20,7 @@ END
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.batch_leases TO PUBLIC;
 
+-- The batches of a namespace in a new snapshot, which only a volatile function takes.
 CREATE OR REPLACE FUNCTION holdfast.batch_leases_after_rewrite(in_ns integer) RETURNS SETOF holdfast.batch_lease
 LANGUAGE plpgsql VOLATILE AS $body$
 BEGIN
@@ -103,8 +106,8 @@ BEGIN
     IF TG_OP = 'DELETE' THEN RETURN OLD; END IF;
     RETURN NEW;
   END IF;
-  -- A statement that claims, parks or finishes the job skips it, as if another worker had just claimed it. The update
-  -- calls this trigger again, which writes the lease.
+  -- A statement that claims the job, finishes it or sets it aside (`parked`) skips it, as if another worker had just
+  -- claimed it. The update calls this trigger again, which writes the lease.
   IF TG_OP = 'DELETE' OR NEW.state = 'running' OR NEW.parked THEN
     UPDATE holdfast.job SET state = state WHERE seq = OLD.seq;
     RETURN NULL;
@@ -116,6 +119,7 @@ BEGIN
   merged.signals := NEW.signals;
   merged.trimmed_attempts := NEW.trimmed_attempts;
   merged.token := NEW.token;
+  -- `*=` compares the rows byte by byte, because `json` columns have no equality operator.
   IF NOT merged *= NEW THEN
     RAISE serialization_failure USING MESSAGE = format('could not change job %s because it is running', OLD.id);
   END IF;
@@ -157,8 +161,9 @@ WHEN (
 )
 EXECUTE FUNCTION holdfast.batch_lease_guard();
 
--- A queue that has limits or is shared (`limited`) has no batches, so its claims need no guard. A claim that adds a
--- batch holds a shared advisory lock, and checks the queues again with a new snapshot.
+-- Whether a claim may add a batch. It may not if a queue is `limited`, which means that it has limits or jobs that were
+-- set aside. The claims of such a queue therefore need no guard. The shared advisory lock holds off
+-- `batch_lease_limit`, and the queues are checked again with a new snapshot.
 CREATE OR REPLACE FUNCTION holdfast.batch_lease_is_allowed(in_ns integer, in_queues text[], jobs bigint) RETURNS boolean
 LANGUAGE plpgsql VOLATILE AS $body$
 BEGIN

@@ -7,6 +7,10 @@
 -- - `types`: the job types that the worker can handle, or NULL for all.
 -- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
 --   the number of jobs that its earlier statements have leased.
+--
+-- A queue's policy is `limited` if its claims must check limits or parked jobs, and `by_key` if they serve it one
+-- concurrency key at a time. A batch lease is one row that leases many jobs, its members, whose own rows still say
+-- `queued`. The feed is the optional stream of job events.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_claim (PostgreSQL only)
@@ -57,7 +61,7 @@ finished AS (
 -- name: job_claim_shared (PostgreSQL only)
 -- Claims from a queue that workers with different handlers share. The result has the same columns as `job_claim`. In
 -- its summary row, `mixed` means that jobs were parked for other workers, and `isBlocked` that nothing was claimed
--- because the queue needs the general claim.
+-- because the queue needs the slower claim in `limited-claim.ts`.
 --
 -- The function sees jobs that became ready while it waited for its lock, but this statement does not. Those jobs are
 -- left for the next claim.

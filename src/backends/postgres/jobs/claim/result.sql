@@ -15,7 +15,12 @@ UNION ALL
 --@include claim_result
 
 -- fragment: claim_result
--- The claimed jobs, followed by the summary. `Summary` in claim-result.ts describes its fields.
+-- The claimed jobs, followed by the summary. It reads the CTEs of claim.sql. These fields name queues:
+-- - `limited`: the queues that have limits.
+-- - `separate`: the queues that need a claim of their own, because of limits or jobs that were set aside.
+-- - `shared`: the queues in `separate` that have no limits and are not served by concurrency key.
+-- - `mixed`: the first queue with job types that this worker cannot handle.
+-- `Summary` in claim-result.ts describes the other fields.
 --@include claimed_jobs
 UNION ALL
 SELECT

@@ -1,9 +1,19 @@
--- Picks the jobs of a claim from a queue that has no limits, but has job types that some workers cannot handle. It
--- follows `limited-claim.ts`: it locks the queue's policy, merges the ready jobs with the jobs that are parked under
--- the worker's types, and parks the jobs of other types that it passes. The caller leases `seqs` in the same statement.
+-- Picks the jobs of a claim from a shared queue: one that has no limits, but has job types that some workers cannot
+-- handle. `in_types` are this worker's types, and `in_limit` and `in_bytes` limit the jobs and their payload size.
 --
--- A function takes a new snapshot after it has waited for the lock, so the whole claim needs one round trip and never
--- holds the lock while it waits for a worker. `is_refused` means that the queue needs the general claim.
+-- Jobs of other types are parked: they stay queued, but leave the index of ready jobs, so that later claims do not read
+-- them again. Their `concurrency_key` becomes a label, which is `chr(1)` followed by the type. Real keys have no
+-- control characters, so a value below `chr(2)` is a label. A worker finds its parked jobs by the labels of its types.
+--
+-- Outputs:
+-- - `seqs`: the picked jobs in claim order. The caller leases them in the same statement.
+-- - `has_more`: the scan stopped early, so the worker should claim again.
+-- - `has_parked`: this call parked jobs for other workers.
+-- - `is_refused`: nothing was picked, and the caller must use the slower claim in `limited-claim.ts`.
+--
+-- A function takes a new snapshot after it has waited for a lock, so the whole claim needs one round trip. The SET
+-- clauses make every query read an index in order, whatever the table statistics say, and avoid planning or compiling
+-- the queries on each call.
 CREATE OR REPLACE FUNCTION holdfast.shared_queue_pick(
   in_ns integer, in_queue text, in_types text[], in_limit bigint, in_bytes bigint,
   OUT seqs bigint[], OUT has_more boolean, OUT has_parked boolean, OUT is_refused boolean
@@ -11,6 +21,7 @@ CREATE OR REPLACE FUNCTION holdfast.shared_queue_pick(
 SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off SET jit = off
 SET plan_cache_mode = force_generic_plan AS $body$
 DECLARE
+  -- The most jobs that one call parks, which bounds how long it holds the lock.
   parked_max CONSTANT integer := 1000;
   is_shared boolean;
   last_label text COLLATE "C";
@@ -23,6 +34,9 @@ BEGIN
   has_parked := false;
   is_refused := true;
   IF in_types IS NULL THEN RETURN; END IF;
+  -- Lock the queue's policy row, which serializes its claims. If there is none, insert it and try again: another claim
+  -- may insert or delete it meanwhile. `limited` tells all claims to check for parked jobs. `by_key` marks a queue that
+  -- is served by concurrency key, which this function does not support.
   LOOP
     SELECT limited AND NOT (paused OR by_key) AND num_nonnulls(max_in_flight, rate_limit, max_per_key) = 0
     INTO is_shared
@@ -35,7 +49,8 @@ BEGIN
   END LOOP;
   IF NOT is_shared THEN RETURN; END IF;
 
-  -- Labels start with character 1 and sort before all keys. Jobs stay parked under a key after its limit was removed.
+  -- Refuse if any job is parked under a real key, as happens after a per-key limit is removed. Keys sort after labels,
+  -- so it is enough to read the greatest value.
   SELECT concurrency_key INTO last_label
   FROM holdfast.job
   WHERE namespace_id = in_ns AND queue = in_queue AND state = 'queued' AND parked AND concurrency_key > ''
@@ -44,8 +59,9 @@ BEGIN
   IF last_label >= chr(2) THEN RETURN; END IF;
   is_refused := false;
 
-  -- Both branches are in claim order, so the ready index is read only as far as the loop goes. `job_try_lock` skips a
-  -- debounced job that an open transaction is replacing.
+  -- Merge the ready jobs with the jobs parked under this worker's types. Both branches are in claim order, so the ready
+  -- index is read only as far as the loop goes. `job_try_lock` skips a debounced job that an open transaction is
+  -- replacing.
   FOR candidate IN
     (
       SELECT
@@ -88,7 +104,8 @@ BEGIN
 
   has_parked := cardinality(skipped) > 0;
   IF has_parked THEN
-    -- The label replaces the concurrency key, which moves to `own_key`. The conditions force a lookup by `seq`.
+    -- The label replaces the concurrency key, which moves to `own_key`. The one-element array and the concatenation on
+    -- `state` leave the planner no choice but a lookup by `seq`.
     UPDATE holdfast.job AS job
     SET
       parked = true,

@@ -56,7 +56,8 @@ inserted_jobs AS (
     type, priority, now, now, eligible_at, @each_option({column}::{column_type}), replay_of, @value_if_json(payload),
     @value_if_bytes(payload), deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
-    -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
+    -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
+    -- 0x01 stands in for a missing key.
     coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN E'\x01' END),
     is_fair AND eligible_at <= now
   FROM input
@@ -66,8 +67,9 @@ inserted_jobs AS (
   ON CONFLICT (namespace_id, id) DO NOTHING
   RETURNING id, seq, queue, concurrency_key, parked
 ),
--- PostgreSQL checks privileges for every table that a statement names. Through a function, only enqueues into a fair
--- queue need them for `key_hint`. The count below makes this query run.
+-- A row in `key_hint` tells claims that a key has new parked jobs. A function inserts it, because PostgreSQL checks
+-- privileges for every table that a statement names, and only enqueues into a fair queue should need this one. The
+-- count below makes this query run.
 key_hints AS MATERIALIZED (
   SELECT holdfast.key_hint_add(:ns, queue, concurrency_key, min(seq))
   FROM inserted_jobs
@@ -112,6 +114,7 @@ FROM clock
 -- name: job_enqueue_one (PostgreSQL only)
 -- `job_enqueue` for one job in the application's transaction, where statements are planned on every call. The function
 -- caches its plans, and it looks up the namespace itself so that this statement has no table to plan.
+-- `mark` is the namespace's UUID. The result matches that of `job_enqueue` for one row, so `i` is 1.
 --! args: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
 --! args: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, deduplication json
 --! args: is_parent integer
@@ -123,7 +126,8 @@ SELECT 1 AS i, holdfast.job_enqueue_tx(
 
 -- name: idempotency_key_find
 -- Finds the job that owns each idempotency key. `state` is NULL if the job was deleted manually.
--- `enqueueTx` runs this statement with the application's role, which has no privilege on the batches.
+-- A job under a batch lease is running although its row says `queued`. A function checks that, because `enqueueTx` runs
+-- this statement with the application's role, which cannot read `batch_lease`.
 --! rows: queue text, key text
 SELECT
   key.queue, key.key, key.id,

@@ -64,6 +64,7 @@ BEGIN
   IF deadline IS NOT NULL THEN deadline_ms := holdfast.enqueue_instant_ms('deadline', deadline); END IF;
   IF timeout IS NOT NULL THEN attempt_timeout_ms := nullif(holdfast.enqueue_duration_ms('timeout', timeout), 0); END IF;
   IF timeout IS NOT NULL AND attempt_timeout_ms IS NULL THEN
+    -- A timeout of zero means none. Record that it was explicit, so that no default timeout replaces it.
     stored_metadata := coalesce(stored_metadata::jsonb, '{}') || '{"$holdfast": {"overrides": ["timeout"]}}';
   END IF;
   IF max_attempts NOT BETWEEN 1 AND 10000 THEN
@@ -100,9 +101,11 @@ BEGIN
     owner_id := holdfast.enqueue_take_key(space, queue, idempotency_key, job_id);
     IF owner_id <> job_id THEN RETURN owner_id; END IF;
   END IF;
-  -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
+  -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
+  -- 0x01 stands in for a missing key. `key_hint_add` tells claims about the key.
   is_parked := settings.fair IS TRUE AND run_at_ms <= now_ms;
   stored_key := coalesce(concurrency_key, CASE WHEN is_parked THEN chr(1) END);
+  -- 7 attempts and 3 crashes are the client's defaults.
   INSERT INTO holdfast.job AS job (
     namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
     timeout_ms, max_attempts, max_attempts_fixed, max_crashes, metadata, trace_id, payload, concurrency_key, parked
@@ -159,7 +162,7 @@ BEGIN
     THEN
       RETURN owner_id;
     END IF;
-    -- A sweep truncates the job table, which then looks empty to an older snapshot.
+    -- Maintenance can truncate and refill the job table. It then has a new file, and looks empty to an older snapshot.
     IF pg_relation_filenode('holdfast.job'::regclass)
       <> (SELECT relfilenode FROM pg_class WHERE oid = 'holdfast.job'::regclass)
     THEN

@@ -2,8 +2,9 @@
 -- application's connection, but a session caches the plans of a function. Sequential scans are disabled because those
 -- plans may have been made while the tables were empty.
 --
--- Returns the store's time. Returns no row if the queue is a topic, or if the id or the idempotency key is taken. The
--- enqueue rate limit does not apply. In another database `in_mark` matches no namespace, which violates NOT NULL.
+-- Returns the store's time. Returns no row if the queue is a topic, or if the id or the idempotency key (`in_key`) is
+-- taken. The enqueue rate limit does not apply. `in_mark` is the namespace's UUID. In the wrong database it matches no
+-- namespace, so the insert fails with a NOT NULL violation.
 CREATE OR REPLACE FUNCTION holdfast.job_enqueue_tx(
   in_mark uuid, in_id text, in_queue text, in_key text, in_type text, in_priority integer, in_run_at bigint,
   in_delay_ms bigint, in_deadline_at bigint, in_timeout_ms bigint, in_max_attempts integer,
@@ -31,13 +32,15 @@ BEGIN
     SELECT target.namespace_id, in_queue, in_key, in_id
     WHERE NOT EXISTS (
       SELECT FROM holdfast.job AS job
+      -- The test of `state` is always true. It rules out an index-only scan, which might read the whole index.
       WHERE job.namespace_id = target.namespace_id AND job.id = in_id AND job.state <> ''
     )
     ON CONFLICT DO NOTHING;
     IF NOT FOUND THEN RETURN; END IF;
   END IF;
 
-  -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
+  -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
+  -- 0x01 stands in for a missing key.
   is_parked := target.fair IS TRUE AND run_at_ms <= now_ms;
   stored_key := coalesce(in_concurrency_key, CASE WHEN is_parked THEN chr(1) END);
   INSERT INTO holdfast.job (
@@ -61,8 +64,8 @@ END
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.job_enqueue_tx TO PUBLIC;
 
--- Announces a concurrency key under which an enqueue has parked jobs. The insert is in a function, so that only
--- enqueues into a fair queue need a privilege on `key_hint`.
+-- Tells claims that a concurrency key has new parked jobs, of which `in_seq` is the first. The insert is in a function,
+-- so that only enqueues into a fair queue need a privilege on `key_hint`.
 CREATE OR REPLACE FUNCTION holdfast.key_hint_add(in_ns integer, in_queue text, in_key text, in_seq bigint)
 RETURNS boolean LANGUAGE plpgsql AS $body$
 BEGIN

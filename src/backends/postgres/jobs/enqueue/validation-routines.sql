@@ -1,5 +1,6 @@
 -- Validates and converts the arguments of the public `enqueue` function, with the same limits as the client.
 
+-- Raises an error that names the argument. SQLSTATE 22023 is `invalid_parameter_value`.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_reject(field text, problem text, code text DEFAULT '22023') RETURNS void
 LANGUAGE plpgsql AS $body$
 BEGIN
@@ -8,7 +9,8 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_reject FROM PUBLIC;
 
--- JavaScript measures text in UTF-16 units, so a character outside the basic plane counts twice.
+-- Whether the value has 1 to `max_chars` characters and no control characters. JavaScript measures text in UTF-16
+-- units, so a character outside the basic plane counts twice.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_is_text(value text, max_chars integer) RETURNS boolean
 LANGUAGE plpgsql IMMUTABLE AS $body$
 BEGIN
@@ -19,6 +21,7 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_is_text FROM PUBLIC;
 
+-- Shortens and quotes a value for an error message.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_show(value text) RETURNS text
 LANGUAGE plpgsql STABLE AS $body$
 BEGIN
@@ -50,7 +53,7 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_check_name FROM PUBLIC;
 
--- Returns the value as it is stored.
+-- Checks the size and depth of a value, and returns it as it is stored. SQLSTATE 54000 is `program_limit_exceeded`.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_json(field text, value jsonb, max_bytes integer) RETURNS json
 LANGUAGE plpgsql AS $body$
 DECLARE
@@ -84,6 +87,7 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_duration_ms FROM PUBLIC;
 
+-- Converts a time to epoch milliseconds. The upper limit is that of a JavaScript Date.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_instant_ms(field text, value timestamptz) RETURNS bigint
 LANGUAGE plpgsql AS $body$
 BEGIN

@@ -39,6 +39,7 @@ LIMIT :limit
 
 -- name: lease_clear_token
 -- Clears the token of a reaped lease, so that a late ack is not mistaken for one that was already applied.
+-- Returns the 1-based position of each changed input row (`i`). The caller needs no time, so `now` is 0.
 --! rows: id text, token text
 UPDATE holdfast.job AS job
 SET token = NULL
