@@ -1,7 +1,9 @@
 -- Applies `debounce` to the jobs of one enqueue, by filling the `debounce` table of job_enqueue.lua. A debounced job is
 -- written at once, not with the rest of the batch, because the next job of the same call may replace it.
 --
--- "Key" means a deduplication key here. key_holders.lua defines its owner, follow-up and senders.
+-- "Key" means a deduplication key here, and `field` is its field in `Key.dedupe`. A key has up to two holders: the job
+-- that owns it, and a follow-up, which is a debounced job that waits for the owner to finish. A sender is a client that
+-- has enqueued debounced jobs with the key.
 --@include lib/permissions streams/feed_moves jobs/read/read_states deduplication/unique_rules deduplication/follow_ups
 --@include deduplication/move_unstarted
 

@@ -1,5 +1,7 @@
 -- A follow-up is a debounced job that waits for the owner of its key to finish. It is in `Key.scheduled` with the score
 -- `Time.NEVER`, and its definition has its real run time.
+--
+-- The owner is the job that took the deduplication key first. Owner and follow-up together are the key's holders.
 --@include jobs/waiting/add_waiting deduplication/key_holders
 
 -- The count lets the statistics tell follow-ups from scheduled jobs.

@@ -1,13 +1,16 @@
--- Frees the unique and debounce keys of jobs that finish or are deleted. If another job waits for such a key as its
--- follow-up, that job is released.
+-- Frees the unique and debounce keys of jobs that finish or are deleted. A key has up to two holders: the job that owns
+-- it, and a follow-up, which is a debounced job that waits for the owner to finish. When the owner leaves, the
+-- follow-up is released and becomes the owner.
 --@include lib/batch jobs/waiting/add_waiting
 
--- `check_job_keys` sets `exists` if the queue has deduplication keys. `has_released` tells the client to wake a worker.
+-- `check_keys_and_read_meta` sets `exists` if the queue has deduplication keys. `has_released` tells the client to wake
+-- a worker.
 local dedupe_state = { exists = false, has_released = false }
 
 -- The include is inside the function, so that a queue without deduplication keys does not pay for it.
 local function free_dedupe_keys(ids)
   if not dedupe_state.exists then return end
+  -- Defines `parse_holders` and `leave_shared_key`.
 --@include deduplication/follow_ups
   local holder_ids, fields, deleted_fields = {}, {}, {}
   for index, field in ipairs(batch_read('HMGET', Key.dedupe, ids)) do

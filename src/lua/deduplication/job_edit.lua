@@ -38,6 +38,7 @@ end
 local function replace_metadata(options, json)
   local _, colon = string.find(options, '"metadata":', 1, true)
   if not colon then
+    -- Options of two characters are the empty object.
     local other_options = #options > 2 and string.sub(options, 1, -2) .. ',' or '{'
     return other_options .. '"metadata":' .. json .. '}'
   end
@@ -87,7 +88,8 @@ if is_moved then
   local child_prefix, timing, inline_parents = ChildRecord.around_priority(child_record)
   remove_waiting(id, header, stored_run)
 --@if not topic
-  -- The job is no longer parked for its type, so it gets its own concurrency key back.
+  -- If a claim set the job aside for lack of a handler, a label for its type replaced its entry in
+  -- `Key.concurrency_keys`. The job now returns to the queue, so restore its own key.
   if is_label(redis.call('HGET', Key.concurrency_keys, id)) then
     local concurrency_key = parse_concurrency_key(definition)
     if concurrency_key then

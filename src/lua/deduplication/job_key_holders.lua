@@ -1,4 +1,5 @@
--- Reads the jobs that hold a deduplication key.
+-- Reads the jobs that hold a deduplication key. A key has up to two holders: the job that owns it, and a follow-up,
+-- which is a debounced job that waits for the owner to finish.
 --
 --! keys: definitions runs dedupe
 --! args:

@@ -1,4 +1,6 @@
 -- Moves a job that has not started, for job_edit.lua and debounce_rules.lua.
+--
+-- `move_feed` (lib/move_hook.lua) records state changes for the job event feed, unless it is nil.
 --@include jobs/waiting/add_waiting jobs/waiting/remove_waiting
 
 -- Returns the job's `FeedState`. A blocked job waits for its parents, or for another job to free its deduplication key.

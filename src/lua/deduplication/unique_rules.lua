@@ -2,6 +2,9 @@
 -- rules, and key_holders.lua describes how deduplication keys are stored.
 -- The keys are read once and written once. In between, their state is kept here, so later jobs of the call see the
 -- earlier ones. For speed, a unique job allocates no table.
+--
+-- A key has up to two holders: the job that owns it, and a follow-up, which is a debounced job that waits for the owner
+-- to finish.
 --@include lib/batch deduplication/key_holders
 
 local dedupe_keys = {

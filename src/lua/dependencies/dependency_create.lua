@@ -1,5 +1,6 @@
 -- Registers children with their parents, in the parents' queue. It also detects a parent that finished without
 -- notifying its children, which happens when an earlier release finishes it.
+-- A failed parent is resolved when a replay of it completes.
 --
 --! keys: meta definitions runs scheduled retrying waiting_index retry_settings parents children pending_notifications
 --!   pinned_parents
@@ -31,6 +32,7 @@ local FINAL_STATES = {
   [StateCode.CANCELLED] = ParentState.CANCELLED,
   [StateCode.DEAD] = ParentState.DEAD,
 }
+-- `registered` has the result of `register_parent` by parent id.
 local registered, new_members = {}, {}
 
 -- Marks a job as a parent. Returns its part of the reply, and the `ChildStatus` of its new children. The reply itself

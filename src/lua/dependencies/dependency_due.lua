@@ -1,4 +1,6 @@
 -- Returns the dependency work that is due, and postpones the next check of each item with exponential backoff.
+-- A pinned parent is retained only until its children finish. An inline dependency is stored in the records of its
+-- jobs, and not in the sorted sets.
 --
 --! keys: meta definitions runs waiting_index parents children pending_notifications pinned_parents blocked_children
 --!   pending_parents parent_polls released_children
@@ -110,7 +112,8 @@ local function delete_dependencies(id)
   redis.call('ZREM', Key.pending_notifications, id)
 end
 
--- Report the finished parents. A parent with no child left to notify leaves the set.
+-- `report_finished` (parent_record.lua) appends to `finished_parents`, and counts the children in `reported_count`. A
+-- parent with no child left to notify leaves the set.
 for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.pending_notifications, '-inf', '+inf', 'LIMIT', 0, finished_max)) do
   local parent, count_before = parse_parent(redis.call('HGET', Key.parents, id)), #finished_parents
   if parent.state ~= ParentState.UNFINISHED then report_finished(id, parent) end

@@ -1,4 +1,6 @@
 -- Removes the dependencies of parents whose children have all finished, so that retention can delete those parents.
+-- A pinned parent is retained only until its children finish. An inline dependency is stored in the records of its
+-- jobs, and not in the sorted sets.
 --
 --! keys: meta job_expiry output_expiry parents children pending_notifications pinned_parents
 --! args per parent:
@@ -47,6 +49,7 @@ for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
   local parent = record == ParentRecord.COMPLETED_AND_EXPIRED and expired_parent or parse_parent(record)
   -- The member of an only child has been read already.
   local page = only_child[id] and parent.inline == '' and finished_count > 0 and { only_child[id] }
+  -- Move any inline children into `Key.children`, so that they are counted and removed with the others.
   index_children(id, parent)
   page = page or unused_members(id, finished_count, DEPENDENCIES_MAX - #members)
   for _, member in ipairs(page or {}) do

@@ -16,7 +16,7 @@
 --! flags: allow-oom
 --@include dependencies/release_child lib/check_keys lib/permissions
 
-check_job_keys()
+check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 -- Returns the arguments of the notification at this position.
@@ -62,6 +62,7 @@ for position = 1, (#ARGV - args_read) / ArgCount.NOTIFICATION do
   local id = notification(position)
   ids[position] = id
 end
+-- Some children list their parents in their own record. `index_parents` moves those into `Key.pending_parents`.
 for index, record in ipairs(batch_read('HMGET', Key.blocked_children, ids)) do
   if record and not child_records[ids[index]] then child_records[ids[index]] = index_parents(ids[index], record) end
 end

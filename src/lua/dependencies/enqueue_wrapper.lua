@@ -17,10 +17,11 @@ end
 
 -- The arguments of the writes at the end.
 local child_records, poll_members, pending_members, new_children, parent_records = {}, {}, {}, {}, {}
+-- By id: whether this call created the job, and whether its children are inline, that is, listed in its own record.
 local is_stored, is_inline = {}, {}
 -- The reply's codes are rebuilt in pieces. `next_code` is the position of the first code that is not copied yet.
 local codes, next_code = {}, 1
-local first_poll = Format.integer(now + 2000)
+local first_poll = Format.integer(now + 2000) -- the shortest backoff of dependency_due.lua
 
 -- Returns the number of ids in the space-separated list if all of them are in `known`, or else nil.
 local function count_known(ids, known)
@@ -54,7 +55,7 @@ local function store_dependencies(argument, script_codes, sequence)
     )
   end
   if short_position and ChildMember.is_trigger_id(only_child) then
-    -- The only child is a trigger, which is never inline.
+    -- The only child is a trigger, such as a hook, and not a job. A trigger is never inline.
     local id = EnqueueArgs.id(job_args, short_position)
     add_pair(new_children, '0', id .. ChildStatus.UNNOTIFIED .. only_child)
     return add_pair(parent_records, id, ParentRecord.UNFINISHED)

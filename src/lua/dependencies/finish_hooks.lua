@@ -1,6 +1,8 @@
 -- The hooks that finish.lua calls in a queue with dependencies. A parent that finishes is marked for notification. If
 -- retention would delete it, it is pinned instead: it stays until its children have finished.
 -- It builds on parent_record.lua and child_record.lua, which finish_wrapper.lua includes.
+--
+-- An inline dependency is stored in the records of its jobs, and not in the sorted sets.
 --@include dependencies/resolve_by_replay
 
 -- Removes the waiting state of children that have finished.

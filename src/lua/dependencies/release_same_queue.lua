@@ -1,6 +1,9 @@
 -- Releases children in the parent's own queue in the script that completes the parent, which saves a notification.
 -- The first half handles dependencies in `Key.children`, and the second half inline dependencies (see
 -- parent_record.lua).
+--
+-- An inline dependency is stored in the records of its jobs, and not in the sorted sets. A pinned parent is retained
+-- only until its children finish.
 --@include lib/check_claim_keys dependencies/release_child
 
 local SAME_QUEUE_MAX = 100
@@ -53,7 +56,7 @@ local function release_same_queue(finished)
   batch_write('HDEL', Key.blocked_children, released_ids)
   batch_write('ZREM', Key.parent_polls, released_ids)
   if #released_ids > 0 then
-    -- The claim that follows in this call must see the released jobs.
+    -- These flags of check_claim_keys.lua make the claim that follows in this call look for the released jobs.
     has_secondary_sets, has_ready = true, true
   end
 end

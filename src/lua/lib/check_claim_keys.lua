@@ -7,9 +7,13 @@ local SECONDARY_SETS = { Key.scheduled, Key.retrying, Key.waiting_index, Key.dea
 -- Whether any of `SECONDARY_SETS` exists, and whether `Key.ready` has members. Both are false in a plain FIFO queue.
 local has_secondary_sets, has_ready = false, false
 
--- Returns fields of `Key.meta`: whether the queue is paused (for a timed pause, its end time), the number of
--- placeholders in `Key.fifo`, its limits, until when a client waits for results, and whether jobs have dependencies.
-local function check_claim_keys()
+-- Checks the keys, sets the two flags above, and returns these fields of `Key.meta`:
+-- - paused: true, false, or the end time of a timed pause.
+-- - placeholder_count: the entries that removed jobs have left in `Key.fifo`.
+-- - limits_text: the queue's `Limits`, or false.
+-- - awaited_until: until when a client waits for results, or 0.
+-- - has_dependencies: set if jobs have dependencies or the feed is enabled.
+local function check_claim_keys_and_read_meta()
   AssertType.sorted_set(Key.leases)
   has_ready = redis.call('ZCARD', Key.ready) > 0
   has_secondary_sets = redis.call('EXISTS', unpack(SECONDARY_SETS)) > 0
@@ -26,6 +30,8 @@ local function check_claim_keys()
     'HMGET', Key.meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.LIMITS, Meta.AWAITED_UNTIL,
     Meta.HAS_DEPENDENCIES
   ))
+  -- A claim may increment both counters. `orphans` counts the entries that were dropped because their job did not
+  -- exist.
   local is_damaged = (placeholders and (#placeholders > Counter.LENGTH_MAX or not Counter.is_integer(placeholders)))
     or (orphans and (#orphans > Counter.LENGTH_MAX or not Counter.is_integer(orphans)))
   if is_damaged then error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' }) end

@@ -20,13 +20,14 @@ local function check_each(command, keys)
   end
 end
 
--- Returns the queue's pause, placeholder count, limits and result wait, as `check_claim_keys` does.
-local function check_job_keys()
+-- Checks the keys. That requires reading `Key.meta`, so it also returns the queue's pause, the number of entries that
+-- removed jobs have left in `Key.fifo`, its `Limits`, and until when a client waits for results.
+local function check_keys_and_read_meta()
   AssertType.hash(Key.definitions)
   AssertType.list(Key.fifo)
   check_each('HLEN', OPTIONAL_HASHES)
   check_each('ZCARD', OPTIONAL_SETS)
-  local paused, placeholder_count, limits_text, awaited_until, has_dependencies = check_claim_keys()
+  local paused, placeholder_count, limits_text, awaited_until, has_dependencies = check_claim_keys_and_read_meta()
   -- Finishing a job can release its follow-up, the job that waits to take over its deduplication key.
   if dedupe_state.exists then check_permissions(Key.meta, MOVE_COMMANDS) end
 --@if dependencies

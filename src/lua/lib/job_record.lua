@@ -4,6 +4,7 @@
 -- can reject it after the script has started to write.
 local function parse_header(definition)
   local created, sequence, priority, deadline, run_at = Definition.header_fields(definition)
+  -- A time has 13 digits and a sequence 14. The other three numbers may average 16 characters.
   if not created or #created ~= 13 or #sequence ~= 14 or #priority + #deadline + #run_at > 48 then return nil end
   if deadline == '-' or run_at == '-' then return nil end
   return { created = created, sequence = sequence, priority = priority, deadline = deadline, run_at = run_at }

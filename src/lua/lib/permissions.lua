@@ -1,6 +1,7 @@
 -- Checks ACL permissions before the first write. Otherwise a script could remove a job from one key and then be denied
 -- adding it to the next. A check costs half as much as a command, so the most frequent calls check only the commands
 -- that follow their first write.
+-- The commands that moving a job between keys can send. The plain list applies if all jobs wait in `Key.fifo`.
 local MOVE_COMMANDS = { 'HSET', 'HSETNX', 'HDEL', 'HINCRBY', 'ZADD', 'ZREM', 'ZREMRANGEBYRANK', 'LTRIM', 'LSET', 'DEL' }
 local PLAIN_MOVE_COMMANDS = { 'ZADD', 'LTRIM', 'HSET', 'ZREM' }
 local are_permissions_checked = false

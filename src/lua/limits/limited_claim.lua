@@ -4,7 +4,8 @@
 -- limit is parked when a claim reaches it, and is read again only when its key has a free slot.
 --
 -- A parked job is a runnable job that a claim skipped and moved to `Key.parked`. A group is the parked jobs of one
--- concurrency key, or of one job type if the worker had no handler for them (see type_label.lua).
+-- concurrency key, or of one job type if the worker had no handler for them. The name of a type's group is its label.
+-- The members of a group start with the digest (SHA-1) of its name.
 --
 -- A claim merges two lists by `Order`: the parked jobs that could now run, and a window at the front of the queue.
 -- `pick` decides which of them to lease and which to park, and `update_parked` writes that decision.
@@ -15,11 +16,13 @@
 -- Returns the claim function, and whether the queue counts as limited. Everything is defined inside this function,
 -- because creating closures costs time that other queues should not pay.
 local function limited_claims(limits_text)
+  -- Defines `read_limits`, and the helpers for token buckets, labels and members of `Key.parked`.
 --@include limits/read_limits limits/type_label limits/parked_member
 
   if limits_text and Limits.is_keyed(limits_text) then
 --@include limits/keys/key_policy
     local limits, policy = read_limits(limits_text), read_key_policy()
+    -- Defines `claim_keyed`, which reads `limits` and `policy`.
 --@include limits/keys/keyed_claim
     -- A queue that is only fair does not count as limited, so that workers keep prefetching.
     return claim_keyed, limits.in_flight or limits.rate or limits.per_key or policy.rate or policy.has_state
@@ -138,6 +141,7 @@ local function limited_claims(limits_text)
         add_pair(group_quotas, digest, is_label(group) and max_jobs or free_slots)
       end
     end
+    -- If any job is parked and the claim names its types, add the group of each type.
     for job_type in pairs(#digests > 0 and types or {}) do
       add_pair(group_quotas, redis.sha1hex(type_label(job_type)), max_jobs)
     end
@@ -286,6 +290,7 @@ local function limited_claims(limits_text)
       may_have_run[index] = not job.is_from_fifo or nil
     end
     local definitions = types and {} or read_definitions(ids)
+    -- A claim for specific types has loaded the definitions already. Other claims skip this loop.
     for index = 1, types and #picks or 0 do
       definitions[index] = picks[index].definition
     end
@@ -336,6 +341,7 @@ local function limited_claims(limits_text)
   -- Returns whether more jobs are parked that the same claim could get.
   local function is_more_parked(is_full)
     if not types or is_any_parked_by_key(DIGESTS_MAX) then return true end
+    -- The groups of the claim's types are checked only if the claim got all the jobs that it asked for.
     for job_type in pairs(is_full and types or {}) do
       if not is_empty_label(type_label(job_type)) then return true end
     end

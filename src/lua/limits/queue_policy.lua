@@ -1,5 +1,6 @@
 -- Changes a queue's pause and limits. For each setting, `Flag.UNCHANGED` keeps it and an empty string removes it. The
 -- script also runs when Redis is out of memory, because an operator may need it just then.
+-- Parked jobs are runnable jobs that claims have set aside in `Key.parked`, for example because of a limit.
 --
 --! keys: meta parked
 --! args:
@@ -43,9 +44,11 @@ elseif paused == Flag.OFF then
   redis.call('HDEL', Key.meta, Meta.PAUSE)
 end
 
--- Fairness and the rate per key. Either one puts the queue into keyed mode (see key_policy.lua).
+-- Fairness and the rate per key. Either one puts the queue into keyed mode, in which claims find jobs by concurrency
+-- key. `mode` is the suffix of `Meta.LIMITS` that marks it.
 if fair == '' then redis.call('HDEL', Key.meta, Meta.FAIR_SINCE) end
 if fair == Flag.ON and not was_fair then
+  -- The modulo removes the flags from the sequence counter.
   redis.call('HSET', Key.meta, Meta.FAIR_SINCE, Format.integer((sequence or 0) % Sequence.RATE_LIMITER_FLAG))
 end
 if key_rate ~= Flag.UNCHANGED and key_rate ~= (old_key_rate or '') then
@@ -54,10 +57,11 @@ if key_rate ~= Flag.UNCHANGED and key_rate ~= (old_key_rate or '') then
   else
     redis.call('HSET', Key.meta, Meta.KEY_RATE, key_rate)
   end
-  -- A new epoch refills the token buckets of all keys.
+  -- A bucket is valid only in the epoch in which it was written, so this refills all of them. Epochs have nine digits.
   redis.call('HSET', Key.meta, Meta.KEY_EPOCH, ((tonumber(key_epoch) or 0) + 1) % 1000000000)
 end
 -- Only a claim or key_maintain ends keyed mode, because it lasts while jobs are parked.
+-- A `key_rate` of more than one character is a rate, and not empty or `Flag.UNCHANGED`.
 if mode == '' and (fair == Flag.ON or #key_rate > 1) then
   mode = Limits.KEYED_SUFFIX
   if has_parked then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end

@@ -10,9 +10,9 @@
 local policy = read_key_policy()
 local has_queue_rate = Limits.has_rate(policy.limits_text)
 local rows = { { is_pause_active(redis.call('HGET', Key.meta, Meta.PAUSE)) and 1 or 0, has_queue_rate and 1 or 0 } }
-local get_tenant = load_keys(policy, ARGV)
+local get_key_state = load_keys(policy, ARGV)
 for index, key in ipairs(ARGV) do
-  local tenant = get_tenant(key)
-  rows[index + 1] = { tenant.paused_until and 1 or 0, tenant.rate and 1 or 0 }
+  local key_state = get_key_state(key)
+  rows[index + 1] = { key_state.paused_until and 1 or 0, key_state.rate and 1 or 0 }
 end
 return rows

@@ -36,9 +36,9 @@ if policy.per_key or policy.has_state then
     if key then running[key] = (running[key] or 0) + 1 end
   end
 end
-local get_tenant = load_keys(policy, key_names)
+local get_key_state = load_keys(policy, key_names)
 for key, count in pairs(running) do
-  if count >= (get_tenant(key).max or math.huge) then full_keys[#full_keys + 1] = key end
+  if count >= (get_key_state(key).max or math.huge) then full_keys[#full_keys + 1] = key end
 end
 table.sort(full_keys)
 while #full_keys > tonumber(keys_max) do
@@ -47,6 +47,7 @@ end
 
 return {
   redis.call('ZCARD', Key.leases),
+  -- A fair queue moves all runnable jobs to `Key.parked`, so they do not count as skipped.
   policy.is_fair and 0 or redis.call('ZCARD', Key.parked),
   tokens({ limit = rate_limit, period_ms = period_ms, burst = burst }, start_bucket),
   tokens({ limit = enqueue_limit, period_ms = enqueue_period_ms, burst = enqueue_limit }, enqueue_bucket),

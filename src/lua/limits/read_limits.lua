@@ -4,6 +4,7 @@
 
 local function read_limits(text)
   local in_flight, rate_limit, period_ms, burst, per_key, mode = Limits.fields(text)
+  -- `mode` is empty, or marks a queue whose claims use the state of each concurrency key (see key_policy.lua).
   if (mode ~= '' and mode ~= Limits.KEYED_SUFFIX) or #text > 64 then
     error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' })
   end
@@ -11,7 +12,7 @@ local function read_limits(text)
   local limits = { in_flight = tonumber(in_flight), per_key = tonumber(per_key), parked_cursor = parked_cursor or '' }
   if rate_limit ~= '' then
     limits.rate = { limit = tonumber(rate_limit), period_ms = tonumber(period_ms), burst = tonumber(burst) }
-    limits.debt = current_debt(limits.rate.limit, bucket)
+    limits.debt = current_debt(limits.rate.limit, bucket) -- the used tokens, multiplied by the period
   end
 
   AssertType.hash(Key.runs)

@@ -49,6 +49,7 @@ end
 -- the first `max_groups` groups.
 local function is_any_parked_by_key(max_groups)
   local range_start = '-'
+  -- The loop is skipped if no job is parked.
   for _ = 1, redis.call('EXISTS', Key.parked) == 1 and max_groups or 0 do
     local member = redis.call('ZRANGEBYLEX', Key.parked, range_start, '+', 'LIMIT', 0, 1)[1]
     if not member then return false end

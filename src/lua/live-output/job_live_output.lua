@@ -1,4 +1,5 @@
 -- Reads a page of live output for each job, until the reply is full.
+-- Live output is a series of numbered values, stored in chunks. A chunk's end is the number of its last value.
 --
 --! keys: definitions runs scheduled retrying waiting_index steps
 --! args:
@@ -56,6 +57,7 @@ local function read_page(id, after)
   local state = read_states({ id })[1]
   if state == StateCode.NOT_FOUND then return false end
   local header = parse_output_header(id, redis.call('HGET', Key.steps, StepField.OUTPUT_HEADER .. ' ' .. id))
+  -- Output with another sequence belongs to an earlier job with the same id.
   if not header or header.sequence ~= output_sequence(redis.call('HGET', Key.runs, id)) then return { state, 0, {} } end
   return { state, header.last, read_chunks(header, after) }
 end

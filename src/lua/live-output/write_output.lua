@@ -26,10 +26,11 @@ local function delete_output(field, id, header_text)
   if not header or header.count == 0 then return end
   local deleted_field = StepField.DELETED_OUTPUT .. header.sequence .. ' ' .. id
   redis.call('HSET', Key.steps, deleted_field, format_output_header(header))
-  redis.call('ZADD', Key.step_index, 0, deleted_field)
+  redis.call('ZADD', Key.step_index, 0, deleted_field) -- the score 0 makes it due for maintenance at once
 end
 
--- Appends the `count` chunks of `list` that start at `first_index`. A resent chunk is recognised by its end.
+-- Appends the `count` chunks of `list` that start at `first_index`. A chunk starts with its end, the number of its last
+-- value, by which a resent chunk is recognised.
 function step_store.append_output(id, run_record, list, first_index, count)
   local field = StepField.OUTPUT_HEADER .. ' ' .. id
   local sequence = output_sequence(run_record) or '0'

@@ -9,7 +9,7 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
 
-check_job_keys()
+check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 local dead_lettered_ids = {}

@@ -1,13 +1,17 @@
 -- Does one batch of a queue's maintenance. It promotes due jobs, applies retention to jobs and outputs, and deletes
--- orphaned checkpoints and expired throttle periods.
+-- expired throttle periods and the checkpoints of deleted jobs. A follow-up is a debounced job that waits for another
+-- job, the owner of its deduplication key, to finish.
 --
 --! keys: JOB_KEYS throttles
 --! args:
 --!   limit  the most jobs and outputs to remove
 --! returns:
---!   counts  three values: jobs removed, outputs removed and jobs promoted
---!   flags   five values that are 1 if: more work is due, a deadline has passed, jobs are parked, the queue is in keyed
---!           mode, and a follow-up was released
+--!   counts               three values: jobs removed, outputs removed and jobs promoted
+--!   has_more             1 if more work is due
+--!   has_passed_deadline  1 if a waiting job is past its deadline
+--!   has_parked           1 if claims have set runnable jobs aside in `Key.parked`
+--!   is_keyed             1 if the queue indexes jobs by concurrency key, and so needs key_maintain
+--!   has_released         1 if a follow-up was released, else absent
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/waiting/promote_due jobs/ack/finish lib/check_keys lib/permissions limits/pause_end
 --@include deduplication/free_keys
@@ -25,7 +29,7 @@ end
 -- Releases follow-ups whose owner was deleted by hand, because no script would ever finish that owner. It checks one
 -- page of the jobs that wait with the score `Time.NEVER`, which are at the end of `Key.scheduled`. The page rotates
 -- with the time.
-local function release_stranded()
+local function release_stranded_follow_ups()
   if redis.call('HEXISTS', Key.meta, Meta.FOLLOW_UP_COUNT) == 0 then return end
 --@include lib/count_due
   local PAGE = 100
@@ -66,7 +70,7 @@ local function without_parents(ids, set, expiry_flag)
 end
 
 --@end
-local paused, _, limits_text = check_job_keys()
+local paused, _, limits_text = check_keys_and_read_meta()
 if dedupe_state.exists then AssertType.sorted_set(Key.throttles) end
 check_permissions(Key.meta, MOVE_COMMANDS)
 
@@ -102,7 +106,7 @@ end
 if dedupe_state.exists then
   local has_more_throttles = expire_throttles(THROTTLES_MAX)
   has_more = has_more or has_more_throttles
-  release_stranded()
+  release_stranded_follow_ups()
 end
 
 local deadline = redis.call('ZRANGE', Key.deadlines, 0, 0, 'WITHSCORES')[2]

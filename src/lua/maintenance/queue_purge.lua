@@ -17,7 +17,8 @@
 --@include lib/now lib/batch jobs/control/remove_job lib/check_keys jobs/claim/remove_claimed lib/permissions
 
 local BYTES_MAX = 524288
-local _, placeholder_count = check_job_keys()
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
+local _, placeholder_count = check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 local cutoff, pending_trigger_ids = now - min_age_ms, {}
 

@@ -38,7 +38,7 @@ local function surplus_jobs(key, max_retained, limit)
 end
 --@end
 
-check_job_keys()
+check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 local removed_count = 0

@@ -1,4 +1,6 @@
 -- Tracks the job types that no live worker handles, and dead-letters jobs that have waited too long for a handler.
+-- A claim parks a job that its worker cannot handle: it moves the job to `Key.parked`. Parked jobs are grouped by
+-- concurrency key, or in this case by a label, which is a group name that stands for a job type.
 --
 --! keys: JOB_KEYS
 --! args:
@@ -16,24 +18,28 @@
 --@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
 --@include limits/keys/key_labels
 
-local _, _, limits_text = check_job_keys()
+-- Of the queue's settings, only its `Limits` are needed. They say whether it is in keyed mode, which a queue enters
+-- when it is fair, or when its concurrency keys have rate limits, overrides or pauses.
+local _, _, limits_text = check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
--- Find the types that have parked jobs (see type_label.lua). A queue in keyed mode lists them. In any other queue,
--- check the first job of each group.
-local parked_types, min_member = {}, '-'
+-- Find the types that have parked jobs. Only one of the next two loops runs.
+local parked_types, range_start = {}, '-'
 local is_keyed = Limits.is_keyed(limits_text or '')
+-- In keyed mode, `Meta.TYPE_LABELS` lists the types. Skip those that have no parked job left.
 for _, label in ipairs(parse_labels(is_keyed and redis.call('HGET', Key.meta, Meta.TYPE_LABELS) or '')) do
   if #parked_types < tonumber(types_max) and first_parked_under(label) then
     parked_types[#parked_types + 1] = label.type
   end
 end
+-- Other queues have no such list, so read the first job of each group.
 while not is_keyed and #parked_types < tonumber(types_max) do
-  local member = redis.call('ZRANGEBYLEX', Key.parked, min_member, '+', 'LIMIT', 0, 1)[1]
+  local member = redis.call('ZRANGEBYLEX', Key.parked, range_start, '+', 'LIMIT', 0, 1)[1]
   if not member then break end
   local group = parked_under(member)
   if is_label(group) then parked_types[#parked_types + 1] = TypeLabel.without_prefix(group) end
-  min_member = '(' .. Parked.digest(member) .. SortsAfter.DIGITS
+  -- The members of a group start with the same digest, so this skips to the next group.
+  range_start = '(' .. Parked.digest(member) .. SortsAfter.DIGITS
 end
 
 -- `Meta.UNHANDLED_TYPES` has a line `<since> <last reported> <type>` per type. A line that was last reported more than
@@ -42,6 +48,7 @@ local times_by_type, stored_text = {}, redis.call('HGET', Key.meta, Meta.UNHANDL
 for since, reported, job_type in string.gmatch(stored_text or '', '(%d+) (%d+) ([^\n]*)\n') do
   if now - reported <= tonumber(gap_ms) then times_by_type[job_type] = { since = since, reported = reported } end
 end
+-- Forget the types that are handled again, then record this report for the unhandled types.
 local last_handled_arg = args_read + tonumber(handled_count)
 for arg_index = args_read + 1, last_handled_arg do
   times_by_type[ARGV[arg_index]] = nil
@@ -81,6 +88,7 @@ for arg_index = last_handled_arg + 1, #ARGV, 2 do
   local job_type, failure = ARGV[arg_index], ARGV[arg_index + 1]
   local remaining_limit, prefix = limit - #dead_lettered_ids, label_prefix(job_type)
   if remaining_limit > 0 and now - times_by_type[job_type].since >= tonumber(dead_after_ms) then
+    -- The members of all jobs that are parked under this type start with `prefix`.
     local members =
       redis.call('ZRANGEBYLEX', Key.parked, '[' .. prefix, '(' .. prefix .. SortsAfter.HEX, 'LIMIT', 0, remaining_limit)
     for _, member in ipairs(members) do

@@ -11,7 +11,7 @@
 --! returns: the number of names in the bucket
 --@include lib/now
 
-local NAMES_MAX, RETENTION_MS = 1000, 8 * 24 * 3600 * 1000
+local NAMES_MAX, RETENTION_MS = 1000, 8 * 24 * 3600 * 1000 -- 8 days
 
 local function parse_numbers(text)
   local numbers = {}
@@ -22,6 +22,7 @@ local function parse_numbers(text)
 end
 
 local cutoff = Format.integer(now - RETENTION_MS)
+-- Remove at most 100 unused names per call, which keeps the script short.
 local expired_names = redis.call('ZRANGEBYSCORE', Key.series_names, '-inf', cutoff, 'LIMIT', 0, 100)
 if #expired_names > 0 then redis.call('ZREM', Key.series_names, unpack(expired_names)) end
 

@@ -16,6 +16,7 @@ AssertType.hash(Key.workers)
 AssertType.sorted_set(Key.heartbeats)
 local next_schedule_check = redis.call('ZRANGE', Key.schedule_checks, 0, 0, 'WITHSCORES')[2]
 
+-- Removes up to 100 workers whose last heartbeat is in this range. Later heartbeats remove the rest.
 local function remove_workers(min_time, max_time)
   local worker_ids = redis.call('ZRANGEBYSCORE', Key.heartbeats, min_time, max_time, 'LIMIT', 0, 100)
   if #worker_ids == 0 then return end

@@ -1,5 +1,5 @@
--- Replaces schedules by compare-and-set. The jobs of a tick are stored with the change until schedule_confirm, so that
--- another process enqueues them if the caller dies first.
+-- Replaces schedules by compare-and-set. A tick is one firing of a schedule. Its jobs are stored with the change until
+-- schedule_confirm, so that another process enqueues them if the caller dies first.
 --
 --! keys: schedules schedule_ids schedule_checks schedule_jobs
 --! args:
@@ -37,7 +37,7 @@ local function replace_schedule(id, revision, check_at, record)
 end
 
 local codes = {}
-for arg_index = args_read + 1, #ARGV, 7 do
+for arg_index = args_read + 1, #ARGV, 7 do -- 7 arguments per change
   local id, expected_revision, new_revision, check_at, record, jobs_name, jobs = unpack(ARGV, arg_index, arg_index + 6)
   local revision = ScheduleRecord.revision(redis.call('HGET', Key.schedules, id) or '')
   local code = ScheduleCode.APPLIED

@@ -1,4 +1,5 @@
--- Removes the jobs that schedule_change stored for a tick, after the caller has enqueued them.
+-- Removes the jobs that schedule_change stored for a tick (one firing of a schedule), after the caller has enqueued
+-- them.
 --
 --! keys: schedule_checks schedule_jobs
 --! args per tick:

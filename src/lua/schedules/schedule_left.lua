@@ -1,4 +1,5 @@
 -- Takes over the jobs of schedule ticks that another process stored but did not enqueue.
+-- A tick is one firing of a schedule.
 --
 --! keys: schedule_checks schedule_jobs
 --! args:

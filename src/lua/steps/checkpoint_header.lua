@@ -18,7 +18,7 @@ local function parse_checkpoint_header(id, text)
     last = tonumber(last_checkpoint), -- the number of the last checkpoint
     signal_count = tonumber(signal_count), -- all signals ever sent
     unconsumed = unconsumed, -- signal numbers between commas, such as `,1,3,`
-    awaited_names = awaited_names, -- each after a line feed
+    awaited_names = awaited_names, -- a line per awaited signal name, then one per replay (signal_forward.lua)
     is_deleted = deleted_mark == StepHeader.DELETED_PREFIX,
   }
 end

@@ -22,5 +22,6 @@ if count == 0 then
 else
   get_step_store().record(id, ARGV, args_read + 1, count)
 end
+-- `get_step_store` has set `step_store`, which buffers new checkpoints until now.
 step_store.save()
 return 1

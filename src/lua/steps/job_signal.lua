@@ -20,6 +20,7 @@ check_permissions(Key.definitions, MOVE_COMMANDS)
 local function mark_resumed(id, definition)
   local first_lines, options, options_end = Definition.split_at_options(definition)
   if not first_lines then return end
+  -- Options of two characters are the empty object.
   local other_options = #options > 2 and ',' .. string.sub(options, 2) or '}'
   redis.call(
     'HSET', Key.definitions, id,
@@ -44,12 +45,14 @@ local function send_signal(id, signal_key, name, value)
   -- The list has one more comma than signals.
   local _, commas = string.gsub(checkpoints.unconsumed, ',', ',')
   if commas > tonumber(unconsumed_max) then return SignalCode.TOO_MANY end
+  -- This is the first signal of a job that was never claimed.
   if checkpoints.is_new and checkpoints.signal_count == 0 and (not job or job.token == '') then
     mark_resumed(id, definition)
   end
   is_in_batch[signal_key_field] = true
   step_store.signal(checkpoints, name .. '\n' .. value, digest)
 
+  -- `awaited_names` has a line per signal name that the job waited for when it was suspended.
   local is_awaited = job and string.find(checkpoints.awaited_names .. '\n', '\n' .. name .. '\n', 1, true)
   if not is_awaited then return SignalCode.STORED end
   local was_suspended = redis.call('ZREM', Key.scheduled, delayed_member(id, header)) == 1

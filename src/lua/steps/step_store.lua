@@ -10,12 +10,13 @@ local function get_step_store()
   step_store = {}
 --@include lib/now steps/checkpoint_header
   -- `Key.step_index` holds the id of every job with step data, scored by the time at which maintenance checks that the
-  -- job still exists. Orphans are possible: a release without steps deletes only the job, and a process can die between
-  -- storing a replay's checkpoints and enqueuing the replay.
+  -- job still exists. The data can exist without its job: a release without steps deletes only the job, and a process
+  -- can die between storing a replay's checkpoints and enqueuing the replay.
   local next_check = Format.integer(now + 24 * 3600 * 1000)
   -- The approximate number of fields that one script deletes. 200 jobs can have two million fields, and Redis is
   -- blocked meanwhile. Maintenance deletes the rest.
   local deletions_left = 20000
+  -- Defines `delete_output` and `step_store.append_output`, which use the two variables above.
 --@include live-output/write_output
 
   local function delete_job_checkpoints(header)

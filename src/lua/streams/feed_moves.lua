@@ -3,6 +3,7 @@
 --@include streams/feed_writer lib/move_hook
 
 feed_writer.moved_ids, feed_writer.moved_states = {}, {}
+-- A move is a state change. Setting `move_feed` makes all code that moves a job call `add_move`.
 if feed_writer.has_moves then move_feed = feed_writer end
 
 function feed_writer.add_move(id, state)

@@ -30,7 +30,7 @@ for arg_index = args_read + 1, #ARGV, 3 do
   end
 end
 if offset > initial_offset then
-  local last_position = ARGV[#ARGV - 2]
+  local last_position = ARGV[#ARGV - 2] -- the first of the last event's three arguments
   redis.call('HSET', Key.meta, StreamMeta.LAST_OFFSET, offset, StreamMeta.RELAYED_PREFIX .. queue, last_position)
 end
 return { offset - initial_offset, tonumber(awaited_until or 0) > now and 1 or 0 }

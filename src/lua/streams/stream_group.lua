@@ -1,4 +1,6 @@
 -- Applies changes to a consumer group's position in a stream partition, in order.
+-- One consumer at a time, the holder, leases the position. The lease's epoch is a fencing token, which increases with
+-- each new holder. A join number tells a group from an earlier group with the same name.
 --
 --! keys: meta events positions
 --! args:

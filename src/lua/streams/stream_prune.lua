@@ -1,4 +1,5 @@
 -- Removes the oldest events of a stream partition.
+-- Each consumer group gets the next join number when it joins, so a higher number means a newer group.
 --
 --! keys: meta events positions
 --! args:

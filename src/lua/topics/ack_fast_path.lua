@@ -89,6 +89,7 @@ local function has_extra_data(ids)
   then
     return false
   end
+  -- The loop is skipped if no job has checkpoints or live output.
   for _, id in ipairs(redis.call('EXISTS', Key.step_index) == 1 and ids or {}) do
     if has_any_field(Key.steps, { StepField.HEADER .. id, StepField.OUTPUT_HEADER .. ' ' .. id }) then return true end
   end
@@ -149,7 +150,7 @@ local function next_heads()
   if is_retained then AssertType.hash(Key.outputs) end
   -- Redis stores a small sorted set as a list that each command scans, so remove the old leases first. For a large set
   -- remove them last, because an emptied set falls back to the list encoding.
-  local is_small = redis.call('ZCARD', Key.leases) <= 128
+  local is_small = redis.call('ZCARD', Key.leases) <= 128 -- the default of zset-max-listpack-entries
   -- Redis 8.6 and later check the argument count, hence the padding.
   for _, command in ipairs({ 'HSET', 'ZADD', 'ZREM' }) do
     if not redis.acl_check_cmd(command, Key.meta, '0', '0') then return end

@@ -1,5 +1,8 @@
 -- The claim of job_ack_and_claim on a topic, in place of claim_and_reply.lua. It takes the heads (first jobs) of the
 -- partitions that the worker names, ordered by run time.
+--
+-- A head whose type the worker does not handle is also listed in `Key.parked`, under a label for its type, where
+-- maintenance finds it. `completed_leases` (ack.lua) has the ids of the jobs that this call completed.
 --@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/parked_member
 
 -- The job types that the claim covers, as a set. nil means all types.
@@ -19,6 +22,7 @@ end
 local function claimable_heads()
   local scored_heads = redis.call('ZRANGE', Key.heads, 0, HEADS_MAX - 1, 'WITHSCORES')
   local members, run_times, has_head_for_other_worker = {}, {}, false
+  -- After a change of the partition count, a new partition is closed until the old ones with its keys have drained.
   local is_open = #scored_heads > 0 and partition_barrier()
   for index = 1, #scored_heads, 2 do
     local partition = Head.partition(scored_heads[index])

@@ -1,4 +1,5 @@
 -- Describes the partitions of a topic.
+-- Each change of the partition count starts a new generation of partitions, while the old generation drains.
 --
 --! keys: meta partition_queues
 --! args:
@@ -20,6 +21,7 @@ if old_generation and not first_in_partition(old_generation) then old_generation
 local reply = { count, old_generation and old_count or '', now_text }
 -- The old generation comes first, if it has jobs.
 for _, generation in ipairs({ old_generation or current_generation, old_generation and current_generation }) do
+  -- If partitions were requested, visit the first job of each.
   local member = with_partitions == Flag.ON and first_in_partition(generation)
   while member do
     local partition = PartitionMember.partition(member)

@@ -1,5 +1,6 @@
 -- Enqueues jobs into a topic. A new job goes to the end of its partition, and a replay takes the position of the job
 -- that it replays. The first three arguments of all jobs come first, followed by the last two of all jobs.
+-- A partition's head is its first job. Each change of the partition count starts a new generation of partitions.
 --
 --! keys: meta definitions runs scheduled retrying waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys partition_queues heads placements feed
@@ -31,10 +32,11 @@ end
 
 -- Returns the old partition of a key if its current partition waits for a job with a greater position. That job may
 -- wait for the replay, so the replay must join the old partitions.
-local function old_partition_for(key_hash, position, partitions)
+local function old_partition_for(key_hash, position, partition_count)
   local old_generation, old_count = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
   if not old_generation then return nil end
-  local step = greatest_common_divisor(old_count, partitions)
+  -- An old and a new partition can share keys only if their numbers are equal modulo `step`.
+  local step = greatest_common_divisor(old_count, partition_count)
   for old_number = key_hash % step, old_count - 1, step do
     if has_job_after(old_generation .. Format.partition_number(old_number), position) then
       return old_generation .. Format.partition_number(key_hash % old_count)
@@ -59,14 +61,14 @@ local function keep_started_first(partition, member)
   redis.call('HSET', Key.placements, id, partition .. Placement.FRONT_POSITION .. run_at .. original_position)
 end
 
-local count, ids, is_in_batch = #ARGV / 5, {}, {}
+local count, ids, is_in_batch = #ARGV / 5, {}, {} -- 5 arguments per job
 for index = 1, count do
   ids[index] = EnqueueArgs.id(ARGV, index)
 end
-local generation, partitions = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
+local generation, partition_count = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
 if not generation then return { string.rep(EnqueueCode.NOT_A_TOPIC, count), {}, '' } end
 local existing_definitions = batch_read('HMGET', Key.definitions, ids)
-local specs, owners = {}, {}
+local specs, idempotency_owners = {}, {}
 for index = 1, count do
 --@if deduplication
   specs[index] = parse_spec(dedupe_keys.split_rule(EnqueueArgs.spec(ARGV, index), index))
@@ -74,8 +76,8 @@ for index = 1, count do
   specs[index] = parse_spec(EnqueueArgs.spec(ARGV, index))
 --@end
   local idempotency_key = specs[index].idempotency_key
-  if idempotency_key ~= '' and owners[idempotency_key] == nil then
-    owners[idempotency_key] = idempotency_owner(idempotency_key)
+  if idempotency_key ~= '' and idempotency_owners[idempotency_key] == nil then
+    idempotency_owners[idempotency_key] = idempotency_owner(idempotency_key)
   end
 end
 for _, set in ipairs({ Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines }) do
@@ -89,7 +91,10 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 dedupe_keys.load(count)
 --@end
 
--- The first write. This defines `sequence`, `rate_limiter` and `record_enqueued`.
+-- This include makes the first write, which reserves a sequence number per job. It defines:
+-- - sequence: the last number before this batch.
+-- - rate_limiter: the enqueue rate limiter or nil, for `is_admitted` and `close_rate_limiter`.
+-- - record_enqueued: a function that writes the jobs' feed events, or nil.
 --@include jobs/enqueue/admit_jobs
 local codes, owner_ids = {}, {}
 -- The pending writes, by key.
@@ -106,9 +111,9 @@ for index, id in ipairs(ids) do
   local spec, sequence_text = specs[index], Format.sequence(sequence + index)
   if existing_definitions[index] or is_in_batch[id] then
     codes[index] = EnqueueCode.ID_EXISTS
-  elseif owners[spec.idempotency_key] then
+  elseif idempotency_owners[spec.idempotency_key] then
     codes[index] = EnqueueCode.DEDUPLICATED
-    owner_ids[#owner_ids + 1] = owners[spec.idempotency_key]
+    owner_ids[#owner_ids + 1] = idempotency_owners[spec.idempotency_key]
 --@if deduplication
   elseif dedupe_keys.newest[dedupe_keys.fields[index]] then
     codes[index], owner_ids[#owner_ids + 1] = EnqueueCode.DEDUPLICATED, dedupe_keys.newest[dedupe_keys.fields[index]]
@@ -127,13 +132,14 @@ for index, id in ipairs(ids) do
     local source_position = ARGV[count * ArgCount.NEW_JOB + index * 2]
     codes[index], is_in_batch[id] = run_at > now and EnqueueCode.SCHEDULED or EnqueueCode.QUEUED, true
     local stored_run_at = run_at == now and '' or run_at_text
+    -- The 0 is the priority, which is the same for all jobs of a topic.
     local header = now_text .. ' ' .. sequence_text .. ' 0 ' .. spec.deadline .. ' ' .. stored_run_at
     add_pair(hash_fields[Key.definitions], id, header .. '\n' .. EnqueueArgs.definition(ARGV, index))
 
-    local partition, position = generation .. Format.partition_number(key_hash % partitions), sequence_text
+    local partition, position = generation .. Format.partition_number(key_hash % partition_count), sequence_text
     if source_position ~= '' then
       position = Format.sequence(source_position)
-      partition = old_partition_for(key_hash, position, partitions) or partition
+      partition = old_partition_for(key_hash, position, partition_count) or partition
       keep_started_first(partition, partition .. position .. sequence_text)
     end
     -- Earlier jobs of this call are not in `Key.partition_queues` yet.
@@ -144,7 +150,7 @@ for index, id in ipairs(ids) do
     if run_at > now then add_pair(set_members[Key.scheduled], run_at_text, Delayed.topic_member(sequence_text, id)) end
     if spec.deadline ~= '' then add_pair(set_members[Key.deadlines], spec.deadline, id) end
     if spec.idempotency_key ~= '' then
-      owners[spec.idempotency_key] = id
+      idempotency_owners[spec.idempotency_key] = id
       add_pair(hash_fields[Key.idempotency_owners], spec.idempotency_key, id)
       add_pair(hash_fields[Key.idempotency_keys], id, spec.idempotency_key)
     end
@@ -164,9 +170,9 @@ end
 --@if deduplication
 dedupe_keys.save()
 --@end
-local has_head = next(partitions_needing_head) ~= nil
+local should_wake_worker = next(partitions_needing_head) ~= nil
 fill_heads()
 if record_enqueued then record_enqueued(codes) end
 local retry_after_ms = nil
 if rate_limiter then retry_after_ms = close_rate_limiter(rate_limiter) end
-return { table.concat(codes), owner_ids, has_head and EnqueueFlag.WAKE_WORKER or '', retry_after_ms }
+return { table.concat(codes), owner_ids, should_wake_worker and EnqueueFlag.WAKE_WORKER or '', retry_after_ms }

@@ -1,5 +1,5 @@
--- Makes the first job of each partition claimable again after keys were changed by hand. It also forgets the previous
--- partition count once its jobs are gone.
+-- Makes the head (first job) of each partition claimable again after keys were changed by hand. It also forgets the
+-- previous partition count once its jobs are gone.
 --
 --! keys: meta definitions runs scheduled retrying partition_queues heads placements
 --! args:
@@ -12,6 +12,7 @@ local old_generation = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GE
 if old_generation and not first_in_partition(old_generation) then redis.call('HDEL', Key.meta, Meta.OLD_GENERATION) end
 
 local initial_head_count, removed_count = redis.call('ZCARD', Key.heads), 0
+-- A generation is the set of partitions for one partition count. At most two exist, so check both.
 for _, generation in ipairs({ Generation.FIRST, Generation.SECOND }) do
   local member = first_in_partition(generation)
   while member and removed_count < tonumber(max_removed) do
@@ -29,5 +30,6 @@ for _, generation in ipairs({ Generation.FIRST, Generation.SECOND }) do
     )[1]
   end
 end
+-- Adds the first job of each partition in `partitions_needing_head` to `Key.heads`, if it is runnable.
 fill_heads()
 return redis.call('ZCARD', Key.heads) - initial_head_count

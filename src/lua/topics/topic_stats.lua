@@ -3,12 +3,22 @@
 --
 --! keys: meta scheduled retrying waiting_index leases completed cancelled dlq heads blocked_children partition_queues
 --!   placements
---! returns: the same values as queue_stats returns for one queue
+--! returns: one flat list, as queue_stats returns for one queue
+--!   paused         1 or 0
+--!   orphans        the queue entries that were dropped because their job did not exist
+--!   queued         the waiting jobs that are neither scheduled nor retrying
+--!   counts         six values: scheduled, retrying, running, completed, cancelled and dead
+--!   oldest         the run time of the oldest runnable job, or empty
+--!   now            the server's time
+--!   blocked        the scheduled jobs that wait for parents
+--!   due_scheduled  the scheduled jobs that are due
+--!   due_retries    the retries that are due
 --! flags: no-writes
 --@include lib/now lib/count_due limits/pause_end topics/partitions
 
--- The time of the first due job in `set` that is the head of its partition. Checks the first 1,000 due jobs.
-local function first_due_head(set)
+-- Returns the due time of the first due job in `set` that is the head of its partition, or nil. To keep the script
+-- short, it checks only the first 1,000 due jobs.
+local function first_due_head_time(set)
   local due_members = redis.call('ZRANGEBYSCORE', set, '-inf', now_text, 'WITHSCORES', 'LIMIT', 0, 1000)
   local head_by_partition = {}
   for index = 1, #due_members, 2 do
@@ -20,22 +30,24 @@ local function first_due_head(set)
   end
 end
 
-local pause, orphans = unpack(redis.call('HMGET', Key.meta, Meta.PAUSE, Meta.ORPHAN_COUNT))
+local pause, orphan_count = unpack(redis.call('HMGET', Key.meta, Meta.PAUSE, Meta.ORPHAN_COUNT))
+-- `Key.waiting_index` has every waiting job of a topic, including the delayed ones.
 local queued_count = redis.call('ZCARD', Key.waiting_index)
   - redis.call('ZCARD', Key.scheduled)
   - redis.call('ZCARD', Key.retrying)
-local counts = { is_pause_active(pause) and 1 or 0, tonumber(orphans or 0) or 0, queued_count }
+local reply = { is_pause_active(pause) and 1 or 0, tonumber(orphan_count or 0) or 0, queued_count }
 for _, set in ipairs({ Key.scheduled, Key.retrying, Key.leases, Key.completed, Key.cancelled, Key.dlq }) do
-  counts[#counts + 1] = redis.call('ZCARD', set)
+  reply[#reply + 1] = redis.call('ZCARD', set)
 end
+-- A delayed head enters `Key.heads` only when it is promoted, so also look for heads that are due but not promoted yet.
 local oldest = redis.call('ZRANGE', Key.heads, 0, 0, 'WITHSCORES')[2]
 for _, set in ipairs({ Key.scheduled, Key.retrying }) do
-  local due_at = first_due_head(set)
+  local due_at = first_due_head_time(set)
   if due_at and (not oldest or tonumber(due_at) < tonumber(oldest)) then oldest = due_at end
 end
-counts[#counts + 1] = oldest or ''
-counts[#counts + 1] = now_text
-counts[#counts + 1] = redis.call('HLEN', Key.blocked_children)
-counts[#counts + 1] = count_due(Key.scheduled, now)
-counts[#counts + 1] = count_due(Key.retrying, now)
-return counts
+reply[#reply + 1] = oldest or ''
+reply[#reply + 1] = now_text
+reply[#reply + 1] = redis.call('HLEN', Key.blocked_children) -- blocked
+reply[#reply + 1] = count_due(Key.scheduled, now) -- due_scheduled
+reply[#reply + 1] = count_due(Key.retrying, now) -- due_retries
+return reply

@@ -114,6 +114,7 @@ local function unindex_finished(ids)
 end
 
 --@if dependencies
+-- Defines `before_jobs_deleted`, `before_job_finished` and `free_parents`, which use the functions above.
 --@include dependencies/finish_hooks
 --@end
 local function delete_jobs(ids)

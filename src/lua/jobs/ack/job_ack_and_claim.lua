@@ -48,7 +48,8 @@ args_read = other_acks_offset
 local other_acks = read_other_acks(tonumber(other_count))
 args_read = updates_offset
 
-local paused, placeholder_count, limits_text, awaited_until = check_job_keys()
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
+local paused, placeholder_count, limits_text, awaited_until = check_keys_and_read_meta()
 --@if dependencies
 -- A queue that has only the feed takes unretained completions. They lack the output that a parent must store for its
 -- children, so the client sends them again as retained completions if the queue has gained dependencies.

@@ -1,4 +1,6 @@
 -- The claim of job_claim and job_ack_and_claim on an ordinary queue. It reads their `limit` argument.
+--
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
 --@include lib/check_claim_keys jobs/claim/lease_jobs
 
 -- The job types that the claim covers, as a set. nil means all types.
@@ -7,6 +9,7 @@ local types = nil
 -- next in order, so a claim leases nothing, unless its `limit` says to ignore the backlog.
 local has_due_backlog, waits_for_due_backlog = false, string.sub(limit, -1) ~= ClaimLimit.IGNORE_DUE_BACKLOG
 if not waits_for_due_backlog then limit = string.sub(limit, 1, -2) end
+-- Defines `limited_claims`. It comes here because it reads the three variables above, and may set `has_due_backlog`.
 --@include limits/limited_claim
 
 -- Claims up to `limit` jobs, and builds the reply that job_ack_and_claim.lua describes. `paused` is true, false, or the
@@ -32,6 +35,7 @@ local function claim_and_reply(ack_codes, paused, placeholder_count, limits_text
       -- @guard redis-claim-promotes-all-due-jobs-first
       if promoted_count >= PROMOTE_MAX then has_due_backlog = (next_due() or math.huge) <= now end
     end
+    -- `has_secondary_sets` (check_claim_keys.lua) is false if the queue is known to have no deadlines or delayed jobs.
     local deadline = has_secondary_sets and first_score(Key.deadlines)
     if deadline and deadline <= now then
       flags = ClaimFlag.DEADLINE_PASSED

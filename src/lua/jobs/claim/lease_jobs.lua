@@ -5,6 +5,8 @@
 -- - ready_ids: the jobs that do not come from `Key.fifo`.
 -- - taken, placeholders_taken: the entries to remove from the queue (see remove_claimed.lua).
 -- - update_parked: an optional function that makes the claim's further writes.
+--
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
 --@include jobs/claim/ready_order lib/permissions lib/move_hook
 
 -- A lease epoch is the server's time in microseconds. It exceeds the previous epoch even if the clock went backwards.
@@ -16,6 +18,7 @@ end
 -- Returns the previous runs by position, and the ids of the jobs from `Key.ready`. Only those can have run before.
 local function previous_runs(ids, is_ready, count)
   local ready_ids, positions, runs = {}, {}, {}
+  -- The loop is skipped if no job comes from `Key.ready`.
   for index = 1, next(is_ready) and count or 0 do
     if is_ready[index] then
       ready_ids[#ready_ids + 1] = ids[index]
@@ -55,7 +58,7 @@ end
 local function lease_jobs(claimable, placeholder_count)
   if move_feed then move_feed.flush_moves() end
   local expires_at, times_text = Format.integer(now + lease_ms), '|' .. now_text .. ',' .. now_text .. ','
-  local first_epoch, token_owner = Format.integer(now_us), ':' .. worker .. ':' .. nonce .. '.'
+  local first_epoch, claim_identity = Format.integer(now_us), ':' .. worker .. ':' .. nonce .. '.'
   local ids, definitions, previous_records, run_fields, lease_members, has_run = {}, {}, {}, {}, {}, false
   local DIGITS = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }
   local leased_count, sub, ordinal_base, token_prefix = 0, string.sub, ordinal - 1, nil
@@ -70,7 +73,7 @@ local function lease_jobs(claimable, placeholder_count)
       local last_digit = (ordinal_base + leased_count) % 10
       if last_digit == 0 or not token_prefix then
         local tens = (ordinal_base + leased_count - last_digit) / 10
-        token_prefix = tens == 0 and token_owner or token_owner .. tens
+        token_prefix = tens == 0 and claim_identity or claim_identity .. tens
       end
       ids[leased_count], definitions[leased_count] = id, definition
       previous_records[leased_count] = claimable.runs[index] or ''

@@ -10,12 +10,14 @@
 --! flags: no-writes
 --@include lib/now limits/pause_end
 
+-- Returns the lowest score of a set, if any. Blocked jobs have the score `Time.NEVER`, and do not count.
 local function earliest_time(key)
   local score = redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]
   return score ~= Time.NEVER and tonumber(score)
 end
 
 local reply = {}
+-- The first key is the registry. Eight keys per queue follow.
 for first_key = 2, #KEYS, 8 do
   local meta, fifo, ready, scheduled, retrying, leases, deadlines, parked = unpack(KEYS, first_key, first_key + 7)
   local pause = redis.call('HGET', meta, Meta.PAUSE)

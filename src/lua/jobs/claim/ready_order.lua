@@ -2,6 +2,8 @@
 -- `Key.fifo` by time and sequence, then the rest. A claim reads first, and then removes the claimed jobs from the front
 -- of both.
 -- `has_ready` and `has_secondary_sets` come from check_claim_keys.lua, and say which keys may have jobs.
+--
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
 --@include jobs/waiting/promote_due jobs/claim/read_definitions jobs/claim/remove_claimed
 
 -- These bound the work of one claim: due jobs to promote per set, and placeholders of removed jobs to skip.

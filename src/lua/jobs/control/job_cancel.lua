@@ -12,7 +12,7 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
 
-check_job_keys()
+check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 local codes, dead_letter_code = {}, string.match(force, '^1=(.+)$')

@@ -41,6 +41,7 @@ for index, id in ipairs(ARGV) do
     end
   end
 end
+-- `step_store` is nil unless `get_step_store` was called above.
 if step_store then step_store.save() end
 feed_writer.write()
 return table.concat(codes)

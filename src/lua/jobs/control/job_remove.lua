@@ -10,7 +10,7 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/control/remove_job lib/check_keys lib/permissions
 
-check_job_keys()
+check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 local function is_selected(id, definition, run_record)

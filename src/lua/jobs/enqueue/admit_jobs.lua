@@ -16,6 +16,7 @@ local function read_rate_limiter()
     error({ err = 'HOLDFAST_DAMAGED the enqueue rate limiter of the queue is malformed' })
   end
   local rate = { limit = tonumber(rate_limit), period_ms = tonumber(period_ms), burst = tonumber(rate_limit) }
+  -- A token bucket's debt is its used tokens, multiplied by the period in milliseconds.
   local debt = current_debt(rate.limit, bucket)
   return { rate = rate, debt = debt, tokens = available_tokens(rate, debt), admitted = 0, refused = 0 }
 end
@@ -62,6 +63,7 @@ if sequence < 0 or sequence + #ids > Sequence.MAX then
   return redis.error_reply('HOLDFAST_DAMAGED the sequence of the queue is out of range')
 end
 if has_feed_moves then
+  -- Defines `feed_writer`. Its `has_moves` is true if the feed records every state change.
 --@include streams/feed_writer
   if feed_writer.has_moves then
     function record_enqueued(codes)

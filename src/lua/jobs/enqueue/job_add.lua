@@ -8,7 +8,7 @@
 --! returns: an `EnqueueCode` and any number of `EnqueueFlag`, or empty if the caller must use job_enqueue
 --@include jobs/enqueue/wake_worker
 
-local time = redis.call('TIME')
+local time = redis.call('TIME') -- seconds and microseconds
 local now_text = Format.time(math.floor(time[1] * 1000 + time[2] / 1000))
 local last_entry = redis.call('LINDEX', Key.fifo, -1)
 -- `Key.fifo` is sorted by time, so the job cannot be appended if the server's clock went backwards.
@@ -17,7 +17,7 @@ if redis.call('HEXISTS', Key.definitions, id) == 1 then return EnqueueCode.ID_EX
 
 local sequence = redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, 1)
 local sequence_text = Format.sequence(sequence)
--- A longer number carries flags (see `Sequence`) that only job_enqueue handles.
+-- A sequence has 14 digits. A longer number carries flags (see `Sequence`) that only job_enqueue handles.
 if sequence < 1 or #sequence_text ~= 14 then
   redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, -1)
   return ''
@@ -32,6 +32,7 @@ if type(fifo_length) == 'table' then
 end
 
 local reply = sequence == 1 and EnqueueCode.QUEUED .. EnqueueFlag.FIRST_JOB or EnqueueCode.QUEUED
+-- Wake a worker only if the queue had no runnable job before.
 if fifo_length > 1 or redis.call('EXISTS', Key.ready) == 1 then return reply end
-if Key.wake then wake_one(1) end
+if Key.wake then wake_one(1) end -- store at most one wake-up token
 return reply .. EnqueueFlag.WAKE_WORKER

@@ -1,5 +1,6 @@
 -- Enqueues a batch of jobs. It checks all jobs first, then collects their writes, and sends one command per key. If the
--- wake key is given, it also wakes a worker.
+-- wake key is given, it also wakes a worker. A plain job has an empty spec: all defaults. A job is not created if an
+-- existing job, its owner, has the same idempotency or deduplication key.
 --
 --! keys: meta definitions fifo ready scheduled waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys parked key_order feed wake?
@@ -54,13 +55,13 @@ end
 
 -- Returns a 14-digit sequence number as its first 13 digits and its last digit. Lua formats numbers as floats, which is
 -- slow, so only one in ten consecutive numbers is formatted.
-local UNITS, formatted_tens, tens_text = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }, nil, nil
+local DIGITS, formatted_tens, tens_text = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }, nil, nil
 local function sequence_digits(job_sequence)
-  local unit = job_sequence % 10
-  if job_sequence - unit ~= formatted_tens then
-    formatted_tens, tens_text = job_sequence - unit, string.format('%013.0f', (job_sequence - unit) / 10)
+  local ones = job_sequence % 10
+  if job_sequence - ones ~= formatted_tens then
+    formatted_tens, tens_text = job_sequence - ones, string.format('%013.0f', (job_sequence - ones) / 10)
   end
-  return tens_text, UNITS[unit + 1]
+  return tens_text, DIGITS[ones + 1]
 end
 
 -- `Key.fifo` is sorted by time, so jobs cannot be appended to it after the server's clock went backwards.
@@ -72,6 +73,7 @@ for index = 1, #ARGV / ArgCount.NEW_JOB do
 end
 local existing_definitions = batch_read('HMGET', Key.definitions, ids)
 local specs, idempotency_owners, has_concurrency_key = read_specs(#ids, can_append)
+-- In a fair queue, concurrency keys take turns to start jobs.
 local is_fair = has_concurrency_key and redis.call('HEXISTS', Key.meta, Meta.FAIR_SINCE) == 1
 if is_fair then
   for _, set in ipairs({ Key.parked, Key.key_order }) do
@@ -88,15 +90,19 @@ if
   or dedupe_keys.has_claimed_owner
   or redis.call('EXISTS', Key.scheduled) == 1
 then
+  -- Sets `debounce` to a table with `repair`, `merge_into_holder`, `create`, `read_states` and `should_wake_worker`.
 --@include deduplication/debounce_rules
 end
 check_permissions(Key.meta, { 'HDEL', unpack(ENQUEUE_COMMANDS) })
 --@else
--- Plain jobs need only the first two commands, RPUSH and HSET.
+-- The last argument is how many of RPUSH, HSET and ZADD to check. A batch of plain jobs sends no ZADD.
 check_permissions(Key.meta, ENQUEUE_COMMANDS, next(specs) and 3 or 2)
 --@end
 
--- The first write. This defines `sequence`, `rate_limiter` and `record_enqueued`.
+-- This include makes the first write, which reserves a sequence number per job. It defines:
+-- - sequence: the last number before this batch.
+-- - rate_limiter: the enqueue rate limiter or nil, for `is_admitted` and `close_rate_limiter`.
+-- - record_enqueued: a function that writes the jobs' feed events, or nil.
 --@include jobs/enqueue/admit_jobs
 --@if deduplication
 if debounce then debounce.repair() end
@@ -110,12 +116,12 @@ for index = 1, #ids do
   local id = ids[index]
   local spec = specs[index]
   local definition = EnqueueArgs.definition(ARGV, index)
-  local tens, unit = sequence_digits(sequence + index)
+  local tens, ones = sequence_digits(sequence + index)
 --@if deduplication
   local field, rule = dedupe_keys.fields[index], dedupe_keys.rules[index]
-  local holder, is_debounced = dedupe_keys.newest[field], rule and rule.is_debounce
-  if holder and is_debounced and not (existing_definitions[index] or is_created[id]) then
-    holder = debounce.merge_into_holder(id, spec, definition, field, rule)
+  local dedupe_owner, is_debounced = dedupe_keys.newest[field], rule and rule.is_debounce
+  if dedupe_owner and is_debounced and not (existing_definitions[index] or is_created[id]) then
+    dedupe_owner = debounce.merge_into_holder(id, spec, definition, field, rule)
   end
 --@end
   -- @guard redis-enqueue-deduplicates-id
@@ -125,25 +131,25 @@ for index = 1, #ids do
     codes[index] = EnqueueCode.DEDUPLICATED
     owner_ids[#owner_ids + 1] = idempotency_owners[spec.idempotency_key]
 --@if deduplication
-  elseif holder then
-    codes[index], owner_ids[#owner_ids + 1] = EnqueueCode.DEDUPLICATED, holder
+  elseif dedupe_owner then
+    codes[index], owner_ids[#owner_ids + 1] = EnqueueCode.DEDUPLICATED, dedupe_owner
 --@end
   elseif rate_limiter and not is_admitted(rate_limiter) then
     codes[index] = EnqueueCode.RATE_LIMITED
 --@if deduplication
   elseif is_debounced then
-    codes[index], is_created[id] = debounce.create(id, spec, definition, field, rule, tens .. unit), true
+    codes[index], is_created[id] = debounce.create(id, spec, definition, field, rule, tens .. ones), true
   elseif not spec then
     if field then dedupe_keys.take(id, field, rule) end
 --@else
   elseif not spec then
 --@end
     codes[index], is_created[id] = EnqueueCode.QUEUED, true
-    add_pair(definition_fields, id, now_text .. ' ' .. tens .. unit .. Definition.DEFAULT_HEADER_END .. definition)
-    fifo_entries[#fifo_entries + 1] = now_text .. tens .. unit .. id
+    add_pair(definition_fields, id, now_text .. ' ' .. tens .. ones .. Definition.DEFAULT_HEADER_END .. definition)
+    fifo_entries[#fifo_entries + 1] = now_text .. tens .. ones .. id
   else
     local priority, deadline, idempotency_key = spec.priority, spec.deadline, spec.idempotency_key
-    local job_sequence = tens .. unit
+    local job_sequence = tens .. ones
     local run_at = now
     if spec.run_at ~= '' then
       run_at = tonumber(spec.run_at)
@@ -178,17 +184,18 @@ for index = 1, #ids do
   end
 end
 
--- Whether a job can start sooner than any job could before, in which case a worker must be woken.
-local is_sooner = false
+-- A worker must be woken if a new job can start sooner than any job could before.
+local should_wake_worker = false
 if earliest_run_at then
-  local first_due = redis.call('ZRANGE', Key.scheduled, 0, 0, 'WITHSCORES')[2]
-  is_sooner = not first_due or earliest_run_at < tonumber(first_due)
+  local first_due = redis.call('ZRANGE', Key.scheduled, 0, 0, 'WITHSCORES')[2] -- the lowest score
+  should_wake_worker = not first_due or earliest_run_at < tonumber(first_due)
 end
 if is_fair then
+  -- Defines `join_rotation`, which gives new keys a turn, and `priority_rank`, which turns a score into sortable text.
 --@include limits/keys/key_order limits/parked_member
-  -- Parks the new runnable jobs that have a concurrency key, so that a claim finds each key without reading the
-  -- backlog.
-  -- They are taken out of `fifo_entries` and `ready_members`. Jobs without a key stay there, and claims index them.
+  -- A fair queue claims from `Key.parked`, where runnable jobs are grouped by the digest of their concurrency key. Move
+  -- the new jobs there from `fifo_entries` and `ready_members`, so that a claim finds each key without reading the
+  -- backlog. Jobs without a key stay, and a later claim moves them.
   local key_by_id, digests, rotation_members, parked_members = {}, {}, {}, {}
   local keyless_fifo_entries, keyless_ready_members = {}, {}
   for index = 1, #concurrency_fields, 2 do
@@ -203,11 +210,12 @@ if is_fair then
       digests[key] = redis.sha1hex(key)
       rotation_members[#rotation_members + 1] = digests[key] .. key
     end
+    -- All scores are 0, so the members sort as text: by key, then priority, then time.
     add_pair(parked_members, '0', digests[key] .. rank .. entry)
     return true
   end
 
-  local default_rank = priority_rank(0)
+  local default_rank = priority_rank(0) -- every job in `Key.fifo` has priority 0
   for _, entry in ipairs(fifo_entries) do
     local is_parked = park(entry, default_rank)
     if is_parked then
@@ -226,12 +234,12 @@ if is_fair then
     local was_empty = redis.call('EXISTS', Key.parked) == 0
     batch_write('ZADD', Key.parked, parked_members)
     local new_key_count = join_rotation(rotation_members)
-    if new_key_count > 0 or was_empty then is_sooner = true end
+    if new_key_count > 0 or was_empty then should_wake_worker = true end
   end
 end
--- An existing `Key.fifo` always has a runnable job, because it is deleted when only placeholders remain.
-if not is_sooner and #fifo_entries + #ready_members > 0 and fifo_last_time == '' then
-  is_sooner = redis.call('EXISTS', Key.ready) == 0
+-- Also wake a worker if the queue had no runnable job. `Key.fifo` exists only while it has one.
+if not should_wake_worker and #fifo_entries + #ready_members > 0 and fifo_last_time == '' then
+  should_wake_worker = redis.call('EXISTS', Key.ready) == 0
 end
 
 batch_write('HSET', Key.definitions, definition_fields)
@@ -245,12 +253,13 @@ batch_write('HSET', Key.idempotency_keys, idempotency_fields)
 batch_write('HSET', Key.concurrency_keys, concurrency_fields)
 --@if deduplication
 dedupe_keys.save()
-is_sooner = is_sooner or (debounce and debounce.should_wake_worker)
+should_wake_worker = should_wake_worker or (debounce and debounce.should_wake_worker)
 --@end
 
-if is_sooner and Key.wake then wake_one(1) end
+if should_wake_worker and Key.wake then wake_one(1) end -- store at most one wake-up token
 if record_enqueued then record_enqueued(codes) end
-local flags = (is_sooner and EnqueueFlag.WAKE_WORKER or '') .. (sequence == 0 and EnqueueFlag.FIRST_JOB or '')
+-- `sequence` is 0 if the queue has never had a job.
+local flags = (should_wake_worker and EnqueueFlag.WAKE_WORKER or '') .. (sequence == 0 and EnqueueFlag.FIRST_JOB or '')
 local retry_after_ms = nil
 if rate_limiter then retry_after_ms = close_rate_limiter(rate_limiter) end
 local reply = { table.concat(codes), owner_ids, flags, retry_after_ms }

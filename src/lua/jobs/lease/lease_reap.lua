@@ -28,7 +28,7 @@ if #ARGV ~= args_read + decision_count * ArgCount.OTHER_ACK then
   return redis.error_reply('HOLDFAST_ARGUMENTS lease_reap')
 end
 local decisions = read_other_acks(tonumber(decision_count))
-check_job_keys()
+check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 for _, ack in ipairs(decisions) do
   ack.is_reaped = true

@@ -1,4 +1,5 @@
 -- Scans one page of a queue's jobs, newest first, and returns those that match the filters.
+-- A sequence is a job's number in its queue's order of arrival.
 --
 --! keys: definitions runs fifo ready scheduled retrying waiting_index parked leases completed cancelled dlq
 --! args:
@@ -61,7 +62,7 @@ local function list_rare_states(states, before)
 end
 
 -- Bounds the bytes that one call reads, because definitions include their payloads.
-local BYTES_MAX = 1048576
+local BYTES_MAX = 1048576 -- 1 MiB
 local SETS = {
   [Source.WAITING_INDEX] = Key.waiting_index,
   [Source.COMPLETED] = Key.completed,
@@ -126,7 +127,7 @@ local function reply(continue_before)
   return { ids, sequences, creation_times, sizes, continue_before, last_created_at, scanned }
 end
 while scanned < #jobs and bytes < BYTES_MAX do
-  -- The first few definitions give an estimate of the size of the others.
+  -- The first 20 definitions give an average size. Each later batch aims at a quarter of BYTES_MAX, up to 500 jobs.
   local batch_ids, batch_size = {}, 20
   if scanned > 0 then batch_size = math.ceil(math.min(500, BYTES_MAX / 4 * scanned / (bytes + 1))) end
   for index = scanned + 1, math.min(scanned + batch_size, #jobs) do

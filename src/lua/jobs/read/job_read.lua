@@ -8,7 +8,8 @@
 --! returns: per job, nil if it does not exist, or the row at the end of this script
 --! flags: no-writes
 
--- Returns the job's attempts in order, and how many were ever written to the ring (see `History`).
+-- Returns the job's attempts in order, and how many were ever written to the ring. The first attempts share one field.
+-- Later ones go to a ring of fields, in which the newest overwrites the oldest (see `History`).
 local function read_attempts(id)
   local text = redis.call('HGET', Key.history, id) or ''
   local ring_count = tonumber(redis.call('HGET', Key.history, id .. History.RING_SUFFIX) or 0)
@@ -20,7 +21,7 @@ local function read_attempts(id)
   return text, ring_count
 end
 
--- Returns the owner of the key for which a waiting job is the follow-up. See deduplication/key_holders.lua.
+-- Returns the job that must finish before this debounced job gets its deduplication key, or false.
 local function deduplication_key_owner(id)
   local field = redis.call('HGET', Key.dedupe, id)
   local owner = field and Holders.owner(redis.call('HGET', Key.dedupe, field) or '')

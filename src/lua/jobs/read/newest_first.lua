@@ -56,6 +56,7 @@ local function fifo_before(fifo, before, limit)
       low = middle + 1
     end
   end
+  -- `rows` has two values per job. Each page has up to 500 entries.
   while high > 0 and #rows < limit * 2 do
     local from = math.max(0, high - 500)
     local first, last = mirror_index(from), mirror_index(high - 1)

@@ -70,7 +70,7 @@ local function newest_running(leases, definitions, runs, created_before)
 end
 
 local reply = {}
-for queue_index = 1, #KEYS / 8 do
+for queue_index = 1, #KEYS / 8 do -- 8 keys per queue
   local definitions, runs, fifo, waiting_index, leases, completed, cancelled, dlq =
     unpack(KEYS, queue_index * 8 - 7, queue_index * 8)
   local sets = {

@@ -15,7 +15,7 @@
 local PRIORITIES_MAX, PARKED_GROUPS_MAX = 100, 500
 
 local function oldest_in_fifo(key)
-  -- The first entry is almost always a job, and not the placeholder of a cancelled one.
+  -- A removed job leaves a placeholder entry in the list. That is rare, so try the first entry before reading 1,000.
   for _, last_index in ipairs({ 0, 999 }) do
     for _, entry in ipairs(redis.call('LRANGE', key, 0, last_index)) do
       if Entry.has_job(entry) then return Entry.run_at(entry) end
@@ -38,7 +38,8 @@ local function oldest_in_ready(set, oldest)
   return oldest
 end
 
--- The same holds for each key and priority in `Key.parked`. With more groups than are read, the result is a sample.
+-- `Key.parked` has the runnable jobs that claims set aside, in groups by concurrency key and priority. The first job of
+-- each group is its oldest. With more groups than are read, the result is a sample.
 local function oldest_in_parked(set, oldest)
   local from = '-'
   for _ = 1, PARKED_GROUPS_MAX do
@@ -51,11 +52,11 @@ local function oldest_in_parked(set, oldest)
   return oldest
 end
 
-local counts = {}
-for first_key = 1, #KEYS, 11 do
+local reply = {}
+for first_key = 1, #KEYS, 11 do -- 11 keys per queue
   local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, blocked_children =
     unpack(KEYS, first_key, first_key + 10)
-  local pause, placeholders, orphans, follow_ups =
+  local pause, placeholder_count, orphan_count, follow_up_count =
     unpack(redis.call('HMGET', meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.FOLLOW_UP_COUNT))
   local parked_count = redis.call('ZCARD', parked)
   local oldest = oldest_in_ready(ready, oldest_in_fifo(fifo))
@@ -69,17 +70,17 @@ for first_key = 1, #KEYS, 11 do
     end
   end
 
-  counts[#counts + 1] = is_pause_active(pause) and 1 or 0
-  counts[#counts + 1] = tonumber(orphans or 0) or 0
-  local fifo_count = redis.call('LLEN', fifo) - (tonumber(placeholders or 0) or 0)
-  counts[#counts + 1] = fifo_count + redis.call('ZCARD', ready) + parked_count
+  reply[#reply + 1] = is_pause_active(pause) and 1 or 0 -- paused
+  reply[#reply + 1] = tonumber(orphan_count or 0) or 0
+  local fifo_count = redis.call('LLEN', fifo) - (tonumber(placeholder_count or 0) or 0)
+  reply[#reply + 1] = fifo_count + redis.call('ZCARD', ready) + parked_count -- queued
   for _, set in ipairs({ scheduled, retrying, leases, completed, cancelled, dlq }) do
-    counts[#counts + 1] = redis.call('ZCARD', set)
+    reply[#reply + 1] = redis.call('ZCARD', set)
   end
-  counts[#counts + 1] = oldest or ''
-  counts[#counts + 1] = now_text
-  counts[#counts + 1] = redis.call('HLEN', blocked_children) + (tonumber(follow_ups or 0) or 0)
-  counts[#counts + 1] = due_counts[scheduled] or 0
-  counts[#counts + 1] = due_counts[retrying] or 0
+  reply[#reply + 1] = oldest or ''
+  reply[#reply + 1] = now_text
+  reply[#reply + 1] = redis.call('HLEN', blocked_children) + (tonumber(follow_up_count or 0) or 0) -- blocked
+  reply[#reply + 1] = due_counts[scheduled] or 0
+  reply[#reply + 1] = due_counts[retrying] or 0
 end
-return counts
+return reply

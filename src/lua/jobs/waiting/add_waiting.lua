@@ -1,5 +1,7 @@
 -- Adds a stored job to the keys in which jobs wait. `header` is the parsed header of its definition.
 -- In a topic, a job keeps its position in its partition, and only its run time changes.
+--
+-- `move_feed` records state changes for the job event feed, unless it is nil.
 --@include lib/job_record lib/move_hook
 
 -- Updates the indexes that runnable and delayed jobs share.
@@ -11,6 +13,7 @@ local function index_waiting(id, header, run_at)
   if not placement then return end
   local before_run_at, after_run_at = Placement.member_prefix(placement), Placement.after_run_at(placement)
   redis.call('HSET', Key.placements, id, before_run_at .. Format.time(run_at) .. after_run_at)
+  -- `fill_heads` (partition_queue.lua) later checks whether the first job of this partition can be claimed.
   partitions_needing_head[Placement.partition(placement)] = true
 --@end
 end
@@ -27,7 +30,7 @@ end
 local function add_delayed(set, id, header, run_at)
   redis.call('ZADD', set, Format.integer(run_at), delayed_member(id, header))
 --@if topic
-  has_delayed = true
+  has_delayed = true -- declared in partition_queue.lua
 --@end
   index_waiting(id, header, run_at)
   if move_feed then move_feed.add_move(id, set == Key.retrying and FeedState.RETRYING or FeedState.SCHEDULED) end

@@ -3,7 +3,7 @@
 
 --@if topic
 -- Removes up to `limit` due jobs from `set`, and returns how many. In a topic, a delayed job is already in its
--- partition queue, so it does not move. Its partition may need a new head.
+-- partition queue, so it does not move. Its partition is marked, so that `fill_heads` makes the first job claimable.
 local function promote_due(set, limit)
   local due_members, ids = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'LIMIT', 0, limit), {}
   for index, member in ipairs(due_members) do
@@ -22,13 +22,14 @@ local function promote_due(set, limit)
 end
 --@else
 -- Moves up to `limit` due jobs from `set` to `Key.ready`, and returns how many left the set. A malformed member is
--- dropped and counted as an orphan.
+-- dropped and counted in `Meta.ORPHAN_COUNT`.
 local function promote_due(set, limit)
   local due_members = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
   local removed_members, ready_members = {}, {}
   for index = 1, #due_members, 2 do
     local sequence, priority, id = Delayed.fields(due_members[index])
     removed_members[#removed_members + 1] = due_members[index]
+    -- The length check rejects a corrupt priority that ZADD might not accept as a score.
     if sequence and #priority <= 16 then
       -- The score in `Key.ready` is the negated priority. Ties sort by member: first the due time, then the sequence.
       add_pair(ready_members, -priority, Format.time(due_members[index + 1]) .. sequence .. id)

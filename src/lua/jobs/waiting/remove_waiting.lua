@@ -1,4 +1,6 @@
 -- Removes a waiting job from its queue, before it is cancelled, moved or deleted.
+--
+-- A job that is removed from `Key.fifo` leaves a placeholder there: its entry without the id.
 --@include lib/job_record limits/parked_member
 --@if topic
 --@include limits/type_label

@@ -1,6 +1,8 @@
 -- Picks jobs in weighted round robin over the concurrency keys. A key whose turn has ended goes to the end of the
 -- rotation (key_order.lua). If the claim is full in the middle of a turn, the key stays in front and remembers how many
 -- jobs it has started. A tenant is the state of one key, and `pick` collects the chosen jobs.
+--
+-- Each key's runnable jobs are parked: they wait in `Key.parked`, under the digest (SHA-1) of the key.
 --@include limits/keys/key_pick
 
 -- A turn also ends after this many jobs that the claim does not handle, so that they cannot delay other keys.
@@ -31,6 +33,7 @@ end
 -- the key's state, which would double the cost of a claim that takes one job from each of many keys. Returns whether
 -- the key has more jobs.
 local function serve_plain_turn(pick, digest)
+  -- Read two jobs: one to take, and one to see whether more remain.
   local members =
     redis.call('ZRANGEBYLEX', Key.parked, '[' .. digest, '(' .. digest .. SortsAfter.DIGITS, 'LIMIT', '0', '2')
   local member, count = members[1], pick.count + 1

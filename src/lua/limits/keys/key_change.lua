@@ -16,7 +16,7 @@
 --@include lib/now lib/batch lib/permissions limits/keys/key_store limits/keys/unlist_keys
 
 local policy, key_names = read_key_policy(), {}
-for offset = 1, #ARGV, 8 do
+for offset = 1, #ARGV, 8 do -- 8 arguments per change
   key_names[#key_names + 1] = ARGV[offset]
 end
 for _, set in ipairs({ Key.key_order, Key.key_expiry, Key.key_settings }) do
@@ -67,7 +67,8 @@ for offset = 1, #ARGV, 8 do
   end
 end
 
--- A blocked key gets its member even if it has no jobs, so that an enqueue does not add it to the rotation.
+-- A key that is paused or out of tokens is scored in `Key.key_order` by when it unblocks. This applies even if it has
+-- no jobs, so that an enqueue does not give it a turn.
 local settings_members, blocked_members, unblocked = {}, {}, {}
 for _, tenant in ipairs(changed) do
   local member, unblocks_at = tenant.digest .. tenant.key, blocked_until(tenant)
@@ -84,7 +85,8 @@ unlist_keys(changed)
 batch_write('ZADD', Key.key_order, blocked_members)
 reorder_keys(policy, unblocked)
 
--- Enter or leave keyed mode (see key_policy.lua). On entering, the jobs that are already parked must be indexed.
+-- A queue with key state must be in keyed mode, in which claims find jobs through `Key.key_order`. An empty cursor
+-- starts the indexing of the jobs that earlier claims set aside in `Key.parked`.
 if policy.has_state and not policy.is_keyed then
   redis.call('HSET', Key.meta, Meta.LIMITS, policy.limits_text .. Limits.KEYED_SUFFIX)
   if has_parked then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end

@@ -1,5 +1,9 @@
 -- Brings `Key.key_order` up to date in bounded batches. Each step is complete in itself, so any claim or maintenance
 -- call can continue the work.
+--
+-- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key. Jobs
+-- that a worker had no handler for are grouped by a label for their type instead. A queue enters keyed mode when it is
+-- fair, or when its concurrency keys have rate limits, overrides or pauses.
 --@include limits/keys/key_store limits/keys/key_labels limits/parked_member jobs/claim/remove_claimed
 
 -- Adds a type to `Meta.TYPE_LABELS`, and returns whether it was missing.
@@ -84,8 +88,8 @@ local function index_parked(policy, max_count)
   policy.index_cursor = last_digest
 end
 
--- Indexes one batch of keys: those that are no longer blocked, and those in the band of the other mode after `fair` was
--- turned on or off. Returns whether more keys remain.
+-- Indexes one batch of keys: those that are no longer blocked, and those that are still scored for the previous order
+-- after `fair` was turned on or off. Returns whether more keys remain.
 local function index_keys(policy, max_count)
   if policy.index_cursor then index_parked(policy, max_count) end
   local key_names, due = {}, due_members(policy, Key.key_order, policy.is_fair and KeyOrder.BLOCKED or 0, max_count)

@@ -1,4 +1,6 @@
--- Finds the jobs that are parked under a label for their type, because a worker had no handler for them.
+-- Finds the jobs that claims have parked (moved to `Key.parked`) because the worker had no handler for them. They are
+-- grouped under a label, a name that stands for their type. The members of a group start with the same digest. A queue
+-- enters keyed mode when it is fair, or when its concurrency keys have rate limits, overrides or pauses.
 --@include limits/type_label
 
 -- The digests of all groups of jobs that are parked under a type start with this prefix (see parked_member.lua).

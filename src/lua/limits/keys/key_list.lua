@@ -1,4 +1,7 @@
 -- Reports the usage of concurrency keys: either the given keys, or one page of all keys in the order of their digests.
+-- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key. Jobs
+-- that a worker had no handler for are grouped by a label for their type instead. A tenant is the parsed state of one
+-- concurrency key.
 --
 --! keys: meta definitions fifo ready leases concurrency_keys parked key_state key_settings
 --! args:
@@ -161,6 +164,7 @@ end
 local is_partial = count_unparked()
 local is_listing = #ARGV == args_read
 local next_cursor = ''
+-- Count the running jobs of each key.
 for _, key in
   ipairs(
     batch_read('HMGET', Key.concurrency_keys, redis.call('ZRANGE', Key.leases, 0, redis.call('ZCARD', Key.leases)))

@@ -1,5 +1,6 @@
--- Does one batch of maintenance for a queue in keyed mode (see key_policy.lua): indexes jobs by concurrency key, and
--- removes the state of idle keys.
+-- Does one batch of maintenance for a queue in keyed mode: indexes jobs by concurrency key, and removes the state of
+-- idle keys. A queue enters keyed mode when it is fair, or when its concurrency keys have rate limits, overrides or
+-- pauses. A tenant is the parsed state of one concurrency key.
 --
 --! keys: meta fifo ready waiting_index concurrency_keys parked key_order key_state key_expiry key_settings
 --! returns: 1 if another call has more work, else 0
@@ -20,6 +21,7 @@ for _, counter in ipairs(counters) do
     return redis.error_reply('HOLDFAST_DAMAGED a counter of the queue is not a number')
   end
 end
+-- A fair queue claims only from `Key.parked`, so runnable jobs elsewhere must be moved there.
 local has_backlog = policy.is_fair
   and (has_unindexed_backlog(policy, redis.call('LINDEX', Key.fifo, 0)) or redis.call('EXISTS', Key.ready) == 1)
 check_permissions(Key.meta, MOVE_COMMANDS)

@@ -1,8 +1,8 @@
 -- The rotation of a fair queue: the order in which its concurrency keys take turns. It is the part of `Key.key_order`
 -- with scores from 0 up to `KeyOrder.BLOCKED`, and the least recently served key is first.
 --
--- Every key with parked jobs has a member. Cancelling a job does not update the set, so a claim that finds an outdated
--- member corrects it. Jobs without a key use the empty key.
+-- Every key with runnable jobs in `Key.parked` has a member. Cancelling a job does not update the set, so a claim that
+-- finds an outdated member corrects it. Jobs without a key use the empty key.
 
 -- Returns the score of the last key in the rotation, or 0 if the rotation is empty.
 local function last_turn()

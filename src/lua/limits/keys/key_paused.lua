@@ -1,4 +1,5 @@
 -- Finds the paused concurrency keys on one page of the keys that have an override or a pause.
+-- A tenant is the parsed state of one concurrency key.
 --
 --! keys: meta key_state key_settings
 --! args:
@@ -12,6 +13,7 @@
 
 limit = tonumber(limit)
 local range_start = cursor == '' and '-' or '(' .. cursor .. SortsAfter.HEX
+-- Members sort by the digest (SHA-1) of their key. One extra member shows whether another page follows.
 local members = redis.call('ZRANGEBYLEX', Key.key_settings, range_start, '+', 'LIMIT', 0, limit + 1)
 local key_names, paused_keys = {}, {}
 for index = 1, math.min(#members, limit) do

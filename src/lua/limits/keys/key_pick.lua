@@ -1,6 +1,8 @@
 -- Shared code of fair_pick.lua and ordered_pick.lua. Picking only reads, so a claim can pick again with other bounds.
 -- A tenant is the state of one concurrency key (key_state.lua). A pick collects the chosen jobs (keyed_claim.lua).
 -- `types` is the set of job types that the claim covers, or nil for all. keyed_claim.lua sets SCAN_MAX.
+--
+-- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key.
 --@include limits/keys/key_index
 
 -- The number of running jobs per key. It is counted on first use.

@@ -1,8 +1,8 @@
 -- Reads the queue's settings for concurrency keys.
 --
--- A queue is in keyed mode while it is fair, has a rate limit per key or has key state, and afterwards until no job is
--- parked. `Meta.LIMITS` then has a suffix that releases without key limits reject, so they cannot start a job that a
--- key's limit forbids.
+-- A queue is in keyed mode while it is fair, has a rate limit per key or has key state, and afterwards until
+-- `Key.parked`, where claims set runnable jobs aside, is empty. `Meta.LIMITS` then has a suffix that releases without
+-- key limits reject, so they cannot start a job that a key's limit forbids.
 
 -- Returns nil unless all three values are valid.
 local function parse_rate(rate_limit, period_ms, burst)
@@ -32,9 +32,9 @@ local function read_key_policy()
     per_key = tonumber(per_key), -- the most running jobs per key
     is_fair = fair_since, -- false, or the last sequence before the queue became fair
     rate = rate,
-    epoch = Counter.up_to_9_digits(key_epoch or '') or '0',
-    labels = labels or '', -- see key_labels.lua
-    index_cursor = index_cursor,
+    epoch = Counter.up_to_9_digits(key_epoch or '') or '0', -- how often the rate limit per key has changed
+    labels = labels or '', -- the job types that were set aside for lack of a handler (key_labels.lua)
+    index_cursor = index_cursor, -- set while `Key.key_order` does not cover all of `Key.parked` yet
     has_state = redis.call('HLEN', Key.key_state) > 0,
   }
 end

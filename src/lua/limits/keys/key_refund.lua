@@ -1,5 +1,6 @@
 -- Refunds rate limit tokens for jobs that a worker claimed but has no handler for, because those jobs never started.
 -- Each job returns one token to the queue, and one to its concurrency key.
+-- A tenant is the parsed state of one concurrency key.
 --
 --! keys: meta concurrency_keys parked key_order key_state key_expiry key_settings
 --! args per job:
@@ -9,6 +10,8 @@
 --@include lib/now lib/batch lib/permissions limits/throttle_counters limits/keys/key_store limits/keys/unlist_keys
 
 local policy, key_names, refunded = read_key_policy(), {}, {}
+-- Collect the jobs' concurrency keys. If no key has stored state, there is no bucket to refund, and the loop is
+-- skipped.
 for _, key in ipairs(policy.has_state and batch_read('HMGET', Key.concurrency_keys, ARGV) or {}) do
   key_names[#key_names + 1] = key or nil
 end
@@ -33,6 +36,7 @@ for _, key in ipairs(key_names) do
   end
 end
 save_keys(policy, refunded)
+-- Drop keys without settings from listings, and update the claim order, because a refund can unblock a key.
 unlist_keys(refunded)
 reorder_keys(policy, refunded)
 return 1

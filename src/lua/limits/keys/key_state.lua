@@ -1,4 +1,6 @@
 -- Reads the state of concurrency keys. The parsed state of one key is called a tenant.
+--
+-- A token bucket's debt is its used tokens, multiplied by the period in milliseconds.
 --@include limits/token_bucket limits/keys/key_policy
 
 -- A record in `Key.key_state` has an empty field for each value that is not set:
@@ -37,6 +39,7 @@ end
 -- returns the same table. Also returns the stored records by key.
 local function load_keys(policy, key_names)
   local records, loaded = {}, {}
+  -- The read is skipped if no key has stored state.
   for index, record in ipairs(policy.has_state and batch_read('HMGET', Key.key_state, key_names) or {}) do
     records[key_names[index]] = record
   end

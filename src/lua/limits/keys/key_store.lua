@@ -1,4 +1,7 @@
 -- Writes the state of concurrency keys (tenants, see key_state.lua), and their members in `Key.key_order`.
+--
+-- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key. A
+-- queue enters keyed mode when it is fair, or when its concurrency keys have rate limits, overrides or pauses.
 --@include limits/keys/key_order limits/keys/key_state
 
 -- Times in `Key.key_order` and `Key.key_expiry` are offset by the epoch, which counts the changes of the rate limit per

@@ -1,12 +1,18 @@
--- Claims from a queue in keyed mode (see key_policy.lua). The cost depends on the number of jobs that are claimed, and
--- on the number of running jobs if keys have concurrency limits. It depends neither on the backlog nor on the number of
--- keys: a key that is paused or rate limited is not read again until its time has come.
+-- Claims from a queue in keyed mode. A queue enters keyed mode when it is fair, or when its concurrency keys have rate
+-- limits, overrides or pauses. The cost depends on the number of jobs that are claimed, and on the number of running
+-- jobs if keys have concurrency limits. It depends neither on the backlog nor on the number of keys: a key that is
+-- paused or rate limited is not read again until its time has come.
 --
 -- limited_claim.lua provides `limits` and `policy`, and the results are those of its `claim_limited`. The helpers are
 -- defined inside the function, so that a call that only acks does not pay for them.
+--
+-- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key. Jobs
+-- that a worker had no handler for are grouped by a label for their type instead. `placeholder_count` is the number of
+-- entries that removed jobs have left in `Key.fifo`.
 local function claim_keyed(requested_count, placeholder_count)
   -- Bounds of one claim: extra jobs or keys scanned, jobs or keys indexed, and outdated keys removed.
   local SCAN_MAX, INDEX_MAX, OUTDATED_MAX = 250, 200, 10
+  -- Defines `restore_labels`, `pick_fair`, `pick_ordered` and the indexing functions. They read SCAN_MAX.
 --@include limits/keys/restore_labels limits/keys/fair_pick limits/keys/ordered_pick
 
   -- Chooses jobs without writing anything. The pick gets `is_truncated` if it stopped at a bound.

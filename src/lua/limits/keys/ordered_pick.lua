@@ -4,6 +4,9 @@
 -- - the heads: the members of `Key.key_order`, each of which stands for the first parked job of one key.
 -- - the open tenants: the keys whose head was reached, and whose parked jobs are now read one by one.
 -- `types` is the set of job types that the claim covers, or nil for all.
+--
+-- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key.
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
 --@include limits/keys/key_pick
 
 -- Inserts a key into `open_tenants`, which is sorted so that the key with the earliest job is last.

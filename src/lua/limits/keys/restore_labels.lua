@@ -1,4 +1,5 @@
--- A claim that handles a job type moves some of the jobs that are parked under that type back under their keys. They
+-- When a worker has no handler for a job, its claim parks the job: it moves it to `Key.parked`, under a label that
+-- stands for the job's type. A claim that handles the type restores some of these jobs to their concurrency keys. They
 -- are then claimed like any other job.
 --
 -- In a fair queue a label has one group of jobs per key, and the groups take turns. The keys of restored jobs go to the
@@ -63,6 +64,7 @@ local function restore_labels(policy, max_count, options)
   batch_write('HSET', Key.concurrency_keys, concurrency_fields)
   batch_write('HDEL', Key.concurrency_keys, keyless_ids)
   local members, in_front = park_by_key(policy, orders, key_names), {}
+  -- Only in a fair queue that is not catching up: the score 0 gives these keys the next turns.
   for _, member in ipairs(policy.is_fair and not is_catching_up and members or {}) do
     add_pair(in_front, '0', member)
   end
