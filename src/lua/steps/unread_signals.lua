@@ -22,7 +22,7 @@ local function find_unread_signals()
       for number in string.gmatch(unconsumed, '%d+') do
         local text = redis.call('HGET', Key.steps, StepField.SIGNAL .. number .. string.sub(header_fields[index], 2))
         local name = text and string.match(text, '^%d+("[^\n]*")\n')
-        if name and pcall(cjson.decode, name) then signals[#signals + 1] = { index - 1, name } end
+        if name then signals[#signals + 1] = { index - 1, name } end
       end
     end
   end

@@ -182,7 +182,7 @@ export class AckAndClaimCall {
     for (const [position, name] of listOf(listOf(reply)[9] ?? []).map(listOf)) {
       const index = sections.order[numberOf(position)] ?? -1
       const id = this.request.acks[index]?.id ?? ''
-      if (this.ackResults[index] === 'applied') this.unreadSignals.push({ id, name: JSON.parse(textOf(name)) })
+      if (this.ackResults[index] === 'applied') this.unreadSignals.push({ id, name: signalNameOf(textOf(name)) })
     }
     return reply
   }
@@ -345,4 +345,13 @@ const REASONS: Readonly<Record<string, ThrottleReason>> = {
 function parseThrottle(queue: string, text: string | null): Throttle | null {
   if (text === null) return null
   return { queue, reason: meaningOf(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }
+}
+
+/** A damaged name is returned as stored, because it must not fail the acks that Redis has already applied. */
+function signalNameOf(json: string): string {
+  try {
+    return JSON.parse(json) as string
+  } catch {
+    return json
+  }
 }
