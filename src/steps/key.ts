@@ -32,12 +32,14 @@ const DIGEST_CHARS = 22
 
 export class EnqueueKeys {
   readonly #occurrences = new Map<string, number>()
+  /** For each debounce key, the digest of the latest enqueue. */
+  readonly #latestDebounced = new Map<string, string>()
 
   /** Returns a key that is unique within this call of the step, or null if the job is invalid. The enqueue then reports why. */
   next(enqueue: StepEnqueue, payloadBytesMax: number): string | null {
     let digest: string
     try {
-      digest = digestOf(enqueue, payloadBytesMax)
+      digest = digestOf(enqueue, payloadBytesMax, this.#latestDebounced)
     } catch {
       return null
     }
@@ -48,7 +50,7 @@ export class EnqueueKeys {
 }
 
 /** Times such as `runAt` are left out: they are often computed from the clock, and would differ in every retry. */
-function digestOf(enqueue: StepEnqueue, payloadBytesMax: number): string {
+function digestOf(enqueue: StepEnqueue, payloadBytesMax: number, latestDebounced: Map<string, string>): string {
   const { job, input, handlerOptions: options = enqueue.options } = enqueue
   const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
   const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
@@ -61,5 +63,9 @@ function digestOf(enqueue: StepEnqueue, payloadBytesMax: number): string {
   const hash = createHash('sha256')
   for (const part of [...parts, encodeValue(input, 'input', payloadBytesMax)])
     hash.update(`${sizeOf(part)}:`).update(part)
-  return hash.digest('base64url').slice(0, DIGEST_CHARS)
+  // A debounced enqueue replaces the one before it. If that one differs in a retry, this one must be sent again.
+  if (debounce !== undefined) hash.update(latestDebounced.get(debounce.key) ?? '')
+  const digest = hash.digest('base64url').slice(0, DIGEST_CHARS)
+  if (debounce !== undefined) latestDebounced.set(debounce.key, digest)
+  return digest
 }

@@ -218,6 +218,23 @@ export function deduplicationClientSuite({ harness, capabilities }: SuiteContext
       expect(await hf.get(debounced?.id ?? '')).toMatchObject({ state: 'scheduled', input: { id: 5, n: 2 } })
     })
 
+    it('keeps the last debounced input when a retried step adds an enqueue before it', async () => {
+      const hf = await harness().connect()
+      const editor = defineJob<null>('editor', { retry: retry.immediate(2) })
+      const handler = handle(editor, (_, ctx) =>
+        ctx.step('edit', async () => {
+          for (const input of ctx.attempt === 1 ? ['old', 'final'] : ['old', 'added', 'final'])
+            await ctx.enqueue('save', input, { queue: 'saves', debounce: { key: 'page', wait: '1h' } })
+          if (ctx.attempt === 1) throw new Error('interrupted')
+        }),
+      )
+      const job = await hf.enqueue(editor, null)
+      await hf.runUntilEmpty({ handlers: [handler] })
+      expect(await hf.get(job.id)).toMatchObject({ state: 'completed', attempts: 2 })
+      const { jobs } = await hf.list({ queue: 'saves' })
+      expect(await Promise.all(jobs.map(({ id }) => hf.get(id)))).toMatchObject([{ input: 'final' }])
+    })
+
     it('does not enqueue again when a step is retried after its jobs have finished', async () => {
       const hf = await harness().connect({ keepCompleted: 0 })
       const parent = handle(task, (_, ctx) =>
