@@ -28,7 +28,7 @@ import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
-import { type Invocation, SubJobCall, type SubJobCallParts, warnIfInputsChanged } from './sub-job-call.ts'
+import { type Invocation, SubJobCall, type SubJobCallParts, warnIfCallChanged } from './sub-job-call.ts'
 
 /** A wait that ends within this time keeps its worker slot instead of suspending the job. */
 const WAIT_IN_SLOT_MS = 1_000
@@ -210,7 +210,7 @@ export class StepRun implements RunningSteps {
     if (typeof name !== 'string') throw missingInvokeNameError(method)
     const earlier = await this.#lookUpStep(parseStepName(name), 'invoke', true)
     if (earlier !== null && earlier.end !== null) {
-      warnIfInputsChanged(this.#owner, invocation, earlier, null)
+      warnIfCallChanged(this.#owner, invocation, earlier, null)
       invocation.onEnqueued()
       return this.#checkpoints.deliverStored(earlier.end)
     }

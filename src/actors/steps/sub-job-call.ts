@@ -45,11 +45,13 @@ export function prepareNow(
 }
 
 /**
+ * Warns if a call has other inputs or options than in an earlier run.
+ *
  * The handler pairs the results with its inputs by position. Without a stored hash, an unfinished call is compared with
  * its sub-jobs, and a finished call by its size. The check runs in the background, because a delay would change which
  * wait wins a race. Its own failure does not affect the call.
  */
-export function warnIfInputsChanged(
+export function warnIfCallChanged(
   { env, job }: AttemptOwner,
   { name, prepare }: Pick<Invocation, 'name' | 'prepare'>,
   earlier: NamedCheckpoints | null,
@@ -62,7 +64,15 @@ export function warnIfInputsChanged(
     return unfinished === null ? prepared.count === earlier?.end?.head.subJobs?.count : prepared.matches(unfinished)
   }
   const check = async (): Promise<void> => {
-    if (await matches(await prepare())) return
+    const prepared = await prepare()
+    const stored = unfinished?.head ?? earlier?.end?.head.subJobs
+    for (const option of ['settle', 'detached'] as const)
+      if (stored !== undefined && stored[option] !== prepared.settings[option])
+        env.warn(
+          { code: 'SUB_JOB_OPTIONS_CHANGED', job_id: job.id, step: name, option },
+          `the step '${name}' started with ${option}: ${stored[option] === true}, and keeps that setting. Keep the option until such jobs have finished, or use a new job type`,
+        )
+    if (await matches(prepared)) return
     env.warn(
       { code: 'SUB_JOB_INPUTS_CHANGED', job_id: job.id, step: name },
       `the job type or the inputs of the step '${name}' differ from those of an earlier run, so its results may belong to other inputs. Compute the inputs in a step`,
@@ -109,7 +119,7 @@ export class SubJobCall {
   async run(): Promise<unknown> {
     const { checkpoints, earlier } = this.#parts
     const isEnqueued = this.#call !== null && earlier?.isEnqueued === true
-    if (isEnqueued) warnIfInputsChanged(checkpoints.owner, this.#parts, earlier, this.#call)
+    if (isEnqueued) warnIfCallChanged(checkpoints.owner, this.#parts, earlier, this.#call)
     const call = isEnqueued && this.#call !== null ? this.#call : await this.#start()
     // The previous attempt may have died between the marker and its own check.
     if (isEnqueued && checkpoints.owner.job.attempt > 1 && call.group.size > 0) await this.#advance(call)
@@ -130,7 +140,7 @@ export class SubJobCall {
     const { type, queue, count } = call.head
     if (type !== subJobs.type || queue !== subJobs.queue || count !== subJobs.count)
       throw changedInputsError(name, call.head, subJobs)
-    warnIfInputsChanged(checkpoints.owner, { name, prepare: () => prepared }, null, this.#call)
+    warnIfCallChanged(checkpoints.owner, { name, prepare: () => prepared }, null, this.#call)
     if (call.group.size === 0) return call
     const firstTry = this.#begin(call).then(() => this.#enqueue(call, prepared))
     // Otherwise another result could let the handler return before its detached sub-jobs exist.

@@ -15,15 +15,17 @@ import { encodeProgress } from '../../steps/sub-job-progress.ts'
 import { SUB_JOBS_SIGNAL_PREFIX, storedCalls } from '../../steps/sub-jobs.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
 import { ProgressReader, type ResumeContext } from '../subjobs/replay-progress.ts'
+import { warnOfStaleResults } from './replay-warnings.ts'
 
 /** How many names an error lists. */
 const NAMES_MAX = 20
 
 export async function inheritedSteps(
   source: JobId,
-  { fromStep, resume }: ReplayOptions,
+  options: ReplayOptions,
   context: ResumeContext,
 ): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
+  const { fromStep, resume } = options
   const { backend } = context
   const isResumed = parseFlag(resume, 'resume')
   if (fromStep === undefined && !isResumed) return {}
@@ -31,6 +33,7 @@ export async function inheritedSteps(
   // Receipts record the enqueues inside a step. They are keyed by the id of the source, so the replay cannot use them.
   const checkpoints = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const selected = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
+  if (isResumed) warnOfStaleResults(source, checkpoints.map(headOf), 'input' in options, context.warn)
   const reader = new ProgressReader(context, (subJob) => inheritedSteps(subJob, { resume: true }, context))
   const inherited = await adaptInheritedCalls(source, selected, reader)
   const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: COPIED_EPOCH })

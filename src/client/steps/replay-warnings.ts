@@ -1,11 +1,11 @@
 /** Warns about replays that repeat or skip steps in a way that the caller may not intend. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
-import type { JobDefinition } from '../../core/job.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { readHookStatus } from '../../explain/hook-status.ts'
-import { headOf, isReceipts } from '../../steps/checkpoint.ts'
+import { headOf, isReceipts, type StepHead } from '../../steps/checkpoint.ts'
 import { isWait } from '../../steps/waterfall.ts'
 
 const LOGGED_NAMES_MAX = 10
@@ -53,5 +53,20 @@ export async function warnOfResumeAfterHook(
   warn(
     { code: 'RESUMED_AFTER_HOOK', job_id: source.id, hook: status.hook },
     `${source.id} triggered its ${status.hook} hook '${status.type}', but the replay skips its completed steps. If the hook undoes those steps, cancel the replay and replay all steps`,
+  )
+}
+
+/**
+ * Warns if a resume reuses results whose basis changes: the input, or a failure that the handler caught. Such a step
+ * may have used a fallback, or undone earlier work.
+ */
+export function warnOfStaleResults(source: JobId, heads: readonly StepHead[], hasNewInput: boolean, warn: Warn): void {
+  const from = hasNewInput ? 0 : heads.findIndex(({ outcome }) => outcome === 'failed')
+  const steps = from === -1 ? [] : heads.slice(from).flatMap(({ name, outcome }) => (outcome === 'done' ? [name] : []))
+  if (steps.length === 0) return
+  const basis = hasNewInput ? 'with the old input' : `after the step '${heads[from]?.name}' had failed`
+  warn(
+    { code: 'RESUMED_STALE_RESULTS', job_id: source, steps: steps.slice(0, LOGGED_NAMES_MAX) },
+    `the replay reuses steps of ${source} that finished ${basis}. If their results depend on that, cancel the replay and replay with fromStep`,
   )
 }

@@ -118,6 +118,9 @@ export class GroupEnqueue implements PreparedSubJobs {
   async matches(call: StoredCall): Promise<boolean> {
     if (this.count !== call.head.count) return false
     const inputs = new Map(idsInInputOrder(call).map((id, index) => [id, this.#entries[index]?.job.payload]))
+    // A resumed sub-job inherits steps that ran with the input of its source.
+    for (const [index, [saved]] of decodeProgress(call.progress))
+      if (saved !== undefined) inputs.set(saved.source, this.#entries[index]?.job.payload)
     for await (const { id, payload } of eachJob([...inputs.keys()], this.#context.backend)) {
       const current = inputs.get(id) ?? ''
       if (!isDeepStrictEqual(decodeValue(payload), decodeValue(current))) return false

@@ -1,12 +1,12 @@
 /** Tests that a replay with `resume` continues the unfinished sub-jobs of its source, at every depth. */
-import { defineJob, type Holdfast, handle, type JobContext, PermanentError } from 'holdfast'
+import { defineJob, type Holdfast, handle, type JobContext, PermanentError, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, eventually, gate } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { recordWarnings } from '../../support/warnings.ts'
 import { keyed } from '../codec/workload.ts'
 import type { SuiteContext } from '../harness.ts'
-import { caller, calling, double, subJobIds } from './jobs.ts'
+import { caller, calling, double, subJobIds, UNLUCKY } from './jobs.ts'
 
 // Guarantees: V7.
 
@@ -121,6 +121,43 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
       expect(warnings.map(({ code }) => code)).toEqual(['RESUMED_AFTER_HOOK', 'SUB_JOB_DELETED'])
     })
 
+    it.each([
+      { isQuoted: true, replay: {}, expected: [] },
+      { isQuoted: false, replay: {}, expected: [['charge']] },
+      { isQuoted: true, replay: { input: 2 }, expected: [['quote', 'charge']] },
+    ])('reports $expected as stale (quoted: $isQuoted, options: $replay)', async ({ isQuoted, replay, expected }) => {
+      const { warnings, logger } = recordWarnings()
+      const hf = await harness().connect({ logger })
+      const quote = () => (isQuoted ? 80 : Promise.reject(new Error('no quote')))
+      const { id } = await hf.enqueue(caller, 1)
+      await hf.runUntilEmpty(
+        calling(async (ctx) => {
+          const price = await ctx.step('quote', quote, { retry: retry.none() }).catch(() => 100)
+          await ctx.step('charge', () => price)
+          throw new PermanentError('out of stock')
+        }),
+      )
+      await hf.replay(id, { resume: true, ...replay })
+      expect(warnings.filter(({ code }) => code === 'RESUMED_STALE_RESULTS').map(({ steps }) => steps)).toEqual(
+        expected,
+      )
+    })
+
+    it('warns if a resumed sub-job gets another input than its source', async () => {
+      const { warnings, logger } = recordWarnings()
+      const hf = await harness().connect({ logger })
+      const passing = (input: number) =>
+        calling(
+          (ctx) => ctx.invoke('one', double, input),
+          (each, ctx) => ctx.step('load', () => each),
+        )
+      const { id } = await hf.enqueue(caller, null)
+      await hf.runUntilEmpty(passing(UNLUCKY))
+      await hf.replay(id, { resume: true })
+      await hf.runUntilEmpty(passing(7))
+      await eventually(() => warnings.some(({ code }) => code === 'SUB_JOB_INPUTS_CHANGED'), 'the warning')
+    })
+
     it('rejects more progress than it can copy, and stores nothing', async () => {
       const [hf, small] = [await harness().connect(), await harness().connect({ payloadBytesMax: 1_024 })]
       const { id } = await hf.enqueue(order, 1)
@@ -131,6 +168,27 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
   })
 
   describe('a call that runs again', () => {
+    it.each([
+      { option: 'settle', queue: 'default' },
+      { option: 'detached', queue: 'unserved' },
+    ])('warns if a deployment has changed $option', async ({ option, queue }) => {
+      const { warnings, logger } = recordWarnings()
+      const hf = await harness().connect({ logger })
+      const { id } = await hf.enqueue(caller, null)
+      for (const isSet of [false, false, true]) {
+        await hf.runUntilEmpty(
+          calling(async (ctx) => {
+            await ctx.invoke('one', double, 1, { queue, [option]: isSet })
+            for (const name of ['first', 'second', 'third']) await ctx.sleep(name, '1h')
+          }),
+        )
+        expect(warnings.filter(({ code }) => code === 'SUB_JOB_OPTIONS_CHANGED')).toMatchObject(
+          isSet ? [{ option }] : [],
+        )
+        await hf.retryNow(id)
+      }
+    })
+
     it.each([
       { later: [1, 2, 3], expected: [] },
       { later: [2, 1, 3], expected: ['SUB_JOB_INPUTS_CHANGED'] },
