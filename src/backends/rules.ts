@@ -2,7 +2,7 @@
  * Pure functions that decide what happens to a job after a failure or an expired lease, and when it runs again. Stores
  * only validate and apply these decisions, so the Lua and SQL implementations cannot drift apart.
  */
-import { type Deduplication, type Failure, failureClass, type JobState, type RetryPolicy } from '../core/job.ts'
+import { type Deduplication, type Failure, failureClass, type JobDefinition, type JobState, type RetryPolicy } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Ack, ClaimedJob } from './protocol/index.ts'
 
@@ -128,6 +128,9 @@ const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
 /** Returns the states that `ack` can leave its job in. A release with a delay schedules the job, as a wait does. */
 export const statesAfter = (ack: Ack): readonly JobState[] =>
   STATES_AFTER[ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : ack.kind]
+
+/** Makes a job from `CompletionEffects` fit a queue that is a topic. A worker then dead-letters it with the reason. */
+export const asTopicJob = ({ sequence: _sequence, ...job }: JobDefinition): JobDefinition => ({ ...job, keyHash: 0 })
 
 /** How long a store remembers the nonce of a publish, so that it can deduplicate a resend. */
 export const PUBLISH_DEDUP_MS = 60_000

@@ -215,6 +215,8 @@ export interface JobDefinition {
   readonly position?: number
   /** Set if the job was enqueued with `unique` or `debounce`. */
   readonly deduplication?: Deduplication
+  /** Jobs in a queue that have the same sequence key run one at a time, in enqueue order. */
+  readonly sequence?: string
   /**
    * The job's dependencies. It stays `waiting` until all parents have finished in a way that `onFailure` accepts, and
    * its delay starts then. Absent if the job has no dependencies.
@@ -316,6 +318,8 @@ export interface JobRecord extends LaneAlias {
    * The id of the earlier job with the same debounce key. Set only while this job is `waiting` for that job to finish.
    */
   readonly followUpOf?: JobId
+  /** The sequence key of the job. Absent if the job is not in a sequence. */
+  readonly sequence?: string
   /** The job that started this sub-job with `ctx.invoke` or `ctx.invokeMany`. Absent on other jobs and on replays. */
   readonly invokedBy?: JobId
   /** Set on a job that an `onDead` or `onCancelled` hook created. A replay keeps the value of the original job. */

@@ -76,13 +76,13 @@ export class MemoryBackend implements Backend {
     try {
       const { store, finishListeners } = this.shared
       const handler = store.handlers[type] as (request: Request<T>) => Reply<T>
-      const releasedBefore = store.jobKeys.released
+      const releasedBefore = store.releasedCount
       const reply = handler(request)
       if (finishListeners.isAwaited) {
         finishListeners.notify(queuesWithFinishedJobs(type, request))
         finishListeners.notify(outputsWritten(type, request))
       }
-      if (MAKES_JOBS_READY.has(type) || store.jobKeys.released !== releasedBefore) this.hint(null)
+      if (MAKES_JOBS_READY.has(type) || store.releasedCount !== releasedBefore) this.hint(null)
       else if (type !== 'job.ackAndClaim' || store.hasHadPolicies) {
         // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.
         const wakesTopics = type !== 'job.ackAndClaim'

@@ -11,13 +11,14 @@ import type {
   AckResult,
   Claim,
   ClaimResult,
+  CompletionEffects,
   Reply,
   Request,
   SyncBackendHandlers,
   Throttle,
   UnreadSignal,
 } from '../protocol/index.ts'
-import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
+import { asTopicJob, DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { ByteLimit, typeSetIn } from '../shared/claim-limits.ts'
 import { activePause } from '../shared/key-flow.ts'
 import { deadRetentionIn } from '../shared/retention.ts'
@@ -38,6 +39,8 @@ import { readOutputPage } from './live-output/chunks.ts'
 import { maintain, purge } from './maintenance/maintenance.ts'
 import { Series, Workers } from './maintenance/workers.ts'
 import { Schedules } from './schedules/schedules.ts'
+import { Entities } from './sequences/entities.ts'
+import { Sequences } from './sequences/sequences.ts'
 import { Streams } from './streams/streams.ts'
 import { describeTopics } from './topics/topics.ts'
 
@@ -59,6 +62,8 @@ export class MemoryStore {
   private sequence = 0
   /** False until the first policy is set. Until then no queue can have limits. */
   hasHadPolicies = false
+  /** Counts the jobs that were released or created when another job finished. A change wakes the workers. */
+  releasedCount = 0
 
   /** The parts of the store that the operations in other files use. */
   private readonly context = {
@@ -72,11 +77,16 @@ export class MemoryStore {
     enqueue: (jobs: readonly JobDefinition[]) => this.enqueue({ jobs }),
     forget: (row: JobRow) => this.forget(row),
     onFinished: (row: JobRow) => this.onFinished(row),
+    onReleased: () => {
+      this.releasedCount += 1
+    },
     deadLetterExpired: (queue: Queue, now: number, retentionMs: number | null) =>
       this.deadLetterExpired(queue, now, retentionMs),
   }
 
-  readonly jobKeys = new JobKeys(this.context)
+  private readonly jobKeys = new JobKeys(this.context)
+  private readonly sequences = new Sequences(this.context)
+  private readonly entities = new Entities()
 
   constructor(private readonly clock: Clock) {}
 
@@ -114,6 +124,10 @@ export class MemoryStore {
     }),
     'job.list': (request) => view.listJobs(this.queues, request),
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => view.attemptsOf(this.jobs.get(id))) }),
+    'sequence.get': (query) => this.sequences.get(query),
+    'entity.get': (request) => this.entities.get(request, this.clock.now()),
+    'entity.list': (query) => this.entities.list(query),
+    'entity.kinds': (request) => this.entities.kinds(request),
     'queue.stats': ({ queues }) => ({ queues: countJobsByQueue(queues, this.queues, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),
     'queue.restrictions': ({ queue, keys }) => restrictionsOf(this.queues.get(queue), keys, this.clock.now()),
@@ -131,6 +145,7 @@ export class MemoryStore {
     },
     'store.maintain': (request) => {
       this.jobKeys.prune(this.clock.now())
+      this.sequences.pruneReceipts(this.clock.now())
       return this.dependencies.withFinishedParents(maintain(this.context, request, this.clock.now()))
     },
     'topic.describe': (request) => describeTopics(this.context, request, this.clock.now()),
@@ -166,9 +181,9 @@ export class MemoryStore {
     return queue
   }
 
-  private enqueue({ jobs, resend = true }: Request<'job.enqueue'>): Reply<'job.enqueue'> {
+  private enqueue({ jobs, resend = true, order }: Request<'job.enqueue'>): Reply<'job.enqueue'> {
     const now = this.clock.now()
-    const results = jobs.map((definition) => {
+    const results = jobs.map((definition, index) => {
       const existing = this.jobs.get(definition.id)
       // @guard memory-enqueue-deduplicates-id
       if (existing !== undefined) return { outcome: 'created' as const, id: definition.id, state: existing.state }
@@ -184,23 +199,41 @@ export class MemoryStore {
       const { deduplication } = definition
       const duplicate = deduplication === undefined ? null : this.jobKeys.merge(definition, deduplication, resend, now)
       if (duplicate !== null) return duplicate
+      if (order && this.sequences.hasReceived(queue.name, order.sender, order.firstNumber + index))
+        return { outcome: 'created' as const, id: definition.id, state: 'completed' as const }
       const retryAfterMs = queue.limiter?.admit(now) ?? 0
       if (retryAfterMs > 0) return { outcome: 'refused' as const, id: definition.id, retryAfterMs }
-      this.sequence += 1
-      const row =
-        queue.topic === null
-          ? new JobRow(definition, this.sequence, now)
-          : queue.topic.enter(definition, this.sequence, now)
-      this.jobs.set(definition.id, row)
-      if (deduplication !== undefined) this.jobKeys.take(row, deduplication, now)
-      queue.index.add(row)
-      if (definition.steps !== undefined) linkReplayToSource(this.context, row, now)
-      if (key !== null) this.jobsByIdempotencyKey.set(key, row)
-      queue.add(row)
-      this.dependencies.onEnqueued(row, now)
-      return { outcome: 'created' as const, id: definition.id, state: row.state }
+      if (order) this.sequences.recordReceipt(queue.name, order.sender, order.firstNumber + index, now)
+      return { outcome: 'created' as const, id: definition.id, state: this.insert(definition, queue, now).state }
     })
     return { results }
+  }
+
+  private insert(definition: JobDefinition, queue: Queue, now: number): JobRow {
+    this.sequence += 1
+    const row =
+      queue.topic === null
+        ? new JobRow(definition, this.sequence, now)
+        : queue.topic.enter(definition, this.sequence, now)
+    this.jobs.set(definition.id, row)
+    if (definition.deduplication !== undefined) this.jobKeys.take(row, definition.deduplication, now)
+    if (definition.sequence !== undefined) this.sequences.join(row, definition.sequence)
+    queue.index.add(row)
+    if (definition.steps !== undefined) linkReplayToSource(this.context, row, now)
+    const key = scopedIdempotencyKey(definition)
+    if (key !== null) this.jobsByIdempotencyKey.set(key, row)
+    queue.add(row)
+    this.dependencies.onEnqueued(row, now)
+    return row
+  }
+
+  private applyEffects(completed: JobDefinition, { entity, jobs }: CompletionEffects, now: number): void {
+    if (entity !== null) this.entities.write(completed, entity, now)
+    for (const job of jobs) {
+      const queue = this.queue(job.queue)
+      this.insert(queue.topic === null ? job : asTopicJob(job), queue, now)
+    }
+    this.releasedCount += jobs.length
   }
 
   private ackAndClaim({ acks, claims, resend }: Request<'job.ackAndClaim'>): Reply<'job.ackAndClaim'> {
@@ -224,6 +257,7 @@ export class MemoryStore {
       for (const { name } of row.run.steps.signals) unreadSignals?.push({ id: ack.id, name })
     this.running.delete(row)
     this.afterTransition(row)
+    if (ack.kind === 'complete' && ack.effects !== undefined) this.applyEffects(row.definition, ack.effects, now)
     return ackResult
   }
 
@@ -236,6 +270,7 @@ export class MemoryStore {
     this.streams.onFinished(row)
     this.dependencies.onFinished(row)
     if (row.definition.deduplication !== undefined) this.jobKeys.free(row, row.definition.deduplication)
+    if (row.definition.sequence !== undefined) this.sequences.leave(row, row.definition.sequence)
     const isRetentionOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
     if (isRetentionOver && !this.dependencies.isPinned(row, row.updatedAt)) this.forget(row)
     else if (row.run.keepUntil !== null || row.run.outputUntil !== null) this.expiring.add(row)

@@ -5,10 +5,12 @@
 
 import type { DeduplicationProtocol } from './deduplication-messages.ts'
 import type { DependencyProtocol } from './dependency-messages.ts'
+import type { EntityProtocol } from './entity-messages.ts'
 import type { JobProtocol } from './job-messages.ts'
 import type { KeyProtocol } from './key-messages.ts'
 import type { LiveOutputProtocol } from './live-output-messages.ts'
 import type { ScheduleProtocol } from './schedule-messages.ts'
+import type { SequenceProtocol } from './sequence-messages.ts'
 import type { StepProtocol } from './step-messages.ts'
 import type { StoreProtocol } from './store-messages.ts'
 import type { StreamProtocol } from './stream-messages.ts'
@@ -19,9 +21,11 @@ export interface BackendProtocol
   extends JobProtocol,
     DeduplicationProtocol,
     DependencyProtocol,
+    EntityProtocol,
     KeyProtocol,
     LiveOutputProtocol,
     ScheduleProtocol,
+    SequenceProtocol,
     StepProtocol,
     StoreProtocol,
     StreamProtocol,
@@ -38,11 +42,13 @@ export type SyncBackendHandlers = { [T in MessageType]: (request: Request<T>) =>
 
 export * from './deduplication-messages.ts'
 export * from './dependency-messages.ts'
+export type * from './entity-messages.ts'
 export * from './job-fields.ts'
 export type * from './job-messages.ts'
 export * from './key-messages.ts'
 export * from './live-output-messages.ts'
 export type * from './schedule-messages.ts'
+export * from './sequence-messages.ts'
 export * from './step-messages.ts'
 export * from './store-messages.ts'
 export * from './stream-messages.ts'

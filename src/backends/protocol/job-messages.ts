@@ -14,8 +14,10 @@ import type {
   RetryPolicy,
 } from '../../core/job.ts'
 import type { WithFinishedParents } from './dependency-messages.ts'
+import type { CompletionEffects } from './entity-messages.ts'
 import type { FieldsWith } from './job-fields.ts'
 import type { OutputChunk } from './live-output-messages.ts'
+import type { SendOrder } from './sequence-messages.ts'
 import type { Checkpoint } from './step-messages.ts'
 import type { DeadRetention, QueueType, ThrottleReason } from './store-messages.ts'
 
@@ -96,6 +98,8 @@ export type Ack =
       /** Null if the output is not retained. */
       readonly output: Payload | null
       readonly outputRetentionMs: number | null
+      /** Set only by the messages and timers of entities. */
+      readonly effects?: CompletionEffects
     })
   | (AckBase & {
       readonly kind: 'retry'
@@ -197,6 +201,8 @@ export interface ClaimedJob
   readonly deadlineInMs: number | null
   /** Absent if the job has no concurrency key. */
   readonly concurrencyKey?: string
+  /** Absent if the job is not in a sequence. */
+  readonly sequence?: string
   /** The time from `runAt` to the claim, never negative. Absent if the store does not report it. */
   readonly waitedMs?: number
   /** The job may have checkpoints from an earlier run. Absent if it has none. */
@@ -300,6 +306,8 @@ export interface JobProtocol {
        * wait, and the other jobs are enqueued. Without this, the whole request waits.
        */
       readonly skipLocked?: true
+      /** Set if some of the jobs are in a sequence. It is never combined with `skipLocked`. */
+      readonly order?: SendOrder
     }
     reply: { readonly results: readonly EnqueueResult[] }
   }

@@ -43,6 +43,10 @@ export interface RedisStoreOptions {
   readonly onOutput?: (hints: readonly string[]) => void
 }
 
+function unsupported(): never {
+  throw new Error('this store does not support sequences and entities')
+}
+
 export class RedisStore {
   readonly registry: QueueRegistry
   readonly streams: Streams
@@ -119,6 +123,10 @@ export class RedisStore {
     'job.history': async ({ ids }) => ({
       attempts: (await readJobs(this.session, ids, 'attempts')).map((view) => view?.attempts ?? []),
     }),
+    'sequence.get': unsupported,
+    'entity.get': unsupported,
+    'entity.list': unsupported,
+    'entity.kinds': unsupported,
     'queue.stats': (request) => readStats(this.context, request),
     'queue.policy': (request) => policy(this.context, request),
     'queue.restrictions': (request) => readRestrictions(this.session, request),

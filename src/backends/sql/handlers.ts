@@ -47,6 +47,10 @@ export interface Dialect {
   readonly clock: Pick<Clock, 'monotonic'>
 }
 
+function unsupported(): never {
+  throw new Error('this store does not support sequences and entities')
+}
+
 export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planned {
   const trim = new Trim()
   return {
@@ -73,6 +77,10 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.position': positions,
     'job.list': (request) => list(request, clock),
     'job.history': history,
+    'sequence.get': unsupported,
+    'entity.get': unsupported,
+    'entity.list': unsupported,
+    'entity.kinds': unsupported,
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
     'key.change': (request) => changeKeys(request, fence),
@@ -108,6 +116,10 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.position',
   'job.list',
   'job.history',
+  'sequence.get',
+  'entity.get',
+  'entity.list',
+  'entity.kinds',
   'queue.stats',
   'queue.restrictions',
   'key.list',

@@ -2,7 +2,7 @@
  * Locates the user values in every protocol message. The table lists all message types, so a new message does not
  * compile until it is known whether it carries values.
  */
-import type { JobUpdate, MessageType, Reply, Request, StoredJob } from '../../backends/protocol/index.ts'
+import type { CompletionEffects, JobUpdate, MessageType, Reply, Request, StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDefinition, Payload } from '../../core/job.ts'
 import { mapScheduleInput } from '../../schedules/schedule.ts'
 
@@ -49,13 +49,28 @@ function mapUpdate<Update extends JobUpdate>(update: Update, transform: Transfor
   }
 }
 
-function mapAck<Item extends { readonly update?: JobUpdate; readonly output?: Payload | null }>(
+function mapEffects({ entity, jobs }: CompletionEffects, transform: Transform): CompletionEffects {
+  const content = entity?.content && { ...entity.content, state: mapValue(entity.content.state, transform) }
+  return {
+    entity: entity && { ...entity, content: content ?? null },
+    jobs: jobs.map((job) => mapDefinition(job, transform)),
+  }
+}
+
+interface AckValues {
+  readonly update?: JobUpdate
+  readonly output?: Payload | null
+  readonly effects?: CompletionEffects
+}
+
+function mapAck<Item extends AckValues>(
   ack: Item,
   transform: Transform,
 ): Item {
   return {
     ...ack,
     ...(ack.update && { update: mapUpdate(ack.update, transform) }),
+    ...(ack.effects && { effects: mapEffects(ack.effects, transform) }),
     ...(ack.output !== undefined && { output: mapOptional(ack.output, transform) }),
   }
 }
@@ -156,9 +171,17 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
       pages: reply.pages.map((page) => page && { ...page, events: mapField(page.events, 'payload', transform) }),
     }),
   },
+  'entity.get': {
+    reply: (reply, transform) => ({
+      ...reply,
+      entities: reply.entities.map((entity) => entity && { ...entity, state: mapValue(entity.state, transform) }),
+    }),
+  },
   'dependency.create': NO_VALUES,
   'dependency.due': NO_VALUES,
   'dependency.notify': NO_VALUES,
+  'entity.kinds': NO_VALUES,
+  'entity.list': NO_VALUES,
   'job.cancel': NO_VALUES,
   'job.history': NO_VALUES,
   'job.keyHolders': NO_VALUES,
@@ -173,6 +196,7 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'queue.restrictions': NO_VALUES,
   'queue.purge': NO_VALUES,
   'queue.stats': NO_VALUES,
+  'sequence.get': NO_VALUES,
   'store.health': NO_VALUES,
   'store.maintain': NO_VALUES,
   'store.series': NO_VALUES,

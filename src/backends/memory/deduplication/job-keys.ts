@@ -32,10 +32,8 @@ const duplicateOf = ({ definition, state }: JobRow): EnqueueResult => ({
 export class JobKeys {
   private readonly holders = new Map<string, KeyHolders>()
   private readonly throttles = new Map<string, { readonly id: JobId; readonly expiresAt: number }>()
-  /** The number of follow-ups that have become owners. The backend wakes workers when it changes. */
-  released = 0
 
-  constructor(private readonly store: Pick<JobAccess, 'jobs' | 'queue'> & { readonly dependencies: Dependencies }) {}
+  constructor(private readonly store: Pick<JobAccess, 'jobs' | 'queue' | 'onReleased'> & { readonly dependencies: Dependencies }) {}
 
   /** Merges a job into the job that holds its key. Returns null if the job must be created. */
   merge(job: JobDefinition, rule: Deduplication, mayBeResend: boolean, now: number): EnqueueResult | null {
@@ -95,7 +93,7 @@ export class JobKeys {
     const now = row.updatedAt
     followUp.move(followUp.runAt > now ? 'schedule' : 'queue', now)
     this.store.queue(row.definition.queue).add(followUp)
-    this.released += 1
+    this.store.onReleased()
   }
 
   idsOf(key: DeduplicationKey, now: number): readonly JobId[] {

@@ -19,6 +19,8 @@ export interface JobAccess {
   queue(name: string): Queue
   forget(row: JobRow): void
   onFinished(row: JobRow): void
+  /** Called when finishing a job has made another job ready or scheduled. */
+  onReleased(): void
 }
 
 interface FinishDetails {

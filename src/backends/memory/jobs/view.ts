@@ -85,6 +85,7 @@ export function toClaimedJob(row: JobRow, now: number): ClaimedJob {
     keepResultMs: definition.keepResultMs,
     waitedMs: Math.max(0, (run.startedAt ?? now) - row.runAt),
     ...(definition.concurrencyKey !== null && { concurrencyKey: definition.concurrencyKey }),
+    ...(definition.sequence !== undefined && { sequence: definition.sequence }),
     ...(run.steps !== null && { resumed: true }),
   }
 }
@@ -118,6 +119,7 @@ export function toStoredJob(row: JobRow, withValues: boolean): StoredJob {
     replayOf: definition.replayOf,
     ...(deduplication !== undefined && { deduplication: { kind: deduplication.kind, key: deduplication.key } }),
     ...(row.state === 'waiting' && view.followUpOf !== null && { followUpOf: view.followUpOf }),
+    ...(definition.sequence !== undefined && { sequence: definition.sequence }),
     partition: row instanceof TopicRow ? row.partitionQueue.partition : null,
     ...(definition.keyHash !== undefined && { keyHash: definition.keyHash }),
     ...(row instanceof TopicRow && { position: row.position }),

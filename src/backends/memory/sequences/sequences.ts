@@ -1,0 +1,74 @@
+/** The sequences and enqueue receipts of the memory store. `sequence-messages.ts` states the rules. */
+import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
+import type { JobAccess } from '../jobs/control.ts'
+import type { JobRow } from '../jobs/row.ts'
+
+interface Sequence {
+  head: JobRow
+  /** The jobs behind the head, in order. */
+  readonly waiting: Set<JobRow>
+  /** A new iterator would have to skip the deleted entries at the front of the set again for every job. */
+  readonly cursor: Iterator<JobRow, undefined>
+}
+
+const inQueue = (queue: string, name: string): string => `${queue}\n${name}`
+
+export class Sequences {
+  private readonly sequences = new Map<string, Sequence>()
+  private readonly receipts = new Map<string, { readonly number: number; readonly updatedAt: number }>()
+
+  constructor(private readonly store: Pick<JobAccess, 'queue' | 'onReleased'>) {}
+
+  /** Appends a new row. Call it before the row is added to its queue, because the row may become `waiting`. */
+  join(row: JobRow, key: string): void {
+    const name = inQueue(row.definition.queue, key)
+    const sequence = this.sequences.get(name)
+    if (sequence === undefined) {
+      const waiting = new Set<JobRow>()
+      this.sequences.set(name, { head: row, waiting, cursor: waiting.values() })
+      return
+    }
+    row.state = 'waiting'
+    sequence.waiting.add(row)
+  }
+
+  /** Removes a row that has finished. If it was the head, the next job is released. */
+  leave(row: JobRow, key: string): void {
+    const name = inQueue(row.definition.queue, key)
+    const sequence = this.sequences.get(name)
+    sequence?.waiting.delete(row)
+    if (sequence?.head !== row) return
+    const next = sequence.cursor.next().value
+    if (next === undefined) {
+      this.sequences.delete(name)
+      return
+    }
+    sequence.waiting.delete(next)
+    sequence.head = next
+    const now = row.updatedAt
+    next.runAt = Math.max(next.runAt, now)
+    next.move(next.runAt > now ? 'schedule' : 'queue', now)
+    this.store.queue(row.definition.queue).add(next)
+    this.store.onReleased()
+  }
+
+  get({ queue, key, limit, id }: SequenceQuery): StoredSequence {
+    const sequence = this.sequences.get(inQueue(queue, key))
+    const ids = (sequence ? [sequence.head, ...sequence.waiting] : []).map(({ definition }) => definition.id)
+    const position = id === undefined ? -1 : ids.indexOf(id)
+    return { ids: ids.slice(0, limit), length: ids.length, position: position === -1 ? null : position }
+  }
+
+  hasReceived(queue: string, sender: string, number: number): boolean {
+    return number <= (this.receipts.get(inQueue(queue, sender))?.number ?? -1)
+  }
+
+  recordReceipt(queue: string, sender: string, number: number, now: number): void {
+    this.receipts.set(inQueue(queue, sender), { number, updatedAt: now })
+  }
+
+  pruneReceipts(now: number): void {
+    for (const [name, { updatedAt }] of this.receipts)
+      if (now - updatedAt >= RECEIPT_RETENTION_MS) this.receipts.delete(name)
+  }
+}
