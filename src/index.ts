@@ -19,6 +19,15 @@ export type {
   FindByKeyOptions,
   UpdateOptions,
 } from './client/deduplication/deduplication-client.ts'
+export type {
+  EntityClient,
+  EntityListOptions,
+  EntityPage,
+  EntityRef,
+  MessageListOptions,
+} from './client/entities/entity-client.ts'
+export type { SendOptions } from './client/entities/message-job.ts'
+export type { StateWatch } from './client/entities/state-watch.ts'
 export type { JobHandle, ResultOptions } from './client/jobs/job-handle.ts'
 export type { LogOptions } from './client/jobs/job-logs.ts'
 export type { PurgeOptions } from './client/jobs/removal.ts'
@@ -50,6 +59,7 @@ export { ERROR_CODES, HoldfastError, isHoldfastError, PermanentError, RetryAfter
 export type {
   AttemptOutcome,
   AttemptRecord,
+  EntityMessage,
   Failure,
   HookCause,
   HookName,
@@ -96,6 +106,8 @@ export type {
   UniqueOptions,
 } from './definitions/deduplication.ts'
 export type { AfterChoice, JobRef, ParentJob } from './definitions/dependencies.ts'
+export type { EntityDefinition, EntityKey, EntityOptions } from './definitions/entity.ts'
+export { defineEntity } from './definitions/entity.ts'
 export type { HookInput, HookJob } from './definitions/failure-hooks.ts'
 export type { FeedOptions } from './definitions/feed.ts'
 export type { Handler, InlineHandler, ThreadHandler, ThreadOptions } from './definitions/handler.ts'
@@ -165,6 +177,9 @@ export type {
   LaneRetentionOptions,
   LaneStats,
 } from './deprecated.ts'
+export type { EntityContext } from './entities/context.ts'
+export type { MessageHandlers } from './entities/handler.ts'
+export { handleEntity } from './entities/handler.ts'
 export type { Blocker } from './explain/blockers.ts'
 export type { ExplainEvent, Explanation, NextAction } from './explain/explain.ts'
 export type { HookStatus } from './explain/hook-status.ts'

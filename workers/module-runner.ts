@@ -12,8 +12,10 @@ import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
 import type { JobContext } from '../src/definitions/job-context.ts'
 import { type Middleware, parseMiddleware, withHook } from '../src/definitions/middleware.ts'
+import type { RunMessage } from '../src/entities/exchange.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { runBatch } from './batch-runner.ts'
+import { entityFunctionOf, entityHandler } from './entity-runner.ts'
 import type { LoadMessage, LoadReply, RunReply } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
 import { wrapHandler } from './module-middleware.ts'
@@ -23,6 +25,8 @@ import { createContext, type ModuleSetup } from './thread-transport.ts'
 
 interface LoadedModule extends ModuleSetup {
   readonly handler: (input: unknown, context: JobContext<unknown>) => unknown
+  /** True if the default export comes from `handleEntity`. */
+  readonly isEntity: boolean
   /** The module's middleware that has a `run` hook. */
   readonly runMiddleware: readonly Middleware[]
 }
@@ -126,8 +130,11 @@ export class ModuleRunner {
       const context = createContext(scope, this.#channel, request, module)
       if (request.reportsStart) this.#channel.started(scope)
       const { runMiddleware } = module
-      const handler =
-        runMiddleware.length === 0 ? module.handler : wrapHandler(module.handler, runMiddleware, request, scope)
+      const withHooks = (inner: LoadedModule['handler']): LoadedModule['handler'] =>
+        runMiddleware.length === 0 ? inner : wrapHandler(inner, runMiddleware, request, scope)
+      const handler = module.isEntity
+        ? entityHandler(module.handler as RunMessage, module.enqueueMiddleware, withHooks)
+        : withHooks(module.handler)
       this.#programs?.begin()
       const outcome = request.isBatch
         ? ([await runBatch(handler, input as readonly ItemMessage[], context)] as const)
@@ -184,7 +191,9 @@ export class ModuleRunner {
     const href = this.#modules[moduleIndex]
     if (href === undefined) throw new HoldfastError('INTERNAL', `no handler module has the index ${moduleIndex}`)
     const namespace = await importHandlerModule(href)
-    const handler = readExport(namespace, 'default')
+    const exported = readExport(namespace, 'default')
+    const ofEntity = entityFunctionOf(exported ?? Reflect.get(namespace, 'default'))
+    const handler = ofEntity ?? exported
     if (typeof handler !== 'function')
       throw invalidModule(href, 'expected `export default` of a function (input, ctx) => output')
     const middleware = readMiddleware(namespace, href)
@@ -197,6 +206,7 @@ export class ModuleRunner {
     }
     const module: LoadedModule = {
       handler: handler as LoadedModule['handler'],
+      isEntity: ofEntity !== null,
       runMiddleware: withHook(middleware, 'run'),
       enqueueMiddleware: withHook(middleware, 'enqueue'),
       context,

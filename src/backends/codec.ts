@@ -23,6 +23,11 @@ export function sizeOf(payload: Payload): number {
   return typeof payload === 'string' ? Buffer.byteLength(payload) : payload.byteLength
 }
 
+export function isSamePayload(left: Payload, right: Payload | null): boolean {
+  if (typeof left === 'string' || typeof right === 'string' || right === null) return left === right
+  return Buffer.compare(left, right) === 0
+}
+
 function encode(value: unknown, root: string, limitBytes: number): Payload {
   try {
     const inspection = new Inspection(root, limitBytes)

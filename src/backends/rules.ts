@@ -2,7 +2,14 @@
  * Pure functions that decide what happens to a job after a failure or an expired lease, and when it runs again. Stores
  * only validate and apply these decisions, so the Lua and SQL implementations cannot drift apart.
  */
-import { type Deduplication, type Failure, failureClass, type JobDefinition, type JobState, type RetryPolicy } from '../core/job.ts'
+import {
+  type Deduplication,
+  type Failure,
+  failureClass,
+  type JobDefinition,
+  type JobState,
+  type RetryPolicy,
+} from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Ack, ClaimedJob } from './protocol/index.ts'
 

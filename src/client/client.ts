@@ -55,6 +55,9 @@ import {
 import { finalizeClient } from './dashboard-client.ts'
 import { type DeduplicationClient, deduplicationCalls } from './deduplication/deduplication-client.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
+import { type EntityClient, entityCalls } from './entities/entity-client.ts'
+import { prepareMessage } from './entities/message-job.ts'
+import { StateWatches } from './entities/state-watch.ts'
 import { HookTrigger } from './hooks/hook-trigger.ts'
 import { LateHooks } from './hooks/late-hooks.ts'
 import { WorkerDefinitions } from './hooks/worker-definitions.ts'
@@ -101,6 +104,7 @@ export interface Holdfast
     StepClient,
     LiveOutputClient,
     DeduplicationClient,
+    EntityClient,
     MetricsClient,
     DashboardClient {
   /** The namespace that this client uses. */
@@ -374,6 +378,7 @@ function createServices(platform: Platform) {
     middleware: options.middleware,
     enqueue: (job, input, enqueueOptions, added) => jobs.enqueue(job, input, enqueueOptions, added),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
+    prepareMessage: (message, middleware) => prepareMessage(message, { ...definition, middleware }),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,
     parents: (job) => parentsOf(job, backend, warn),
   }
@@ -388,6 +393,7 @@ function createServices(platform: Platform) {
     results,
     feeds,
     outputs,
+    stateWatches: new StateWatches({ namespace, backend, clock, timers }),
     runtimes,
     metrics,
     definition,
@@ -398,7 +404,7 @@ function createServices(platform: Platform) {
 /** Maps each public method to the service that implements it. */
 function createClient(services: ReturnType<typeof createServices>): Holdfast {
   const { namespace, backend, jobs, schedules, store, topics, streams, engine, runtimes } = services
-  const { definition, results, feeds, outputs, metrics } = services
+  const { definition, results, feeds, outputs, stateWatches, metrics } = services
   const { capabilities } = backend.backend
   let closing: Promise<void> | null = null
   const startWorker = workerStarter({ engine, topics, runtimes, isClosing: () => closing !== null })
@@ -429,6 +435,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...stepCalls(engine),
     ...liveOutputCalls(outputs),
     ...deduplicationCalls({ namespace, backend, definition, warn: engine.warn }),
+    ...entityCalls(services),
     ...topicCalls(topics),
     ...streamCalls(streams, consumers),
     metrics: () => metrics.text(),
@@ -444,7 +451,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
       const deadlineMs = parseStopDeadline(options)
       const stoppingWorkers = [...runtimes].map((runtime) => runtime.stop(deadlineMs))
       const stopped = Promise.all([...stoppingWorkers, consumers.close(deadlineMs)])
-      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, outputs, metrics]))
+      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, outputs, stateWatches, metrics]))
       await Promise.all([closing, stopped])
     },
   }) as Holdfast

@@ -76,6 +76,12 @@ export const ERROR_CODES = {
   ),
   STEP_FAILED: rule('handler', false, 'A step with a `retry` has no attempts left. `cause` is its last failure.'),
   INVOKE_FAILED: rule('handler', false, 'A sub-job was dead-lettered, cancelled or removed. `cause` is its failure.'),
+  ENTITY_MISMATCH: rule(
+    'conflict',
+    false,
+    'The stored state of an entity has a newer version than its definition, cannot be migrated, or does not match the schema.',
+  ),
+  UNKNOWN_MESSAGE_TYPE: rule('handler', true, 'The worker has no handler for this message type of the entity.'),
   SIGNALS_FULL: rule('unavailable', true, 'The job has reached its limit of unconsumed signals.'),
   SUSPENDED: rule('handler', true, 'Abort reason: the job was suspended to sleep or wait, and resumes later.'),
   TIMEOUT: rule('handler', true, 'Abort reason: the attempt or step exceeded its timeout.'),

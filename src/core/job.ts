@@ -320,6 +320,8 @@ export interface JobRecord extends LaneAlias {
   readonly followUpOf?: JobId
   /** The sequence key of the job. Absent if the job is not in a sequence. */
   readonly sequence?: string
+  /** Set on the messages and timers of an entity. The job's `type` is the name of the entity definition. */
+  readonly entity?: EntityMessage
   /** The job that started this sub-job with `ctx.invoke` or `ctx.invokeMany`. Absent on other jobs and on replays. */
   readonly invokedBy?: JobId
   /** Set on a job that an `onDead` or `onCancelled` hook created. A replay keeps the value of the original job. */
@@ -365,6 +367,18 @@ export interface JobDetail extends JobRecord {
    * Absent if there are none.
    */
   readonly children?: { readonly count: number; readonly first: readonly JobRelative[] }
+}
+
+/** Says which message of which entity a job carries. */
+export interface EntityMessage {
+  /** The key of the entity. */
+  readonly key: string
+  /** The message type. Holdfast's own types are `$delete` and `$idle`. */
+  readonly message: string
+  /** The version of the sender's entity definition. */
+  readonly version: number
+  /** Set on the delayed job of a timer, which is not in a sequence, and on the message that this job sends. */
+  readonly timer?: { readonly name: string; readonly id: JobId }
 }
 
 /** The name of a failure hook. */

@@ -4,7 +4,7 @@
  * origin have no overhead.
  */
 import { invalidArgument } from './errors.ts'
-import type { HookCause, JobId, RetryPolicy } from './job.ts'
+import type { EntityMessage, HookCause, JobId, RetryPolicy } from './job.ts'
 
 export interface JobOrigin {
   /** Set on a replay with `allowMissingParents`. */
@@ -32,6 +32,8 @@ export interface JobOrigin {
   readonly hooks?: FailureHooks
   /** Set on a hook job. */
   readonly hookOf?: HookCause
+  /** Set on the messages and timers of an entity. */
+  readonly entity?: EntityMessage
   /** The options that the enqueue has set to their default value, which the worker's definition must not replace. */
   readonly overrides?: readonly Override[]
 }

@@ -3,6 +3,7 @@
 import { invalidArgument } from '../core/errors.ts'
 import type { AppContext } from './app-context.ts'
 import { type BatchOptions, type BatchSettings, parseBatch } from './batch-options.ts'
+import { type EntityDefinition, isEntityDefinition } from './entity.ts'
 import { type Isolation, type IsolationOptions, parseIsolation, parseModule } from './isolation.ts'
 import type { JobContext } from './job-context.ts'
 import type { JobContract } from './job-definition.ts'
@@ -17,6 +18,8 @@ export interface InlineHandler<Context = AppContext> {
   readonly run: (input: unknown, context: JobContext<Context>) => unknown
   /** Set by `handleBatch()`. `run` then takes the arguments of a batch handler. */
   readonly batch?: BatchSettings
+  /** Set by `handleEntity()`. */
+  readonly entity?: EntityDefinition<unknown, unknown>
 }
 
 /** A handler that runs in a thread or child process, as returned by `inThread()`. */
@@ -34,6 +37,8 @@ export interface ThreadHandler {
   readonly isolation: Isolation
   /** Set if the module handles jobs in batches. */
   readonly batch?: BatchSettings
+  /** Set if the module handles the messages of an entity. */
+  readonly entity?: EntityDefinition<unknown, unknown>
 }
 
 /** Options of `inThread()`. */
@@ -65,6 +70,8 @@ export function handle(contract: JobContract, handler: unknown, extra?: unknown)
 
 /** A job type's name does not identify its queue, so a handler that is registered by name might never receive a job. */
 export function requireDefinition(contract: unknown, caller: string): void {
+  if (isEntityDefinition(contract))
+    throw invalidArgument(`${caller}(job)`, 'use handleEntity() for an entity definition')
   const isDefinition =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
   if (!isDefinition)
@@ -77,15 +84,20 @@ export function requireDefinition(contract: unknown, caller: string): void {
  *
  * The module's default export is the handler, `(input, ctx) => output`. An optional `export async function setup()`
  * runs once per thread or process, and its result becomes `ctx.context`. `module` is a `file:` URL or an absolute path,
- * such as `require.resolve('./handler.js')`.
+ * such as `require.resolve('./handler.js')`. For an entity definition, the default export comes from `handleEntity()`.
  *
  * Throws HANDLER_MODULE_INVALID, INVALID_ARGUMENT or INVALID_DURATION.
  */
 export function inThread<Input, Parsed, Output, Returned>(
-  contract: JobContract<Input, Parsed, Output, Returned>,
+  definition: JobContract<Input, Parsed, Output, Returned> | EntityDefinition<unknown, unknown>,
   module: URL | string,
   options: ThreadOptions = {},
 ): ThreadHandler {
+  if (isEntityDefinition(definition)) {
+    if (options?.batch !== undefined) throw invalidArgument('batch', 'an entity handles one message at a time')
+    return { ...inThread(definition.job, module, options), entity: definition }
+  }
+  const contract = definition
   requireDefinition(contract, 'inThread')
   const caller = `inThread('${contract.type}')`
   const isolation = parseIsolation(options, caller)

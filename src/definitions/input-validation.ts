@@ -13,7 +13,11 @@ export function requireJobDefinition(job: JobContract): JobContract {
 }
 
 /** Throws VALIDATION_FAILED. Returns a promise only if the schema is asynchronous, and then rejects instead of throwing. */
-export function checkInput({ type, input: schema }: Pick<JobContract, 'type' | 'input'>, input: unknown): Check {
+export function checkInput(
+  { type, input: schema }: Pick<JobContract, 'type' | 'input'>,
+  input: unknown,
+  field = 'input',
+): Check {
   if (schema === null) return
   let result: unknown
   try {
@@ -21,9 +25,9 @@ export function checkInput({ type, input: schema }: Pick<JobContract, 'type' | '
   } catch (cause) {
     throw schemaFailed(type, cause)
   }
-  if (!isThenable(result)) return requireValid(type, result)
+  if (!isThenable(result)) return requireValid(type, field, result)
   return Promise.resolve(result).then(
-    (resolved) => requireValid(type, resolved),
+    (resolved) => requireValid(type, field, resolved),
     (cause) => {
       throw schemaFailed(type, cause)
     },
@@ -42,24 +46,28 @@ interface Issue {
   readonly message: string
 }
 
-function requireValid(type: string, result: unknown): void {
-  const issues = readIssues(type, result)
+function requireValid(type: string, field: string, result: unknown): void {
+  const issues = readIssues(type, field, result)
   if (issues === null) return
   const [first] = issues
   throw new HoldfastError(
     'VALIDATION_FAILED',
-    `input of '${type}' is not valid: ${first === undefined ? 'the schema rejected it' : `${first.path}: ${first.message}`}`,
-    { details: { field: 'input', issues } },
+    `${field} of '${type}' is not valid: ${first === undefined ? 'the schema rejected it' : `${first.path}: ${first.message}`}`,
+    { details: { field, issues } },
   )
 }
 
 /** Returns the first issues, or null if the input is valid. A malformed result counts as a failure of the schema. */
-function readIssues(type: string, result: unknown): readonly Issue[] | null {
+function readIssues(type: string, field: string, result: unknown): readonly Issue[] | null {
   try {
     if (typeof result !== 'object' || result === null) throw new TypeError('validate() returned no result')
     const issues: unknown = Reflect.get(result, 'issues')
     if (issues === undefined) return null
-    return Array.isArray(issues) ? issues.slice(0, ISSUES_MAX).map(readIssue) : []
+    return Array.isArray(issues)
+      ? issues
+          .slice(0, ISSUES_MAX)
+          .map(({ path, message }: StandardSchemaV1.Issue) => ({ path: formatPath(field, path), message }))
+      : []
   } catch (cause) {
     throw schemaFailed(type, cause)
   }
@@ -70,9 +78,7 @@ function schemaFailed(type: string, cause: unknown): HoldfastError {
   return new HoldfastError('VALIDATION_FAILED', problem, { details: { field: 'input', issues: [] }, cause })
 }
 
-const readIssue = (issue: StandardSchemaV1.Issue): Issue => ({ path: formatPath(issue.path), message: issue.message })
-
-function formatPath(path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {
+function formatPath(field: string, path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {
   const keys = (path ?? []).map((part) => String(typeof part === 'object' ? part.key : part))
-  return ['input', ...keys].join('.')
+  return [field, ...keys].join('.')
 }

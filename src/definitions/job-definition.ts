@@ -13,6 +13,7 @@ import { type ConcurrencyKeyContract, parseConcurrencyKeyContract } from './conc
 import {
   type DeduplicationChoice,
   type DeduplicationContract,
+  type DeduplicationKey,
   type KeyFunction,
   type ParsedDeduplication,
   parseDeduplicationContract,
@@ -20,6 +21,7 @@ import {
 import type { AfterChoice } from './dependencies.ts'
 import { type HookContract, parseHookContract } from './failure-hooks.ts'
 import { parseRetryPolicy, type RetryOption } from './retry-policy.ts'
+import { parseSequenceContract, type SequenceContract } from './sequence.ts'
 import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey } from './topic.ts'
 
 /**
@@ -32,6 +34,7 @@ export interface ContractOptions<
 > extends TopicContract<StandardSchemaV1.InferInput<InputSchema>>,
     ConcurrencyKeyContract<StandardSchemaV1.InferInput<InputSchema>>,
     DeduplicationContract<StandardSchemaV1.InferInput<InputSchema>>,
+    SequenceContract<StandardSchemaV1.InferInput<InputSchema>>,
     HookContract<StandardSchemaV1.InferInput<InputSchema>> {
   /**
    * Schema of the input: any Standard Schema v1 (https://standardschema.dev). The input is validated at enqueue, and
@@ -95,6 +98,8 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
   readonly key?: (input: never) => TopicKey
   /** Returns the concurrency key for an input, if the definition sets one. */
   readonly concurrencyKey?: (input: never) => string | null
+  /** Returns the sequence key for an input, if the definition sets one. */
+  readonly sequence?: (input: never) => DeduplicationKey | null
   /** The validated `unique` option, if any. */
   readonly unique?: NonNullable<ParsedDeduplication<KeyFunction>['unique']>
   /** The validated `debounce` option, if any. */
@@ -114,17 +119,18 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
 
 const CONTRACT_OPTIONS = new Set([
   ...['input', 'output', 'queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease'],
-  ...['topic', 'key', 'concurrencyKey', 'unique', 'debounce', 'onDead', 'onCancelled'],
+  ...['topic', 'key', 'concurrencyKey', 'sequence', 'unique', 'debounce', 'onDead', 'onCancelled'],
 ])
 
 /** The options of a job definition whose input type is given as a type parameter and not inferred from a schema. */
 type Untyped<Input, Without extends string = never> = Omit<
   ContractOptions,
-  'key' | 'concurrencyKey' | 'unique' | 'debounce' | 'onDead' | 'onCancelled' | Without
+  'key' | 'concurrencyKey' | 'sequence' | 'unique' | 'debounce' | 'onDead' | 'onCancelled' | Without
 > &
   TopicContract<Input> &
   ConcurrencyKeyContract<Input> &
   DeduplicationContract<Input> &
+  SequenceContract<Input> &
   HookContract<Input>
 
 /**
@@ -177,6 +183,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     ...topic,
     ...parseConcurrencyKeyContract(options),
     ...parseDeduplicationContract(options, type),
+    ...parseSequenceContract(options),
     ...parseHookContract(options, type),
   })
 }
@@ -223,6 +230,11 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
    * bytes. Default: the key from the job definition. Null means no key.
    */
   readonly concurrencyKey?: string | null
+  /**
+   * Jobs with the same queue and sequence key run one at a time, in enqueue order. At most 512 characters. Default: the
+   * key from the job definition. Null means no sequence.
+   */
+  readonly sequence?: DeduplicationKey | null
   /** A JSON object for your own use, included in job lists. At most 16 KiB. */
   // biome-ignore lint/suspicious/noExplicitAny: with `unknown`, class instances and interfaces would not be accepted
   readonly metadata?: Readonly<Record<string, any>>

@@ -37,6 +37,8 @@ export interface ListOptions {
   readonly type?: string
   /** Only jobs whose `concurrencyKey`, `idempotencyKey`, `unique` key or `debounce` key has this value. */
   readonly key?: DeduplicationKey
+  /** Only jobs with this sequence key. */
+  readonly sequence?: DeduplicationKey
   /** Only jobs in this topic partition, counted from 0. Pass the name of the topic as `queue`. */
   readonly partition?: number
   /** Only jobs whose current or last attempt ran on the worker with this id. */

@@ -3,7 +3,8 @@ import { HoldfastError } from '../core/errors.ts'
 import type { InvokeMethod } from '../core/steps/invoke-arguments.ts'
 import type { SubJobsHead } from './checkpoint.ts'
 
-export type StepMistake = 'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry' | 'inputs'
+export type StepMistake =
+  'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry' | 'inputs' | 'entity'
 
 export const badStep = (reason: StepMistake, name: string, problem: string): HoldfastError =>
   new HoldfastError('BAD_STEP', problem, { details: { reason, step: name } })

@@ -55,7 +55,7 @@ const longestDelay = ({ kind, attempts, baseMs, capMs }: RetryPolicy): number =>
 /** When a wait ends: a duration after its start, or an instant on the store's clock. */
 export type WaitEnd = { readonly spanMs: number } | { readonly until: number }
 
-function parseWaitEnd(value: unknown, field: string): WaitEnd {
+export function parseWaitEnd(value: unknown, field: string): WaitEnd {
   if (types.isDate(value)) return { until: parseInstant(value, field) }
   const spanMs = parseSpan(value, field, { maxMs: WAIT_MS_MAX })
   if (spanMs > WAIT_MS_MAX) throw invalidArgument(field, `expected at most 10 years; got ${show(value)}`)

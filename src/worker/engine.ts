@@ -3,15 +3,16 @@
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
+import { EntityService } from '../actors/entities/entity-service.ts'
 import type { ActorServices } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
-import type { SpanSwitch } from '../actors/kernel/spans.ts'
+import { type SpanSwitch, traced } from '../actors/kernel/spans.ts'
 import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import type { ReaperOptions } from '../actors/maintenance/reaper.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
 import type { Heartbeat } from '../backends/protocol/index.ts'
 import { captureContext, type InContext, timersIn } from '../core/async-context.ts'
-import type { JobId } from '../core/job.ts'
+import type { JobDefinition, JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Logger, LogLevel } from '../core/telemetry.ts'
 import type { Handler } from '../definitions/handler.ts'
@@ -20,6 +21,7 @@ import { type Middleware, withHook } from '../definitions/middleware.ts'
 import type { Retention } from '../definitions/retention.ts'
 import type { RetryOption } from '../definitions/retry-policy.ts'
 import type { PublishEvent } from '../definitions/stream.ts'
+import type { OutgoingMessage } from '../entities/exchange.ts'
 import type { OpenTransaction } from '../transactions/caller-transaction.ts'
 
 export interface WorkerSettings {
@@ -92,6 +94,8 @@ export interface Engine extends ActorServices {
     ...args: [...Parameters<AttemptEnvironment['enqueue']>, workerMiddleware?: readonly Middleware[]]
   ) => ReturnType<AttemptEnvironment['enqueue']>
   readonly publish: PublishEvent
+  /** Builds the job of an entity's message, and runs the `enqueue` hooks of exactly this middleware. */
+  readonly prepareMessage: (message: OutgoingMessage, middleware: readonly Middleware[]) => JobDefinition
   readonly dependencyResolver: DependencyResolver
   readonly lateHooks: LateHookService
   readonly subJobs: AttemptEnvironment['subJobs']
@@ -118,6 +122,15 @@ export function bindMiddleware(
     enqueue: (job, input, options) => enqueue(job, input, options, workerMiddleware),
     subJobs: { ...subJobs, prepare: (caller, request) => subJobs.prepare(caller, { ...request, workerMiddleware }) },
   }
+}
+
+export function createEntityService(engine: Engine, settings: WorkerSettings): EntityService {
+  const { prepareMessage, spans } = engine
+  const middleware = withHook([...engine.middleware, ...settings.middleware], 'enqueue')
+  return new EntityService(engine, (message, isInternal) => {
+    const prepared = prepareMessage(message, isInternal ? [] : middleware)
+    return isInternal ? prepared : traced(spans, [prepared], ([job = prepared]) => job)
+  })
 }
 
 export function bindEngine(engine: Engine): WorkerEngine {

@@ -30,7 +30,7 @@ import { CheckpointReader } from '../actors/steps/checkpoint-reader.ts'
 import { UnreadSignals } from '../actors/steps/unread-signals.ts'
 import { PartitionAssignment, warnOfBlockedPartitions } from '../actors/topics/partition-assignment.ts'
 import { decodeValue } from '../backends/codec.ts'
-import type { Ack, AckResult, Heartbeat } from '../backends/protocol/index.ts'
+import type { Ack, AckResult, CompletionEffects, Heartbeat } from '../backends/protocol/index.ts'
 import { delay } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
@@ -40,7 +40,14 @@ import { originOf } from '../core/origin.ts'
 import { logAttempt, warnOncePerType } from '../core/telemetry.ts'
 import type { ThreadHandler } from '../definitions/handler.ts'
 import type { RetryOption } from '../definitions/retry-policy.ts'
-import { bindEngine, bindMiddleware, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
+import {
+  bindEngine,
+  bindMiddleware,
+  createEntityService,
+  type Engine,
+  type WorkerEngine,
+  type WorkerSettings,
+} from './engine.ts'
 import { publishDefinitions, registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { WaitingSlots } from './waiting-slots.ts'
@@ -185,6 +192,7 @@ export class Runtime {
       steps,
       attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
       warnOnce,
+      entities: createEntityService(this.engine, settings),
       deduplication: new DeduplicationCheck(backend, clock, warnOnce),
       unreadSignals: new UnreadSignals(steps, meter, warn),
       unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),
@@ -362,9 +370,17 @@ export class Runtime {
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
     if (state === 'completed' && ackResult === 'alreadyApplied') this.track(actor.env.unreadSignals.check(actor.job))
+    if (ack.kind === 'complete' && ack.effects !== undefined) this.onEffectsApplied(actor, ack.effects)
     this.engine.onFinished(actor.job.id)
     const schedule = originOf(actor.job.metadata)?.schedule
     if (schedule?.isAwaited === true) this.scheduler.onRunFinished(schedule.id)
+  }
+
+  private onEffectsApplied({ env }: JobActor, effects: CompletionEffects): void {
+    // The claim in the same call may have run before the new jobs were stored.
+    if (effects.jobs.length > 0) this.dispatcher.wake()
+    const cleanup = env.entities.afterCommit(effects)
+    if (cleanup !== null) this.track(cleanup)
   }
 
   /** Most attempts succeed and have no listener. In that case the event fields are not built. */

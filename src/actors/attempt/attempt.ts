@@ -22,6 +22,7 @@ import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import { DEFAULT_RETRY, parseRetryPolicy, type RetryOption } from '../../definitions/retry-policy.ts'
 import type { PublishEvent } from '../../definitions/stream.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
+import type { EntityService } from '../entities/entity-service.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
@@ -81,6 +82,7 @@ export interface AttemptEnvironment {
   readonly enqueue: (job: JobContract | string, input: unknown, options: EnqueueOptions) => Promise<Enqueued>
   readonly publish: PublishEvent
   readonly subJobs: SubJobService
+  readonly entities: EntityService
   /**
    * Stores the hooks that the job was enqueued without, or returns null if it has them all. Resolves to false if the
    * handler must not start, because the store is unavailable or the job has finished.

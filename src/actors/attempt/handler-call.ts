@@ -4,6 +4,7 @@
  * acks. It never throws.
  */
 import { decodeValue } from '../../backends/codec.ts'
+import type { CompletionEffects } from '../../backends/protocol/index.ts'
 import type { InContext } from '../../core/async-context.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -33,7 +34,7 @@ export interface CallOwner extends AttemptOwner {
   begin(): boolean
   /** Starts the timeout again, when a thread reports that the handler has begun. */
   restartTimeout(): void
-  complete(output: Payload | null): void
+  complete(output: Payload | null, effects?: CompletionEffects): void
   /** The input or the output is invalid. */
   fail(failure: Failure): void
   /** The handler threw `error` on the main thread, or was stopped because of it. */
@@ -64,9 +65,17 @@ export class HandlerCall {
       owner.fail({ ...failureOf(error, owner.env.clock), code: 'BAD_PAYLOAD' })
       return
     }
-    const schema = this.handler.contract.input
+    const schema = this.inputSchema
     if (schema === null) this.run(input)
     else this.validate(schema, input, 'input', (validInput) => this.runWithFreshLease(validInput))
+  }
+
+  protected get inputSchema(): Schema | null {
+    return this.handler.contract.input
+  }
+
+  protected inlineFunction({ run }: InlineHandler<unknown>): InlineHandler<unknown>['run'] {
+    return run
   }
 
   /** Renews the lease first if the event loop was blocked during validation. */
@@ -146,7 +155,8 @@ export class HandlerCall {
     const call = async (): Promise<unknown> => {
       // The time limit may have passed while a hook was blocking the event loop.
       if (!owner.begin()) throw owner.abortedBy
-      if (handler.kind === 'inline') return await handler.run(input, new HandlerContext(new InlineTransport(owner)))
+      if (handler.kind === 'inline')
+        return await this.inlineFunction(handler)(input, new HandlerContext(new InlineTransport(owner)))
       outcome = await middleware.startInPool((inHooks) => this.startInPool(handler, input, inHooks))
       if (outcome.kind === 'succeeded') return outcome.output
       throw middleware.toError(outcome.failure)
@@ -163,7 +173,7 @@ export class HandlerCall {
 
   private runInline(handler: InlineHandler<unknown>, input: unknown): void {
     try {
-      const output = callInline(this.owner, handler, input)
+      const output = callInline(this.owner, this.inlineFunction(handler), input)
       if (isThenable(output)) {
         this.inlineResult = output.then(
           (value) => this.onHandlerReturned(value, null),
@@ -180,7 +190,7 @@ export class HandlerCall {
     void this.startInPool(handler, input, null).then((outcome) => this.onThreadFinished(outcome))
   }
 
-  private startInPool(
+  protected startInPool(
     { module, isolation }: ThreadHandler,
     input: unknown,
     inHooks: InContext | null,
@@ -251,12 +261,16 @@ export class HandlerCall {
       return
     }
     if (omitted !== null) warnOutputOmitted(owner, omitted)
-    owner.complete(payload)
+    this.completeWith(payload)
+  }
+
+  protected completeWith(output: Payload | null): void {
+    this.owner.complete(output)
   }
 }
 
 /** Calls the handler in the async context in which its worker was created, and inside the job's trace span. */
-function callInline(owner: AttemptOwner, { run }: InlineHandler<unknown>, input: unknown): unknown {
+function callInline(owner: AttemptOwner, run: InlineHandler<unknown>['run'], input: unknown): unknown {
   const { env, job } = owner
   const { on } = env.spans
   const ctx = new HandlerContext(new InlineTransport(owner))

@@ -9,13 +9,14 @@
  * `onOver` exactly once.
  */
 
-import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
+import type { Ack, ClaimedJob, CompletionEffects } from '../../backends/protocol/index.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure, Payload } from '../../core/job.ts'
 import type { Handler } from '../../definitions/handler.ts'
+import { EntityCall } from '../entities/entity-call.ts'
 import { earliestTimeLimit } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
@@ -46,7 +47,8 @@ export type OverListener = (actor: JobActor, ack: Ack | null) => void
 /** Creates the call of an attempt. A batch passes its own, so that its jobs share one handler call. */
 export type CreateCall = (owner: CallOwner, handler: Handler<unknown>) => HandlerCall
 
-const singleCall: CreateCall = (owner, handler) => new HandlerCall(owner, handler)
+const singleCall: CreateCall = (owner, handler) =>
+  handler.entity === undefined ? new HandlerCall(owner, handler) : new EntityCall(owner, handler, handler.entity)
 
 export interface JobHooks {
   readonly claimedAt: number
@@ -310,19 +312,21 @@ export class JobActor implements CallOwner, Member {
     this.hooks.keeper.limit(this, expiresAt + this.env.killGraceMs)
   }
 
-  complete(output: Payload | null): void {
+  complete(output: Payload | null, effects?: CompletionEffects): void {
     if (this.isOver) return
     const detachedStored = this.updateBuffer?.steps?.storeDetached() ?? null
-    if (detachedStored === null) this.endWithOutput(output)
+    if (detachedStored === null) this.endWithOutput(output, effects)
     else
       detachedStored.then(
-        () => this.endWithOutput(output),
+        () => this.endWithOutput(output, effects),
         (error: unknown) => this.endWithError(error),
       )
   }
 
-  private endWithOutput(output: Payload | null): void {
-    if (!this.isOver) this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsedMs() }))
+  private endWithOutput(output: Payload | null, effects: CompletionEffects | undefined): void {
+    if (this.isOver) return
+    const ack = ackSuccess(this.env, this.job, { output, durationMs: this.elapsedMs() })
+    this.end(effects === undefined ? ack : Object.assign(ack, { effects }))
   }
 
   /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */

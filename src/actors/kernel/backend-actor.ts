@@ -5,13 +5,14 @@
  */
 
 import type { Backend } from '../../backends/backend.ts'
-import type { Claim, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
+import type { Claim, MessageType, Reply, Request, SendOrder } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { UNSENT_BYTES_MAX } from '../../core/heap.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
+import { nonce, type Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
 import { LockingEnqueues } from './locking-enqueues.ts'
@@ -85,6 +86,8 @@ export class BackendActor {
   private readonly keyedEnqueues: Merger<Enqueue, Enqueued>
   /** Debounced enqueues are sent one call at a time, so that the latest input of this client is applied last. */
   private readonly debouncedEnqueues: Merger<Enqueue, Enqueued>
+  /** Jobs in a sequence are sent one call at a time, so that they keep the order of the application's calls. */
+  private readonly sequencedEnqueues: Merger<Enqueue, Enqueued>
   /** Null unless the application's transactions can lock single deduplication keys. */
   private readonly lockingEnqueues: LockingEnqueues | null
   private readonly claims: Merger<AckAndClaim, AckAndClaimReply>
@@ -113,19 +116,27 @@ export class BackendActor {
     this.enqueues = this.enqueueMerger()
     this.keyedEnqueues = this.enqueueMerger()
     this.debouncedEnqueues = this.enqueueMerger(1)
+    this.sequencedEnqueues = this.enqueueMerger(1, numberJobs(options.random))
     this.lockingEnqueues =
       options.backend.transactional?.dialect === 'postgres'
-        ? new LockingEnqueues(this.enqueueMerger.bind(this), this.clock, this.deadlineMs)
+        ? new LockingEnqueues(
+            (inFlightMax, flags) => this.enqueueMerger(inFlightMax, () => flags),
+            this.clock,
+            this.deadlineMs,
+          )
         : null
     this.claims = this.ackMerger()
     this.acks = this.ackMerger()
   }
 
-  /** `flags` are added to every request. */
-  private enqueueMerger(inFlightMax = ENQUEUES_IN_FLIGHT, flags?: Omit<Enqueue, 'jobs'>): Merger<Enqueue, Enqueued> {
+  /** `flagsOf` returns the fields to add to a merged request. */
+  private enqueueMerger(
+    inFlightMax = ENQUEUES_IN_FLIGHT,
+    flagsOf?: (request: Enqueue) => Omit<Enqueue, 'jobs'>,
+  ): Merger<Enqueue, Enqueued> {
     const { limits } = this.backend
     const revise = (request: Enqueue, mayBeDone: boolean): Enqueue => {
-      if (mayBeDone) this.onEnqueueResent?.(request.jobs)
+      if (mayBeDone && request.order === undefined) this.onEnqueueResent?.(request.jobs)
       return markResend(request, mayBeDone)
     }
     return new Merger({
@@ -138,7 +149,7 @@ export class BackendActor {
       call: (request, deadlineAt) =>
         this.caller.call(
           'job.enqueue',
-          flags ? { ...request, ...flags } : request,
+          flagsOf ? { ...request, ...flagsOf(request) } : request,
           this.remainingMs(deadlineAt),
           revise,
         ),
@@ -240,6 +251,8 @@ export class BackendActor {
   private enqueue(request: Enqueue): Promise<Enqueued> {
     const { jobs } = request
     if (!jobs.some(isKeyed)) return this.enqueues.send(request)
+    if (jobs.some(isSequenced))
+      return this.sequencedEnqueues.send(jobs.some(isDebounced) ? { jobs, resend: true } : request)
     if (this.lockingEnqueues?.accepts(request)) return this.lockingEnqueues.send(request)
     // A first try that timed out can still reach the store after newer inputs, so it must be checked like a resend.
     // @guard debounce-checks-late-first-try
@@ -302,7 +315,21 @@ function markResend<Q extends object>(request: Q, mayBeDone: boolean): Q {
   return mayBeDone ? { ...request, resend: true } : request
 }
 
-const isKeyed = (job: JobDefinition): boolean => job.idempotencyKey !== null || job.deduplication !== undefined
+/** Returns a function that gives the jobs of each request the next numbers of one sender. */
+function numberJobs(random: Random): (request: Enqueue) => { readonly order: SendOrder } {
+  let sender: string | null = null
+  let nextNumber = 1
+  return ({ jobs }) => {
+    sender ??= nonce(random)
+    const firstNumber = nextNumber
+    nextNumber += jobs.length
+    return { order: { sender, firstNumber } }
+  }
+}
+
+const isSequenced = (job: JobDefinition): boolean => job.sequence !== undefined
+const isKeyed = (job: JobDefinition): boolean =>
+  job.idempotencyKey !== null || job.deduplication !== undefined || isSequenced(job)
 const isDebounced = (job: JobDefinition): boolean => job.deduplication?.kind === 'debounce'
 
 function joinEnqueues(requests: readonly Enqueue[]): Enqueue {

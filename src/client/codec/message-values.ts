@@ -2,7 +2,14 @@
  * Locates the user values in every protocol message. The table lists all message types, so a new message does not
  * compile until it is known whether it carries values.
  */
-import type { CompletionEffects, JobUpdate, MessageType, Reply, Request, StoredJob } from '../../backends/protocol/index.ts'
+import type {
+  CompletionEffects,
+  JobUpdate,
+  MessageType,
+  Reply,
+  Request,
+  StoredJob,
+} from '../../backends/protocol/index.ts'
 import type { JobDefinition, Payload } from '../../core/job.ts'
 import { mapScheduleInput } from '../../schedules/schedule.ts'
 
@@ -63,10 +70,7 @@ interface AckValues {
   readonly effects?: CompletionEffects
 }
 
-function mapAck<Item extends AckValues>(
-  ack: Item,
-  transform: Transform,
-): Item {
+function mapAck<Item extends AckValues>(ack: Item, transform: Transform): Item {
   return {
     ...ack,
     ...(ack.update && { update: mapUpdate(ack.update, transform) }),

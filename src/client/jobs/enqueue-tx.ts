@@ -154,7 +154,9 @@ async function enqueueAsync(
     if (probing !== null) await probing
     const result = await traced(spans, [prepared], ([job = prepared]) => {
       const write = (): Promise<EnqueueResult> => awaitSteps(store.enqueue(job), caller.execute)
-      return job.deduplication === undefined ? write() : afterEarlierWrites(transaction, write)
+      return job.deduplication === undefined && job.sequence === undefined
+        ? write()
+        : afterEarlierWrites(transaction, write)
     })
     store.written?.(prepared, result, caller.onEnd ?? null)
     if (prepared.after !== undefined) caller.onEnd?.(() => dependencyResolver.register(dependenciesOf([prepared])))
@@ -165,10 +167,10 @@ async function enqueueAsync(
   }
 }
 
-/** The last write of a unique or debounced job in each transaction. */
+/** The last write of a unique, debounced or sequenced job in each transaction. */
 const lastWrites = new WeakMap<object, Promise<unknown>>()
 
-/** A transaction's lock on a deduplication key does not exclude its own concurrent enqueues, so they run in order. */
+/** A transaction's lock on a key does not exclude its own concurrent enqueues, so they run in order. */
 function afterEarlierWrites<T>(transaction: object, write: () => Promise<T>): Promise<T> {
   const result = lastWrites.get(transaction)?.then(write, write) ?? write()
   const done = (): void => {

@@ -7,7 +7,7 @@ import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
-import type { Deduplication, JobDefinition, RetryPolicy } from '../../core/job.ts'
+import type { Deduplication, EntityMessage, JobDefinition, RetryPolicy } from '../../core/job.ts'
 import {
   DEFAULTS,
   isText,
@@ -33,6 +33,7 @@ import { type Check, checkInput, requireJobDefinition } from '../../definitions/
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import { type Middleware, runEnqueueHooks, withHook } from '../../definitions/middleware.ts'
 import { parseRetryPolicy } from '../../definitions/retry-policy.ts'
+import { conflictsWithSequence, resolveSequence } from '../../definitions/sequence.ts'
 import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import type { Engine } from '../../worker/engine.ts'
@@ -66,6 +67,7 @@ export const ENQUEUE_OPTIONS = new Set([
   'unique',
   'debounce',
   'concurrencyKey',
+  'sequence',
   'metadata',
   'traceId',
   'keepResult',
@@ -90,8 +92,9 @@ export type EnqueueTarget = Pick<
   | 'concurrencyKey'
   | 'unique'
   | 'debounce'
+  | 'sequence'
   | 'hooks'
->
+> & { readonly entityMessage?: EntityMessage }
 
 export function toTarget(job: JobContract | string): EnqueueTarget {
   if (typeof job !== 'string') return requireJobDefinition(job)
@@ -194,7 +197,16 @@ function toDefinition(
   const withParents = withAfter(withHooks(withOverrides(definition, target, options), target), options)
   const job = keyHash === undefined ? withParents : Object.assign(withParents, { keyHash })
   const deduplication = resolveDeduplication(target, input, options)
-  return deduplication === null ? job : withDeduplication(job, deduplication, options, context.sender)
+  const keyed = deduplication === null ? job : withDeduplication(job, deduplication, options, context.sender)
+  const sequence = resolveSequence(target, input, options.sequence)
+  return sequence === null ? keyed : withSequence(keyed, sequence, target)
+}
+
+function withSequence(job: JobDefinition, sequence: string, { entityMessage: entity }: EnqueueTarget): JobDefinition {
+  if (job.keyHash !== undefined) throw conflictsWithSequence('topic')
+  if (job.deduplication?.kind === 'debounce') throw conflictsWithSequence('debounce')
+  if (job.after !== undefined) throw conflictsWithSequence('after')
+  return Object.assign(job, { sequence }, entity && { metadata: withOrigin(job.metadata, { entity }) })
 }
 
 export const parsePriority = (value: unknown): number =>

@@ -29,7 +29,7 @@ import { toRecord } from './job-record.ts'
 
 const OPTIONS = new Set([
   ...['queue', 'state', 'type', 'order', 'limit', 'cursor'],
-  ...['key', 'partition', 'worker', 'metadata', 'since', 'until', 'within'],
+  ...['key', 'sequence', 'partition', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
 /** Minimum store page size when filtering. Enqueue times of neighbouring jobs can be slightly out of order. */
 const PAGE_MIN = 100
@@ -114,7 +114,7 @@ function parseList(options: ListOptions): ParsedList {
 }
 
 function buildFilter(
-  { key, partition, worker, metadata, since, until }: ListOptions,
+  { key, sequence, partition, worker, metadata, since, until }: ListOptions,
   times: { readonly since: number; readonly until: number },
 ): Filter | null {
   const rules: Filter[] = []
@@ -126,6 +126,10 @@ function buildFilter(
       (job) =>
         job.concurrencyKey === expected || job.idempotencyKey === expected || job.deduplication?.key === expected,
     )
+  }
+  if (sequence !== undefined) {
+    const expected = parseDeduplicationKey(sequence, 'sequence')
+    rules.push((job) => job.sequence === expected)
   }
   if (partition !== undefined) {
     const expected = parseInteger(partition, 'partition', 0, PARTITIONS_MAX - 1)

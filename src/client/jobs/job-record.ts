@@ -9,12 +9,12 @@ export function toRecord(job: StoredJob): JobRecord {
   const { maxAttemptsFixed: _fixed, keepResultMs: _keep, keyHash: _hash, ...withoutSettings } = withoutValues
   const { blockingParents: _open, children: _children, position: _position, ...record } = withoutSettings
   const { id: scheduleId = null, at: scheduledFor = null } = originOf(record.metadata)?.schedule ?? {}
-  const invokedBy = originOf(record.metadata)?.invokedBy
-  const hookOf = originOf(record.metadata)?.hookOf
+  const { invokedBy, hookOf, entity } = originOf(record.metadata) ?? {}
   const origin = {
     metadata: ownMetadata(record.metadata),
     scheduleId,
     scheduledFor,
+    ...(entity && { entity }),
     ...(hookOf && { hookOf }),
     ...(invokedBy && { invokedBy }),
   }

@@ -4,10 +4,11 @@ import { encodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import type { Clock } from '../../core/clock.ts'
+import { invalidArgument } from '../../core/errors.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { parseName } from '../../core/options/config.ts'
-import { replayMetadata } from '../../core/origin.ts'
+import { originOf, replayMetadata } from '../../core/origin.ts'
 import { parseRunAt } from '../../core/time/instant.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { type ChainContext, warnIfChildrenKeepWaiting } from '../dependencies/replay-chain.ts'
@@ -40,6 +41,11 @@ export function replayed(
   // A process without the codec would store the edited input of an encrypted job as plain text.
   if ('input' in options) requireReadable(source.payload)
   const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
+  if (queue !== source.queue && originOf(source.metadata)?.entity !== undefined)
+    throw invalidArgument(
+      'queue',
+      `the state of this message's entity is in the queue '${source.queue}'. Omit the option`,
+    )
   // In another queue the replay is an ordinary job, so a different topic rejects it.
   const { keyHash, position } = queue === source.queue ? source : {}
   const { deduplication } = source
@@ -65,6 +71,7 @@ export function replayed(
     traceId: source.traceId,
     keepResultMs: source.keepResultMs,
     replayOf: source.id,
+    ...(source.sequence !== undefined && { sequence: source.sequence }),
     ...(keyHash !== undefined && { keyHash }),
     // The replays of a graph keep the order of their sources, so no replay is ahead of a replay that it waits for.
     ...(position !== undefined && { position }),

@@ -4,11 +4,12 @@
  */
 
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
-import { decodeValue } from '../../backends/codec.ts'
+import { decodeValue, isSamePayload } from '../../backends/codec.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import { isTerminal, type JobId, type JobState, type Payload } from '../../core/job.ts'
 import { isJobId } from '../jobs/job-id.ts'
-import { type DueJobs, JobPoller, type PollContext, type PollLimits, type Subscriber } from './job-poller.ts'
+import { type DueJobs, JobPoller, type PollContext, type PollLimits } from './job-poller.ts'
+import { PolledIterator } from './polled-iterator.ts'
 import { notFound } from './result-outcome.ts'
 import type { Wait } from './result-waiters.ts'
 
@@ -35,28 +36,21 @@ export interface ProgressFeed<Value = unknown> extends AsyncIterableIterator<Val
 
 export type Followed = Omit<Wait, 'timeoutMs'>
 
-type Next = IteratorResult<unknown, void>
-
-const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
-
-class Feed implements ProgressFeed, Subscriber {
+class Feed extends PolledIterator implements ProgressFeed {
   readonly id: JobId
   /** Until this monotonic time, a missing job is not an error. */
   private readonly appearsBy: number
   private wasSeen: boolean
   backoffMs = BACKOFF_FIRST_MS
   dueAt: number
-  /** The pending call of `next()`. */
-  private pendingNext: { resolve(next: Next): void; reject(error: unknown): void } | null = null
-  private lastNextCall: Promise<unknown> = Promise.resolve()
   private lastProgress: Payload | null = null
-  private hasEnded = false
 
   constructor(
     private readonly context: PollContext,
-    private readonly poller: JobPoller<Feed>,
+    poller: JobPoller<Feed>,
     { id, mayAppear, wasSeen }: Followed,
   ) {
+    super(poller)
     const now = context.clock.monotonic()
     this.id = id
     this.wasSeen = wasSeen
@@ -64,35 +58,8 @@ class Feed implements ProgressFeed, Subscriber {
     this.appearsBy = mayAppear ? now + COMMIT_WAIT_MS : now
   }
 
-  get isWaiting(): boolean {
-    return this.pendingNext !== null
-  }
-
-  /** Concurrent calls are answered in order. */
-  next(): Promise<Next> {
-    const next = (): Promise<Next> =>
-      this.hasEnded
-        ? Promise.resolve(DONE)
-        : new Promise((resolve, reject) => {
-            this.pendingNext = { resolve, reject }
-            try {
-              this.poller.add(this)
-            } catch (error) {
-              this.fail(error)
-            }
-          })
-    const reply = this.lastNextCall.then(next, next)
-    this.lastNextCall = reply
-    return resultWaits(this.context.timers).track(this.id, reply)
-  }
-
-  return(): Promise<IteratorReturnResult<void>> {
-    this.end()
-    return Promise.resolve(DONE)
-  }
-
-  [Symbol.asyncIterator](): this {
-    return this
+  override next(): Promise<IteratorResult<unknown, void>> {
+    return resultWaits(this.context.timers).track(this.id, super.next())
   }
 
   /** Applies the state and progress that a poll returned. `state` is null if the job is missing. */
@@ -117,30 +84,6 @@ class Feed implements ProgressFeed, Subscriber {
     }
     if (isTerminal(state)) this.end()
   }
-
-  private end(): void {
-    this.hasEnded = true
-    this.resolvePending(DONE)
-  }
-
-  fail(error: unknown): void {
-    const { pendingNext } = this
-    this.pendingNext = null
-    this.end()
-    pendingNext?.reject(error)
-  }
-
-  private resolvePending(next: Next): void {
-    const { pendingNext } = this
-    this.pendingNext = null
-    this.poller.remove(this)
-    pendingNext?.resolve(next)
-  }
-}
-
-function isSamePayload(a: Payload, b: Payload | null): boolean {
-  if (typeof a === 'string' || typeof b === 'string' || b === null) return a === b
-  return Buffer.compare(a, b) === 0
 }
 
 export class ProgressFeeds {

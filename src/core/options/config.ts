@@ -23,6 +23,10 @@ export const LIMITS = {
   listLimit: 500,
   keepLogs: 1_000,
   enqueueBatch: 10_000,
+  /** The pending timers of one entity. */
+  entityTimers: 1_000,
+  /** The messages that one handler of an entity sends. */
+  entitySends: 1_000,
   keepCount: 1_000_000,
   /** The maximum value of each limit in a queue policy. */
   queuePolicy: 1_000_000,

@@ -33,7 +33,9 @@ export class JobKeys {
   private readonly holders = new Map<string, KeyHolders>()
   private readonly throttles = new Map<string, { readonly id: JobId; readonly expiresAt: number }>()
 
-  constructor(private readonly store: Pick<JobAccess, 'jobs' | 'queue' | 'onReleased'> & { readonly dependencies: Dependencies }) {}
+  constructor(
+    private readonly store: Pick<JobAccess, 'jobs' | 'queue' | 'onReleased'> & { readonly dependencies: Dependencies },
+  ) {}
 
   /** Merges a job into the job that holds its key. Returns null if the job must be created. */
   merge(job: JobDefinition, rule: Deduplication, mayBeResend: boolean, now: number): EnqueueResult | null {

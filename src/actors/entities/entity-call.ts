@@ -1,0 +1,186 @@
+/**
+ * The handler call for a job of an entity. It reads the entity's record first, and attaches the changes to the ack. The
+ * job is the head of its sequence, so nothing else can write the record while the job holds its lease.
+ */
+import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
+import type { InContext } from '../../core/async-context.ts'
+import type { EntityMessage, Failure, Payload } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
+import { type AnyEntity, schemaOf } from '../../definitions/entity.ts'
+import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
+import { asPermanent } from '../../entities/context.ts'
+import type {
+  Delivery,
+  Exchange,
+  MessageOutcome,
+  ModuleInput,
+  ModuleOutput,
+  RunMessage,
+} from '../../entities/exchange.ts'
+import { DELETE_MESSAGE, type EntityHeader, IDLE_TIMER, parseHeader, type StoredTimer } from '../../entities/header.ts'
+import { NO_STATE, newerVersionError } from '../../entities/state.ts'
+import { postponeIfUnreadable } from '../attempt/attempt-owner.ts'
+import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
+import { serializeLogLine } from '../attempt/log-line.ts'
+import { failureOf, type Schema } from '../attempt/user-values.ts'
+import type { ThreadOutcome } from '../pool/thread-run.ts'
+import { type Commit, CommitBuilder, type LoadedMessage } from './commit.ts'
+
+const NEW_ENTITY: EntityHeader = { version: 0, timers: [], activeAt: 0 }
+
+/** How long a due timer waits for each earlier timer that has not joined the sequence yet. */
+const EARLIER_TIMER_MS = 10
+
+export class EntityCall extends HandlerCall {
+  readonly #entity: AnyEntity
+  /** Set before the handler is called. */
+  #loaded!: LoadedMessage
+  #result: Commit | { readonly mismatch: string } | null = null
+
+  constructor(owner: CallOwner, handler: Handler<unknown>, entity: AnyEntity) {
+    super(owner, handler)
+    this.#entity = entity
+  }
+
+  override start(): void {
+    const { owner } = this
+    const address = originOf(owner.job.metadata)?.entity
+    if (address !== undefined && (owner.job.sequence !== undefined || address.timer !== undefined))
+      this.#load(address).catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
+    else {
+      const message = `'${owner.job.type}' is an entity, but this job is not in an entity's sequence. Send messages with hf.entity(entity, key).send(), to a queue that is not a topic`
+      owner.fail({ code: 'BAD_PAYLOAD', message })
+    }
+  }
+
+  async #load(address: EntityMessage): Promise<void> {
+    const { owner } = this
+    const { job, env } = owner
+    const entity = this.#entity
+    const record = await env.entities.read({ queue: job.queue, name: entity.name, key: address.key })
+    const renewal = owner.renewIfStalled()
+    if (renewal !== null) await renewal
+    if (owner.isOver) return
+    const header = record === null ? NEW_ENTITY : parseHeader(record.header)
+    this.#loaded = { entity, job, address, header, state: record?.state ?? NO_STATE }
+    const timer = header.timers.find(({ id }) => id === address.timer?.id)
+    if (address.timer !== undefined && timer === undefined) this.#skipObsoleteTimer()
+    else if (timer !== undefined && job.sequence === undefined) await this.#joinSequence(timer)
+    else this.#deliver(timer)
+  }
+
+  #skipObsoleteTimer(): void {
+    this.#log('info', {}, 'no handler ran, because this timer was replaced, cleared or already handled')
+    this.owner.complete('')
+  }
+
+  /** After an outage, several timers are due at once. They must still join the sequence in the order of their times. */
+  async #joinSequence(timer: StoredTimer): Promise<void> {
+    const { entities } = this.owner.env
+    const { timers } = this.#loaded.header
+    const earlier = timers.slice(0, timers.indexOf(timer)).filter(({ dueAt }) => dueAt <= entities.storeTime + 1)
+    const unfinished = await entities.countUnfinished(earlier.map(({ id }) => id))
+    if (unfinished === 0) this.#commit(this.#builder.dueTimer(), '')
+    else this.#snooze(unfinished * EARLIER_TIMER_MS)
+  }
+
+  #deliver(timer: StoredTimer | undefined): void {
+    const { entity, address, header, state } = this.#loaded
+    const version = Math.max(address.version, header.version)
+    if (address.message === DELETE_MESSAGE) this.#commit(this.#builder.deletion(), '')
+    else if (version > entity.version) this.#postpone(newerVersionError(entity, version))
+    else if (timer?.name === IDLE_TIMER) this.#commit(this.#builder.afterIdleTimer(timer.dueAt), '')
+    else if (isWrapped(state)) postponeIfUnreadable(this.owner, unreadableError(state))
+    else super.start()
+  }
+
+  get #builder(): CommitBuilder {
+    const { entities } = this.owner.env
+    return new CommitBuilder(this.#loaded, entities.prepare, entities.storeTime)
+  }
+
+  get #delivery(): Delivery {
+    const { address, header, state } = this.#loaded
+    const { payloadBytesMax } = this.owner.env
+    return { key: address.key, type: address.message, state, stateVersion: header.version, payloadBytesMax }
+  }
+
+  override get isSentEncoded(): boolean {
+    return false
+  }
+
+  protected override get inputSchema(): Schema | null {
+    return schemaOf(this.#entity, this.#loaded.address.message)
+  }
+
+  protected override inlineFunction({ run }: InlineHandler<unknown>): InlineHandler<unknown>['run'] {
+    return async (message, context) => {
+      const exchange: Exchange = { delivery: this.#delivery, middleware: [], outcome: null }
+      const reply = await (run as RunMessage)(message, context, exchange)
+      this.#accept(exchange.outcome)
+      return reply
+    }
+  }
+
+  protected override async startInPool(
+    handler: ThreadHandler,
+    message: unknown,
+    inHooks: InContext | null,
+  ): Promise<ThreadOutcome> {
+    const { env, job } = this.owner
+    const input: ModuleInput = { message, delivery: this.#delivery }
+    const finished = await super.startInPool(handler, input, inHooks)
+    if (finished.kind !== 'succeeded') return finished
+    const { reply, outcome = null }: Partial<ModuleOutput> = finished.output ?? {}
+    const accept = (): void => this.#accept(outcome)
+    try {
+      ;(inHooks ?? env.inContext)(() => (env.spans.on === null ? accept() : env.spans.on.within(job, accept)))
+    } catch (error) {
+      return { kind: 'failed', failure: failureOf(error, env.clock) }
+    }
+    return { ...finished, output: reply }
+  }
+
+  /** Call it in the handler's async context, from which enqueue middleware and tracing take their values. */
+  #accept(outcome: MessageOutcome | null): void {
+    try {
+      this.#result = outcome === null || 'mismatch' in outcome ? outcome : this.#builder.afterHandler(outcome)
+    } catch (error) {
+      throw asPermanent(error)
+    }
+  }
+
+  protected override completeWith(reply: Payload | null): void {
+    const result = this.#result
+    if (result === null) {
+      const message = `the handler module of the entity '${this.#entity.name}' returned no state. Its default export must be handleEntity(entity, handlers), and its reply must be serializable`
+      this.owner.fail({ code: 'BAD_OUTPUT', message })
+    } else if ('mismatch' in result) this.#postpone({ code: 'ENTITY_MISMATCH', message: result.mismatch })
+    else this.#commit(result, reply)
+  }
+
+  #commit(commit: Commit, reply: Payload | null): void {
+    this.owner.env.entities.beforeCommit(commit)
+    this.owner.complete(reply, commit.effects)
+  }
+
+  /** The message is not at fault, so it keeps its place and its attempts. */
+  #postpone({ code, message }: Pick<Failure, 'code' | 'message'>): void {
+    const { env, job, isOver } = this.owner
+    if (isOver) return
+    const text = `postponed a message without using an attempt: ${message}`
+    env.warn({ code, job_id: job.id, type: job.type, queue: job.queue }, text)
+    this.#log('warn', { code }, text)
+    this.#snooze(env.entities.nextPostponement())
+  }
+
+  #snooze(retryAfterMs: number): void {
+    this.owner.fail({ code: 'SNOOZE', message: 'the message was postponed', snoozeScope: 'job', retryAfterMs })
+  }
+
+  #log(level: 'info' | 'warn', fields: object, message: string): void {
+    const { env, job, updates } = this.owner
+    if (env.updates.maxLogLines > 0)
+      updates.log(serializeLogLine({ at: env.clock.now(), level, attempt: job.attempt, fields, message }))
+  }
+}

@@ -1,0 +1,95 @@
+/** The store calls that a worker makes for entities, apart from the acks. Concurrent messages share each call. */
+import type { CompletionEffects, EntityAddress, StoredEntity } from '../../backends/protocol/index.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
+import { batched } from '../kernel/merger.ts'
+import type { Commit, PrepareMessage } from './commit.ts'
+
+/** A state can be as large as a payload. */
+const READ_BATCH_SIZE = 100
+
+const POSTPONE_MIN_MS = 1_000
+const POSTPONE_MAX_MS = 60_000
+/** Postponed messages become due this far apart, so that many blocked entities do not keep the worker busy. */
+const POSTPONE_SPACING_MS = 10
+
+export class EntityService {
+  readonly #services: ActorServices
+  readonly #obsoleteTimers = new WeakMap<CompletionEffects, readonly JobId[]>()
+  readonly #checkedNames = new Set<string>()
+  /** The store's time minus the monotonic time, as of the last read. */
+  #clockOffsetMs = 0
+  #lastPostponedTo = Number.NEGATIVE_INFINITY
+
+  constructor(
+    services: ActorServices,
+    readonly prepare: PrepareMessage,
+  ) {
+    this.#services = services
+  }
+
+  readonly #readRecords = batched<EntityAddress, StoredEntity | null>(async (queries) => {
+    const { backend, clock } = this.#services
+    const { entities, nowMs } = await backend.ask('entity.get', { queries })
+    this.#clockOffsetMs = nowMs - clock.monotonic()
+    return entities
+  }, READ_BATCH_SIZE)
+
+  readonly #readStates = batched<JobId, JobState | null>(
+    async (ids) => (await this.#services.backend.ask('job.states', { ids })).states,
+  )
+
+  readonly #removeJobs = batched<JobId, unknown>(
+    async (ids) => (await this.#services.backend.ask('job.remove', { ids, states: ['scheduled', 'queued'] })).outcomes,
+  )
+
+  async read(address: EntityAddress): Promise<StoredEntity | null> {
+    const [record = null] = await this.#readRecords([address])
+    if (record === null && !this.#checkedNames.has(address.name)) await this.#warnIfMoved(address)
+    return record
+  }
+
+  /** Valid after a read. */
+  get storeTime(): number {
+    return Math.ceil(this.#services.clock.monotonic() + this.#clockOffsetMs)
+  }
+
+  async #warnIfMoved({ queue, name }: EntityAddress): Promise<void> {
+    this.#checkedNames.add(name)
+    const { kinds } = await this.#services.backend.ask('entity.kinds', { countMax: 1 })
+    const other = kinds.find((kind) => kind.name === name && kind.queue !== queue)
+    if (other === undefined) return
+    this.#services.warn(
+      { code: 'ENTITY_QUEUE_CHANGED', type: name, queue },
+      `the entity '${name}' also has states in the queue '${other.queue}'. Its keys in '${queue}' start from the initial state. To continue the existing entities, restore the queue of the definition`,
+    )
+  }
+
+  async countUnfinished(ids: readonly JobId[]): Promise<number> {
+    return (await this.#readStates(ids)).filter((state) => state !== null && !isTerminal(state)).length
+  }
+
+  /** Returns how long to postpone a message that this worker cannot handle, in milliseconds. */
+  nextPostponement(): number {
+    const now = this.#services.clock.monotonic()
+    const spaced = Math.max(now + POSTPONE_MIN_MS, this.#lastPostponedTo + POSTPONE_SPACING_MS)
+    this.#lastPostponedTo = Math.min(now + POSTPONE_MAX_MS, spaced)
+    return Math.round(this.#lastPostponedTo - now)
+  }
+
+  beforeCommit({ effects, obsoleteTimers }: Commit): void {
+    if (obsoleteTimers.length > 0) this.#obsoleteTimers.set(effects, obsoleteTimers)
+  }
+
+  /** Removes the jobs of replaced timers. Returns null if there are none. Never rejects. */
+  afterCommit(effects: CompletionEffects): Promise<void> | null {
+    const ids = this.#obsoleteTimers.get(effects)
+    if (ids === undefined) return null
+    return this.#removeJobs(ids).then(
+      () => undefined,
+      ({ code }: HoldfastError) =>
+        this.#services.warn({ code }, 'could not remove the job of a replaced timer; it is ignored when it is due'),
+    )
+  }
+}

@@ -1,0 +1,160 @@
+/** `hf.entity()` and `hf.entities()`. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { DEFAULTS, LIMITS, parseInteger, parseShortText, refuseUnknown } from '../../core/options/config.ts'
+import {
+  type AnyEntity,
+  type EntityDefinition,
+  type EntityKey,
+  parseEntityKey,
+  parseMessageType,
+  type ReplyOf,
+  requireEntity,
+} from '../../definitions/entity.ts'
+import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
+import { DELETE_MESSAGE, sequenceOf } from '../../entities/header.ts'
+import type { Transaction } from '../../transactions/caller-transaction.ts'
+import { type EnqueueTxRequest, throughTransaction } from '../jobs/enqueue-tx.ts'
+import type { JobHandle } from '../jobs/job-handle.ts'
+import type { JobOperations } from '../jobs/job-operations.ts'
+import { messageJob, parseSendOptions, type SendOptions } from './message-job.ts'
+import { type StateWatch, type StateWatches, stateOf } from './state-watch.ts'
+
+/** A reference to one entity, as returned by `hf.entity()`. The entity need not exist yet. */
+export interface EntityRef<State = unknown, Messages = Record<string, unknown>, Replies = unknown> {
+  /** The key of the entity. */
+  readonly key: string
+  /** Validates and stores a message. The message is an ordinary job, whose result is the handler's reply. */
+  send<Type extends keyof Messages & string>(
+    type: Type,
+    message: Messages[Type],
+    options?: SendOptions,
+  ): Promise<JobHandle<ReplyOf<Replies, Type>>>
+  /** Sends a message inside your own database transaction, like `hf.enqueueTx()`. */
+  sendTx<Type extends keyof Messages & string>(
+    transaction: Transaction,
+    type: Type,
+    message: Messages[Type],
+    options?: SendOptions,
+  ): Promise<JobHandle<ReplyOf<Replies, Type>>>
+  /**
+   * Returns the state after the last completed message, or undefined if there is none. It needs no worker. Rejects with
+   * ENTITY_MISMATCH if the state has a newer version, or cannot be migrated.
+   */
+  state(): Promise<State | undefined>
+  /** Iterates over the current state and the newer ones. Rejects like `state()`. */
+  watch(): StateWatch<State>
+  /** Returns one page of the entity's unfinished and retained messages, newest first. */
+  messages(options?: MessageListOptions): Promise<JobPage>
+  /** Sends a message that deletes the state and the timers. Earlier messages run first, and later ones start anew. */
+  delete(): Promise<JobHandle<void>>
+}
+
+/** Options of `ref.messages()`. */
+export type MessageListOptions = Pick<
+  ListOptions,
+  'state' | 'order' | 'since' | 'until' | 'limit' | 'cursor' | 'within'
+>
+
+/** Options of `hf.entities()`. */
+export interface EntityListOptions {
+  /** Only keys that start with this text. Default: all keys. */
+  readonly prefix?: string
+  /** Page size, 1 to 500. Default 100. */
+  readonly limit?: number
+  /** The `cursor` of the previous page. */
+  readonly cursor?: string | null
+}
+
+/** One page of `hf.entities()`. */
+export interface EntityPage {
+  /** The keys, ordered by their UTF-8 bytes. */
+  readonly keys: readonly string[]
+  /** Pass this to `entities()` to get the next page. Null on the last page. */
+  readonly cursor: string | null
+}
+
+/** The entity methods of the client. */
+export interface EntityClient {
+  /** Returns a reference to the entity with this key, without calling the store. */
+  entity<State, Messages, Replies>(
+    entity: EntityDefinition<State, Messages, Replies, unknown>,
+    key: EntityKey,
+  ): EntityRef<State, Messages, Replies>
+  /** Returns one page of the keys that have a state or a timer. */
+  entities(entity: EntityDefinition<unknown, unknown>, options?: EntityListOptions): Promise<EntityPage>
+}
+
+interface EntityServices {
+  readonly backend: BackendActor
+  readonly jobs: JobOperations
+  readonly stateWatches: StateWatches
+}
+
+const MESSAGE_LIST_OPTIONS = new Set(['state', 'order', 'since', 'until', 'limit', 'cursor', 'within'])
+const ENTITY_LIST_OPTIONS = new Set(['prefix', 'limit', 'cursor'])
+
+function createRef({ backend, jobs, stateWatches }: EntityServices, entity: AnyEntity, key: string): EntityRef {
+  const { type: name, queue } = entity.job
+  const sequence = sequenceOf(name, key)
+  const toRequest = (type: string, input: unknown, options: SendOptions = {}): EnqueueTxRequest => ({
+    job: messageJob(entity, key, parseMessageType(entity, type)),
+    input,
+    options: parseSendOptions(options, sequence),
+  })
+  return {
+    key,
+    async send(...message) {
+      const { job, input, options } = toRequest(...message)
+      return (await jobs.enqueue(job, input, options)) as JobHandle<never>
+    },
+    sendTx(transaction, ...message) {
+      let request: EnqueueTxRequest
+      try {
+        request = toRequest(...message)
+      } catch (error) {
+        return failInTransaction(backend, transaction, error)
+      }
+      return jobs.enqueueTx(transaction, request) as Promise<JobHandle<never>>
+    },
+    async state() {
+      const { entities } = await backend.ask('entity.get', { queries: [{ queue, name, key }] })
+      return stateOf(entity, entities[0] ?? null)
+    },
+    watch: () => stateWatches.open(entity, key),
+    async messages(options = {}) {
+      refuseUnknown(options, MESSAGE_LIST_OPTIONS, 'options')
+      return await jobs.list({ ...options, queue, type: name, sequence })
+    },
+    delete: () => jobs.enqueue(messageJob(entity, key, DELETE_MESSAGE), undefined) as Promise<JobHandle<void>>,
+  }
+}
+
+/** Reports an error as `enqueueTx` does: it is thrown inside a synchronous transaction, and is a rejection otherwise. */
+const failInTransaction = (backend: BackendActor, transaction: unknown, error: unknown): Promise<never> =>
+  throughTransaction<never>(backend, transaction, {
+    writeSync: () => {
+      throw error
+    },
+    writeAsync: () => Promise.reject(error),
+  })
+
+async function listKeys(backend: BackendActor, entity: unknown, options: EntityListOptions = {}): Promise<EntityPage> {
+  const { type: name, queue } = requireEntity(entity).job
+  refuseUnknown(options, ENTITY_LIST_OPTIONS, 'options')
+  const { prefix = '', limit = DEFAULTS.listLimit, cursor = null } = options
+  const { entities } = await backend.ask('entity.list', {
+    queue,
+    name,
+    prefix: prefix === '' ? '' : parseShortText(prefix, 'prefix', LIMITS.concurrencyKeyBytes),
+    after: cursor === null ? null : parseShortText(cursor, 'cursor', LIMITS.concurrencyKeyBytes),
+    // One extra key shows whether there is a next page.
+    limit: parseInteger(limit, 'limit', 1, LIMITS.listLimit) + 1,
+  })
+  const keys = entities.slice(0, limit).map(({ key }) => key)
+  return { keys, cursor: entities.length > limit ? (keys.at(-1) ?? null) : null }
+}
+
+export const entityCalls = (services: EntityServices): EntityClient => ({
+  entity: (entity, key) => createRef(services, requireEntity(entity), parseEntityKey(key)) as never,
+  entities: (entity, options) => listKeys(services.backend, entity, options),
+})

@@ -1,0 +1,62 @@
+/** Turns the messages of entities into ordinary jobs. */
+import { createHash } from 'node:crypto'
+import { decodeValue } from '../../backends/codec.ts'
+import { invalidArgument } from '../../core/errors.ts'
+import type { EntityMessage, JobDefinition } from '../../core/job.ts'
+import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
+import { type AnyEntity, concurrencyKeyOf, schemaOf } from '../../definitions/entity.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import type { OutgoingMessage } from '../../entities/exchange.ts'
+import { sequenceOf } from '../../entities/header.ts'
+import { type DefinitionContext, ENQUEUE_OPTIONS, type EnqueueTarget, prepareJob } from '../jobs/enqueue.ts'
+
+const FIXED_DESTINATION = 'the entity decides where its messages go'
+const REJECTED_OPTIONS = {
+  queue: FIXED_DESTINATION,
+  sequence: FIXED_DESTINATION,
+  topic: FIXED_DESTINATION,
+  key: FIXED_DESTINATION,
+  unique: 'every message is handled. Use idempotencyKey to send a message once',
+  debounce: 'every message is handled. To debounce, replace a timer with ctx.setTimer',
+  after: 'messages run in the order in which they were sent. Send the message from the handler of the parent',
+  onParentFailure: 'a message has no parents',
+} as const
+
+/**
+ * Options of one message. An `idempotencyKey` is scoped to the entity. A `delay` or `runAt` also delays all later
+ * messages of the entity, so a timer is usually the better choice.
+ */
+export type SendOptions = Omit<EnqueueOptions, keyof typeof REJECTED_OPTIONS>
+
+const addressed = (job: JobContract, address: EntityMessage): JobContract & EnqueueTarget => ({
+  ...job,
+  sequence: () => sequenceOf(job.type, address.key),
+  entityMessage: address,
+})
+
+/** Returns the job definition that enqueues one type of message for one key. */
+export const messageJob = (entity: AnyEntity, key: string, type: string): JobContract => ({
+  ...addressed(entity.job, { key, message: type, version: entity.version }),
+  input: schemaOf(entity, type),
+  concurrencyKey: () => concurrencyKeyOf(entity, key),
+})
+
+export function parseSendOptions(options: SendOptions, sequence: string): EnqueueOptions {
+  refuseUnknown(options, ENQUEUE_OPTIONS, 'options')
+  for (const [option, value] of Object.entries(options))
+    if (value !== undefined && option in REJECTED_OPTIONS)
+      throw invalidArgument(option, `is not an option of a message, because ${Reflect.get(REJECTED_OPTIONS, option)}`)
+  const { idempotencyKey = null } = options
+  if (idempotencyKey === null) return options
+  // One event often concerns several entities. With a key per queue, only the first of them would receive it.
+  const scoped = JSON.stringify([sequence, parseText(idempotencyKey, 'idempotencyKey', LIMITS.idempotencyKeyChars)])
+  const fits = scoped.length <= LIMITS.idempotencyKeyChars
+  return { ...options, idempotencyKey: fits ? scoped : createHash('sha256').update(scoped).digest('hex') }
+}
+
+/** Builds the job of a message that a handler has sent and validated. */
+export function prepareMessage(message: OutgoingMessage, context: DefinitionContext): JobDefinition {
+  const { job, address, payload, concurrencyKey, metadata } = message
+  const options = { concurrencyKey, ...(metadata !== null && { metadata }) }
+  return prepareJob(addressed(job, address), decodeValue(payload), options, context)
+}

@@ -1,0 +1,47 @@
+/** The `sequence` key of a job, which comes from the enqueue options or from a function in the job definition. */
+import { type HoldfastError, invalidArgument } from '../core/errors.ts'
+import { show } from '../core/options/config.ts'
+import { callKeyFunction, type DeduplicationKey, parseDeduplicationKey } from './deduplication.ts'
+
+/** The `sequence` option of a job definition. */
+export interface SequenceContract<Input> {
+  /**
+   * Returns the sequence key for an input, such as its account id, or null for no sequence. Jobs with the same queue
+   * and key run one at a time, in enqueue order. It is called at enqueue, before the input is validated.
+   */
+  readonly sequence?: (input: Input) => DeduplicationKey | null
+}
+
+const FIELD = 'sequence'
+
+const CONFLICTS = {
+  topic: 'a topic already orders its jobs by key. Use one of them',
+  debounce: 'a later input would overtake the jobs that were enqueued in between. Use unique in a sequence',
+  after: 'a parent could be behind its child in the sequence. Enqueue the job from the handler of its parent',
+} as const
+
+export const conflictsWithSequence = (option: keyof typeof CONFLICTS): HoldfastError =>
+  invalidArgument(FIELD, `cannot be combined with ${option}, because ${CONFLICTS[option]}`)
+
+export function parseSequenceContract(
+  options: SequenceContract<never> & { readonly topic?: unknown; readonly debounce?: unknown },
+): SequenceContract<never> {
+  const { sequence } = options
+  if (sequence === undefined) return {}
+  if (options.topic !== undefined) throw conflictsWithSequence('topic')
+  if (options.debounce !== undefined) throw conflictsWithSequence('debounce')
+  if (typeof sequence === 'function') return { sequence }
+  const problem = `expected a function of the input, such as (input) => input.accountId; got ${show(sequence)}`
+  throw invalidArgument(FIELD, problem)
+}
+
+/** `option` is the value from the enqueue options. It overrides the job definition, even if it is null. */
+export function resolveSequence(
+  { type, sequence }: SequenceContract<never> & { readonly type: string },
+  input: unknown,
+  option: unknown,
+): string | null {
+  if (option === undefined && sequence === undefined) return null
+  const key = option === undefined ? callKeyFunction(sequence, input, FIELD, type) : option
+  return key === null ? null : parseDeduplicationKey(key, FIELD)
+}

@@ -1,0 +1,75 @@
+/** The plain data that passes between a worker and an entity's handler, which may run in another thread or process. */
+import type { EntityMessage, Payload } from '../core/job.ts'
+import { type AnyEntity, concurrencyKeyOf } from '../definitions/entity.ts'
+import type { JobContext } from '../definitions/job-context.ts'
+import type { JobContract } from '../definitions/job-definition.ts'
+import type { Middleware } from '../definitions/middleware.ts'
+import type { WaitEnd } from '../steps/options.ts'
+
+/** What a handler needs in addition to the message and the job's context. */
+export interface Delivery {
+  readonly key: string
+  readonly type: string
+  readonly state: Payload
+  readonly stateVersion: number
+  readonly payloadBytesMax: number
+}
+
+/** A message that a handler has sent, or has set a timer for. */
+export interface OutgoingMessage {
+  /** The job definition of the receiver, without functions. */
+  readonly job: JobContract
+  readonly address: EntityMessage
+  readonly payload: Payload
+  readonly concurrencyKey: string | null
+  readonly metadata: Readonly<Record<string, unknown>> | null
+}
+
+export interface NewTimer extends OutgoingMessage {
+  readonly name: string
+  readonly due: WaitEnd
+}
+
+/** What a successful handler has changed. */
+export interface EntityChanges {
+  readonly state: Payload
+  /** The stored timers to remove, including those that `timers` replaces. */
+  readonly clearedTimers: readonly string[] | 'all'
+  readonly timers: readonly NewTimer[]
+  readonly sends: readonly OutgoingMessage[]
+}
+
+/** `mismatch` says why this definition cannot handle the entity. The message then waits for another deployment. */
+export type MessageOutcome = EntityChanges | { readonly mismatch: string }
+
+/** Carries the entity's data next to the message and the reply, so that middleware sees only those two. */
+export interface Exchange {
+  readonly delivery: Delivery
+  /** The `enqueue` hooks of a handler module. The worker runs its own hooks later. */
+  readonly middleware: readonly Middleware[]
+  /** Set by the handler before it returns. */
+  outcome: MessageOutcome | null
+}
+
+export type RunMessage = (message: unknown, context: JobContext<unknown>, exchange: Exchange) => Promise<unknown>
+
+/** The input and the output of a handler module. */
+export interface ModuleInput extends Pick<Exchange, 'delivery'> {
+  readonly message: unknown
+}
+
+export interface ModuleOutput extends Pick<Exchange, 'outcome'> {
+  readonly reply: unknown
+}
+
+export function outgoingMessage(entity: AnyEntity, key: string, type: string, payload: Payload): OutgoingMessage {
+  const { job, version } = entity
+  return {
+    // The receiving worker calls a retry policy function from its own copy of the definition.
+    job: typeof job.retry === 'function' ? { ...job, retry: null } : job,
+    address: { key, message: type, version },
+    payload,
+    concurrencyKey: concurrencyKeyOf(entity, key),
+    metadata: null,
+  }
+}

@@ -1,0 +1,32 @@
+/** The header of an entity's record: everything except the state. It is stored as JSON, and is never encrypted. */
+import type { JobId } from '../core/job.ts'
+
+/** The message that `ref.delete()` sends. The application's message types cannot start with `$`. */
+export const DELETE_MESSAGE = '$delete'
+/** The name and the message type of the timer that applies the `idle` option. */
+export const IDLE_TIMER = '$idle'
+
+/** A timer whose message has not completed yet. */
+export interface StoredTimer {
+  readonly name: string
+  /** The delayed job that adds the message to the sequence. A message with another timer id is ignored. */
+  readonly id: JobId
+  /** Epoch milliseconds on the store's clock. */
+  readonly dueAt: number
+  /** The type of the message. */
+  readonly message: string
+}
+
+export interface EntityHeader {
+  /** The version of the definition that wrote the state. */
+  readonly version: number
+  /** Ordered by due time. Timers with the same due time are in the order in which they were set. */
+  readonly timers: readonly StoredTimer[]
+  /** When a handler last completed, in epoch milliseconds on the store's clock. */
+  readonly activeAt: number
+}
+
+export const parseHeader = (text: string): EntityHeader => JSON.parse(text) as EntityHeader
+
+/** Returns the sequence key of an entity's messages. The name cannot contain a slash. */
+export const sequenceOf = (name: string, key: string): string => `${name}/${key}`

@@ -1,0 +1,93 @@
+/**
+ * Keeps a step from changing its entity. A later run skips the function of a finished step, so it would lose such a
+ * change. Inside a step, `ctx.state` is therefore a copy, and the step fails if it has changed that copy.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { decodeValue, encodeValue, isSamePayload } from '../backends/codec.ts'
+import type { HoldfastError } from '../core/errors.ts'
+import type { Payload } from '../core/job.ts'
+import type { JobLogger } from '../definitions/job-context.ts'
+import { badStep } from '../steps/errors.ts'
+
+interface StepScope {
+  readonly guard: StepGuard
+  readonly name: string
+  /** Created when the step first reads `ctx.state`. */
+  copy: { readonly value: unknown; readonly original: Payload } | null
+}
+
+const currentStep = new AsyncLocalStorage<StepScope>()
+
+const FIX =
+  'A retry skips a finished step and would lose the change. Return a value from the step, and apply it after the step'
+
+const changedInStep = (name: string, change: string): HoldfastError =>
+  badStep('entity', name, `the step '${name}' ${change}. ${FIX}`)
+
+const encode = (state: unknown): Payload => encodeValue(state, 'state', Number.POSITIVE_INFINITY)
+
+export class StepGuard {
+  /** Counts the uses of `ctx.state` outside steps, and the steps that have finished. */
+  #outsideActivity = 0
+
+  constructor(
+    private readonly draft: { readonly state: unknown },
+    private readonly context: { readonly log: JobLogger },
+  ) {}
+
+  get #scope(): StepScope | null {
+    const scope = currentStep.getStore()
+    return scope?.guard === this ? scope : null
+  }
+
+  readState(): unknown {
+    const scope = this.#scope
+    if (scope === null) {
+      this.#outsideActivity += 1
+      return this.draft.state
+    }
+    if (scope.copy === null) {
+      const original = encode(this.draft.state)
+      scope.copy = { value: decodeValue(original), original }
+    }
+    return scope.copy.value
+  }
+
+  /** Throws BAD_STEP inside a step. */
+  requireOutsideStep(member: string): void {
+    const scope = this.#scope
+    if (scope !== null) throw changedInStep(scope.name, `changes the entity through ctx.${member}`)
+    this.#outsideActivity += 1
+  }
+
+  /** Wraps the function of a step or transaction. A synchronous function stays synchronous. */
+  wrap<Argument, Result>(name: string, run: (argument: Argument) => Result): (argument: Argument) => Result {
+    // The step itself reports an invalid function.
+    if (typeof run !== 'function') return run
+    return (argument) => {
+      const scope: StepScope = { guard: this, name, copy: null }
+      const stateBefore = encode(this.draft.state)
+      const activityBefore = this.#outsideActivity
+      const check = (result: unknown): unknown => {
+        const { copy } = scope
+        if (copy !== null && !isSamePayload(encode(copy.value), copy.original))
+          throw changedInStep(name, 'changed ctx.state')
+        if (this.#outsideActivity === activityBefore) this.#warnIfChanged(name, stateBefore)
+        this.#outsideActivity += 1
+        return result
+      }
+      const result = currentStep.run(scope, run, argument)
+      const isPending = typeof Object(result).then === 'function'
+      return (isPending ? Promise.resolve(result).then(check) : check(result)) as Result
+    }
+  }
+
+  /** A step can reach the real state through a variable. So can code that runs beside it, so this is only a warning. */
+  #warnIfChanged(step: string, stateBefore: Payload): void {
+    if (isSamePayload(encode(this.draft.state), stateBefore)) return
+    this.context.log.warn(
+      { code: 'STATE_CHANGED_IN_STEP', step },
+      `the entity's state changed while a step ran. ${FIX}`,
+    )
+  }
+}
