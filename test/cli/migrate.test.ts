@@ -1,10 +1,13 @@
 /** `holdfast migrate` creates the schema, or only prints the SQL, on each backend. */
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { connect, migrate } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import * as postgres from '#dist/src/backends/postgres/migrate.js'
+import { titleOf } from '#dist/src/backends/sql/migration.js'
+import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
 import { runInProcess } from '../support/cli.ts'
 import { codeOf } from '../support/event.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
@@ -14,9 +17,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 /** The migrations that this release applies to a new store, in order. */
 const migrationsOf = (dialect: string): readonly string[] =>
-  readdirSync(new URL(`../../src/backends/${dialect}/migration`, import.meta.url))
-    .map((file) => file.replace(/\.sql$/, ''))
-    .sort()
+  (dialect === 'sqlite' ? sqlite : postgres).readSchemaFiles().migrations.map(titleOf)
 const versionOf = (dialect: string): number => Number(migrationsOf(dialect).at(-1)?.slice(0, 4))
 
 const run = (url: string, ...flags: string[]) => runInProcess(['migrate', ...flags], { HOLDFAST_URL: url })

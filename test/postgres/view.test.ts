@@ -1,9 +1,7 @@
 /** Tests that the `jobs` view is readable for any job. Values that the server cannot represent are null. */
 import { defineJob, handle, retry } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
-import { migrate, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
-import { open, optionsOf } from './opening.ts'
+import { postgresSchemaOf } from '../released/store.ts'
 import { PostgresStage } from './stage.ts'
 
 const stage = new PostgresStage()
@@ -18,12 +16,7 @@ it('a NUL character, a lone surrogate or an extreme timestamp does not break the
   const database = await server.createDatabase()
   const url = server.urlOf({ database })
   // Start from the schema of an earlier release.
-  const before = {
-    ...optionsOf(),
-    location: parsePostgresUrl(url),
-    migrations: readSchemaFiles().migrations.slice(0, 5),
-  }
-  await migrate(await open(url), before)
+  await server.query(postgresSchemaOf('c943da8'), [], { database })
   const hf = await stage.client(url)
   const shown = ['ada', '\u{1F600}', 'C:\\u0000', '\\\\ud800', '\u0001']
   const hidden = ['a\u0000b', '\ud800', '\\\udc00', '\\\\\u0000']

@@ -1,15 +1,25 @@
 /** Checks that `schema.sql` and the migrations produce the same schema, and that an upgrade keeps what users added. */
 import { createHash } from 'node:crypto'
+import { copyFileSync } from 'node:fs'
 import Database from 'better-sqlite3'
-import { migrate } from 'holdfast'
+import { connect, migrate } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import * as postgres from '#dist/src/backends/postgres/migrate.js'
 import { lastVersion } from '#dist/src/backends/sql/migration.js'
 import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
-import { open, optionsOf } from '../postgres/opening.ts'
 import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { pathOf, postgresSchemaOf } from './store.ts'
+
+const RELEASES = ['c943da8', 'a62bca5', '81c5d734']
+
+async function expectTooOld(url: string): Promise<void> {
+  for (const open of [() => connect(url), () => migrate(url), () => migrate(url, { dryRun: true })])
+    await expect(open()).rejects.toMatchObject({
+      code: 'UNSUPPORTED',
+      message: expect.stringMatching(/version 3, which is too old .* with Holdfast 0\.6\.1 first/),
+    })
+}
 
 /** Removes comments, quotes and layout. */
 const normalized = (sql: string): string => (sql.replace(/--.*|"/g, '').match(/\w+|\S/g) ?? []).join(' ')
@@ -35,21 +45,29 @@ describe('SQLite', () => {
     return schema
   }
 
-  test('a new and an upgraded store have the same schema', async () => {
+  function storeOf(release: string): string {
     const path = freshPath()
-    const database = new Database(path)
-    sqlite.migrate(
-      { database, path, isReadonly: false, isExplicit: true, nowMs: 0, pause: () => {}, write: (run) => run() },
-      { migrations: sqlite.readSchemaFiles().migrations.slice(0, 1), tables: null, routines: '' },
-    )
-    database.close()
-    expect(await migratedSchema(path)).toEqual(await migratedSchema(freshPath()))
+    copyFileSync(pathOf(release, 'sqlite.file'), path)
+    return path
+  }
+
+  test.each(RELEASES)('a new store and an upgraded store of %s have the same schema', async (release) => {
+    const [upgraded, upgradedByHand] = [storeOf(release), storeOf(release)]
+    const { sql } = await migrate(`sqlite:${upgradedByHand}`, { dryRun: true })
+    new Database(upgradedByHand).exec(sql ?? '').close()
+    const expected = await migratedSchema(freshPath())
+    expect(await migratedSchema(upgraded)).toEqual(expected)
+    expect(await migratedSchema(upgradedByHand)).toEqual(expected)
+  })
+
+  test('a store from before the first release is rejected', async () => {
+    const path = storeOf('c943da8')
+    new Database(path).exec('DELETE FROM holdfast_migration WHERE version > 3').close()
+    await expectTooOld(`sqlite:${path}`)
   })
 })
 
 describe('PostgreSQL', () => {
-  /** The last migration of release 0.6.1. */
-  const RELEASED = 31
   /** NOT NULL is compared by column, because PostgreSQL 18 keeps a column's first name in the name of that constraint. */
   const CATALOG = `WITH class AS (SELECT * FROM pg_class WHERE relnamespace = 'holdfast'::regnamespace)
     SELECT concat_ws(' ', relname, relkind, relpersistence, relreplident, reloptions, relacl, pg_get_partkeydef(oid),
@@ -63,7 +81,8 @@ describe('PostgreSQL', () => {
     SELECT concat_ws(' ', conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
     WHERE connamespace = 'holdfast'::regnamespace AND contype <> 'n'
     UNION ALL
-    SELECT concat_ws(' ', pg_get_functiondef(oid), proacl) FROM pg_proc WHERE pronamespace = 'holdfast'::regnamespace
+    SELECT concat_ws(' ', pg_get_functiondef(oid), coalesce(proacl, acldefault('f', proowner)))
+    FROM pg_proc WHERE pronamespace = 'holdfast'::regnamespace
       AND proname <> 'job_insert' -- Only rejects the calls of release 0.6.1 on an upgraded store.
     UNION ALL
     SELECT pg_get_triggerdef(oid) FROM pg_trigger
@@ -76,16 +95,22 @@ describe('PostgreSQL', () => {
   })
   afterAll(() => server.stop())
 
-  async function storeAt(version: number) {
+  /** Creates a database, with an empty store if a release is given. */
+  async function storeOf(release?: string) {
     const database = await server.createDatabase()
     const url = server.urlOf({ database })
-    const migrations = postgres.readSchemaFiles().migrations.slice(0, version)
-    await postgres.migrate(await open(url), { ...optionsOf(), location: parsePostgresUrl(url), migrations })
+    if (release !== undefined) await server.query(postgresSchemaOf(release), [], { database })
     return { url, query: (text: string) => server.query(text, [], { database }) }
   }
 
-  test('a new and an upgraded store have the same schema', async () => {
-    const [created, upgraded, upgradedByHand] = [await storeAt(0), await storeAt(1), await storeAt(RELEASED)]
+  test('a store from before the first release is rejected', async () => {
+    const { url, query } = await storeOf('c943da8')
+    await query('DELETE FROM holdfast.migration WHERE version > 3')
+    await expectTooOld(url)
+  })
+
+  test.each(RELEASES)('a new store and an upgraded store of %s have the same schema', async (release) => {
+    const [created, upgraded, upgradedByHand] = [await storeOf(), await storeOf(release), await storeOf(release)]
     await migrate(created.url)
     await migrate(upgraded.url)
     await upgradedByHand.query((await migrate(upgradedByHand.url, { dryRun: true })).sql ?? '')
@@ -95,7 +120,7 @@ describe('PostgreSQL', () => {
   })
 
   test("an upgrade keeps users' grants, revocations and views, and rewrites no table or index", async () => {
-    const { url, query } = await storeAt(RELEASED)
+    const { url, query } = await storeOf('81c5d734')
     await query(`CREATE ROLE app;
       GRANT SELECT ON holdfast.jobs, holdfast.gate TO app;
       GRANT EXECUTE ON FUNCTION holdfast.enqueue, holdfast.job_insert TO app, PUBLIC;

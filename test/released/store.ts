@@ -22,8 +22,20 @@ export interface ReleasedStore {
   close(): Promise<void>
 }
 
-const pathOf = (release: string, file: string): string =>
+export const pathOf = (release: string, file: string): string =>
   fileURLToPath(new URL(`./${release}/${file}`, import.meta.url))
+
+/** Drops the archive partitions that maintenance added, and deletes all rows except the list of migrations. */
+const EMPTY_STORE = `DO $$ DECLARE name text; BEGIN
+  FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = 'holdfast' AND tablename <> 'migration' LOOP
+    EXECUTE format(CASE WHEN name ~ '^archive_(d[0-9]+|undated)$' THEN 'DROP TABLE holdfast.%I'
+      ELSE 'TRUNCATE holdfast.%I RESTART IDENTITY' END, name);
+  END LOOP;
+END $$; RESET ALL`
+
+/** Returns the SQL that creates an empty PostgreSQL store of a release. */
+export const postgresSchemaOf = (release: string): string =>
+  readFileSync(pathOf(release, 'postgres.sql'), 'utf8') + EMPTY_STORE
 
 interface Migration {
   readonly version: number

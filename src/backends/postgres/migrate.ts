@@ -25,11 +25,12 @@ import type { PostgresLocation } from './connection/location.ts'
 import { completeArchiveKey, listUnkeyedPartitions } from './maintenance/archive-key.ts'
 import { lockTimeout, SchemaChange, type SchemaChangeOptions, TABLE_LOCK_MS } from './maintenance/schema-change.ts'
 import { NO_TRANSACTION_TIMEOUT } from './maintenance/statements.ts'
+import { HISTORY } from './migration/history.ts'
 import { calledFunctions, installSql } from './routines.ts'
 import { inSchema, quoted } from './statement.ts'
 import { TEXTS } from './texts.js'
 
-export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS)
+export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS, HISTORY)
 
 export interface MigrateOptions extends OpenOptions {
   readonly location: PostgresLocation

@@ -16,6 +16,7 @@ import {
   schemaFilesIn,
   scriptsFor,
 } from '../sql/migration.ts'
+import { HISTORY } from './migration/history.ts'
 import { TEXTS } from './texts.js'
 
 interface LedgerRecord {
@@ -25,7 +26,7 @@ interface LedgerRecord {
   readonly breaking: number
 }
 
-export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS)
+export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS, HISTORY)
 
 export const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
   version INTEGER PRIMARY KEY, name TEXT NOT NULL, checksum TEXT NOT NULL, breaking INTEGER NOT NULL,

@@ -41,12 +41,12 @@ interface Migrating extends Partial<OpenOptions> {
 
 async function run(
   where: string | PostgresLocation,
-  migrations: readonly Migration[],
+  migrations?: readonly Migration[],
   options: Migrating = {},
 ): Promise<Migrated> {
   const location = typeof where === 'string' ? parsePostgresUrl(where) : where
   const db = await open(location)
-  return migrate(db, { ...optionsOf(), ...options, location, migrations })
+  return migrate(db, { ...optionsOf(), ...options, location, ...(migrations && { migrations }) })
 }
 
 const urlOf = (parameters = {}, user?: string): string =>
@@ -67,7 +67,7 @@ describe('a schema', () => {
     await (await connect(url)).close()
     expect(await jobs()).toEqual([{ schemaname: 'holdfast' }])
     await query('DROP SCHEMA holdfast CASCADE')
-    await run({ ...parsePostgresUrl(url), schema: 'public' }, readSchemaFiles().migrations)
+    await run({ ...parsePostgresUrl(url), schema: 'public' })
     await (await connect(url)).close()
     expect(await jobs()).toEqual([{ schemaname: 'public' }])
   })
@@ -260,8 +260,6 @@ it("this release's migrations have unique ascending versions and can be applied"
   const migrations = readSchemaFiles().migrations
   const versions = migrations.map(({ version }) => version)
   expect(versions).toEqual([...new Set(versions)].sort((a, b) => a - b))
-  expect(versionsOf(await run(urlOf({ schema: 'Other' }), migrations))).toEqual(
-    migrations.map(({ version }) => version),
-  )
+  expect(versionsOf(await run(urlOf({ schema: 'Other' })))).toEqual(migrations.map(({ version }) => version))
   expect(await schemas()).toEqual(['Other'])
 })

@@ -1,16 +1,12 @@
 /** Tests that every table has a replica identity, without which a published table rejects updates and deletes. */
 import { defineJob, handle, migrate } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
-import { migrate as applyMigrations, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
+import { postgresSchemaOf } from '../../released/store.ts'
 import { MAIN, startNode } from '../../support/cli.ts'
 import { pollFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { Stage } from '../../support/stage.ts'
-import { open, optionsOf } from '../opening.ts'
 
-/** The schema version of release 0.6.1. */
-const RELEASED = 31
 const stage = new Stage()
 const task = defineJob<null>('task')
 let server: PostgresServer
@@ -43,10 +39,9 @@ const indexes = () => namesOf("SELECT indexdef AS name FROM pg_indexes WHERE tab
 const addPartition = (day: number) =>
   query(`CREATE TABLE holdfast.archive_d${day} PARTITION OF holdfast.archive FOR VALUES FROM (${day}) TO (${day + 1})`)
 
-/** Creates the schema of the release, with `jobs` archived jobs of 1 kB in `archive_rest`. */
+/** Creates the schema of release 0.6.1, with `jobs` archived jobs of 1 kB in `archive_rest`. */
 async function createReleasedStore(jobs: number): Promise<void> {
-  const migrations = readSchemaFiles().migrations.filter(({ version }) => version <= RELEASED)
-  await applyMigrations(await open(url), { ...optionsOf(), location: parsePostgresUrl(url), migrations })
+  await query(postgresSchemaOf('81c5d734'))
   await addPartition(90_000)
   await query(`INSERT INTO holdfast.namespace (name) VALUES ('${stage.namespace}');
     INSERT INTO holdfast.archive (seq, created_at, updated_at, run_at, lease_epoch, finished_at, expiry_day, ns, priority,

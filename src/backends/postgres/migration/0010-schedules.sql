@@ -1,4 +1,5 @@
--- Schedules: `body` says what each is, and no store reads it; bytes are hexadecimal behind a mark. `look_at`: when somebody has to look at it next.
+-- Adds schedules, which enqueue jobs at recurring times.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE TABLE holdfast.schedule (
   ns integer NOT NULL,
   id text COLLATE "C" NOT NULL,

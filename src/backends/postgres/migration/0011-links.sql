@@ -1,10 +1,8 @@
--- Jobs that wait for others. `linked` marks a job that waits or is waited for, so that only its end looks into these tables. They are looked into by id,
--- and no other index could take the place of that one.
+-- Adds dependencies, which make a child job wait for its parent jobs.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast.job ADD COLUMN linked boolean;
--- It ended badly, and this replay of it has ended well.
 ALTER TABLE holdfast.archive ADD COLUMN made_good_by text COLLATE "C";
 
--- What a waiting job waits for (`waits`), and when it asks next.
 CREATE TABLE holdfast.child (
   ask_at bigint NOT NULL,
   ns integer NOT NULL,
@@ -17,7 +15,6 @@ CREATE TABLE holdfast.child (
 CREATE INDEX child_ask ON holdfast.child (ns, ask_at);
 CREATE INDEX child_lane ON holdfast.child (ns, lane);
 
--- The children noted under a job; `told`: which news of it each has heard.
 CREATE TABLE holdfast.link (
   ns integer NOT NULL,
   told integer NOT NULL,
@@ -26,8 +23,6 @@ CREATE TABLE holdfast.link (
   PRIMARY KEY (parent, child, ns)
 );
 
--- One row for each job with such notes. `news`: 1 once it has ended, 2 once a replay has made good a bad end; `telling` while children have to hear of it.
--- Until when its record and output would be kept is here: the record has no such times meanwhile, so that retention does not meet it.
 CREATE TABLE holdfast.parent (
   seq bigint,
   ended_at bigint,
@@ -47,7 +42,6 @@ CREATE INDEX parent_telling ON holdfast.parent (ns, id) WHERE telling;
 CREATE INDEX parent_leaving ON holdfast.parent (ns, look_at) WHERE look_at IS NOT NULL;
 CREATE INDEX parent_record ON holdfast.parent (ns, lane, state, seq) WHERE seq IS NOT NULL;
 
--- Each row is written a few times and goes.
 ALTER TABLE holdfast.child SET (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 ALTER TABLE holdfast.link SET (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 ALTER TABLE holdfast.parent SET (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);

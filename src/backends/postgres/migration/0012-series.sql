@@ -1,5 +1,5 @@
--- What ended in buckets of time, for charts: of each type in a lane numbers that workers count, added up one by one. Room in each page keeps the
--- versions of a row where they are, so that they are swept without a vacuum.
+-- Adds the time series behind the charts of the dashboard.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE TABLE holdfast.series (
   every_ms bigint NOT NULL,
   at bigint NOT NULL,

@@ -1,2 +1,3 @@
--- Jobs that wait for their time by their state, so that the few of one are counted and found among any number of the other.
+-- Indexes scheduled and retrying jobs by state, so that counting one state does not read the other.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE INDEX job_timed ON holdfast.job (ns, state, lane) WHERE state IN ('scheduled', 'retry_wait');

@@ -1,5 +1,5 @@
--- Streams: events in partitions. Each partition of a stream has a number of its own (`part`), the oldest event that is kept and the last that was given;
--- room in each page keeps the versions of such a row where they are, so that they are swept without a vacuum.
+-- Adds event streams, with their partitions and consumer groups.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE TABLE holdfast.stream (
   keep_ms bigint,
   keep_events bigint,
@@ -19,7 +19,6 @@ CREATE TABLE holdfast.part (
   UNIQUE (stream_id, partition)
 ) WITH (fillfactor = 20, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 
--- `place` is the offset; a payload is JSON or bytes.
 CREATE TABLE holdfast.event (
   place bigint NOT NULL,
   at bigint NOT NULL,
@@ -31,7 +30,6 @@ CREATE TABLE holdfast.event (
   PRIMARY KEY (part, place)
 ) WITH (autovacuum_vacuum_scale_factor = 0.05);
 
--- What transactions of callers have published. To give offsets they would have to hold up everybody until they end; whoever looks after that gives them.
 CREATE TABLE holdfast.event_waiting (
   seq bigint GENERATED ALWAYS AS IDENTITY,
   at bigint NOT NULL,
@@ -43,7 +41,6 @@ CREATE TABLE holdfast.event_waiting (
   PRIMARY KEY (part, seq)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 
--- What was published within the last minute, so that it is known when it is sent again: JSON, the first offset in each partition.
 CREATE TABLE holdfast.sent (
   at bigint NOT NULL,
   ns integer NOT NULL,
@@ -54,7 +51,6 @@ CREATE TABLE holdfast.sent (
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 CREATE INDEX sent_at ON holdfast.sent (ns, at);
 
--- Where each group is: `place` is the last event that it has acknowledged.
 CREATE TABLE holdfast.stream_group (
   place bigint NOT NULL,
   epoch bigint NOT NULL,

@@ -1,2 +1,3 @@
--- Whether the end of every job is written to this stream.
+-- Marks the stream that gets an event for every finished job.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast.stream ADD COLUMN is_fed boolean;

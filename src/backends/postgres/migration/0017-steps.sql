@@ -1,5 +1,5 @@
--- What live jobs have done, apart from the hot table. When a job ends this moves into its record, as the lines of its log do. `value` is JSON, or bytes in
--- hexadecimal behind `\x`.
+-- Adds the step checkpoints and the signals of jobs.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE TABLE holdfast.job_step (
   job_seq bigint NOT NULL,
   at bigint NOT NULL,
@@ -10,7 +10,6 @@ CREATE TABLE holdfast.job_step (
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 ALTER TABLE holdfast.archive ADD COLUMN steps json;
 
--- The signals that live jobs were sent. One that was taken has no name any more; its key stays, so that it is known when it is sent again.
 CREATE TABLE holdfast.job_signal (
   job_seq bigint NOT NULL,
   at bigint NOT NULL,
@@ -22,6 +21,5 @@ CREATE TABLE holdfast.job_signal (
   UNIQUE (job_seq, key)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 
--- How many signals it was ever sent, and the names of those that wake it: JSON, not null from its first sleep on.
 ALTER TABLE holdfast.job ADD COLUMN signals integer;
 ALTER TABLE holdfast.job ADD COLUMN awaits text;

@@ -1,9 +1,8 @@
--- Unique and debounced jobs. `deduplication` is JSON with the job's kind and key. The `job` table gets no index for it,
--- so other jobs pay nothing.
+-- Adds unique and debounced jobs.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast.job ADD COLUMN deduplication text;
 ALTER TABLE holdfast.archive ADD COLUMN deduplication text;
 
--- One row per key that is in use. Locking the row serializes the enqueues of its key.
 CREATE TABLE holdfast.deduplication (
   expires_at bigint,
   ns integer NOT NULL,
@@ -16,116 +15,9 @@ CREATE TABLE holdfast.deduplication (
 ) WITH (fillfactor = 80, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 CREATE INDEX deduplication_expiry ON holdfast.deduplication (ns, expires_at) WHERE expires_at IS NOT NULL;
 
--- Keys that were locked when one of their jobs finished, and still have to be updated.
 CREATE TABLE holdfast.deduplication_deferred (
   seq bigint GENERATED ALWAYS AS IDENTITY,
   ns integer NOT NULL,
   name text COLLATE "C" NOT NULL,
   PRIMARY KEY (ns, seq)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 1000);
-
--- Locks keys in sorted order. A missing key is inserted with its intended owner. With `wait_ms`, the function returns
--- the keys that stay locked for longer than that, and locks the others. Only a function can recover from a lock timeout,
--- and nothing else can skip a row that an open transaction has inserted.
-CREATE FUNCTION holdfast.deduplication_lock(space integer, names text[], owners text[], wait_ms integer) RETURNS text[]
-LANGUAGE plpgsql SET enable_seqscan = off AS $body$
-DECLARE
-  usual_timeout text := current_setting('lock_timeout');
-  busy text[] := '{}';
-  input record;
-BEGIN
-  IF current_setting('transaction_isolation') <> 'read committed' THEN
-    -- Raise a serialization failure if the snapshot shows a key that was deleted since.
-    PERFORM FROM holdfast.deduplication AS key WHERE key.name = ANY (names) AND key.ns + 0 = space FOR UPDATE;
-    -- A sweep truncates the job table, which then looks empty to an older snapshot.
-    PERFORM FROM holdfast.job LIMIT 0;
-    IF pg_relation_filenode('holdfast.job'::regclass) <> (SELECT relfilenode FROM pg_class WHERE oid = 'holdfast.job'::regclass) THEN
-      RAISE serialization_failure USING MESSAGE = 'could not serialize access because the job table was rewritten';
-    END IF;
-  END IF;
-  IF wait_ms IS NULL THEN
-    INSERT INTO holdfast.deduplication (ns, name, owner_id)
-    SELECT space, given.name, given.owner FROM unnest(names, owners) AS given (name, owner) ORDER BY given.name COLLATE "C"
-    ON CONFLICT (name, ns) DO UPDATE SET owner_id = excluded.owner_id WHERE false;
-    RETURN busy;
-  END IF;
-  PERFORM set_config('lock_timeout', wait_ms::text, true);
-  BEGIN
-    PERFORM holdfast.deduplication_lock(space, names, owners, NULL);
-  EXCEPTION WHEN lock_not_available THEN
-    PERFORM set_config('lock_timeout', '1', true);
-    FOR input IN SELECT * FROM unnest(names, owners) AS given (name, owner) LOOP
-      PERFORM FROM holdfast.deduplication AS key WHERE key.name = input.name AND key.ns + 0 = space FOR UPDATE SKIP LOCKED;
-      CONTINUE WHEN FOUND;
-      IF EXISTS (SELECT FROM holdfast.deduplication AS key WHERE key.name = input.name AND key.ns + 0 = space) THEN
-        busy := busy || input.name;
-        CONTINUE;
-      END IF;
-      BEGIN
-        PERFORM holdfast.deduplication_lock(space, ARRAY[input.name], ARRAY[input.owner], NULL);
-      EXCEPTION WHEN lock_not_available THEN
-        busy := busy || input.name;
-      END;
-    END LOOP;
-  END;
-  PERFORM set_config('lock_timeout', usual_timeout, true);
-  RETURN busy;
-END
-$body$;
-
--- Locks the debounced jobs of these keys that were never claimed. A plain FOR UPDATE that races with a claim would keep
--- a lock on the running job and block its ack. Such a lock is released here by rolling back the subtransaction.
-CREATE FUNCTION holdfast.debounced_lock(space integer, names text[]) RETURNS integer
-LANGUAGE plpgsql SET enable_seqscan = off AS $body$
-DECLARE
-  unclaimed bigint[];
-  locked bigint[];
-  is_claimed boolean;
-  skipped bigint;
-BEGIN
-  LOOP
-    unclaimed := ARRAY(
-      SELECT found.seq FROM unnest(names) AS input (name) CROSS JOIN LATERAL (
-        SELECT key.ns, key.debounced_id FROM holdfast.deduplication AS key WHERE key.name = input.name AND key.ns + 0 = space LIMIT 1
-      ) AS key CROSS JOIN LATERAL (
-        SELECT job.seq, job.lease_epoch FROM holdfast.job AS job WHERE job.ns = key.ns AND job.id = key.debounced_id LIMIT 1
-      ) AS found
-      WHERE found.lease_epoch = 0
-    );
-    IF cardinality(unclaimed) = 0 THEN RETURN 0; END IF;
-    BEGIN
-      SELECT coalesce(array_agg(seq), '{}'), bool_or(lease_epoch > 0) INTO locked, is_claimed
-      FROM (SELECT seq, lease_epoch FROM holdfast.job WHERE seq = ANY (unclaimed) FOR UPDATE SKIP LOCKED) AS free;
-      IF is_claimed THEN RAISE raise_exception; END IF;
-      EXIT;
-    EXCEPTION WHEN raise_exception THEN
-      NULL;
-    END;
-  END LOOP;
-  FOR skipped IN SELECT unnest(unclaimed) EXCEPT SELECT unnest(locked) LOOP
-    BEGIN
-      SELECT lease_epoch > 0 INTO is_claimed FROM holdfast.job WHERE seq = skipped FOR UPDATE;
-      IF is_claimed THEN RAISE raise_exception; END IF;
-    EXCEPTION WHEN raise_exception THEN
-      NULL;
-    END;
-  END LOOP;
-  RETURN cardinality(unclaimed);
-END
-$body$;
-
--- Locks this version of a job for a claim, or returns false without waiting. If the job is parked, the claim may then
--- take its concurrency key for empty, so a hint makes the next claim check the key again.
-CREATE FUNCTION holdfast.job_try_lock(wanted bigint, version xid) RETURNS boolean
-LANGUAGE plpgsql SET enable_seqscan = off AS $body$
-BEGIN
-  PERFORM FROM holdfast.job WHERE seq = wanted AND xmin = version FOR UPDATE SKIP LOCKED;
-  IF FOUND THEN RETURN true; END IF;
-  INSERT INTO holdfast.key_hint (ns, lane, key, seq)
-  SELECT job.ns, job.lane, job.concurrency_key, job.seq
-  FROM holdfast.job AS job JOIN holdfast.lane AS policy ON policy.ns = job.ns AND policy.lane = job.lane
-  WHERE job.seq = wanted AND job.parked AND job.concurrency_key IS NOT NULL AND policy.by_key
-  ON CONFLICT DO NOTHING;
-  RETURN false;
-END
-$body$;

@@ -1,5 +1,5 @@
--- Live output (`ctx.emit`). Chunks stay here after their job has finished, so that a reader can page through them by
--- index. `last_number` is the number of the chunk's last value.
+-- Adds live output, the values that a running job writes with `ctx.emit`.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE TABLE holdfast.job_chunk (
   job_seq bigint NOT NULL,
   last_number bigint NOT NULL,
@@ -8,8 +8,6 @@ CREATE TABLE holdfast.job_chunk (
   PRIMARY KEY (job_seq, last_number)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 
--- One row per job that has chunks. At `check_at`, maintenance checks whether the job still exists. That finds the chunks
--- of jobs that were dropped with an archive partition or deleted by an earlier release.
 CREATE TABLE holdfast.job_emitter (
   job_seq bigint PRIMARY KEY,
   check_at bigint NOT NULL,

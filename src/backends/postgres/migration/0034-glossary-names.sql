@@ -115,10 +115,19 @@ BEGIN
 END
 $body$;
 
--- Under their old names, these functions would still let an earlier release write.
-DROP FUNCTION holdfast.event_write(integer, text, bigint[], text[], text[], text[]);
-ALTER FUNCTION holdfast.event_write RENAME TO event_publish_tx;
-ALTER FUNCTION holdfast.job_insert RENAME TO job_enqueue_tx;
+-- Under their old names, these functions would still let an earlier release write. Renaming keeps their privileges.
+-- A store from before 0.6.1 lacks them, and gets them with the other routines.
+DROP FUNCTION IF EXISTS holdfast.event_write(integer, text, bigint[], text[], text[], text[]);
+DO $body$
+BEGIN
+  IF to_regproc('holdfast.event_write') IS NOT NULL THEN
+    ALTER FUNCTION holdfast.event_write RENAME TO event_publish_tx;
+  END IF;
+  IF to_regproc('holdfast.job_insert') IS NOT NULL THEN
+    ALTER FUNCTION holdfast.job_insert RENAME TO job_enqueue_tx;
+  END IF;
+END
+$body$;
 
 -- If this function were missing, `enqueueTx` of release 0.6.1 would report a transaction on the wrong database.
 CREATE FUNCTION holdfast.job_insert(

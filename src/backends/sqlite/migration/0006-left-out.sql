@@ -1,3 +1,4 @@
--- How many attempts of a job are no longer on record: of one that fails for days the first few and the newest are enough.
+-- Counts the attempts that were trimmed from a job's history.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast_job ADD COLUMN left_out INTEGER;
 ALTER TABLE holdfast_archive ADD COLUMN left_out INTEGER;

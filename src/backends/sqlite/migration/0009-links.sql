@@ -1,9 +1,8 @@
--- Jobs that wait for others. `linked` marks a job that waits or is waited for, so that only its end looks into these tables.
+-- Adds dependencies, which make a child job wait for its parent jobs.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast_job ADD COLUMN linked INTEGER;
--- It ended badly, and this replay of it has ended well.
 ALTER TABLE holdfast_archive ADD COLUMN made_good_by TEXT;
 
--- What a waiting job waits for (`waits`, JSON), and when it asks next.
 CREATE TABLE holdfast_child (
   ns INTEGER NOT NULL,
   id TEXT NOT NULL,
@@ -16,7 +15,6 @@ CREATE TABLE holdfast_child (
 CREATE INDEX holdfast_child_ask ON holdfast_child (ns, ask_at);
 CREATE INDEX holdfast_child_lane ON holdfast_child (ns, lane);
 
--- The children noted under a job; `told`: which news of it each has heard.
 CREATE TABLE holdfast_link (
   ns INTEGER NOT NULL,
   parent TEXT NOT NULL,
@@ -25,8 +23,6 @@ CREATE TABLE holdfast_link (
   PRIMARY KEY (ns, parent, child)
 ) STRICT, WITHOUT ROWID;
 
--- One row for each job with such notes. `news`: 1 once it has ended, 2 once a replay has made good a bad end; `telling` while children have to hear of it.
--- Until when its record and output would be kept is here: the record has no such times meanwhile, so that retention does not meet it.
 CREATE TABLE holdfast_parent (
   ns INTEGER NOT NULL,
   id TEXT NOT NULL,

@@ -1,4 +1,5 @@
--- What ended in buckets of time, for charts: of each type in a lane numbers that workers count, added up one by one; JSON.
+-- Adds the time series behind the charts of the dashboard.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE TABLE holdfast_series (
   ns INTEGER NOT NULL,
   every_ms INTEGER NOT NULL,

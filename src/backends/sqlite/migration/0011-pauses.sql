@@ -1,4 +1,5 @@
--- Who paused a lane, why and since when; all null: it is not paused, or was by an earlier release, which does not know of these.
+-- Records who paused a queue, when and why.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast_lane ADD COLUMN pause_since INTEGER;
 ALTER TABLE holdfast_lane ADD COLUMN pause_by TEXT;
 ALTER TABLE holdfast_lane ADD COLUMN pause_reason TEXT;

@@ -1,4 +1,5 @@
--- Streams: events in partitions. Each partition of a stream has a number of its own (`part`), the oldest event that is kept and the last that was given.
+-- Adds event streams, with their partitions and consumer groups.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 CREATE TABLE holdfast_stream (
   stream_id INTEGER PRIMARY KEY,
   ns INTEGER NOT NULL,
@@ -18,7 +19,6 @@ CREATE TABLE holdfast_part (
   UNIQUE (stream_id, partition)
 ) STRICT;
 
--- `seq` is part << 40 | offset: one tree that grows at its end has a tenth less bytes and is written a third faster than with a key of several columns.
 CREATE TABLE holdfast_event (
   seq INTEGER PRIMARY KEY,
   at INTEGER NOT NULL,
@@ -27,7 +27,6 @@ CREATE TABLE holdfast_event (
   payload ANY NOT NULL
 ) STRICT;
 
--- What was published within the last minute, so that it is known when it is sent again: JSON, the first offset in each partition.
 CREATE TABLE holdfast_sent (
   stream_id INTEGER NOT NULL,
   nonce TEXT NOT NULL,
@@ -37,7 +36,6 @@ CREATE TABLE holdfast_sent (
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX holdfast_sent_at ON holdfast_sent (at);
 
--- Where each group is: `place` is the last event that it has acknowledged.
 CREATE TABLE holdfast_stream_group (
   stream_id INTEGER NOT NULL,
   name TEXT NOT NULL,

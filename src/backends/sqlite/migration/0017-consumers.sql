@@ -1,5 +1,5 @@
--- The trace context of the publisher, as JSON.
+-- Adds the publisher's trace context to events, and a crash count to consumer groups.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast_event ADD COLUMN trace TEXT;
 
--- Consumers count crashes in this record. The store does not interpret it.
 ALTER TABLE holdfast_stream_group ADD COLUMN crash_record TEXT;

@@ -1,20 +1,18 @@
--- Flow control per concurrency key, and pauses that end by themselves.
+-- Adds fair scheduling, limits per concurrency key, and pauses that end by themselves.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast_lane ADD COLUMN pause_until INTEGER;
 ALTER TABLE holdfast_lane ADD COLUMN fair INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE holdfast_lane ADD COLUMN key_rate_limit INTEGER;
 ALTER TABLE holdfast_lane ADD COLUMN key_rate_per_ms INTEGER;
 ALTER TABLE holdfast_lane ADD COLUMN key_rate_burst INTEGER;
--- Claims find the parked jobs through `holdfast_key_state`.
 ALTER TABLE holdfast_lane ADD COLUMN by_key INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE holdfast_lane ADD COLUMN last_turn INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE holdfast_lane ADD COLUMN scan_after TEXT NOT NULL DEFAULT '';
 ALTER TABLE holdfast_lane ADD COLUMN is_rescanning INTEGER NOT NULL DEFAULT 0;
 
--- Tells enqueues to park jobs by key. A `rate_limit` of 0 means no limit.
 ALTER TABLE holdfast_gate ADD COLUMN fair INTEGER;
 CREATE INDEX holdfast_gate_fair ON holdfast_gate (ns) WHERE fair = 1;
 
--- One row per key that has parked jobs, an override, a pause or a token bucket that is not full.
 CREATE TABLE holdfast_key_state (
   ns INTEGER NOT NULL,
   lane TEXT NOT NULL,
@@ -36,7 +34,6 @@ CREATE INDEX holdfast_key_state_next ON holdfast_key_state (ns, lane, rank_prior
 CREATE INDEX holdfast_key_state_wake ON holdfast_key_state (ns, lane, wake_at) WHERE wake_at IS NOT NULL;
 CREATE INDEX holdfast_key_state_limited ON holdfast_key_state (ns, lane, limited_until) WHERE limited_until IS NOT NULL;
 
--- An enqueue announces each key under which it parked jobs. `seq` is the first of those jobs.
 CREATE TABLE holdfast_key_hint (
   ns INTEGER NOT NULL,
   lane TEXT NOT NULL,

@@ -1,9 +1,8 @@
--- Unique and debounced jobs. `deduplication` is JSON with the job's kind and key. The job table gets no index for it,
--- so other jobs pay nothing.
+-- Adds unique and debounced jobs.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast_job ADD COLUMN deduplication TEXT;
 ALTER TABLE holdfast_archive ADD COLUMN deduplication TEXT;
 
--- One row per key that is in use.
 CREATE TABLE holdfast_deduplication (
   ns INTEGER NOT NULL,
   name TEXT NOT NULL,

@@ -1,4 +1,5 @@
--- Jobs that were deferred for workers with other handlers get a rotation per type, which only those workers read.
+-- Indexes concurrency keys by job type, so that a worker reads only the keys of the types that it handles.
+-- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
 ALTER TABLE holdfast_key_state ADD COLUMN type TEXT NOT NULL DEFAULT '';
 DROP INDEX holdfast_key_state_next;
 CREATE INDEX holdfast_key_state_next ON holdfast_key_state (ns, lane, type, rank_priority, rank_at, rank_seq)
