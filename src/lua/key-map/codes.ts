@@ -20,8 +20,6 @@ export const ReplyIndex = {
   CODES: 1,
   OWNER_IDS: 2,
   FLAGS: 3,
-  RETRY_AFTER: 4,
-  OWNER_STATES: 5,
   THROTTLE: 9,
   UNREAD_SIGNALS: 10,
 } as const

@@ -48,6 +48,11 @@ export const AssertType = {
   stream: call('redis.call', 'XLEN'),
 }
 
+/** The lowest score of an empty set is nil. */
+export const SortedSet = {
+  lowest_score: (key: string): string => `tonumber(redis.call('ZRANGE', ${key}, 0, 0, 'WITHSCORES')[2])`,
+}
+
 /** Ends a ZRANGEBYLEX over a prefix: each character sorts after those that can follow the prefix. */
 export const SortsAfter = { SPACE: '!', SLASH: '0', DIGITS: ':', HEX: 'g', ALL: '~' } as const
 
@@ -190,7 +195,12 @@ export const RetrySettings = {
  * An attempt is a line `<attempt>|<token>|<started>|<finished>|<outcome>|<duration>|<failure>`. The field `<id>` has
  * the first attempts. Later attempts go into a ring of fields `<id>#<slot>`, and `<id>#` counts them.
  */
-export const History = { FIRST_ATTEMPTS: 10, RING_SIZE: 50, RING_SUFFIX: '#' } as const
+export const History = {
+  FIRST_ATTEMPTS: 10,
+  RING_SIZE: 50,
+  counter_field: (id: string): string => `(${id} .. '#')`,
+  ring_field: (id: string, count: string): string => `(${id} .. '#' .. (${count}) % ${History.RING_SIZE})`,
+}
 
 /** Lines of `<lease epoch> <number> <JSON>`, after a header: the last line's epoch and number, and the line count. */
 export const Log = { header_and_body_start: capture('^(%d+) (%d+) (%d+)\n()'), line_id: capture('^(%d+) (%d+) ') }

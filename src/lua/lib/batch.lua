@@ -8,6 +8,15 @@ local function add_pair(list, first, second)
   list[length + 2] = second
 end
 
+-- Iterates over a flat list of pairs: `for member, score in each_pair(reply)`.
+local function each_pair(list)
+  local index = 0
+  return function()
+    index = index + 2
+    return list[index - 1], list[index]
+  end
+end
+
 -- Sends `command key list...`, and nothing for an empty list.
 local function batch_write(command, key, list)
   for chunk_start = 1, #list, BATCH_CHUNK do

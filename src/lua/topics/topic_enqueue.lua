@@ -7,15 +7,13 @@
 --! deduplication_keys: dedupe throttles
 --! args per job:
 --!   id
---!   spec             its timing and keys (see enqueue_spec.lua)
+--!   spec             its timing and keys (see enqueue_batch.lua)
 --!   definition       its `Definition`, without the header
 --!   key_hash         the hash of its ordering key, which selects the partition
 --!   source_position  the position of the job that it replays, or empty
 --! returns: the same as job_enqueue
---@include lib/now lib/permissions jobs/enqueue/enqueue_spec topics/partition_queue topics/partitions
---@if deduplication
---@include deduplication/unique_rules
---@end
+--@include lib/now lib/permissions topics/partition_queue topics/partitions
+--@include jobs/enqueue/enqueue_batch jobs/enqueue/admit_jobs
 
 -- Returns whether a partition has a job with a greater position.
 local function has_job_after(partition, position)
@@ -61,25 +59,43 @@ local function keep_started_first(partition, member)
   redis.call('HSET', Key.placements, id, partition .. Placement.FRONT_POSITION .. run_at .. original_position)
 end
 
-local count, ids, is_in_batch = #ARGV / 5, {}, {} -- 5 arguments per job
-for index = 1, count do
-  ids[index] = EnqueueArgs.id(ARGV, index)
+-- Collects the writes that put the job at `index` into its partition.
+local function add_to_partition(batch, topic, index, sequence)
+  local id, last_arg = batch.ids[index], #batch.ids * ArgCount.NEW_JOB + index * 2
+  local key_hash, source_position = ARGV[last_arg - 1], ARGV[last_arg]
+  local partition, position = topic.generation .. Format.partition_number(key_hash % topic.partition_count), sequence
+  local is_replay = source_position ~= ''
+  if is_replay then
+    position = Format.sequence(source_position)
+    partition = old_partition_for(key_hash, position, topic.partition_count) or partition
+    keep_started_first(partition, partition .. position .. sequence)
+  end
+  -- Earlier jobs of this call are not in `Key.partition_queues` yet.
+  if is_replay or not first_in_partition(partition) then partitions_needing_head[partition] = true end
+  add_pair(topic.new_members, 0, partition .. position .. sequence .. id)
+  add_pair(topic.new_placements, id, partition .. position .. sequence .. Format.time(batch.specs[index].run_at))
 end
+
+-- Collects the writes that create the job at `index`, and returns its `EnqueueCode`.
+local function add_job(batch, topic, index, sequence)
+  local id, spec = batch.ids[index], batch.specs[index]
+  local run_at_text = spec.run_at == now and '' or Format.integer(spec.run_at)
+  -- The 0 is the priority, which is the same for all jobs of a topic.
+  local header = now_text .. ' ' .. sequence .. ' 0 ' .. spec.deadline .. ' ' .. run_at_text
+  add_pair(batch.writes.definitions, id, header .. '\n' .. EnqueueArgs.definition(ARGV, index))
+  add_pair(batch.writes.waiting_index, sequence, id)
+  add_options(batch, id, spec)
+  add_to_partition(batch, topic, index, sequence)
+  if spec.run_at <= now then return EnqueueCode.QUEUED end
+  add_pair(batch.writes.scheduled, run_at_text, Delayed.topic_member(sequence, id))
+  return EnqueueCode.SCHEDULED
+end
+
+local count = #ARGV / 5 -- 5 arguments per job
 local generation, partition_count = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
 if not generation then return { string.rep(EnqueueCode.NOT_A_TOPIC, count), {}, '' } end
-local existing_definitions = batch_read('HMGET', Key.definitions, ids)
-local specs, idempotency_owners = {}, {}
-for index = 1, count do
---@if deduplication
-  specs[index] = parse_spec(dedupe_keys.split_rule(EnqueueArgs.spec(ARGV, index), index))
---@else
-  specs[index] = parse_spec(EnqueueArgs.spec(ARGV, index))
---@end
-  local idempotency_key = specs[index].idempotency_key
-  if idempotency_key ~= '' and idempotency_owners[idempotency_key] == nil then
-    idempotency_owners[idempotency_key] = idempotency_owner(idempotency_key)
-  end
-end
+local topic = { generation = generation, partition_count = partition_count, new_members = {}, new_placements = {} }
+local batch = read_batch(ARGV, count)
 for _, set in ipairs({ Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines }) do
   AssertType.sorted_set(set)
 end
@@ -91,88 +107,22 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 dedupe_keys.load(count)
 --@end
 
--- This include makes the first write, which reserves a sequence number per job. It defines:
--- - sequence: the last number before this batch.
--- - rate_limiter: the enqueue rate limiter or nil, for `is_admitted` and `close_rate_limiter`.
--- - record_enqueued: a function that writes the jobs' feed events, or nil.
---@include jobs/enqueue/admit_jobs
-local codes, owner_ids = {}, {}
--- The pending writes, by key.
-local hash_fields = {
-  [Key.definitions] = {},
-  [Key.placements] = {},
-  [Key.idempotency_owners] = {},
-  [Key.idempotency_keys] = {},
-  [Key.concurrency_keys] = {},
-}
-local set_members =
-  { [Key.partition_queues] = {}, [Key.scheduled] = {}, [Key.waiting_index] = {}, [Key.deadlines] = {} }
-for index, id in ipairs(ids) do
-  local spec, sequence_text = specs[index], Format.sequence(sequence + index)
-  if existing_definitions[index] or is_in_batch[id] then
-    codes[index] = EnqueueCode.ID_EXISTS
-  elseif idempotency_owners[spec.idempotency_key] then
-    codes[index] = EnqueueCode.DEDUPLICATED
-    owner_ids[#owner_ids + 1] = idempotency_owners[spec.idempotency_key]
+local admission = begin_admission(batch)
+for index = 1, count do
 --@if deduplication
-  elseif dedupe_keys.newest[dedupe_keys.fields[index]] then
-    codes[index], owner_ids[#owner_ids + 1] = EnqueueCode.DEDUPLICATED, dedupe_keys.newest[dedupe_keys.fields[index]]
+  local key = dedupe_keys.fields[index]
+  local is_new = admit(admission, batch, index, dedupe_keys.newest[key])
+  if is_new and key then dedupe_keys.take(batch.ids[index], key, dedupe_keys.rules[index]) end
+--@else
+  local is_new = admit(admission, batch, index)
 --@end
-  elseif not is_admitted(rate_limiter) then
-    codes[index] = EnqueueCode.RATE_LIMITED
-  else
-    local run_at = now
-    if spec.run_at ~= '' then
-      run_at = tonumber(spec.run_at)
-    elseif spec.delay ~= '' then
-      run_at = now + spec.delay
-    end
-    local run_at_text = Format.integer(run_at)
-    local key_hash = ARGV[count * ArgCount.NEW_JOB + index * 2 - 1]
-    local source_position = ARGV[count * ArgCount.NEW_JOB + index * 2]
-    codes[index], is_in_batch[id] = run_at > now and EnqueueCode.SCHEDULED or EnqueueCode.QUEUED, true
-    local stored_run_at = run_at == now and '' or run_at_text
-    -- The 0 is the priority, which is the same for all jobs of a topic.
-    local header = now_text .. ' ' .. sequence_text .. ' 0 ' .. spec.deadline .. ' ' .. stored_run_at
-    add_pair(hash_fields[Key.definitions], id, header .. '\n' .. EnqueueArgs.definition(ARGV, index))
-
-    local partition, position = generation .. Format.partition_number(key_hash % partition_count), sequence_text
-    if source_position ~= '' then
-      position = Format.sequence(source_position)
-      partition = old_partition_for(key_hash, position, partition_count) or partition
-      keep_started_first(partition, partition .. position .. sequence_text)
-    end
-    -- Earlier jobs of this call are not in `Key.partition_queues` yet.
-    if source_position ~= '' or not first_in_partition(partition) then partitions_needing_head[partition] = true end
-    add_pair(set_members[Key.partition_queues], 0, partition .. position .. sequence_text .. id)
-    add_pair(hash_fields[Key.placements], id, partition .. position .. sequence_text .. Format.time(run_at))
-    add_pair(set_members[Key.waiting_index], sequence_text, id)
-    if run_at > now then add_pair(set_members[Key.scheduled], run_at_text, Delayed.topic_member(sequence_text, id)) end
-    if spec.deadline ~= '' then add_pair(set_members[Key.deadlines], spec.deadline, id) end
-    if spec.idempotency_key ~= '' then
-      idempotency_owners[spec.idempotency_key] = id
-      add_pair(hash_fields[Key.idempotency_owners], spec.idempotency_key, id)
-      add_pair(hash_fields[Key.idempotency_keys], id, spec.idempotency_key)
-    end
-    if spec.concurrency_key ~= '' then add_pair(hash_fields[Key.concurrency_keys], id, spec.concurrency_key) end
---@if deduplication
-    if dedupe_keys.fields[index] then dedupe_keys.take(id, dedupe_keys.fields[index], dedupe_keys.rules[index]) end
---@end
-  end
+  if is_new then batch.codes[index] = add_job(batch, topic, index, Format.sequence(admission.last_sequence + index)) end
 end
 
-for key, fields in pairs(hash_fields) do
-  batch_write('HSET', key, fields)
-end
-for key, members in pairs(set_members) do
-  batch_write('ZADD', key, members)
-end
---@if deduplication
-dedupe_keys.save()
---@end
-local should_wake_worker = next(partitions_needing_head) ~= nil
+write_batch(batch)
+batch_write('HSET', Key.placements, topic.new_placements)
+batch_write('ZADD', Key.partition_queues, topic.new_members)
+local flags = next(partitions_needing_head) and EnqueueFlag.WAKE_WORKER or ''
 fill_heads()
-if record_enqueued then record_enqueued(codes) end
-local retry_after_ms = nil
-if rate_limiter then retry_after_ms = close_rate_limiter(rate_limiter) end
-return { table.concat(codes), owner_ids, should_wake_worker and EnqueueFlag.WAKE_WORKER or '', retry_after_ms }
+local retry_after_ms = end_admission(admission, batch)
+return { table.concat(batch.codes), batch.owner_ids, flags, retry_after_ms }

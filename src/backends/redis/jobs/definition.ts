@@ -47,7 +47,7 @@ export function packDefinition(job: JobDefinition): RedisArgument {
   return Buffer.concat([Buffer.from(lines + Encoding.BYTES, 'utf8'), payload])
 }
 
-/** Encodes the spec that `enqueue_spec.lua` decodes. It is empty for a job that is queued now at priority 0. */
+/** Encodes the spec that `enqueue_batch.lua` decodes. It is empty for a job that is queued now at priority 0. */
 export function packSpec(job: JobDefinition): string {
   const { concurrencyKey } = job
   if (concurrencyKey === null) return packSpecFields(job)

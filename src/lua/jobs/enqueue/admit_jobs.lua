@@ -1,84 +1,109 @@
--- Allocates sequence numbers for the enqueue script's `ids` and `specs`, and applies the enqueue rate limit. It
--- defines:
--- - sequence: the last number before the new jobs.
--- - rate_limiter: the state of the enqueue rate limiter, or nil if the queue has none.
--- - record_enqueued: a function that writes the jobs' feed events, if the feed records all state changes.
---@include limits/throttle_counters
+-- Decides which jobs of a `batch` (see enqueue_batch.lua) are created. A job is rejected if it is a duplicate, or if
+-- it exceeds the queue's enqueue rate limit. A script calls `begin_admission`, `admit` per job, and `end_admission`.
+--
+-- Redis creates a script's functions on every call, so the two optional features include their code only when used.
+--@include lib/now lib/batch
 
--- Reads the queue's enqueue rate limiter. Fails before any write if the limiter is malformed, or if the queue is a
--- topic: a topic sets the limiter flag in its sequence precisely so that plain enqueues end up here.
-local function read_rate_limiter()
-  local enqueue_rate, bucket, is_topic =
+-- Returns the queue's enqueue rate limiter, which is a token bucket. Fails if it is malformed, or if the queue is a
+-- topic. A topic pretends to have a limiter, so that other queues need no separate check.
+local function load_rate_limiter()
+--@include limits/throttle_counters
+  local rate_text, bucket, is_topic =
     unpack(redis.call('HMGET', Key.meta, Meta.ENQUEUE_RATE, Meta.ENQUEUE_BUCKET, Meta.IS_TOPIC))
   if is_topic then error({ err = 'HOLDFAST_TOPIC the queue is a topic' }) end
-  local rate_limit, period_ms = string.match(enqueue_rate or '', '^(%d+) (%d+)$')
-  if not rate_limit or #rate_limit > 15 or #period_ms > 15 then
+  local rate_limit, period_ms = string.match(rate_text or '', '^(%d+) (%d+)$')
+  if not rate_limit or #rate_limit > Counter.LENGTH_MAX or #period_ms > Counter.LENGTH_MAX then
     error({ err = 'HOLDFAST_DAMAGED the enqueue rate limiter of the queue is malformed' })
   end
   local rate = { limit = tonumber(rate_limit), period_ms = tonumber(period_ms), burst = tonumber(rate_limit) }
-  -- A token bucket's debt is its used tokens, multiplied by the period in milliseconds.
+  -- A bucket's debt is its used tokens, multiplied by the period in milliseconds.
   local debt = current_debt(rate.limit, bucket)
-  return { rate = rate, debt = debt, tokens = available_tokens(rate, debt), admitted = 0, refused = 0 }
-end
+  local limiter, tokens, requested = {}, available_tokens(rate, debt), 0
 
--- Like `read_rate_limiter`, for a caller that has already raised the sequence by `count`. A failure undoes that.
-local function open_rate_limiter(count)
-  local is_valid, limiter = pcall(read_rate_limiter)
-  if is_valid then return limiter end
-  redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, -count)
-  -- The pcall of Redis returns only the message of an error.
-  error(type(limiter) == 'table' and limiter or { err = limiter })
-end
-
--- Takes one token, and returns whether the job is accepted. Always true for a queue without a limiter.
-local function is_admitted(limiter)
-  if not limiter then return true end
-  if limiter.admitted >= limiter.tokens then
-    limiter.refused = limiter.refused + 1
-    return false
+  function limiter.take_token()
+    requested = requested + 1
+    return requested <= tokens
   end
-  limiter.admitted = limiter.admitted + 1
-  return true
+
+  -- Returns how many milliseconds rejected jobs must wait, or '' if none was rejected.
+  function limiter.save()
+    local new_debt = debt + math.min(requested, tokens) * rate.period_ms
+    if new_debt > debt then redis.call('HSET', Key.meta, Meta.ENQUEUE_BUCKET, format_bucket(new_debt)) end
+    if requested <= tokens then return '' end
+    count_throttled(ThrottleCode.ENQUEUE_RATE, requested - tokens)
+    return Format.integer(math.max(1, ms_until_token(rate, new_debt)))
+  end
+  return limiter
 end
 
--- Stores the bucket. Returns how many milliseconds rejected jobs must wait, or '' if none was rejected.
-local function close_rate_limiter(limiter)
-  local debt = limiter.debt + limiter.admitted * limiter.rate.period_ms
-  if limiter.admitted > 0 then redis.call('HSET', Key.meta, Meta.ENQUEUE_BUCKET, format_bucket(debt)) end
-  if limiter.refused == 0 then return '' end
-  count_throttled(ThrottleCode.ENQUEUE_RATE, limiter.refused)
-  return Format.integer(math.max(1, ms_until_token(limiter.rate, debt)))
-end
-
--- The counter also carries the flags for both features (see `Sequence`), so a plain queue needs no further read.
-local sequence = redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, #ids) - #ids
-local rate_limiter, record_enqueued = nil, nil
-local has_feed_moves = sequence >= Sequence.FEED_MOVES_FLAG
-if has_feed_moves then sequence = sequence - Sequence.FEED_MOVES_FLAG end
-if sequence >= Sequence.RATE_LIMITER_FLAG then
-  sequence, rate_limiter = sequence - Sequence.RATE_LIMITER_FLAG, open_rate_limiter(#ids)
-end
-if sequence < 0 or sequence + #ids > Sequence.MAX then
-  redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, -#ids)
-  return redis.error_reply('HOLDFAST_DAMAGED the sequence of the queue is out of range')
-end
-if has_feed_moves then
-  -- Defines `feed_writer`. Its `has_moves` is true if the feed records every state change.
+-- Returns the writer of the job event feed, if the feed records every state change.
+local function load_feed()
 --@include streams/feed_writer
-  if feed_writer.has_moves then
-    function record_enqueued(codes)
-      for index, code in ipairs(codes) do
-        local state = nil
-        if code == EnqueueCode.QUEUED then
-          state = FeedState.QUEUED
-        elseif code == EnqueueCode.FOLLOW_UP then
-          state = FeedState.BLOCKED
-        elseif code == EnqueueCode.SCHEDULED then
-          state = specs[index].run_at == Time.NEVER and FeedState.BLOCKED or FeedState.SCHEDULED
-        end
-        if state then feed_writer.add_event(ids[index], state, 0, '') end
-      end
-      feed_writer.write()
-    end
+  return feed_writer.has_moves and feed_writer
+end
+
+-- Gives back the reserved sequence numbers, because Redis does not roll back a script that fails.
+local function abort_admission(batch, problem)
+  redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, -#batch.ids)
+  error(type(problem) == 'table' and problem or { err = problem })
+end
+
+-- Reserves a sequence number (the position in arrival order) for each job. This is the script's first write. The job
+-- at `index` gets the number `last_sequence + index`.
+local function begin_admission(batch)
+  -- The counter also carries a flag for each optional feature, so a queue without them needs no further read.
+  local counter = redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, #batch.ids) - #batch.ids
+  local has_feed = counter >= Sequence.FEED_MOVES_FLAG
+  if has_feed then counter = counter - Sequence.FEED_MOVES_FLAG end
+  local limiter = nil
+  if counter >= Sequence.RATE_LIMITER_FLAG then
+    counter = counter - Sequence.RATE_LIMITER_FLAG
+    local is_loaded, result = pcall(load_rate_limiter)
+    if not is_loaded then abort_admission(batch, result) end
+    limiter = result
   end
+  if counter < 0 or counter + #batch.ids > Sequence.MAX then
+    abort_admission(batch, 'HOLDFAST_DAMAGED the sequence of the queue is out of range')
+  end
+  return { last_sequence = counter, limiter = limiter, feed = has_feed and load_feed() }
+end
+
+-- Returns whether to create the job at `index`. If not, it records the reason in the batch. `dedupe_owner_id` is the
+-- job that already has the same deduplication key, if any.
+local function admit(admission, batch, index, dedupe_owner_id)
+  local id, spec = batch.ids[index], batch.specs[index]
+  local owner_id = spec and batch.idempotency_owners[spec.idempotency_key] or dedupe_owner_id
+  -- @guard redis-enqueue-deduplicates-id
+  if batch.is_stored[id] then
+    batch.codes[index] = EnqueueCode.ID_EXISTS
+  elseif owner_id then
+    batch.codes[index] = EnqueueCode.DEDUPLICATED
+    table.insert(batch.owner_ids, owner_id)
+  elseif admission.limiter and not admission.limiter.take_token() then
+    batch.codes[index] = EnqueueCode.RATE_LIMITED
+  else
+    batch.is_stored[id] = true
+    return true
+  end
+  return false
+end
+
+-- Returns the `FeedState` of a new job, or nil for a rejected job. A blocked job waits for another job to finish.
+local function initial_state(code, spec)
+  if code == EnqueueCode.QUEUED then return FeedState.QUEUED end
+  if code == EnqueueCode.FOLLOW_UP then return FeedState.BLOCKED end
+  if code ~= EnqueueCode.SCHEDULED then return nil end
+  return spec.run_at == tonumber(Time.NEVER) and FeedState.BLOCKED or FeedState.SCHEDULED
+end
+
+-- Writes the feed events and the rate limiter after the jobs are stored. Returns the reply's `retry_after_ms`.
+local function end_admission(admission, batch)
+  if admission.feed then
+    for index, id in ipairs(batch.ids) do
+      local state = initial_state(batch.codes[index], batch.specs[index])
+      if state then admission.feed.add_event(id, state, 0, '') end
+    end
+    admission.feed.write()
+  end
+  return admission.limiter and admission.limiter.save()
 end

@@ -12,10 +12,10 @@
 -- Later ones go to a ring of fields, in which the newest overwrites the oldest (see `History`).
 local function read_attempts(id)
   local text = redis.call('HGET', Key.history, id) or ''
-  local ring_count = tonumber(redis.call('HGET', Key.history, id .. History.RING_SUFFIX) or 0)
+  local ring_count = tonumber(redis.call('HGET', Key.history, History.counter_field(id)) or 0)
   local fields = {}
   for attempt = math.max(0, ring_count - History.RING_SIZE), ring_count - 1 do
-    fields[#fields + 1] = id .. History.RING_SUFFIX .. attempt % History.RING_SIZE
+    fields[#fields + 1] = History.ring_field(id, attempt)
   end
   if #fields > 0 then text = text .. table.concat(redis.call('HMGET', Key.history, unpack(fields))) end
   return text, ring_count

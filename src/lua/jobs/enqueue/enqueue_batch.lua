@@ -1,0 +1,106 @@
+-- Reads the jobs of an enqueue call into a `batch` table, and writes the data that queues and topics store alike.
+-- Writes are collected in `batch.writes`, so that the whole batch takes one command per Redis key.
+--@include lib/now lib/batch
+--@if deduplication
+--@include deduplication/unique_rules
+--@end
+
+-- A spec has the options of a job that the script needs, as encoded by `packSpec` in backends/redis/jobs/definition.ts:
+-- `[@<bytes> <concurrency key> ]<priority> <run_at> <delay_ms> <deadline> <idempotency key>`.
+-- An option that is not set is empty, in the text and in the result. The result's `run_at` is always a number.
+local function parse_spec(text)
+  local SPEC_PATTERN, DEFAULT_FIELDS = '^(%-?%d+) (%-?%d*) (%d*) (%-?%d*) (.*)$', '0    '
+  local concurrency_key, fields = '', text
+  local key_bytes, key_start = string.match(text, '^@(%d+) ()')
+  if key_bytes then
+    concurrency_key = string.sub(text, key_start, key_start + key_bytes - 1)
+    fields = string.sub(text, key_start + key_bytes + 1)
+  end
+  if fields == '' then fields = DEFAULT_FIELDS end
+  local priority, run_at, delay_ms, deadline, idempotency_key = string.match(fields, SPEC_PATTERN)
+  if not priority or deadline == '-' or run_at == '-' then error({ err = 'HOLDFAST_ARGUMENTS job_enqueue' }) end
+  return {
+    priority = priority,
+    run_at = run_at ~= '' and tonumber(run_at) or now + (delay_ms ~= '' and delay_ms or 0),
+    deadline = deadline,
+    idempotency_key = idempotency_key,
+    concurrency_key = concurrency_key,
+  }
+end
+
+-- Parses the spec of a job, and looks up which job has its idempotency key.
+local function add_spec(batch, index, text)
+  local spec = parse_spec(text)
+  batch.specs[index] = spec
+  if spec.concurrency_key ~= '' then batch.has_concurrency_key = true end
+  local key = spec.idempotency_key
+  if key == '' or batch.idempotency_owners[key] ~= nil then return end
+  local owner_id = redis.call('HGET', Key.idempotency_owners, key)
+  -- A job that was deleted by hand no longer owns its key.
+  batch.idempotency_owners[key] = owner_id and redis.call('HEXISTS', Key.definitions, owner_id) == 1 and owner_id
+end
+
+-- Reads `count` jobs from `args`, and writes nothing. With `skips_empty_specs`, a job that has only default options
+-- gets no spec, which saves a table per job.
+local function read_batch(args, count, skips_empty_specs)
+  local ids = {}
+  local batch = {
+    ids = ids, -- by position in the call
+    specs = {}, -- by position
+    codes = {}, -- by position: the `EnqueueCode` for the reply
+    owner_ids = {}, -- for the reply: the existing job that each duplicate matched
+    is_stored = {}, -- by id: whether the job exists
+    idempotency_owners = {}, -- by idempotency key: the id of the job that has it, or false
+    has_concurrency_key = false,
+    writes = {
+      definitions = {},
+      scheduled = {},
+      waiting_index = {},
+      deadlines = {},
+      idempotency_owners = {},
+      idempotency_keys = {},
+      concurrency_keys = {},
+    },
+  }
+  for index = 1, count do
+    ids[index] = EnqueueArgs.id(args, index)
+    local text, needs_spec = EnqueueArgs.spec(args, index), not skips_empty_specs
+--@if deduplication
+    -- A unique, throttle or debounce rule comes before the spec.
+    text = dedupe_keys.split_rule(text, index)
+    if dedupe_keys.rules[index] then needs_spec = true end
+--@end
+    if needs_spec or text ~= '' then add_spec(batch, index, text) end
+  end
+  local stored_definitions = batch_read('HMGET', Key.definitions, ids)
+  for index = 1, count do
+    if stored_definitions[index] then batch.is_stored[ids[index]] = true end
+  end
+  return batch
+end
+
+-- Collects the writes for the deadline, idempotency key and concurrency key of a new job.
+local function add_options(batch, id, spec)
+  local writes = batch.writes
+  if spec.deadline ~= '' then add_pair(writes.deadlines, spec.deadline, id) end
+  if spec.concurrency_key ~= '' then add_pair(writes.concurrency_keys, id, spec.concurrency_key) end
+  if spec.idempotency_key == '' then return end
+  -- @guard redis-batch-deduplicates-key
+  batch.idempotency_owners[spec.idempotency_key] = id
+  add_pair(writes.idempotency_owners, spec.idempotency_key, id)
+  add_pair(writes.idempotency_keys, id, spec.idempotency_key)
+end
+
+local function write_batch(batch)
+  local writes = batch.writes
+  batch_write('HSET', Key.definitions, writes.definitions)
+  batch_write('ZADD', Key.scheduled, writes.scheduled)
+  batch_write('ZADD', Key.waiting_index, writes.waiting_index)
+  batch_write('ZADD', Key.deadlines, writes.deadlines)
+  batch_write('HSET', Key.idempotency_owners, writes.idempotency_owners)
+  batch_write('HSET', Key.idempotency_keys, writes.idempotency_keys)
+  batch_write('HSET', Key.concurrency_keys, writes.concurrency_keys)
+--@if deduplication
+  dedupe_keys.save()
+--@end
+end
