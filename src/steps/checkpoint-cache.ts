@@ -43,7 +43,7 @@ export interface NamedCheckpoints {
 }
 
 export class CheckpointCache {
-  /** The jobs that steps have enqueued, by key. */
+  /** The jobs that steps have enqueued, by key, and the debounce markers of `StepReceipts`. */
   readonly receipts = new Map<string, JobId>()
   /** True if the last checkpoint that was read marks a worker shutdown. */
   endsWithShutdown = false

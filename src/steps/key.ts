@@ -4,7 +4,7 @@
  */
 import { createHash, hash } from 'node:crypto'
 import { encodeValue, sizeOf } from '../backends/codec.ts'
-import type { JobId } from '../core/job.ts'
+import type { JobId, Payload } from '../core/job.ts'
 import { resolveDeduplication } from '../definitions/deduplication.ts'
 import { parseAfter } from '../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
@@ -30,27 +30,36 @@ export interface StepEnqueue {
 /** 132 bits in base64url. */
 const DIGEST_CHARS = 22
 
+export interface EnqueueKey {
+  /** Unique within one call of the step, and the same for that job in every retry. */
+  readonly key: string
+  /** Set for a debounced job. Jobs with the same `marker` replace each other, and `digest` identifies their content. */
+  readonly debounce?: { readonly marker: string; readonly digest: string }
+}
+
 export class EnqueueKeys {
   readonly #occurrences = new Map<string, number>()
-  /** For each debounce key, the digest of the latest enqueue. */
-  readonly #latestDebounced = new Map<string, string>()
 
-  /** Returns a key that is unique within this call of the step, or null if the job is invalid. The enqueue then reports why. */
-  next(enqueue: StepEnqueue, payloadBytesMax: number): string | null {
-    let digest: string
+  constructor(private readonly stepKey: string) {}
+
+  /** Returns null if the job is invalid. The enqueue then reports why. */
+  next(enqueue: StepEnqueue, payloadBytesMax: number): EnqueueKey | null {
     try {
-      digest = digestOf(enqueue, payloadBytesMax, this.#latestDebounced)
+      const { digest, debounceDigest } = digestsOf(enqueue, payloadBytesMax)
+      const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
+      this.#occurrences.set(digest, occurrence)
+      const key = `${this.stepKey}:${digest}:${occurrence}`
+      return debounceDigest === null
+        ? { key }
+        : { key, debounce: { marker: `${this.stepKey}:${debounceDigest}`, digest } }
     } catch {
       return null
     }
-    const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
-    this.#occurrences.set(digest, occurrence)
-    return `${digest}:${occurrence}`
   }
 }
 
 /** Times such as `runAt` are left out: they are often computed from the clock, and would differ in every retry. */
-function digestOf(enqueue: StepEnqueue, payloadBytesMax: number, latestDebounced: Map<string, string>): string {
+function digestsOf(enqueue: StepEnqueue, payloadBytesMax: number): { digest: string; debounceDigest: string | null } {
   const { job, input, handlerOptions: options = enqueue.options } = enqueue
   const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
   const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
@@ -60,12 +69,14 @@ function digestOf(enqueue: StepEnqueue, payloadBytesMax: number, latestDebounced
   const deduplicationKey = (unique ?? debounce)?.key
   if (deduplicationKey !== undefined) target.push(deduplicationKey)
   const parts = [encodeValue(target, 'options'), encodeValue(metadata, 'metadata')]
+  return {
+    digest: digestOf([...parts, encodeValue(input, 'input', payloadBytesMax)]),
+    debounceDigest: debounce === undefined ? null : digestOf([type, debounce.key]),
+  }
+}
+
+function digestOf(parts: readonly Payload[]): string {
   const hash = createHash('sha256')
-  for (const part of [...parts, encodeValue(input, 'input', payloadBytesMax)])
-    hash.update(`${sizeOf(part)}:`).update(part)
-  // A debounced enqueue replaces the one before it. If that one differs in a retry, this one must be sent again.
-  if (debounce !== undefined) hash.update(latestDebounced.get(debounce.key) ?? '')
-  const digest = hash.digest('base64url').slice(0, DIGEST_CHARS)
-  if (debounce !== undefined) latestDebounced.set(debounce.key, digest)
-  return digest
+  for (const part of parts) hash.update(`${sizeOf(part)}:`).update(part)
+  return hash.digest('base64url').slice(0, DIGEST_CHARS)
 }

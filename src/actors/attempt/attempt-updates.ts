@@ -8,6 +8,7 @@
 import type { Ack, Checkpoint, JobUpdate, LeaseRef, NewLogLine, OutputChunk } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
+import type { EnqueueKey } from '../../steps/key.ts'
 import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
 
 export interface Enqueued {
@@ -50,7 +51,7 @@ interface PendingCheckpoint {
 /** The steps of the attempt, as seen by the code that ends it. */
 export interface RunningSteps {
   /** Calls `enqueue` unless an earlier call of the step has enqueued a job with this key. */
-  enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
+  enqueueOnce(step: string, key: EnqueueKey, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
   /** True if the running step with this name is a transaction. */
   isTransaction(step: string): boolean
   /** Resolves when the running steps have finished or their grace period is over. Returns null if none is running. */

@@ -248,11 +248,13 @@ export class Checkpoints {
     updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
   }
 
-  /** Stores a bookkeeping checkpoint and returns true if there is room. Nothing waits for the write. */
-  writeBookkeeping(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, consumedSignal?: number): boolean {
+  /** Stores a bookkeeping checkpoint. Returns the write, which need not be awaited, or null if there is no room. */
+  writeBookkeeping(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, consumedSignal?: number): Promise<void> | null {
     const entry = this.cache.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value, consumedSignal)
-    if (entry !== null) this.owner.updates.record(entry, true).catch(() => undefined)
-    return entry !== null
+    if (entry === null) return null
+    const written = this.owner.updates.record(entry, true)
+    written.catch(() => undefined)
+    return written
   }
 
   /** Delivers, in order, a result that an earlier run or a transaction has stored. */

@@ -63,15 +63,14 @@ export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnTy
   const scope = currentStep.getStore()
   warnIfInTransaction(owner, 'enqueue')
   if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options)
-  scope.keys ??= new EnqueueKeys()
+  scope.keys ??= new EnqueueKeys(stepKey(owner.job.id, scope.name))
   const enqueueKey = scope.keys.next(enqueue, env.payloadBytesMax)
   if (enqueueKey === null) return env.enqueue(job, input, options)
-  const key = `${stepKey(owner.job.id, scope.name)}:${enqueueKey}`
   // A unique or debounced job cannot also have an idempotency key. Its own key and the step's receipt deduplicate it.
   const hasOwnKey = usesOption('unique', job, options) || usesOption('debounce', job, options)
-  const keyedOptions = hasOwnKey ? options : { ...options, idempotencyKey: options.idempotencyKey ?? key }
+  const keyedOptions = hasOwnKey ? options : { ...options, idempotencyKey: options.idempotencyKey ?? enqueueKey.key }
   const send = () => env.enqueue(job, input, keyedOptions)
-  return owner.updates.steps?.enqueueOnce(scope.name, key, send) ?? send()
+  return owner.updates.steps?.enqueueOnce(scope.name, enqueueKey, send) ?? send()
 }
 
 export interface StepCallParts {

@@ -15,6 +15,7 @@ import type { StepKind, StepOptions, WaitForOptions } from '../../definitions/st
 import { endOf } from '../../steps/checkpoint.ts'
 import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
+import type { EnqueueKey } from '../../steps/key.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
 import { type CallEvent, type ResumePoint, resumePointOf } from '../../steps/resume-point.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
@@ -121,7 +122,7 @@ export class StepRun implements RunningSteps {
     return this.#running.get(step) instanceof StepTransaction
   }
 
-  enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
+  enqueueOnce(step: string, key: EnqueueKey, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
     return this.#receipts.enqueueOnce(step, key, enqueue)
   }
 
@@ -540,11 +541,11 @@ export class StepRun implements RunningSteps {
     if (this.callEvents.length === 0) this.#progress?.flushIfUndecided()
     const { env, job, abortedBy, updates } = this.#owner
     if (hasReturned) this.#receipts.clear()
-    else this.#receipts.flush()
+    else void this.#receipts.flush()
     // Checkpoint numbers are known only after a read, and a run that has reported nothing changes nothing.
     const isNumbered = job.resumed !== true || this.#checkpoints.isLoaded
     if (this.resumePoint?.isShutdown === true && updates.hasReported && isNumbered)
-      this.#checkpoints.writeBookkeeping(SHUTDOWN_HEAD, '[]')
+      void this.#checkpoints.writeBookkeeping(SHUTDOWN_HEAD, '[]')
     this.#waits.clear()
     for (const notify of this.#attemptEndListeners.splice(0)) notify()
     env.timers.clear(this.#quietTimer)

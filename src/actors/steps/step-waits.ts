@@ -216,7 +216,7 @@ export class StepWaits {
       const waitEnd = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }
       const kind = signal === null ? ({ kind: 'sleep' } as const) : ({ kind: 'signal', signal } as const)
       const head = wait.invoke ?? ({ name, ...kind, outcome: 'open', durationMs: null, ...waitEnd } as const)
-      this.#checkpoints.writeBookkeeping({ ...head, lost }, '')
+      void this.#checkpoints.writeBookkeeping({ ...head, lost }, '')
     }
   }
 

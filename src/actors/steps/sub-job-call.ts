@@ -212,7 +212,7 @@ export class SubJobCall {
     return wait({ signal, endsAt, invoke: head }, (received) => {
       if (received?.name === signal) return this.#recordOutcome(call, received)
       // An unconsumed wake-up would end a later sleep.
-      if (received !== null) checkpoints.writeBookkeeping({ ...head, lost: false }, '', received.number)
+      if (received !== null) void checkpoints.writeBookkeeping({ ...head, lost: false }, '', received.number)
       return null
     })
   }

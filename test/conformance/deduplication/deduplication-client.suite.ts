@@ -218,19 +218,23 @@ export function deduplicationClientSuite({ harness, capabilities }: SuiteContext
       expect(await hf.get(debounced?.id ?? '')).toMatchObject({ state: 'scheduled', input: { id: 5, n: 2 } })
     })
 
-    it('keeps the last debounced input when a retried step adds an enqueue before it', async () => {
+    it.each([
+      ['adds an enqueue before it', ['old final', 'old added final']],
+      ['returns to an earlier input', ['final', 'other', 'final']],
+      ['omits the enqueue after it', ['final other', 'final']],
+    ])('keeps the last debounced input when a retried step %s', async (_, tries) => {
       const hf = await harness().connect()
-      const editor = defineJob<null>('editor', { retry: retry.immediate(2) })
+      const editor = defineJob<null>('editor', { retry: retry.immediate(tries.length) })
       const handler = handle(editor, (_, ctx) =>
         ctx.step('edit', async () => {
-          for (const input of ctx.attempt === 1 ? ['old', 'final'] : ['old', 'added', 'final'])
+          for (const input of tries[ctx.attempt - 1]?.split(' ') ?? [])
             await ctx.enqueue('save', input, { queue: 'saves', debounce: { key: 'page', wait: '1h' } })
-          if (ctx.attempt === 1) throw new Error('interrupted')
+          if (ctx.attempt < tries.length) throw new Error('interrupted')
         }),
       )
       const job = await hf.enqueue(editor, null)
       await hf.runUntilEmpty({ handlers: [handler] })
-      expect(await hf.get(job.id)).toMatchObject({ state: 'completed', attempts: 2 })
+      expect(await hf.get(job.id)).toMatchObject({ state: 'completed', attempts: tries.length })
       const { jobs } = await hf.list({ queue: 'saves' })
       expect(await Promise.all(jobs.map(({ id }) => hf.get(id)))).toMatchObject([{ input: 'final' }])
     })
