@@ -5,29 +5,64 @@
 -- starts with byte 0x01 and the job's type. Real keys have no control characters, so only labels sort below 0x02 (see
 -- `deferred-types.ts`).
 
+-- fragment: lookup(column, value)
+-- Means `column = value`, but forces one index lookup per value. After a vacuum leaves many nearly empty pages, the
+-- planner estimates an index at one page, and would scan all of it for a hash or merge join. `= ANY` allows neither.
+{column} = ANY (ARRAY[{value}])
+
+-- fragment: in_namespace(table)
+-- Checks the namespace of a row that is found by another column. `+ 0` rules out indexes that start with the namespace.
+{table}.namespace_id + 0 = :ns
+
+-- fragment: lookup_namespace(table)
+-- Starts a `lookup` in an index that begins with the namespace. The term `0 * input.i` makes the value depend on the
+-- input row, so that the planner cannot scan the whole namespace before the join.
+@lookup({table}.namespace_id, :ns + 0 * input.i::integer)
+
+-- fragment: no_index_only_scan(table)
+-- Always true. Reading a column from the table rules out an index-only scan, which might read the whole index.
+{table}.state <> ''
+
+-- fragment: has_no_row(table, required_column, condition)
+-- Means NOT EXISTS, but cannot be turned into a join that scans the whole table.
+(SELECT {table}.{required_column} FROM holdfast.{table} AS {table} WHERE {condition} LIMIT 1) IS NULL
+
 -- fragment: job_by_id
--- Forces one index lookup per job id, regardless of table statistics. After a vacuum leaves many nearly empty pages,
--- the planner estimates an index at one page and would scan all of it. Three things prevent that:
--- - The namespace expression depends on the input row, so it cannot be evaluated before the join.
--- - `= ANY (ARRAY[…])` provides no sort order that would favour a full scan.
--- - No other non-partial index starts with the namespace.
-job.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer]) AND job.id = input.id
+-- Only the index on the id can serve this condition: all other indexes that start with the namespace are partial.
+@lookup_namespace(job) AND job.id = input.id
 
 -- fragment: job_by_seq
--- Forces one primary key lookup per job (see job_by_id). `+ 0` rules out indexes that start with the namespace.
-job.seq = ANY (ARRAY[input.seq]) AND job.namespace_id + 0 = :ns
+@lookup(job.seq, input.seq) AND @in_namespace(job)
 
 -- fragment: archive_by_id
--- Forces one index lookup per archive id (see job_by_id). `+ 0` rules out indexes that start with the namespace.
-archive.namespace_id + 0 = :ns AND archive.id = ANY (ARRAY[input.id])
+@in_namespace(archive) AND @lookup(archive.id, input.id)
 
 -- fragment: jobs_by_id
--- The unfinished jobs whose ids are in `:id`, with one index lookup each.
-(
-  SELECT job.*
-  FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-  JOIN holdfast.job AS job ON @job_by_id
-) AS job
+-- The unfinished jobs whose ids are in the input rows.
+(SELECT job.* FROM :input_rows JOIN holdfast.job AS job ON @job_by_id) AS job
+
+-- fragment: claim_order
+job.priority DESC, job.run_at, job.seq
+
+-- fragment: is_never_claimed
+job.lease_epoch = 0
+
+-- fragment: is_topic_job
+job.partition_queue IS NOT NULL
+
+-- fragment: placeholder_key
+-- A fair queue parks its ready jobs by concurrency key. It uses this value for the jobs that have no key.
+E'\x01'
+
+-- fragment: undo_fair_enqueue
+-- The assignments that unpark a new job of a fair queue, because it must first wait for its parents.
+parked = @is_topic_job, concurrency_key = nullif(job.concurrency_key, @placeholder_key)
+
+-- fragment: unpark_job
+-- The assignments that return a job to the index of ready jobs. A topic job is always parked.
+parked = @is_topic_job,
+own_key = CASE WHEN @is_topic_job THEN job.own_key END,
+concurrency_key = @key_without_label
 
 -- fragment: key_without_label
 -- The value of `concurrency_key` once the job is unparked: a label gives way to the job's own key.

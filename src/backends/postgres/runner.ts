@@ -108,7 +108,7 @@ function withUnknownOutcome({ code, message, details, cause }: HoldfastError): H
 function writtenOf({ name, rows }: Step, sentRows: readonly Row[], { rows: resultRows }: QueryReply): Written {
   const written = rows.map(() => false)
   let now = 0
-  for (const [position, writtenAt] of resultRows as readonly (readonly [number, number])[]) {
+  for (const [position, writtenAt = 0] of resultRows as readonly (readonly [number, number?])[]) {
     if (!(position >= 1 && position <= written.length))
       throw new HoldfastError('INTERNAL', `${name} wrote row ${position} of ${rows.length}`)
     written[position - 1] = true

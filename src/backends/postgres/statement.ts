@@ -7,9 +7,10 @@
  * - `--! arrays` returns rows as arrays instead of objects.
  * - `:name` is a declared parameter, cast to its type. `:rows` is the list of all batch columns, and `:ns` is the
  *   namespace. They are sent by position: the namespace is `$1`, followed by the scalars and then the batch columns.
+ * - `:input_rows` is the batch as a table named `input`, with the batch columns and the 1-based row number `i`.
  * - `:mark` is the namespace's UUID. A statement for the application's transaction can use it in place of `:ns`.
  *
- * The statement of a `write` step returns the 1-based position of each written row, and the store's time.
+ * The statement of a `write` step returns `i` for each written row, followed by the store's time if the plan needs it.
  */
 import type { Payload } from '../../core/job.ts'
 import { valueText } from '../sql/jobs/row.ts'
@@ -52,6 +53,8 @@ function withPositionalParameters(text: string, args: readonly Column[], rows: r
   for (const [index, { name, type }] of [...args, ...rows].entries())
     parameters[name] = `$${index + 2}::${SQL_TYPES[type] ?? type}${index < args.length ? '' : '[]'}`
   parameters.rows = rows.map(({ name }) => parameters[name]).join(', ')
+  const inputColumns = rows.map(({ name }) => `"${name}"`).join(', ')
+  parameters.input_rows = `unnest(${parameters.rows}) WITH ORDINALITY AS input (${inputColumns}, i)`
   return text.replace(NAMED_PARAMETER, (undeclared, name: string) => parameters[name] ?? undeclared)
 }
 

@@ -1,10 +1,8 @@
 -- The keys of unique, throttled and debounced jobs, and changes to jobs that have not started.
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
--- stores the key. `name` identifies a key within its namespace.
+-- stores the key. A key's owner is the job that holds it. Its follow-up is a debounced job that waits for the owner.
 --
--- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition.
--- Meanwhile, `own_key` may hold its concurrency key.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: deduplication_lock
@@ -35,8 +33,7 @@ FROM (SELECT 1)
 LEFT JOIN holdfast_deduplication AS key ON key.namespace_id = :ns AND key.name = :name
 
 -- name: deduplication_set
--- Stores the key of a unique or debounced job. `owner_id` is the job that holds the key, and `follow_up_id` is a
--- debounced job that waits for it. `expires_at` ends a throttle period, and `senders` is used to recognize a resend.
+-- Stores the key of a unique or debounced job. `KeyRow` in sql/deduplication/key.ts describes the columns.
 INSERT INTO holdfast_deduplication (namespace_id, name, owner_id, follow_up_id, debounced_id, expires_at, senders)
 VALUES (:ns, :name, :owner_id, :follow_up_id, :debounced_id, :expires_at, :senders)
 ON CONFLICT (namespace_id, name) DO UPDATE SET
@@ -64,10 +61,8 @@ WHERE namespace_id = :ns
   )
 
 -- name: job_replace
--- Debounces a job: overwrites its payload and options with those of a later enqueue that has the same deduplication
--- key.
--- Only a job that was never claimed (`lease_epoch = 0`) is changed.
--- The state is set separately, and only if it changes. Setting `waiting` again would fire the trigger of the job feed.
+-- Gives a job that was never claimed (`lease_epoch = 0`) the fields of a later debounced enqueue. The state is set only
+-- if it changes, because setting `waiting` again would publish a second job event.
 UPDATE holdfast_job
 SET state = :state, updated_at = :updated_at
 WHERE namespace_id = :ns AND id = :id AND lease_epoch = 0 AND state <> :state;
@@ -82,15 +77,14 @@ SET
   payload = :payload,
   concurrency_key = :concurrency_key,
   deduplication = :deduplication,
-  -- The concurrency key may have changed, so a job that was parked under the old key returns to the ready index.
+  -- The concurrency key may have changed, so the job no longer waits (is parked) for the old key's limit.
   parked = 0,
   own_key = NULL
 WHERE namespace_id = :ns AND id = :id AND lease_epoch = 0
 
 -- name: job_edit
 -- Changes a job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and so does
--- `sets_metadata` = 0. A parked job is unparked, unless it belongs to a topic. The state has its own statement, because
--- setting it to `waiting` again would fire a feed trigger.
+-- `sets_metadata` = 0. The state is set separately, as in `job_replace`.
 UPDATE holdfast_job
 SET
   state = iif(coalesce(:run_at, :now + :delay_ms) > :now, 'scheduled', 'queued'),
@@ -104,6 +98,7 @@ SET
   metadata = iif(:sets_metadata, :metadata, metadata),
   run_at = coalesce(:run_at, :now + :delay_ms, run_at),
   updated_at = :now,
+  -- If the job was waiting for a limit (parked), the next claim checks it again. A topic job is always parked.
   parked = partition_queue IS NOT NULL,
   own_key = iif(partition_queue IS NOT NULL, own_key, NULL),
   concurrency_key = @key_without_label

@@ -1,12 +1,10 @@
 -- The keys of unique, throttled and debounced jobs, and changes to jobs that have not started.
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
--- stores the key. `name` identifies a key within its namespace.
+-- stores the key. A key's owner is the job that holds it. Its follow-up is a debounced job that waits for the owner.
+-- A finishing job never waits for its key. If the key is locked, it is deferred: recorded for a later update.
 --
--- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition.
--- Meanwhile, `own_key` may hold its concurrency key.
---
--- `i` is the 1-based position of an input row. Some writes return it for each row they changed.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: deduplication_lock
@@ -34,12 +32,11 @@ FROM locked_jobs
 WHERE locked IS NOT NULL
 
 -- name: deduplication_try_lock
--- Locks the keys of finished jobs without waiting. It returns the keys that it cannot lock, and records them in
--- `deduplication_deferred` to be updated later.
+-- Locks the keys of finished jobs without waiting. Defers and returns the keys that it cannot lock.
 --! rows: name text
 WITH locked AS MATERIALIZED (
   SELECT key.name
-  FROM unnest(:name) AS input (name)
+  FROM :input_rows
   JOIN holdfast.deduplication AS key ON @key_by_name
   FOR UPDATE OF key
   -- @guard postgres-ack-skips-locked-key
@@ -58,38 +55,18 @@ RETURNING name
 
 -- name: deduplication_find
 -- Returns one row per given key, whether or not it is stored. A state is NULL if that job is finished or deleted.
--- The owner is the job that holds the key, and the follow-up is a debounced job that waits for the owner to finish.
 -- `unclaimed_since` is the creation time of the job in `debounced_id`, if that job was never claimed.
 --! rows: name text, queue text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   input.name, key.owner_id, key.follow_up_id, key.debounced_id, key.expires_at, key.senders, clock.now,
-  (
-    SELECT job.state
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = key.namespace_id AND job.id = key.owner_id
-  ) AS owner_state,
-  (
-    SELECT job.state
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = key.namespace_id AND job.id = key.follow_up_id
-  ) AS follow_up_state,
-  (
-    SELECT CASE WHEN job.lease_epoch = 0 THEN job.created_at END
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = key.namespace_id AND job.id = key.debounced_id
-  ) AS unclaimed_since,
-  (
-    SELECT job.run_at
-    FROM holdfast.job AS job
-    WHERE job.namespace_id = key.namespace_id AND job.id = key.debounced_id
-  ) AS debounced_run_at,
-  EXISTS (
-    SELECT FROM holdfast.enqueue_limiter AS limiter
-    WHERE limiter.namespace_id = :ns AND limiter.queue = input.queue AND limiter.topic
-  )::integer AS is_topic
+  (SELECT job.state FROM @job_of_key(key.owner_id)) AS owner_state,
+  (SELECT job.state FROM @job_of_key(key.follow_up_id)) AS follow_up_state,
+  (SELECT CASE WHEN @is_never_claimed THEN job.created_at END FROM @job_of_key(key.debounced_id)) AS unclaimed_since,
+  (SELECT job.run_at FROM @job_of_key(key.debounced_id)) AS debounced_run_at,
+  @queue_is_topic(input.queue)::integer AS is_topic
 FROM clock
-CROSS JOIN unnest(:rows) AS input (name, queue)
+CROSS JOIN :input_rows
 LEFT JOIN LATERAL (
   SELECT key.*
   FROM holdfast.deduplication AS key
@@ -107,19 +84,18 @@ SET
   debounced_id = input.debounced_id,
   expires_at = input.expires_at,
   senders = input.senders
-FROM unnest(:rows) AS input (name, owner_id, follow_up_id, debounced_id, expires_at, senders)
+FROM :input_rows
 WHERE @key_by_name
 
 -- name: deduplication_drop
 -- Deletes deduplication keys that no job holds any more. The caller has locked them.
 --! rows: name text
 DELETE FROM holdfast.deduplication AS key
-USING unnest(:name) AS input (name)
+USING :input_rows
 WHERE @key_by_name
 
 -- name: deduplication_any_deferred (PostgreSQL only)
--- Returns a row if any deduplication key is deferred: its job has finished, but the key was locked and still needs an
--- update.
+-- Returns a row if any key is deferred.
 SELECT seq
 FROM holdfast.deduplication_deferred
 WHERE namespace_id = :ns
@@ -144,8 +120,7 @@ USING input
 WHERE @key_by_name
 
 -- name: deduplication_take_deferred (PostgreSQL only)
--- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0). A key
--- is deferred if it was locked when its job finished.
+-- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0).
 --! args: limit bigint
 WITH available AS MATERIALIZED (
   SELECT input.ctid AS row_id, input.name, locked.name IS NOT NULL AS is_locked
@@ -174,8 +149,7 @@ SELECT name, is_locked::integer
 FROM available
 
 -- name: job_replace
--- Gives locked, unclaimed jobs the fields of a later debounced enqueue. The concurrency key may change, so a parked job
--- is unparked.
+-- Gives locked, unclaimed jobs the fields of a later debounced enqueue.
 --! rows: id text, state text, updated_at bigint, priority integer, run_at bigint, @each_option({column} {wire_type})
 --! rows: replay_of text, payload value, concurrency_key text, deduplication json
 UPDATE holdfast.job AS job
@@ -190,33 +164,23 @@ SET
   payload_bytes = @value_if_bytes(input.payload),
   concurrency_key = input.concurrency_key,
   deduplication = input.deduplication,
-  -- The concurrency key may have changed, so a job that was parked under the old key returns to the ready index.
+  -- The concurrency key may have changed, so the job no longer waits (is parked) for the old key's limit.
   parked = false,
   own_key = NULL
-FROM unnest(:rows) WITH ORDINALITY AS input (
-  id, state, updated_at, priority, run_at, @each_option({column}), replay_of, payload, concurrency_key, deduplication,
-  i
-)
--- An epoch of 0 means that the job was never claimed.
-WHERE job.lease_epoch = 0 AND @job_by_id
+FROM :input_rows
+WHERE @is_never_claimed AND @job_by_id
 RETURNING input.i, input.updated_at AS now
 
 -- name: job_edit
 -- Changes a locked job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and
--- so does `sets_metadata` = 0. A parked job is unparked, unless it belongs to a topic.
+-- so does `sets_metadata` = 0. If the job was waiting for a limit (parked), the next claim checks it again.
 --! args: seq bigint, payload value, priority integer, sets_metadata integer, metadata json, run_at bigint
 --! args: delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET
-  payload = CASE
-    WHEN :payload IS NULL THEN job.payload
-    WHEN left(:payload, 2) <> E'\\x' THEN input.payload::json
-  END,
-  payload_bytes = CASE
-    WHEN :payload IS NULL THEN job.payload_bytes
-    WHEN left(:payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex')
-  END,
+  payload = CASE WHEN :payload IS NULL THEN job.payload ELSE @value_if_json(input.payload) END,
+  payload_bytes = CASE WHEN :payload IS NULL THEN job.payload_bytes ELSE @value_if_bytes(input.payload) END,
   priority = coalesce(:priority, job.priority),
   metadata = CASE WHEN :sets_metadata = 1 THEN :metadata::json ELSE job.metadata END,
   run_at = coalesce(input.run_at, job.run_at),
@@ -226,9 +190,7 @@ SET
     ELSE 'queued'
   END,
   updated_at = input.now,
-  parked = job.partition_queue IS NOT NULL,
-  own_key = CASE WHEN job.partition_queue IS NOT NULL THEN job.own_key END,
-  concurrency_key = @key_without_label
+  @unpark_job
 -- OFFSET keeps the planner from evaluating both casts of the payload in advance.
 FROM (
   SELECT :seq AS seq, :payload AS payload, coalesce(:run_at, now + :delay_ms) AS run_at, now
@@ -239,8 +201,10 @@ WHERE @job_by_seq
 RETURNING job.state
 
 -- fragment: key_by_name
--- Forces one index lookup per deduplication key (see archive_by_id).
-key.namespace_id + 0 = :ns AND key.name = ANY (ARRAY[input.name])
+@in_namespace(key) AND @lookup(key.name, input.name)
+
+-- fragment: job_of_key(id)
+holdfast.job AS job WHERE job.namespace_id = key.namespace_id AND job.id = {id}
 
 -- fragment: is_not_being_replaced
 -- Skips a debounced job that an open transaction is replacing, so that the claim does not wait for it. Otherwise it

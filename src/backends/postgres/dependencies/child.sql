@@ -1,50 +1,37 @@
--- Children, which are jobs that wait for other jobs, and their dependencies.
+-- Children, which are jobs that wait for other jobs (their parents). Two tables describe them:
+-- - `child` has one row per waiting job. Its JSON column `waits` lists the parents that have not finished.
+-- - `dependency` has one row per parent and child, so that a parent can notify its children when it finishes.
 --
--- A waiting job has one `child` row, whose JSON `waits` lists its parents, and one `dependency` row per parent. A
--- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents.
--- `in_ms` is the delay until its next poll. A finished parent is pinned (exempt from retention) while children need it.
+-- A notification can be lost in a crash, so a child also polls its parents. `poll_at` is the time of its next poll.
 --
--- A trigger here is not a SQL trigger, but work that must follow when a job finishes (see core/trigger.ts). It is
--- stored as a child of that job. Its id starts with `~`, which sorts after all job ids.
---
--- `i` is the 1-based position of an input row. Some writes return it for each row they changed. `0 AS now` stands in
--- for the store's time where the caller does not need it. `RETURNING 1` lets the caller count the changed rows.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: child_block
--- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.
--- `poll_at` is the time at which the child first polls its parents.
+-- Makes newly inserted jobs wait for their parents. The first poll is due after `in_ms`.
 --! rows: id text, queue text, in_ms bigint, waits json
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
-blocked AS (
+inserted_children AS (
   INSERT INTO holdfast.child (namespace_id, id, queue, poll_at, polls, waits)
   SELECT :ns, id, queue, clock.now + in_ms, 0, waits::json
-  FROM clock, unnest(:rows) AS input (id, queue, in_ms, waits)
+  FROM clock, :input_rows
   ON CONFLICT (id, namespace_id) DO UPDATE SET
     poll_at = excluded.poll_at,
     polls = 0,
     waits = excluded.waits
 )
--- The job becomes `waiting`. A fair queue has also set `parked`, which hides a job from ordinary claims. That is undone
--- now, so that claims find the job after `child_release`. Only topic jobs, which have a `partition_queue`, stay parked.
 UPDATE holdfast.job AS job
-SET
-  state = 'waiting',
-  has_dependencies = true,
-  parked = job.partition_queue IS NOT NULL,
-  -- A fair queue stores byte 0x01 in place of a missing concurrency key. Restore the NULL.
-  concurrency_key = nullif(job.concurrency_key, E'\x01')
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
--- An epoch of 0 means that the job was never claimed.
-WHERE job.lease_epoch = 0 AND @job_by_id
-RETURNING input.i, 0 AS now
+SET state = 'waiting', has_dependencies = true, @undo_fair_enqueue
+FROM :input_rows
+WHERE @is_never_claimed AND @job_by_id
+RETURNING input.i
 
 -- name: child_find
--- Locks the children in input order and returns the parents they wait for. A statement that has waited for a lock
--- reads only the locked rows again, so `child` is locked too. Otherwise it would undo another parent's notification.
+-- Locks children in input order, and returns the parents that they wait for. After waiting for a lock, PostgreSQL
+-- rereads only the locked rows. Locking `child` too therefore shows the changes of a concurrent notification.
 --! rows: id text
 SELECT job.id, job.state, job.token, child.waits::text, @now_ms AS now
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 JOIN holdfast.job AS job ON @job_by_id
 JOIN holdfast.child AS child ON @child_by_id
 FOR UPDATE OF job, child
@@ -54,18 +41,17 @@ FOR UPDATE OF job, child
 --! rows: id text, waits json
 UPDATE holdfast.child AS child
 SET waits = input.waits::json
-FROM unnest(:rows) AS input (id, waits)
+FROM :input_rows
 WHERE @child_by_id
-RETURNING 1
 
 -- name: child_release
--- Releases waiting children. `has_dependencies` is cleared so that the job can finish on the fast path, unless it is
--- also a parent or has a deduplication key.
+-- Lets children run, after `delay_ms` if that is set. `has_dependencies` becomes NULL, which makes a job cheaper to
+-- finish, unless the job has a deduplication key to free or children of its own to notify.
 --! rows: id text, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 deleted_children AS (
   DELETE FROM holdfast.child AS child
-  USING unnest(:id) WITH ORDINALITY AS input (id, i)
+  USING :input_rows
   WHERE @child_by_id
 )
 UPDATE holdfast.job AS job
@@ -77,13 +63,13 @@ SET
     WHEN job.deduplication IS NOT NULL THEN true
     ELSE (SELECT true FROM holdfast.parent AS parent WHERE @parent_by_id)
   END
-FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, delay_ms, i)
+FROM clock, :input_rows
 WHERE @unindexed(job.state) = 'waiting' AND @job_by_id
 RETURNING input.i, clock.now
 
 -- name: child_poll
--- Locks the children that are due to poll their parents. `is_waiting` is 0 for a stale row, which 0.1.0 left behind if
--- it finished the job.
+-- Locks the children that are due to poll their parents. An upgraded store can have `child` rows of jobs that have
+-- already finished. `is_waiting` is 0 for those rows.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
@@ -107,42 +93,39 @@ FROM input
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.child AS child
 SET poll_at = clock.now + input.in_ms, polls = child.polls + 1
-FROM clock, unnest(:rows) AS input (id, in_ms)
+FROM clock, :input_rows
 WHERE @child_by_id
-RETURNING 1
 
 -- name: child_drop
 -- Deletes a job's `child` row, which lists the parents that it waits for.
 --! rows: id text
 DELETE FROM holdfast.child AS child
-USING unnest(:id) WITH ORDINALITY AS input (id, i)
+USING :input_rows
 WHERE @child_by_id
-RETURNING 1
 
 -- name: dependency_add
--- Adds a dependency between a parent and a child. `notified_version` is the version of the parent's outcome that the
--- child has been notified of, or 0 for none.
+-- Registers a child under a parent. `notified_version` is the last outcome of the parent that the child knows of:
+-- 0 for none, 1 for finished, and 2 for failed and then replayed successfully.
 --! rows: parent text, child text, notified_version integer
 INSERT INTO holdfast.dependency (namespace_id, parent, child, notified_version)
-SELECT :ns, input.*
-FROM unnest(:rows) AS input
+SELECT :ns, parent, child, notified_version
+FROM :input_rows
 ON CONFLICT DO NOTHING
-RETURNING 1
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers.
+-- Counts the children of a parent, and how many of them are triggers (see `is_trigger` below).
 --! rows: id text
 SELECT counts.*
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 CROSS JOIN LATERAL (
-  SELECT count(*)::integer AS children, (count(*) FILTER (WHERE dependency.child >= '~'))::integer AS triggers
+  SELECT count(*)::integer AS children, (count(*) FILTER (WHERE @is_trigger))::integer AS triggers
   FROM holdfast.dependency AS dependency
   WHERE @dependency_by_parent
 ) AS counts
 ORDER BY input.i
 
 -- name: dependency_due
--- Returns a row if a notification is pending, a child is due to poll its parents, or a pinned parent is due for a
+-- Returns a row if a notification is pending, a child is due to poll its parents, or a finished parent is due for a
 -- retention check.
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT 1 AS due
@@ -154,50 +137,32 @@ WHERE EXISTS (SELECT FROM holdfast.parent WHERE namespace_id = :ns AND is_notify
 -- name: dependency_list
 -- Lists one page of a parent's dependencies, ordered by child id.
 --! rows: id text, after text, limit bigint
-SELECT page.*
-FROM unnest(:rows) AS input (id, after, "limit")
-CROSS JOIN LATERAL (
-  SELECT dependency.parent, dependency.child
-  FROM holdfast.dependency AS dependency
-  WHERE dependency.child > input.after AND @dependency_by_parent
-  ORDER BY dependency.child
-  LIMIT input."limit"
-) AS page
+@children_page(dependency.child > input.after)
 
 -- name: dependency_notified
 -- Records that a child has been notified, by copying the version of the parent's outcome to the dependency.
 --! rows: parent text, child text
 UPDATE holdfast.dependency AS dependency
 SET notified_version = parent.outcome_version
-FROM unnest(:rows) AS input (id, child)
+FROM unnest(:parent, :child) AS input (id, child)
 JOIN holdfast.parent AS parent ON @parent_by_id
 WHERE dependency.child = input.child AND @dependency_by_parent
-RETURNING 1
 
 -- name: dependency_pending
 -- Lists the children that have not been notified of a parent's latest outcome.
 --! rows: id text, outcome_version integer, limit bigint
-SELECT page.*
-FROM unnest(:rows) AS input (id, outcome_version, "limit")
-CROSS JOIN LATERAL (
-  SELECT dependency.parent, dependency.child
-  FROM holdfast.dependency AS dependency
-  WHERE dependency.notified_version < input.outcome_version AND @dependency_by_parent
-  ORDER BY dependency.child
-  LIMIT input."limit"
-) AS page
+@children_page(dependency.notified_version < input.outcome_version)
 
 -- name: dependency_pending_trigger
--- Returns a row if a parent must not be deleted yet, because a trigger that reads it is not known to have run
--- (`notified_version` is 0). A `~hook/` trigger enqueues the job's `onDead` or `onCancelled` job, and a `~caller/`
--- trigger cancels its unfinished sub-jobs.
+-- Returns a row if a finished job must not be deleted yet, because one of two triggers still has to read it. `~hook/`
+-- enqueues the job's `onDead` or `onCancelled` job, and `~caller/` cancels its unfinished sub-jobs.
 --! rows: id text
 SELECT pending.*
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 CROSS JOIN LATERAL (
   SELECT dependency.parent
   FROM holdfast.dependency AS dependency
-  WHERE dependency.child >= '~'
+  WHERE @is_trigger
     AND dependency.notified_version = 0
     AND (dependency.child LIKE '~hook/%' OR dependency.child LIKE '~caller/%')
     AND @dependency_by_parent
@@ -205,9 +170,24 @@ CROSS JOIN LATERAL (
 ) AS pending
 
 -- fragment: child_by_id
--- Forces one index lookup per child id (see archive_by_id).
-child.namespace_id + 0 = :ns AND child.id = ANY (ARRAY[input.id])
+@in_namespace(child) AND @lookup(child.id, input.id)
 
 -- fragment: dependency_by_parent
--- Matches a parent's dependency rows by index (see archive_by_id).
-dependency.namespace_id + 0 = :ns AND dependency.parent = ANY (ARRAY[input.id])
+@in_namespace(dependency) AND @lookup(dependency.parent, input.id)
+
+-- fragment: children_page(condition)
+-- For each parent in the input, selects the first `limit` children that meet the condition.
+SELECT page.*
+FROM :input_rows
+CROSS JOIN LATERAL (
+  SELECT dependency.parent, dependency.child
+  FROM holdfast.dependency AS dependency
+  WHERE {condition} AND @dependency_by_parent
+  ORDER BY dependency.child
+  LIMIT input."limit"
+) AS page
+
+-- fragment: is_trigger
+-- A trigger is an action that runs when a job finishes (core/trigger.ts). It is registered like a child of that job,
+-- under an id that starts with `~` and therefore sorts after all job ids.
+dependency.child >= '~'

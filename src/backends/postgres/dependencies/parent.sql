@@ -1,12 +1,12 @@
--- Parents, which are jobs that other jobs wait for.
+-- Parents, which are jobs that other jobs (their children) wait for. A row in `parent` goes through these stages:
+-- 1. Registered: the job is unfinished, and the row has only its id.
+-- 2. Finished: `outcome_version` is 1, and `is_notifying` is set until every child has been notified. If the job failed
+--    and a replay (a new job that reruns it) completes, the version becomes 2 and the children are notified again.
+-- 3. Deleted: no child needs the job any more. Maintenance checks for that at `check_at`.
 --
--- A parent's `outcome_version` is 1 when it has finished, and 2 once a replay has resolved its failure. `is_notifying`
--- is set until every child has been notified of that version. A finished parent is pinned while children need it: its
--- retention times move from the archive to its `parent` row, and maintenance checks at `check_at` whether to unpin it.
+-- In stage 2 the archived job is pinned: its expiry times move to the `parent` row, so that retention skips it.
 --
--- A replay is a new job that reruns a finished one. `i` is the 1-based position of an input row. A write returns it for
--- each row that it changed. `0 AS now` stands in for the store's time where the caller does not need it. `RETURNING 1`
--- lets the caller count the changed rows.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: parent_mark
@@ -16,7 +16,7 @@
 --! rows: id text
 WITH locked_jobs AS MATERIALIZED (
   SELECT job.seq
-  FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+  FROM :input_rows
   JOIN holdfast.job AS job ON :waits = 0
     AND @job_by_id
   FOR UPDATE OF job SKIP LOCKED
@@ -24,7 +24,7 @@ WITH locked_jobs AS MATERIALIZED (
 marked AS (
   UPDATE holdfast.job AS job
   SET has_dependencies = true
-  FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+  FROM :input_rows
   WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs))) AND @job_by_id
   RETURNING job.id, input.i
 ),
@@ -34,7 +34,7 @@ inserted AS (
   FROM marked
   ON CONFLICT DO NOTHING
 )
-SELECT i, 0 AS now
+SELECT i
 FROM marked
 
 -- name: parent_add
@@ -43,9 +43,8 @@ FROM marked
 --! rows: id text
 INSERT INTO holdfast.parent (namespace_id, id)
 SELECT :ns, id
-FROM unnest(:id) AS input (id)
+FROM :input_rows
 ON CONFLICT DO NOTHING
-RETURNING 1
 
 -- name: parent_find
 -- Locks unfinished jobs whose outcome affects other jobs, because they have dependencies or a deduplication key, or are
@@ -55,7 +54,7 @@ RETURNING 1
 SELECT
   job.id, job.replay_of, job.queue, job.type, job.deduplication, job.seq, job.signals,
   EXISTS (SELECT FROM holdfast.parent AS parent WHERE @parent_by_id)::integer AS is_parent
-FROM unnest(:rows) WITH ORDINALITY AS input (id, token, i)
+FROM :input_rows
 JOIN holdfast.job AS job ON (job.has_dependencies OR job.replay_of IS NOT NULL OR job.signals IS NOT NULL)
   AND @job_by_id
 FOR UPDATE OF job
@@ -67,10 +66,11 @@ FOR UPDATE OF job
 SELECT
   parent_job.id, parent_job.state, parent_job.replay_of, parent_job.resolved_by,
   (CASE WHEN parent_job.is_unfinished THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_registered
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 CROSS JOIN LATERAL (
   SELECT job.id, coalesce(batch_state, job.state) AS state, job.replay_of, NULL AS resolved_by, true AS is_unfinished
   FROM holdfast.job AS job
+  -- Adds `batch_state`, which is set if the job is running under a lease that it shares with other jobs.
   --@include batch_lease_of_job
   WHERE @job_by_id
   UNION ALL
@@ -98,11 +98,10 @@ SELECT
   :ns, input.id, input.queue, input.state,
   (SELECT archive.seq FROM holdfast.archive AS archive WHERE @archive_by_id),
   1,
-  EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent),
+  @has_children,
   now, now + input.keep_ms, now + input.keep_output_ms, now + input.check_in_ms
-FROM clock, unnest(:rows) AS input (id, queue, state, keep_ms, keep_output_ms, check_in_ms)
+FROM clock, :input_rows
 --@include overwrite_parent
-RETURNING 1
 
 -- name: parent_resolve
 -- Records the completed replay (`by`) that resolved a failed parent. `outcome_version` becomes 2, so the parent's
@@ -111,18 +110,17 @@ RETURNING 1
 WITH resolved AS (
   UPDATE holdfast.archive AS archive
   SET resolved_by = input.by
-  FROM unnest(:rows) AS input (id, by)
+  FROM :input_rows
   WHERE @unindexed(archive.state) <> 'completed' AND @archive_by_id
 )
 UPDATE holdfast.parent AS parent
 SET
   outcome_version = 2,
-  is_notifying = EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent)
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+  is_notifying = @has_children
+FROM :input_rows
 WHERE parent.state <> 'completed'
   AND parent.outcome_version = 1
   AND @parent_by_id
-RETURNING 1
 
 -- name: parent_list_pending
 -- Lists the finished parents that still have children to notify.
@@ -139,24 +137,18 @@ LIMIT :limit
 --! rows: id text
 UPDATE holdfast.parent AS parent
 SET is_notifying = false
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 WHERE parent.is_notifying::integer = 1
-  AND (
-    SELECT dependency.notified_version
-    FROM holdfast.dependency AS dependency
-    WHERE dependency.notified_version < parent.outcome_version AND @dependency_by_parent
-    LIMIT 1
-  ) IS NULL
+  AND @has_no_row(dependency, notified_version, notified_version < parent.outcome_version AND @dependency_by_parent)
   AND @parent_by_id
-RETURNING 1
 
 -- name: parent_pin
--- Pins the archive record of an already finished parent, so that retention and partition drops skip it. It may have
--- children to notify, because 0.1.0 finished jobs without notifying any.
+-- Pins the archive record of an already finished parent, so that retention and partition drops skip it. Children
+-- that were never notified, which an upgraded store can have, become pending.
 --! rows: id text
 WITH before_pin AS MATERIALIZED (
   SELECT archive.*, input.i
-  FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+  FROM :input_rows
   JOIN holdfast.archive AS archive ON @archive_by_id
 ),
 pinned AS (
@@ -164,8 +156,7 @@ pinned AS (
   SET
     keep_until = NULL,
     output_until = NULL,
-    -- Move the record out of its daily partition: to `archive_undated` (-1) if that exists, or else to day 0.
-    expiry_day = CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END
+    expiry_day = @no_expiry_day
   FROM before_pin AS input
   WHERE @archive_by_id
   RETURNING archive.id
@@ -175,7 +166,7 @@ INSERT INTO holdfast.parent (
 )
 SELECT
   :ns, input.id, input.queue, input.state, input.seq,
-  1 + (input.resolved_by IS NOT NULL)::integer,
+  CASE WHEN input.resolved_by IS NULL THEN 1 ELSE 2 END,
   EXISTS (
     SELECT FROM holdfast.dependency AS dependency
     WHERE dependency.notified_version = 0 AND @dependency_by_parent
@@ -185,7 +176,6 @@ FROM before_pin AS input
 --@include overwrite_parent
 -- If another session pinned the record first, its retention times are already cleared and must not be copied.
 WHERE parent.state IS NULL
-RETURNING 1
 
 -- name: parent_expiring
 -- Lists the pinned parents that are due for a retention check.
@@ -205,16 +195,15 @@ FOR UPDATE SKIP LOCKED
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.parent AS parent
 SET check_at = clock.now + input.in_ms, checks = parent.checks + 1
-FROM clock, unnest(:rows) AS input (id, in_ms)
+FROM clock, :input_rows
 WHERE @parent_by_id
-RETURNING 1
 
 -- name: parent_unpin
 -- Deletes a parent's dependency rows and restores normal retention for its archive record.
 --! rows: id text
 WITH deleted_parents AS (
   DELETE FROM holdfast.parent AS parent
-  USING unnest(:id) WITH ORDINALITY AS input (id, i)
+  USING :input_rows
   WHERE @parent_by_id
   RETURNING parent.id, parent.state, parent.keep_until, parent.output_until
 ),
@@ -228,7 +217,7 @@ unpinned AS (
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency
-  USING unnest(:id) WITH ORDINALITY AS input (id, i)
+  USING :input_rows
   WHERE @dependency_by_parent
 )
 SELECT 1
@@ -239,20 +228,10 @@ FROM deleted_parents
 --! rows: id text
 WITH deleted_parents AS (
   DELETE FROM holdfast.parent AS parent
-  USING unnest(:id) WITH ORDINALITY AS input (id, i)
+  USING :input_rows
   WHERE NOT parent.is_notifying
-    AND (
-      SELECT job.seq
-      FROM holdfast.job AS job
-      WHERE @job_by_id
-      LIMIT 1
-    ) IS NULL
-    AND (
-      SELECT archive.seq
-      FROM holdfast.archive AS archive
-      WHERE @archive_by_id
-      LIMIT 1
-    ) IS NULL
+    AND @has_no_row(job, seq, @job_by_id)
+    AND @has_no_row(archive, seq, @archive_by_id)
     AND @parent_by_id
   RETURNING parent.id
 ),
@@ -265,8 +244,10 @@ SELECT 1
 FROM deleted_parents
 
 -- fragment: parent_by_id
--- Forces one index lookup per parent id (see archive_by_id).
-parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[input.id])
+@in_namespace(parent) AND @lookup(parent.id, input.id)
+
+-- fragment: has_children
+EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent)
 
 -- fragment: overwrite_parent
 -- Stores the outcome in the existing row of a job that was registered as a parent before it finished.

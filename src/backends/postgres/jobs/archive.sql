@@ -343,3 +343,16 @@ freed_keys AS (
     AND key.key = deleted.idempotency_key
     AND key.id = deleted.id
 )
+
+-- fragment: archived_job(id)
+-- Ends a subquery that reads one archived job. The LIMIT forces one index lookup per id.
+holdfast.archive AS archive WHERE @in_namespace(archive) AND archive.id = {id} LIMIT 1
+
+-- fragment: expiry_day(now, keep_ms)
+-- The partition key of a new record. Retention of two days or more is rounded to the day, so that whole partitions can
+-- be dropped. Shorter retention is exact to the millisecond.
+CASE WHEN {keep_ms} >= 2 * 86400000 THEN ({now} + {keep_ms}) / 86400000 ELSE (SELECT @no_expiry_day) END
+
+-- fragment: no_expiry_day
+-- The partition key of a record outside the daily partitions: -1 once the table owner has created `archive_undated`.
+CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END

@@ -1,39 +1,30 @@
 -- Ending an attempt: the job finishes, or returns to its queue.
 --
 -- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
--- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
--- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs. A write returns `i`, the
--- 1-based position of each input row that it applied to.
+-- lost its lease changes nothing. `has_history` marks a job that has rows in other tables, such as attempts or logs.
 --
--- `0 AS now` stands in for the store's time where the caller does not need it. The feed is the optional stream of job
--- events. A replay is a new job that reruns a finished one.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish
--- Deletes jobs from the `job` table and archives them with their attempts, unless their retention is zero.
--- `has_dependencies` = 1 means that the caller notifies the job's children, or those of the job it replays. A job is
--- skipped unless it is in the state `from` and has the given token. `JobFinish` in sql/jobs/finish.ts describes the
--- other parameters.
+-- Finishes jobs, which go from state `from` to state `to`. The caller sets `has_dependencies` if it does the further
+-- work for a job that does not finish alone. `JobFinish` in sql/jobs/finish.ts describes the other parameters.
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float
 --! rows: failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint
 --! rows: keeps_token integer, if_expired integer, has_dependencies integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
+-- `feed` has a row if job events are published. `fence` keeps that setting from changing during the statement.
 --@include fence,
 --@include feed,
+-- Step 1: delete the jobs. `step_take` deletes their checkpoints and signals, and returns them for the archive.
 finished AS (
   DELETE FROM holdfast.job AS job
-  USING clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, "from", token, "to", keep_ms, outcome, attempt_failure, duration_ms, failure, failure_if_none, crashes,
-    dlq_code, output, keep_output_ms, keeps_token, if_expired, has_dependencies, i
-  )
+  USING clock, :input_rows
   WHERE job.state = input."from"
     -- @guard postgres-finish-checks-token
     AND job.token IS NOT DISTINCT FROM input.token
-    AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
-    AND (
-      input.has_dependencies = 1
-      OR job.has_dependencies IS NULL AND (job.replay_of IS NULL AND job.signals IS NULL OR input."to" <> 'completed')
-    )
+    AND @passes_expiry_check
+    AND (input.has_dependencies = 1 OR @finishes_alone)
     AND @job_by_id
   RETURNING
     job.*, clock.now, input.i, input."to", input.keep_ms, input.outcome, input.attempt_failure, input.duration_ms,
@@ -44,6 +35,7 @@ finished AS (
         THEN holdfast.step_take(job.seq, job.signals IS NOT NULL, input.keep_ms IS NULL OR input.keep_ms > 0)
     END AS steps
 ),
+-- Step 2: delete the live output (chunks) of the jobs that are not retained.
 deleted AS (
   SELECT seq
   FROM finished
@@ -51,31 +43,39 @@ deleted AS (
 ),
 --@include orphan_chunks,
 --@include delete_chunks,
---@include delete_history,
+-- Step 3: delete the attempts and logs. Step 4 still sees them, because all steps read the same snapshot.
+deleted_attempts AS (
+  DELETE FROM holdfast.attempt AS attempt
+  USING finished
+  WHERE finished.has_history AND @lookup(attempt.job_seq, finished.seq)
+),
+deleted_logs AS (
+  DELETE FROM holdfast.job_log AS log
+  USING finished
+  WHERE finished.has_history AND @lookup(log.job_seq, finished.seq)
+),
+-- Step 4: publish an event for each job in `finished`, and archive the retained jobs.
 --@include feed_events,
 --@include archive_finished
 SELECT i, now
 FROM finished
 
 -- name: job_delete
--- Finishes a job that is not retained by deleting its row. job_finish is needed instead if the job has stored attempts,
--- an idempotency key or dependencies, if it is a replay, or if the feed is enabled.
+-- The fast path for finishing jobs that are not retained. It skips a job that needs the other steps of `job_finish`.
 --! rows: id text, from text, token text
 WITH
 --@include fence,
 --@include feed
 DELETE FROM holdfast.job AS job
-USING unnest(:rows) WITH ORDINALITY AS input (id, "from", token, i)
+USING :input_rows
 WHERE job.state = input."from"
   -- @guard postgres-delete-checks-token
   AND job.token IS NOT DISTINCT FROM input.token
-  AND NOT job.has_history
+  AND @is_plain_job
   AND job.idempotency_key IS NULL
-  AND job.has_dependencies IS NULL
-  AND job.replay_of IS NULL
   AND NOT EXISTS (SELECT FROM feed)
   AND @job_by_id
-RETURNING input.i, 0 AS now
+RETURNING input.i
 
 -- name: job_retry
 -- Schedules a retry and records the failed attempt.
@@ -94,24 +94,16 @@ retried AS (
     max_attempts = input.max_attempts,
     lease_expires_at = NULL,
     has_history = true
-  FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, token, outcome, delay_ms, duration_ms, failure, crashes, retry, max_attempts, if_expired, i
-  )
+  FROM clock, :input_rows
   WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-retry-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
-    AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
+    AND @passes_expiry_check
     AND @job_by_id
-  RETURNING
-    job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.outcome,
-    input.duration_ms, input.failure
+  RETURNING @attempt_columns, input.i, input.outcome, input.duration_ms, input.failure
 ),
-recorded_attempts AS (
-  --@include insert_attempt
-  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts, outcome, worker_id, failure::json
-  FROM retried
-)
+recorded_attempts AS (@record_attempt(attempts, outcome, duration_ms, failure::json) FROM retried)
 SELECT i, now
 FROM retried
 
@@ -128,22 +120,17 @@ requeued AS (
     crashes = input.crashes,
     lease_expires_at = NULL,
     has_history = true
-  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, failure, crashes, if_expired, i)
+  FROM clock, :input_rows
   WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-requeue-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
     -- @guard postgres-reap-checks-expiry
-    AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
+    AND @passes_expiry_check
     AND @job_by_id
-  RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.failure
+  RETURNING @attempt_columns, input.i, input.failure
 ),
-recorded_attempts AS (
-  --@include insert_attempt
-  SELECT
-    seq, lease_epoch, started_at, now, NULL AS duration_ms, attempts, 'crashed' AS outcome, worker_id, failure::json
-  FROM requeued
-)
+recorded_attempts AS (@record_attempt(attempts, 'crashed', NULL, failure::json) FROM requeued)
 SELECT i, now
 FROM requeued
 
@@ -163,46 +150,35 @@ released AS (
     updated_at = clock.now,
     lease_expires_at = NULL,
     has_history = job.has_history OR input.started <> 0
-  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, started, duration_ms, if_expired, delay_ms, i)
+  FROM clock, :input_rows
   WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-release-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
-    AND (input.if_expired = 0 OR job.lease_expires_at <= clock.now)
+    AND @passes_expiry_check
     AND @job_by_id
-  RETURNING
-    job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.duration_ms,
-    input.started
+  RETURNING @attempt_columns, input.i, input.duration_ms, input.started
 ),
-recorded_attempts AS (
-  --@include insert_attempt
-  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts + 1, 'released', worker_id, NULL
-  FROM released
-  WHERE started <> 0
-)
+recorded_attempts AS (@record_attempt(attempts + 1, 'released', duration_ms, NULL) FROM released WHERE started <> 0)
 SELECT i, now
 FROM released
 
 -- name: job_suspend
--- Suspends running jobs. A job is queued again at once if a signal arrived after it last checked, because nothing else
--- would wake it. The signal count is in the job's row, because a statement that waited for the row lock still sees
--- other tables as of its original snapshot. `seen` is the number of signals that the worker has read.
+-- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. A job that has just missed a signal is
+-- queued at once, because nothing would wake it later.
 --! rows: id text, token text, delay_ms bigint, awaits text, is_awaiting integer, seen integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET
-  state = CASE WHEN input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen THEN 'queued' ELSE 'scheduled' END,
-  run_at = clock.now + CASE
-    WHEN input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen THEN 0
-    ELSE input.delay_ms
-  END,
+  state = CASE WHEN @has_missed_signal THEN 'queued' ELSE 'scheduled' END,
+  run_at = clock.now + CASE WHEN @has_missed_signal THEN 0 ELSE input.delay_ms END,
   awaits = input.awaits,
   attempts = 0,
   crashes = 0,
   updated_at = clock.now,
   lease_expires_at = NULL,
   has_history = true
-FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, delay_ms, awaits, is_awaiting, seen, i)
+FROM clock, :input_rows
 WHERE @unindexed(job.state) = 'running'
   AND job.token = input.token
   AND NOT job.cancel_requested
@@ -218,18 +194,18 @@ SET
   state = 'queued',
   run_at = clock.now,
   updated_at = clock.now
-FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM clock, :input_rows
 WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait') AND @job_by_id
 RETURNING input.i, clock.now
 
 -- name: cancel_request
 -- Requests the cancellation of running jobs. A worker sees the request when it next renews the lease.
--- A job under a batch lease is running although its row says `queued`. The update fires the trigger
+-- A job that is leased as part of a batch still has the state `queued`. The update fires the trigger
 -- `batch_lease_guard`, which copies that lease into the row.
 --! rows: id text
 UPDATE holdfast.job AS job
 SET cancel_requested = true
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 WHERE (
     @unindexed(job.state) = 'running'
     OR EXISTS (
@@ -238,63 +214,29 @@ WHERE (
     )
   )
   AND @job_by_id
-RETURNING input.i, 0 AS now
+RETURNING input.i
 
 -- fragment: archive_finished
--- Archives the jobs in `finished` (the deleted job rows with their outcomes), updates the counters and frees unretained
--- keys. It copies the attempts and logs of `has_history` jobs by index. `delete_history` deletes those rows in the
--- same statement, but they are still visible here.
+-- Archives and counts the retained jobs in `finished`, which has the deleted job rows with their outcomes.
 archived AS (
   INSERT INTO holdfast.archive (
-    seq, created_at, updated_at, run_at, lease_epoch, finished_at, @each_option({column}), started_at, keep_until,
-    output_until, duration_ms, expiry_day, namespace_id, priority, attempts, crashes, cancel_requested, id, queue,
-    state, type, token, worker_id, idempotency_key, replay_of, dlq_code, last_failure, history, log, payload,
-    payload_bytes, progress, progress_bytes, output, output_bytes, trimmed_attempts, partition_queue, position,
-    key_hash, concurrency_key, steps, deduplication
+    @copied_columns,
+    state, updated_at, finished_at, output, output_bytes,
+    keep_until, output_until, expiry_day, duration_ms, crashes, token, last_failure, history, log, concurrency_key
   )
   SELECT
-    seq, created_at, now, run_at, lease_epoch, now, @each_option({column}), started_at, now + keep_ms,
-    CASE WHEN output IS NOT NULL THEN now + keep_output_ms END,
-    CASE WHEN outcome IS NULL THEN duration_ms END,
-    -- Retention under two days is exact to the millisecond. Longer retention is rounded to the day, which selects
-    -- the daily partition. Other records go to `archive_undated` (-1) once the table owner has created it.
-    CASE
-      WHEN keep_ms >= 172800000 THEN (now + keep_ms) / 86400000
-      ELSE (SELECT CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END)
-    END,
-    namespace_id, priority, attempts, coalesce(new_crashes, crashes), cancel_requested, id, queue, "to", type,
-    CASE WHEN keeps_token <> 0 THEN token END,
-    worker_id, idempotency_key, replay_of, dlq_code, coalesce(failure::json, last_failure, failure_if_none::json),
-    CASE
-      WHEN has_history OR outcome IS NOT NULL THEN (
-        SELECT json_agg(history_entry ORDER BY history_entry.lease_epoch)
-        FROM (
-          SELECT *
-          FROM holdfast.attempt AS earlier
-          WHERE earlier.job_seq = finished.seq
-          UNION ALL
-          SELECT seq, lease_epoch, started_at, now, duration_ms, attempts, outcome, worker_id, attempt_failure::json
-          WHERE outcome IS NOT NULL
-        ) AS history_entry
-      )
-    END,
-    CASE
-      WHEN has_history THEN (
-        SELECT json_agg(
-          json_build_object(
-            'lease_epoch', log.lease_epoch, 'number', log.number, 'line', log.line
-          ) ORDER BY log.lease_epoch,
-          log.number
-        )
-        FROM holdfast.job_log AS log
-        WHERE log.job_seq = finished.seq
-      )
-    END,
-    payload, payload_bytes, progress, progress_bytes,
-    @value_if_json(output), @value_if_bytes(output),
-    trimmed_attempts, partition_queue, position, key_hash,
-    @real_concurrency_key,
-    steps, deduplication
+    @copied_columns,
+    "to", now, now, @value_if_json(output), @value_if_bytes(output),
+    now + keep_ms AS keep_until,
+    CASE WHEN output IS NOT NULL THEN now + keep_output_ms END AS output_until,
+    @expiry_day(now, keep_ms) AS expiry_day,
+    CASE WHEN outcome IS NULL THEN duration_ms END AS duration_ms,
+    coalesce(new_crashes, crashes) AS crashes,
+    CASE WHEN keeps_token <> 0 THEN token END AS token,
+    coalesce(failure::json, last_failure, failure_if_none::json) AS last_failure,
+    CASE WHEN has_history OR outcome IS NOT NULL THEN (@attempts_as_json(finished)) END AS history,
+    CASE WHEN has_history THEN (@log_as_json(finished)) END AS log,
+    @real_concurrency_key AS concurrency_key
   FROM finished
   WHERE keep_ms IS NULL OR keep_ms > 0
 ),
@@ -307,19 +249,6 @@ counter_changes AS (
 ),
 --@include free_keys
 
--- fragment: delete_history
--- Deletes the attempt and log rows of the finished jobs, by index (see job_by_seq).
-deleted_attempts AS (
-  DELETE FROM holdfast.attempt AS attempt
-  USING finished
-  WHERE finished.has_history AND attempt.job_seq = ANY (ARRAY[finished.seq])
-),
-deleted_logs AS (
-  DELETE FROM holdfast.job_log AS log
-  USING finished
-  WHERE finished.has_history AND log.job_seq = ANY (ARRAY[finished.seq])
-)
-
 -- fragment: free_keys
 -- Frees the idempotency keys of the jobs in `finished` that are not retained.
 freed_keys AS (
@@ -327,14 +256,41 @@ freed_keys AS (
   USING finished
   WHERE finished.idempotency_key IS NOT NULL
     AND finished.keep_ms <= 0
-    AND key.namespace_id = ANY (ARRAY[finished.namespace_id])
+    AND @lookup(key.namespace_id, finished.namespace_id)
     AND key.queue = finished.queue
     AND key.key = finished.idempotency_key
     AND key.id = finished.id
 )
 
--- fragment: insert_attempt
--- Starts the statement that adds an attempt to the history. The query that supplies the values follows.
+-- fragment: copied_columns
+seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
+replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, payload_bytes, progress, progress_bytes,
+trimmed_attempts, partition_queue, position, key_hash, deduplication, dlq_code, steps
+
+-- fragment: finishes_alone
+-- Whether finishing the job needs no further work. A job with dependencies must notify other jobs. A completed replay
+-- must resolve the failed job that it reran, and a completed job must report its unread signals.
+(job.has_dependencies IS NULL AND ((job.replay_of IS NULL AND job.signals IS NULL) OR input."to" <> 'completed'))
+
+-- fragment: is_plain_job
+-- Whether the job has no rows in other tables and affects no other job. The fast paths finish only such jobs.
+NOT job.has_history AND job.has_dependencies IS NULL AND job.replay_of IS NULL
+
+-- fragment: passes_expiry_check
+-- The reaper, which recovers expired leases, sets `if_expired`. It then skips a lease that was renewed in the meantime.
+(input.if_expired = 0 OR job.lease_expires_at <= clock.now)
+
+-- fragment: has_missed_signal
+-- Whether the job awaits a signal, and has received more signals than the attempt has read (`seen`).
+-- The count is in the job's row, because a statement that has waited for that row's lock rereads no other table.
+input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen
+
+-- fragment: attempt_columns
+job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now
+
+-- fragment: record_attempt(number, outcome, duration_ms, failure)
+-- Adds an attempt to the history. A FROM clause follows, which provides the `attempt_columns`.
 INSERT INTO holdfast.attempt (
   job_seq, lease_epoch, started_at, finished_at, duration_ms, attempt, outcome, worker_id, failure
 )
+SELECT seq, lease_epoch, started_at, now, {duration_ms}, {number}, {outcome}, worker_id, {failure}

@@ -4,9 +4,7 @@
 -- numbered within an attempt. A worker's write applies only while its lease `token` matches. When a job finishes, its
 -- attempts and logs move into the JSON columns `history` and `log` of the archive.
 --
--- `i` is the 1-based position of an input row. Some writes return it for each row they changed. `0 AS now` stands in
--- for the store's time where the caller does not need it. `+ 0` on a column stops the planner from choosing an index
--- for it. Progress arrives as JSON, or as `\x` followed by bytes in hex.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_update
@@ -16,16 +14,10 @@
 WITH updated AS (
   UPDATE holdfast.job AS job
   SET
-    progress = CASE
-      WHEN input.progress IS NULL THEN job.progress
-      WHEN left(input.progress, 2) <> E'\\x' THEN input.progress::json
-    END,
-    progress_bytes = CASE
-      WHEN input.progress IS NULL THEN job.progress_bytes
-      WHEN left(input.progress, 2) = E'\\x' THEN decode(substr(input.progress, 3), 'hex')
-    END,
+    progress = CASE WHEN input.progress IS NULL THEN job.progress ELSE @value_if_json(input.progress) END,
+    progress_bytes = CASE WHEN input.progress IS NULL THEN job.progress_bytes ELSE @value_if_bytes(input.progress) END,
     has_history = job.has_history OR input.has_lines <> 0
-  FROM unnest(:rows) WITH ORDINALITY AS input (id, token, progress, has_lines, first_number, room, i)
+  FROM :input_rows
   WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-job-update-checks-token
     AND job.token = input.token
@@ -44,28 +36,23 @@ trimmed AS (
     LIMIT 1 OFFSET updated.room
   ) AS cutoff
   WHERE updated.has_lines <> 0
-    AND log.job_seq = ANY (ARRAY[updated.seq])
+    AND @lookup(log.job_seq, updated.seq)
     AND (log.lease_epoch, log.number) <= (cutoff.lease_epoch, cutoff.number)
 )
-SELECT i, 0 AS now
+SELECT i
 FROM updated
 
 -- name: job_progress
 -- Returns the progress of an unfinished or archived job, or no row if it has reported none.
 --! rows: id text
 SELECT job.id, @value_as_text(job.progress) AS progress
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)
   AND @job_by_id
 UNION ALL
 SELECT archived.id, @value_as_text(archived.progress)
-FROM unnest(:id) AS input (id)
-CROSS JOIN LATERAL (
-  SELECT archive.id, archive.progress, archive.progress_bytes
-  FROM holdfast.archive AS archive
-  WHERE archive.namespace_id + 0 = :ns AND archive.id = input.id
-  LIMIT 1
-) AS archived
+FROM :input_rows
+CROSS JOIN LATERAL (SELECT id, progress, progress_bytes FROM @archived_job(input.id)) AS archived
 WHERE archived.progress IS NOT NULL OR archived.progress_bytes IS NOT NULL
 
 -- name: log_add
@@ -74,14 +61,14 @@ WHERE archived.progress IS NOT NULL OR archived.progress_bytes IS NOT NULL
 --! rows: id text, token text, number integer, line text
 INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line)
 SELECT job.seq, job.lease_epoch, input.number, input.line
-FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, line, i)
+FROM :input_rows
 JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
   AND job.token = input.token
   AND @job_by_id
 WHERE NOT EXISTS (
   SELECT 1
   FROM holdfast.job_log AS log
-  WHERE log.job_seq = ANY (ARRAY[job.seq])
+  WHERE @lookup(log.job_seq, job.seq)
     AND log.lease_epoch = job.lease_epoch
     AND log.number > input.number
 )
@@ -95,42 +82,38 @@ SELECT :id AS id, lease_epoch, number, line
 FROM (
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.job AS job
-  JOIN holdfast.job_log AS log ON log.job_seq = ANY (ARRAY[job.seq])
+  JOIN holdfast.job_log AS log ON @lookup(log.job_seq, job.seq)
   WHERE job.namespace_id = :ns AND job.id = :id
   UNION ALL
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.log) AS log (lease_epoch bigint, number integer, line text)
-  WHERE archive.namespace_id + 0 = :ns AND archive.id = :id AND archive.log IS NOT NULL
+  WHERE @in_namespace(archive) AND archive.id = :id AND archive.log IS NOT NULL
 ) AS log
+-- `+ 0` makes the planner look the lines up by job, and not by this range.
 WHERE (lease_epoch + 0, number) > (:lease_epoch, :number)
 ORDER BY lease_epoch, number
 LIMIT :limit
 
 -- name: attempt_list
--- Lists the attempts of jobs. An archived history is escaped again before it is parsed, because the server decodes
--- every string and rejects NUL characters and lone surrogates. `\\b` represents a backslash, and `\\u` the start of a
--- Unicode escape.
+-- Lists the stored attempts of unfinished and archived jobs, oldest first.
 --! rows: id text
 SELECT
   job.id, attempt.attempt, attempt.outcome, attempt.worker_id, attempt.lease_epoch, attempt.started_at,
   attempt.finished_at, attempt.duration_ms, attempt.failure::text
 FROM @jobs_by_id
-JOIN holdfast.attempt AS attempt ON attempt.job_seq = ANY (ARRAY[job.seq])
+JOIN holdfast.attempt AS attempt ON @lookup(attempt.job_seq, job.seq)
 UNION ALL
 SELECT
   archive.id, attempt.attempt, attempt.outcome, attempt.worker_id, attempt.lease_epoch, attempt.started_at,
-  attempt.finished_at, attempt.duration_ms,
-  replace(replace(attempt.failure::text, E'\\\\u', E'\\u'), E'\\\\b', E'\\\\')
+  attempt.finished_at, attempt.duration_ms, @restore_escapes(attempt.failure::text)
 FROM holdfast.archive AS archive
-CROSS JOIN LATERAL json_to_recordset(
-  replace(replace(archive.history::text, E'\\\\', E'\\\\b'), E'\\u', E'\\\\u')::json
-) AS attempt (
+CROSS JOIN LATERAL json_to_recordset(@protect_escapes(archive.history::text)::json) AS attempt (
   attempt integer, outcome text, worker_id text, lease_epoch bigint, started_at bigint, finished_at bigint,
   duration_ms float8, failure json
 )
-WHERE archive.namespace_id + 0 = :ns AND archive.id = ANY (:id)
-ORDER BY 1, 5
+WHERE @in_namespace(archive) AND archive.id = ANY (:id)
+ORDER BY id, lease_epoch
 
 -- name: attempt_last
 -- Reads the running or completing attempt, which is stored in the job's own row. `trimmed_attempts` counts the attempts
@@ -147,39 +130,23 @@ FROM @jobs_by_id
 UNION ALL
 SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, trimmed_attempts
 FROM holdfast.archive
-WHERE namespace_id + 0 = :ns AND id = ANY (:id)
+WHERE @in_namespace(archive) AND id = ANY (:id)
 
 -- name: attempt_trim
 -- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
--- `trimmed_attempts`. That is usually one row, but an earlier release may have stored more. A locked job is skipped
--- until its next attempt.
+-- `trimmed_attempts`. A locked job is skipped until its next attempt.
 --! args: first bigint, newest bigint
 --! rows: id text
 WITH locked AS MATERIALIZED (
-  SELECT
-    job.seq,
-    (
-      SELECT attempt.lease_epoch
-      FROM holdfast.attempt AS attempt
-      WHERE attempt.job_seq = ANY (ARRAY[job.seq])
-      ORDER BY attempt.lease_epoch
-      LIMIT 1 OFFSET :first - 1
-    ) AS first_epoch,
-    (
-      SELECT attempt.lease_epoch
-      FROM holdfast.attempt AS attempt
-      WHERE attempt.job_seq = ANY (ARRAY[job.seq])
-      ORDER BY attempt.lease_epoch DESC
-      LIMIT 1 OFFSET :newest - 1
-    ) AS newest_epoch
-  FROM holdfast.job AS job, unnest(:id) WITH ORDINALITY AS input (id, i)
+  SELECT job.seq, (@nth_epoch(:first, ASC)) AS first_epoch, (@nth_epoch(:newest, DESC)) AS newest_epoch
+  FROM holdfast.job AS job, :input_rows
   WHERE job.has_history AND @job_by_id
   FOR UPDATE OF job SKIP LOCKED
 ),
 deleted AS (
   DELETE FROM holdfast.attempt AS attempt
   USING locked
-  WHERE attempt.job_seq = ANY (ARRAY[locked.seq])
+  WHERE @lookup(attempt.job_seq, locked.seq)
     AND attempt.lease_epoch > locked.first_epoch
     AND attempt.lease_epoch < locked.newest_epoch
   RETURNING attempt.job_seq
@@ -192,3 +159,39 @@ FROM (
   GROUP BY job_seq
 ) AS input
 WHERE job.has_history AND @job_by_seq
+
+-- fragment: nth_epoch(n, direction)
+-- The epoch of the nth oldest (ASC) or nth newest (DESC) attempt of `job`.
+SELECT attempt.lease_epoch
+FROM holdfast.attempt AS attempt
+WHERE @lookup(attempt.job_seq, job.seq)
+ORDER BY attempt.lease_epoch {direction}
+LIMIT 1 OFFSET {n} - 1
+
+-- fragment: attempts_as_json(job)
+-- The archive's `history` of a finishing job: its stored attempts, and the last attempt if that was unsuccessful.
+SELECT json_agg(history_entry ORDER BY history_entry.lease_epoch)
+FROM (
+  SELECT *
+  FROM holdfast.attempt AS earlier
+  WHERE earlier.job_seq = {job}.seq
+  UNION ALL
+  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts, outcome, worker_id, attempt_failure::json
+  WHERE outcome IS NOT NULL
+) AS history_entry
+
+-- fragment: log_as_json(job)
+SELECT json_agg(
+  json_build_object('lease_epoch', log.lease_epoch, 'number', log.number, 'line', log.line)
+  ORDER BY log.lease_epoch, log.number
+)
+FROM holdfast.job_log AS log
+WHERE log.job_seq = {job}.seq
+
+-- fragment: protect_escapes(json)
+-- PostgreSQL decodes every string when it parses JSON, and rejects NUL characters and lone surrogates. This hides all
+-- Unicode escapes from it: an escaped backslash becomes `\\b`, and then `\u` becomes `\\u`.
+replace(replace({json}, E'\\\\', E'\\\\b'), E'\\u', E'\\\\u')
+
+-- fragment: restore_escapes(json)
+replace(replace({json}, E'\\\\u', E'\\u'), E'\\\\b', E'\\\\')

@@ -1,7 +1,11 @@
 /**
- * Finishes jobs, including those that other jobs depend on. The first statement skips jobs with registered children or
- * a deduplication key, and replays that complete. Those jobs are finished in a transaction that also records which
- * children to notify and frees the keys. A job with signals completes there too, so that its signals can be read first.
+ * Finishes jobs. Most jobs need a single statement. That statement skips *related* jobs, which need further work:
+ * - A parent must notify its children.
+ * - A job with a deduplication key must free the key.
+ * - A replay that completes must resolve its source, the failed job that it reran.
+ * - A job with signals must report the unread ones when it completes.
+ *
+ * Related jobs are then locked, and finished together with that work in one transaction.
  */
 import type { JobDefinition, JobId, TerminalState } from '../../../core/job.ts'
 import { isTrigger } from '../../../core/trigger.ts'
@@ -158,13 +162,13 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
   const { remainingByParent, released } = yield* notifyChildrenInline(
     parents.filter(({ to }) => to === 'completed').map(({ id }) => id),
   )
-  const unread = parents.flatMap(({ id, to }) =>
-    remainingByParent.has(id) ? [] : [{ id, state: to, outcome_version: FINISHED }],
-  )
+  const partlyRead = parents
+    .filter(({ id }) => !remainingByParent.has(id))
+    .map(({ id, to }) => ({ id, state: to, outcome_version: FINISHED }))
   const remaining = [...remainingByParent].flatMap(([parent, children]): FinishedParent[] =>
     children.length === 0 ? [] : [{ parent, state: 'completed', isResolvedByReplay: false, children }],
   )
-  const pending = yield* withChildren([...unread, ...resolved])
+  const pending = yield* withChildren([...partlyRead, ...resolved])
   return { appliedFinishes, finishedParents: [...released, ...remaining, ...pending] }
 }
 
@@ -219,15 +223,14 @@ export const byParentAndChild = (a: Dependency, b: Dependency): number =>
 function parentRow({ id, to, isRemoval, output, ...jobFinish }: JobFinish): Row {
   const retentionMs = isRemoval === true ? null : jobFinish.retentionMs
   const outputRetentionMs = output === null ? null : jobFinish.outputRetentionMs
-  const firstExpiryMs = Math.min(retentionMs ?? Number.POSITIVE_INFINITY, outputRetentionMs ?? Number.POSITIVE_INFINITY)
-  const willExpire = firstExpiryMs < Number.POSITIVE_INFINITY
+  const expiriesMs = [retentionMs, outputRetentionMs].filter((ms) => ms !== null).filter(Number.isFinite)
   return {
     id,
     queue: queueOf(id),
     state: to,
     keep_ms: retentionMs,
     keep_output_ms: outputRetentionMs,
-    check_in_ms: willExpire ? firstExpiryMs : null,
+    check_in_ms: expiriesMs.length > 0 ? Math.min(...expiriesMs) : null,
   }
 }
 

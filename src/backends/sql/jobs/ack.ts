@@ -97,9 +97,9 @@ function* applyGroup(group: readonly Ack[], ifExpired: boolean): Plan<GroupResul
     case 'complete':
       return yield* complete(ofKind(group, kind))
     case 'dead':
-      return yield* finishJobs(ofKind(group, kind).map((ack) => ({ ...deadLetterFinish(ack), ifExpired })))
+      return yield* finishJobs(ofKind(group, kind).map((ack) => deadLetterFinish(ack, ifExpired)))
     case 'cancel':
-      return yield* finishJobs(ofKind(group, kind).map((ack) => ({ ...cancelledFinish(ack), ifExpired })))
+      return yield* finishJobs(ofKind(group, kind).map((ack) => cancelledFinish(ack, ifExpired)))
     case 'retry':
       return yield* write('job_retry', rowsFor(kind, retryRow))
     case 'release':
@@ -150,7 +150,7 @@ function* explainUnapplied(
     else if (row.state === 'running' && row.cancel_requested === 1) cancelled.push(ack)
     else ackResults.set(ack, isAlreadyApplied(ack, row) ? 'alreadyApplied' : 'leaseLost')
   }
-  const outcome = yield* finishJobs(cancelled.map((ack) => ({ ...cancelledFinish(ack), ifExpired })))
+  const outcome = yield* finishJobs(cancelled.map((ack) => cancelledFinish(ack, ifExpired)))
   parents.push(...outcome.finishedParents)
   for (const ack of writtenItems(cancelled, outcome)) ackResults.set(ack, 'cancelled')
   for (const ack of unwrittenItems(cancelled, outcome)) ackResults.set(ack, 'leaseLost')
@@ -172,52 +172,25 @@ function* complete(acks: readonly Complete[]): Plan<GroupResult> {
 
 const deletionRow = ({ id, token }: Complete): Row => ({ id, from: 'running', token })
 
-function completedFinish({ id, token, retentionMs, durationMs, output, outputRetentionMs }: Complete): JobFinish {
-  return {
-    ...FINISH_DEFAULTS,
-    id,
-    from: 'running',
-    token,
-    to: 'completed',
-    retentionMs,
-    durationMs,
-    output,
-    outputRetentionMs,
-  }
+/** The fields that all finishes of a running job have in common. */
+function finishFields({ id, token, retentionMs, durationMs }: Ack, to: JobFinish['to']): JobFinish {
+  return { ...FINISH_DEFAULTS, id, from: 'running', token, to, retentionMs, durationMs }
 }
 
-function deadLetterFinish({
-  id,
-  token,
-  retentionMs,
-  durationMs,
-  failure,
-  crashes,
-  code,
-}: AckOfKind<'dead'>): JobFinish {
-  const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
-  const attempt = { outcome: hasCrashed ? 'crashed' : 'failed', failure } as const
-  const jobFinish = {
-    ...FINISH_DEFAULTS,
-    id,
-    from: 'running',
-    token,
-    to: 'dlq',
-    retentionMs,
-    durationMs,
-    attempt,
-  } as const
-  return { ...jobFinish, failure, crashes, dlqCode: code }
+function completedFinish(ack: Complete): JobFinish {
+  return { ...finishFields(ack, 'completed'), output: ack.output, outputRetentionMs: ack.outputRetentionMs }
 }
 
-function cancelledFinish(ack: Ack): JobFinish {
-  const { id, token, retentionMs, durationMs } = ack
+function deadLetterFinish(ack: AckOfKind<'dead'>, ifExpired: boolean): JobFinish {
+  const { failure, crashes, code } = ack
+  const outcome = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED' ? 'crashed' : 'failed'
+  return { ...finishFields(ack, 'dlq'), attempt: { outcome, failure }, failure, crashes, dlqCode: code, ifExpired }
+}
+
+function cancelledFinish(ack: Ack, ifExpired: boolean): JobFinish {
   const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
-  const attempt = { outcome: 'cancelled', failure } as const
-  return { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'cancelled', retentionMs, durationMs, attempt, failure }
+  return { ...finishFields(ack, 'cancelled'), attempt: { outcome: 'cancelled', failure }, failure, ifExpired }
 }
-
-const flag = (value: boolean): number => (value ? 1 : 0)
 
 const retryRow = (ack: AckOfKind<'retry'>, ifExpired: boolean): Row => ({
   id: ack.id,
@@ -229,16 +202,16 @@ const retryRow = (ack: AckOfKind<'retry'>, ifExpired: boolean): Row => ({
   crashes: ack.crashes,
   retry: writeObject(ack.retry),
   max_attempts: ack.maxAttempts,
-  if_expired: flag(ifExpired),
+  if_expired: Number(ifExpired),
 })
 
 const releaseRow = ({ id, token, started, durationMs, delayMs }: AckOfKind<'release'>, ifExpired: boolean): Row => ({
   id,
   token,
-  started: flag(started),
+  started: Number(started),
   delay_ms: delayMs ?? null,
   duration_ms: durationMs,
-  if_expired: flag(ifExpired),
+  if_expired: Number(ifExpired),
 })
 
 function waitRow({ id, token, delayMs, awaits, signalsSeen }: AckOfKind<'wait'>): Row {
@@ -247,7 +220,7 @@ function waitRow({ id, token, delayMs, awaits, signalsSeen }: AckOfKind<'wait'>)
     token,
     delay_ms: delayMs,
     awaits: writeObject(awaits),
-    is_awaiting: flag(awaits.length > 0),
+    is_awaiting: Number(awaits.length > 0),
     seen: signalsSeen,
   }
 }
@@ -257,5 +230,5 @@ const requeueRow = ({ id, token, failure, crashes }: AckOfKind<'requeue'>, ifExp
   token,
   failure: writeObject(failure),
   crashes,
-  if_expired: flag(ifExpired),
+  if_expired: Number(ifExpired),
 })

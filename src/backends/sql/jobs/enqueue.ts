@@ -18,7 +18,7 @@ const TRIES_MAX = 10
 export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false } = {}): Plan<Reply<'job.enqueue'>> {
   const { jobs, resend, skipLocked: skipsLocked = false } = request
   const options = { mayBeResend: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
-  const insert = (batch: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueAll(batch, options)
+  const insert = (batch: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueInOrder(batch, options)
   const run: typeof insert = jobs.some(isDeduplicated)
     ? (batch) => deduplicate(batch, { mayBeResend: options.mayBeResend, skipsLocked, insert })
     : insert
@@ -35,13 +35,18 @@ interface EnqueueOptions {
   readonly triesLeft: number
 }
 
-function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<readonly EnqueueResult[]> {
-  const { mayBeResend, isAdmitted } = options
+function* enqueueInOrder(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<readonly EnqueueResult[]> {
+  const results = yield* enqueueAll(jobs, options)
+  return jobs.map((job) => results.get(job) ?? missingResult(job))
+}
+
+function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<Results> {
+  const { mayBeResend, isAdmitted, triesLeft } = options
   const results = new Map<JobDefinition, EnqueueResult>()
   const addResults = (more: Results): void => {
     for (const [job, result] of more) results.set(job, result)
   }
-  if (mayBeResend) addResults(yield* findFinished(jobs))
+  if (mayBeResend) addResults(yield* findResent('archive_find', jobs))
   const newJobs = jobs.filter((job) => !results.has(job))
   const { created, notInserted } = yield* store(newJobs, { isAdmitted })
   addResults(created)
@@ -50,23 +55,10 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
   // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `store`).
   const jobsToAdmit = notInserted.filter((job) => !results.has(job))
   if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store, findExisting, mayBeResend }))
-  const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job))
-  addResults(yield* retryFreedKeys(jobsWithFreedKeys, options))
-  return jobs.map((job) => results.get(job) ?? missingResult(job))
-}
-
-/**
- * Retries jobs whose idempotency key became free: the job that had the key finished and was deleted between two steps.
- */
-function* retryFreedKeys(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<Results> {
-  const results = new Map<JobDefinition, EnqueueResult>()
-  const keyedJobs = jobs.filter(({ idempotencyKey }) => idempotencyKey !== null)
-  if (keyedJobs.length === 0 || options.triesLeft === 0) return results
-  const retryResults = yield* enqueueAll(keyedJobs, { ...options, triesLeft: options.triesLeft - 1 })
-  for (const [index, job] of keyedJobs.entries()) {
-    const result = retryResults[index]
-    if (result !== undefined) results.set(job, result)
-  }
+  // The job that had the idempotency key may have finished and been deleted between two steps.
+  const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job) && job.idempotencyKey !== null)
+  if (jobsWithFreedKeys.length > 0 && triesLeft > 0)
+    addResults(yield* enqueueAll(jobsWithFreedKeys, { ...options, triesLeft: triesLeft - 1 }))
   return results
 }
 
@@ -125,16 +117,16 @@ function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
   return { ...enqueueRow(job, isAdmitted), key_hash: job.keyHash, position: job.position ?? null }
 }
 
-/** Finds the jobs that an earlier send of this request created and that have finished since. */
-function* findFinished(jobs: readonly JobDefinition[]): Plan<Results> {
-  const finished = yield* read<{ id: string; state: string }>('archive_find', byId(jobs.map(({ id }) => id)))
-  const states = new Map(finished.map(({ id, state }) => [id, readState(state, id)]))
-  return new Map(
-    jobs.flatMap((job) => {
-      const state = states.get(job.id)
-      return state === undefined ? [] : [[job, { outcome: 'created', id: job.id, state } as const] as const]
-    }),
-  )
+/** Finds the jobs that an earlier send of this request created. `archive_find` finds only the finished ones. */
+function* findResent(statement: 'job_find' | 'archive_find', jobs: readonly JobDefinition[]): Plan<Results> {
+  const rows = yield* read<{ id: string; state: string }>(statement, byId(jobs.map(({ id }) => id)))
+  const states = new Map(rows.map(({ id, state }) => [id, readState(state, id)]))
+  const results = new Map<JobDefinition, EnqueueResult>()
+  for (const job of jobs) {
+    const state = states.get(job.id)
+    if (state !== undefined) results.set(job, { outcome: 'created', id: job.id, state })
+  }
+  return results
 }
 
 /**
@@ -143,7 +135,7 @@ function* findFinished(jobs: readonly JobDefinition[]): Plan<Results> {
  * other connection has seen the copy.
  */
 function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
-  const copies = yield* findFinished(created)
+  const copies = yield* findResent('archive_find', created)
   const withdrawal = { ...FINISH_DEFAULTS, token: null, to: 'cancelled', retentionMs: 0 } as const
   const rows = [...copies.keys()].flatMap(({ id }) =>
     ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, { hasDependents: true })),
@@ -170,13 +162,7 @@ type TakenKeyRow = KeyRow & { readonly state: string }
  * Finds existing jobs by id or idempotency key. An id match takes precedence: it means that this enqueue was resent.
  */
 function* findExisting(jobs: readonly JobDefinition[]): Plan<Results> {
-  const results = new Map<JobDefinition, EnqueueResult>()
-  const jobRows = yield* read<{ id: string; state: string }>('job_find', byId(jobs.map(({ id }) => id)))
-  const states = new Map(jobRows.map(({ id, state }) => [id, readState(state, id)]))
-  for (const job of jobs) {
-    const state = states.get(job.id)
-    if (state !== undefined) results.set(job, { outcome: 'created', id: job.id, state })
-  }
+  const results = new Map(yield* findResent('job_find', jobs))
   const keyedJobs = jobs.filter((job) => !results.has(job))
   const requestedKeys = keyedJobs.map(({ queue, idempotencyKey: key }) => ({ queue, key }))
   const keyRows = yield* read<KeyRow>('idempotency_key_find', requestedKeys)

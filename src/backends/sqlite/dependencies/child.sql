@@ -1,15 +1,13 @@
--- Children, which are jobs that wait for other jobs, and their dependencies.
+-- Children, which are jobs that wait for other jobs (their parents). Two tables describe them:
+-- - `child` has one row per waiting job. Its JSON column `waits` lists the parents that have not finished.
+-- - `dependency` has one row per parent and child, so that a parent can notify its children when it finishes.
 --
--- A waiting job has one `child` row, whose JSON `waits` lists its parents, and one `dependency` row per parent. A
--- parent notifies its children when it finishes. In case a notification is lost, the child also polls its parents.
--- `in_ms` is the delay until its next poll. A finished parent is pinned (exempt from retention) while children need it.
+-- A notification can be lost in a crash, so a child also polls its parents. `poll_at` is the time of its next poll.
 --
--- A trigger here is not a SQL trigger, but work that must follow when a job finishes (see core/trigger.ts). It is
--- stored as a child of that job. Its id starts with `~`, which sorts after all job ids.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: child_block
--- Makes a newly inserted job wait for its parents. Release 0.1.0 may have finished a job with the same id and left its
--- row, so the insert overwrites on conflict. `poll_at` is the time at which the child first polls its parents.
+-- Makes a newly inserted job wait for its parents. The first poll is due after `in_ms`.
 INSERT INTO holdfast_child (namespace_id, id, queue, poll_at, polls, waits)
 VALUES (:ns, :id, :queue, :now + :in_ms, 0, :waits)
 ON CONFLICT (namespace_id, id) DO UPDATE SET
@@ -17,15 +15,8 @@ ON CONFLICT (namespace_id, id) DO UPDATE SET
   polls = 0,
   waits = excluded.waits;
 
--- The job becomes `waiting`. A fair queue has also set `parked`, which hides a job from ordinary claims. That is undone
--- now, so that claims find the job after `child_release`. Only topic jobs, which have a `partition_queue`, stay parked.
 UPDATE holdfast_job
-SET
-  state = 'waiting',
-  has_dependencies = 1,
-  parked = partition_queue IS NOT NULL,
-  -- A fair queue stores byte 0x01 in place of a missing concurrency key. Restore the NULL.
-  concurrency_key = nullif(concurrency_key, char(1))
+SET state = 'waiting', has_dependencies = 1, @undo_fair_enqueue
 WHERE namespace_id = :ns AND id = :id
 
 -- name: child_find
@@ -59,8 +50,8 @@ SET
 WHERE namespace_id = :ns AND id = :id AND state = 'waiting'
 
 -- name: child_poll
--- Lists the children that are due to poll their parents. `is_waiting` is 0 for a stale row, which release 0.1.0 left
--- behind if it finished the job.
+-- Lists the children that are due to poll their parents. An upgraded store can have `child` rows of jobs that have
+-- already finished. `is_waiting` is 0 for those rows.
 SELECT
   id, waits, polls,
   EXISTS (
@@ -85,20 +76,20 @@ DELETE FROM holdfast_child
 WHERE namespace_id = :ns AND id = :id
 
 -- name: dependency_add
--- Adds a dependency between a parent and a child. `notified_version` is the version of the parent's outcome that the
--- child has been notified of, or 0 for none.
+-- Registers a child under a parent. `notified_version` is the last outcome of the parent that the child knows of:
+-- 0 for none, 1 for finished, and 2 for failed and then replayed successfully.
 INSERT INTO holdfast_dependency (namespace_id, parent, child, notified_version)
 VALUES (:ns, :parent, :child, :notified_version)
 ON CONFLICT DO NOTHING
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers.
-SELECT count(*) AS children, count(*) FILTER (WHERE child >= '~') AS triggers
+-- Counts the children of a parent, and how many of them are triggers (see `is_trigger` below).
+SELECT count(*) AS children, count(*) FILTER (WHERE @is_trigger) AS triggers
 FROM holdfast_dependency
 WHERE namespace_id = :ns AND parent = :id
 
 -- name: dependency_due
--- Returns a row if a notification is pending, a child is due to poll its parents, or a pinned parent is due for a
+-- Returns a row if a notification is pending, a child is due to poll its parents, or a finished parent is due for a
 -- retention check.
 SELECT 1 AS due
 WHERE EXISTS (
@@ -141,14 +132,18 @@ ORDER BY child
 LIMIT :limit
 
 -- name: dependency_pending_trigger
--- Returns a row if a parent must not be deleted yet, because a trigger that reads it is not known to have run
--- (`notified_version` is 0). A `~hook/` trigger enqueues the job's `onDead` or `onCancelled` job, and a `~caller/`
--- trigger cancels its unfinished sub-jobs.
+-- Returns a row if a finished job must not be deleted yet, because one of two triggers still has to read it. `~hook/`
+-- enqueues the job's `onDead` or `onCancelled` job, and `~caller/` cancels its unfinished sub-jobs.
 SELECT parent
 FROM holdfast_dependency
 WHERE namespace_id = :ns
   AND parent = :id
-  AND child >= '~'
+  AND @is_trigger
   AND notified_version = 0
   AND (child LIKE '~hook/%' OR child LIKE '~caller/%')
 LIMIT 1
+
+-- fragment: is_trigger
+-- A trigger is an action that runs when a job finishes (core/trigger.ts). It is registered like a child of that job,
+-- under an id that starts with `~` and therefore sorts after all job ids.
+child >= '~'

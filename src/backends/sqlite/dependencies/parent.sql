@@ -1,10 +1,12 @@
--- Parents, which are jobs that other jobs wait for.
+-- Parents, which are jobs that other jobs (their children) wait for. A row in `parent` goes through these stages:
+-- 1. Registered: the job is unfinished, and the row has only its id.
+-- 2. Finished: `outcome_version` is 1, and `is_notifying` is set until every child has been notified. If the job failed
+--    and a replay (a new job that reruns it) completes, the version becomes 2 and the children are notified again.
+-- 3. Deleted: no child needs the job any more. Maintenance checks for that at `check_at`.
 --
--- A parent's `outcome_version` is 1 when it has finished, and 2 once a replay has resolved its failure. `is_notifying`
--- is set until every child has been notified of that version. A finished parent is pinned while children need it: its
--- retention times move from the archive to its `parent` row, and maintenance checks at `check_at` whether to unpin it.
+-- In stage 2 the archived job is pinned: its expiry times move to the `parent` row, so that retention skips it.
 --
--- A replay is a new job that reruns a finished one.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: parent_mark
 -- Marks an unfinished job as a parent, so that finishing it also notifies its children.
@@ -41,8 +43,7 @@ WHERE namespace_id = :ns
 
 -- name: parent_states
 -- Returns the status of a parent. `is_registered` is 1 if the unfinished job or its archived record is registered as a
--- parent.
--- `resolved_by` is the replay that resolved a failed job.
+-- parent. `resolved_by` is the replay that resolved a failed job.
 SELECT job.id, job.state, job.replay_of, parent.id IS NOT NULL AS is_registered, NULL AS resolved_by
 FROM holdfast_job AS job
 LEFT JOIN holdfast_parent AS parent ON parent.namespace_id = :ns AND parent.id = :id
@@ -64,11 +65,7 @@ SELECT
   :ns, :id, :queue, :state,
   (SELECT seq FROM holdfast_archive AS archive WHERE archive.namespace_id = :ns AND archive.id = :id),
   1,
-  EXISTS (
-    SELECT 1
-    FROM holdfast_dependency AS dependency
-    WHERE dependency.namespace_id = :ns AND dependency.parent = :id
-  ),
+  EXISTS (@select_children),
   :now, :now + :keep_ms, :now + :keep_output_ms, :now + :check_in_ms
 -- Without a WHERE clause, SQLite could parse the ON of ON CONFLICT as a join condition.
 WHERE true
@@ -84,11 +81,7 @@ WHERE namespace_id = :ns AND id = :id AND state <> 'completed';
 UPDATE holdfast_parent
 SET
   outcome_version = 2,
-  is_notifying = EXISTS (
-    SELECT 1
-    FROM holdfast_dependency AS dependency
-    WHERE dependency.namespace_id = :ns AND dependency.parent = :id
-  )
+  is_notifying = EXISTS (@select_children)
 WHERE namespace_id = :ns AND id = :id AND state <> 'completed' AND outcome_version = 1
 
 -- name: parent_list_pending
@@ -106,26 +99,17 @@ SET is_notifying = 0
 WHERE namespace_id = :ns
   AND id = :id
   AND is_notifying = 1
-  AND NOT EXISTS (
-    SELECT 1
-    FROM holdfast_dependency AS dependency
-    WHERE dependency.namespace_id = :ns AND dependency.parent = :id
-      AND dependency.notified_version < holdfast_parent.outcome_version
-  )
+  AND NOT EXISTS (@select_children AND dependency.notified_version < holdfast_parent.outcome_version)
 
 -- name: parent_pin
--- Pins the record of a parent that has already finished, so that retention skips it. If release 0.1.0 finished the
--- parent, its children were not notified, and their notifications become pending.
+-- Pins the record of a parent that has already finished, so that retention skips it. Children that were never notified,
+-- which an upgraded store can have, become pending.
 INSERT INTO holdfast_parent (
   namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at
 )
 SELECT
-  namespace_id, id, queue, state, seq, 1 + (resolved_by IS NOT NULL),
-  EXISTS (
-    SELECT 1
-    FROM holdfast_dependency AS dependency
-    WHERE dependency.namespace_id = :ns AND dependency.parent = :id AND notified_version = 0
-  ),
+  namespace_id, id, queue, state, seq, iif(resolved_by IS NULL, 1, 2),
+  EXISTS (@select_children AND notified_version = 0),
   finished_at, keep_until, output_until,
   -- The earlier of the two times. A plain `min` would return NULL if either is NULL.
   min(coalesce(keep_until, output_until), coalesce(output_until, keep_until))
@@ -174,23 +158,23 @@ WHERE namespace_id = :ns AND id = :id
 -- name: parent_drop
 -- Deletes the dependency rows of a parent whose record is gone, once all of its children have been notified.
 DELETE FROM holdfast_dependency
-WHERE namespace_id = :ns
-  AND parent = (
-    SELECT id
-    FROM holdfast_parent
-    WHERE namespace_id = :ns
-      AND id = :id
-      AND is_notifying = 0
-      AND NOT EXISTS (SELECT 1 FROM holdfast_job AS job WHERE job.namespace_id = :ns AND job.id = :id)
-      AND NOT EXISTS (SELECT 1 FROM holdfast_archive AS archive WHERE archive.namespace_id = :ns AND archive.id = :id)
-  );
+WHERE namespace_id = :ns AND parent = (SELECT id FROM holdfast_parent WHERE @is_obsolete_parent);
 
 DELETE FROM holdfast_parent
-WHERE namespace_id = :ns
+WHERE @is_obsolete_parent
+
+-- fragment: is_obsolete_parent
+namespace_id = :ns
   AND id = :id
   AND is_notifying = 0
   AND NOT EXISTS (SELECT 1 FROM holdfast_job AS job WHERE job.namespace_id = :ns AND job.id = :id)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive AS archive WHERE archive.namespace_id = :ns AND archive.id = :id)
+
+-- fragment: select_children
+-- The children of the parent `id`. Further conditions may follow.
+SELECT 1
+FROM holdfast_dependency AS dependency
+WHERE dependency.namespace_id = :ns AND dependency.parent = :id
 
 -- fragment: overwrite_parent
 -- Stores the outcome in the existing row of a job that was registered as a parent before it finished.

@@ -1,82 +1,36 @@
 -- Ending an attempt: the job finishes, or returns to its queue.
 --
 -- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
--- lost its lease changes nothing. The reaper also sets `if_expired`, which skips a lease that was renewed in the
--- meantime. `has_history` marks a job that has rows in other tables, such as attempts or logs.
+-- lost its lease changes nothing. `has_history` marks a job that has rows in other tables, such as attempts or logs.
+-- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
 --
--- A replay is a new job that reruns a finished one. A statement with a `when` header runs only if the listed parameters
--- are neither NULL nor 0.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish
--- Finishes a job, which goes from state `from` to state `to`. A retained job moves to the archive. Any other job is
--- deleted with its attempts, logs, live output, checkpoints and signals. `JobFinish` in sql/jobs/finish.ts describes
--- the parameters.
+-- Finishes a job, which goes from state `from` to state `to`. `JobFinish` in sql/jobs/finish.ts describes the
+-- parameters. Every step checks `may_finish`, so either all steps apply or none does.
+--
+-- Step 1: if the job is retained, record its unsuccessful attempt and copy the job to the archive.
 --! when: outcome, is_retained
---@include insert_attempt
-SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :attempt_failure
-FROM holdfast_job
---@include where_job_may_finish;
+@record_attempt(:outcome, :duration_ms, :attempt_failure)
+WHERE @may_finish;
 
 --! when: is_retained
-INSERT INTO holdfast_archive (
-  seq, namespace_id, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts,
-  crashes, idempotency_key, replay_of, token, lease_epoch, worker_id, started_at, finished_at, duration_ms,
-  cancel_requested, last_failure, dlq_code, has_history, keep_until, output_until, payload, progress, output,
-  trimmed_attempts, partition_queue, position, key_hash, deduplication, concurrency_key
-)
-SELECT
-  seq, namespace_id, id, queue, :to, type, priority, created_at, :now, run_at, @each_option({column}), attempts,
-  coalesce(:crashes, crashes), idempotency_key, replay_of,
-  CASE WHEN :keeps_token THEN token END,
-  lease_epoch, worker_id, started_at, :now,
-  CASE WHEN :outcome IS NULL THEN :duration_ms END,
-  cancel_requested,
-  coalesce(:failure, last_failure, :failure_if_none),
-  :dlq_code,
-  CASE WHEN :outcome IS NULL THEN has_history ELSE 1 END,
-  :now + :keep_ms,
-  CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END,
-  payload, progress, :output, trimmed_attempts, partition_queue, position, key_hash, deduplication,
-  @real_concurrency_key
-FROM holdfast_job
-WHERE namespace_id = :ns
-  AND id = :id
-  AND state = :from
-  -- @guard sqlite-finish-checks-token
-  AND token IS :token
-  AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (
-    :has_dependencies = 1
-    OR (has_dependencies IS NULL AND (replay_of IS NULL AND signals IS NULL OR :to <> 'completed'))
-  );
+@copy_to_archive
+WHERE @may_finish;
 
+-- Step 2: if the job is not retained, delete its attempts, logs, live output, checkpoints and signals.
 --! when: is_deleted
 DELETE FROM holdfast_attempt
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_job
-  --@include where_job_may_finish
-    AND has_history = 1
-);
+WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @may_finish AND has_history = 1);
 
 --! when: is_deleted
 DELETE FROM holdfast_job_log
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_job
-  --@include where_job_may_finish
-    AND has_history = 1
-);
+WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @may_finish AND has_history = 1);
 
 --! when: is_deleted
 DELETE FROM holdfast_job_chunk
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_job
-  --@include where_job_may_finish
-    AND has_history = 1
-);
+WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @may_finish AND has_history = 1);
 
 --! when: is_deleted
 DELETE FROM holdfast_job_step
@@ -84,25 +38,20 @@ WHERE seq IN (
   SELECT step.seq
   FROM holdfast_job AS job
   CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(job)
-  --@include where_job_may_finish
-    AND job.has_history = 1
+  WHERE @may_finish AND job.has_history = 1
 );
 
 --! when: is_deleted
 DELETE FROM holdfast_job_signal
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_job
-  --@include where_job_may_finish
-    AND signals IS NOT NULL
-);
+WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @may_finish AND signals IS NOT NULL);
 
+-- Step 3: remove the job from the table of unfinished jobs.
 DELETE FROM holdfast_job
---@include where_job_may_finish
+WHERE @may_finish
 
 -- name: job_delete
--- The fast path for finishing a job that is not retained. It skips a job that has rows in other tables, has
--- dependencies or is a replay, which needs `job_finish`. RETURNING would double the cost.
+-- The fast path for finishing a job that is not retained. It skips a job that needs the other steps of `job_finish`.
+-- The caller reads the change count, because RETURNING would double the cost.
 --! positional
 DELETE FROM holdfast_job
 WHERE namespace_id = :ns
@@ -115,10 +64,8 @@ WHERE namespace_id = :ns
 
 -- name: job_retry
 -- Schedules a retry and stores the failed attempt.
---@include insert_attempt
-SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :failure
-FROM holdfast_job
---@include where_lease_held;
+@record_attempt(:outcome, :duration_ms, :failure)
+WHERE @may_run_again AND token = :token;
 
 UPDATE holdfast_job
 SET
@@ -131,14 +78,12 @@ SET
   max_attempts = :max_attempts,
   lease_expires_at = NULL,
   has_history = 1
---@include where_lease_held
+WHERE @may_run_again AND token = :token
 
 -- name: job_requeue
 -- Returns a crashed job to the queue and records the attempt. Skips a job whose cancellation was requested.
---@include insert_attempt
-SELECT seq, lease_epoch, attempts, 'crashed', worker_id, started_at, :now, NULL, :failure
-FROM holdfast_job
---@include where_lease_held;
+@record_attempt('crashed', NULL, :failure)
+WHERE @may_run_again AND token = :token;
 
 UPDATE holdfast_job
 SET
@@ -148,17 +93,15 @@ SET
   crashes = :crashes,
   lease_expires_at = NULL,
   has_history = 1
---@include where_lease_held
+WHERE @may_run_again AND token = :token
 
 -- name: job_release
 -- Returns a running job to the queue without using an attempt. If the handler had `started`, the release is added to
 -- the attempt history. A job with a delay is scheduled instead, and stops awaiting the signals of an earlier
 -- suspension.
 --! when: started
---@include insert_attempt
-SELECT seq, lease_epoch, attempts, 'released', worker_id, started_at, :now, :duration_ms, NULL
-FROM holdfast_job
---@include where_lease_held;
+@record_attempt('released', :duration_ms, NULL)
+WHERE @may_run_again AND token = :token;
 
 UPDATE holdfast_job
 SET
@@ -170,21 +113,17 @@ SET
   updated_at = :now,
   lease_expires_at = NULL,
   has_history = max(has_history, :started)
-WHERE namespace_id = :ns
-  AND id = :id
-  AND state = 'running'
+WHERE @may_run_again
   -- @guard sqlite-release-checks-token
   AND token = :token
-  AND cancel_requested = 0
-  AND (:if_expired = 0 OR lease_expires_at <= :now)
 
 -- name: job_suspend
--- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. If the job has received more signals than
--- the attempt has read (`seen`), nothing would wake it later, so it is queued immediately.
+-- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. A job that has just missed a signal is
+-- queued at once, because nothing would wake it later.
 UPDATE holdfast_job
 SET
-  state = iif(:is_awaiting AND coalesce(signals, 0) > :seen, 'queued', 'scheduled'),
-  run_at = :now + iif(:is_awaiting AND coalesce(signals, 0) > :seen, 0, :delay_ms),
+  state = iif(@has_missed_signal, 'queued', 'scheduled'),
+  run_at = :now + iif(@has_missed_signal, 0, :delay_ms),
   awaits = :awaits,
   attempts = 0,
   crashes = 0,
@@ -212,22 +151,62 @@ UPDATE holdfast_job
 SET cancel_requested = 1
 WHERE namespace_id = :ns AND id = :id AND state = 'running'
 
--- fragment: where_job_may_finish
--- Matches the job if it still has the expected state and token. A job with dependencies, or a replay that completes,
--- affects other jobs. It matches only if the caller sets `has_dependencies` to say that it updates those jobs.
--- The same goes for a completing job with signals, which the caller reads first.
-WHERE namespace_id = :ns
+-- fragment: may_finish
+-- Matches the job if it still has the expected state and token. The caller sets the parameter `has_dependencies` if it
+-- does the further work for a job that does not finish alone.
+namespace_id = :ns
   AND id = :id
   AND state = :from
+  -- @guard sqlite-finish-checks-token
   AND token IS :token
-  AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (
-    :has_dependencies = 1
-    OR (has_dependencies IS NULL AND (replay_of IS NULL AND signals IS NULL OR :to <> 'completed'))
-  )
+  AND @passes_expiry_check
+  AND (:has_dependencies = 1 OR @finishes_alone)
 
--- fragment: insert_attempt
--- Starts the statement that adds an attempt to the history. The query that supplies the values follows.
+-- fragment: finishes_alone
+-- Whether finishing the job needs no further work. A job with dependencies must notify other jobs. A completed replay
+-- must resolve the failed job that it reran, and a completed job must report its unread signals.
+(has_dependencies IS NULL AND ((replay_of IS NULL AND signals IS NULL) OR :to <> 'completed'))
+
+-- fragment: may_run_again
+namespace_id = :ns AND id = :id AND state = 'running' AND cancel_requested = 0 AND @passes_expiry_check
+
+-- fragment: passes_expiry_check
+-- The reaper, which recovers expired leases, sets `if_expired`. It then skips a lease that was renewed in the meantime.
+(:if_expired = 0 OR lease_expires_at <= :now)
+
+-- fragment: has_missed_signal
+-- Whether the job awaits a signal, and has received more signals than the attempt has read (`seen`).
+:is_awaiting AND coalesce(signals, 0) > :seen
+
+-- fragment: record_attempt(outcome, duration_ms, failure)
+-- Adds the current attempt of a job to its history. A WHERE clause follows.
 INSERT INTO holdfast_attempt (
   job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
 )
+SELECT seq, lease_epoch, attempts, {outcome}, worker_id, started_at, :now, {duration_ms}, {failure}
+FROM holdfast_job
+
+-- fragment: copy_to_archive
+-- A WHERE clause follows. `outcome` is NULL unless step 1 has recorded an attempt, which then has the duration.
+INSERT INTO holdfast_archive (
+  @copied_columns,
+  state, updated_at, finished_at, dlq_code, output,
+  crashes, token, duration_ms, has_history, last_failure, keep_until, output_until, concurrency_key
+)
+SELECT
+  @copied_columns,
+  :to, :now, :now, :dlq_code, :output,
+  coalesce(:crashes, crashes) AS crashes,
+  CASE WHEN :keeps_token THEN token END AS token,
+  CASE WHEN :outcome IS NULL THEN :duration_ms END AS duration_ms,
+  CASE WHEN :outcome IS NULL THEN has_history ELSE 1 END AS has_history,
+  coalesce(:failure, last_failure, :failure_if_none) AS last_failure,
+  :now + :keep_ms AS keep_until,
+  CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END AS output_until,
+  @real_concurrency_key AS concurrency_key
+FROM holdfast_job
+
+-- fragment: copied_columns
+seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
+replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, progress, trimmed_attempts, partition_queue,
+position, key_hash, deduplication

@@ -51,13 +51,3 @@ LIMIT :limit
 UPDATE holdfast_job
 SET token = NULL
 WHERE namespace_id = :ns AND id = :id AND token = :token AND state <> 'running'
-
--- fragment: where_lease_held
--- Matches the job if it is running under this token and no cancellation was requested. The reaper sets `if_expired`, so
--- that a renewed lease does not match.
-WHERE namespace_id = :ns
-  AND id = :id
-  AND state = 'running'
-  AND token = :token
-  AND cancel_requested = 0
-  AND (:if_expired = 0 OR lease_expires_at <= :now)

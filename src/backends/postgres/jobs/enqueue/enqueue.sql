@@ -1,13 +1,14 @@
 -- Inserting jobs, and their idempotency keys.
 --
 -- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
--- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit. A write returns `i`, the
--- 1-based position of each input row that it applied to.
+-- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit.
+--
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_enqueue
 -- Inserts jobs. Idempotency keys are inserted first, and a job whose key is taken is skipped. Keys are sorted so that
--- concurrent calls cannot deadlock. `job.state <> ''` rules out an index-only scan, which might read the whole index.
+-- concurrent calls cannot deadlock.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
 --! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
 --! rows: deduplication json, is_parent integer
@@ -22,10 +23,7 @@ input AS MATERIALIZED (
       FROM holdfast.enqueue_limiter AS limiter
       WHERE limiter.namespace_id = :ns AND limiter.fair
     )) AS is_fair
-  FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, queue, key, type, priority, run_at, delay_ms, @each_option({column}), replay_of, payload, concurrency_key,
-    admitted, deduplication, is_parent, i
-  )
+  FROM clock, :input_rows
   -- A queue with an enqueue rate limit accepts only admitted jobs. Topics use topic_enqueue instead.
   WHERE NOT EXISTS (
     SELECT 1
@@ -40,7 +38,7 @@ inserted_keys AS (
   SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE job.state <> '' AND @job_by_id)
+    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id)
   ORDER BY queue, key
   ON CONFLICT DO NOTHING
   RETURNING id
@@ -56,9 +54,8 @@ inserted_jobs AS (
     type, priority, now, now, eligible_at, @each_option({column}::{column_type}), replay_of, @value_if_json(payload),
     @value_if_bytes(payload), deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
-    -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
-    -- 0x01 stands in for a missing key.
-    coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN E'\x01' END),
+    -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs.
+    coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN @placeholder_key END),
     is_fair AND eligible_at <= now
   FROM input
   WHERE key IS NULL
@@ -68,8 +65,7 @@ inserted_jobs AS (
   RETURNING id, seq, queue, concurrency_key, parked
 ),
 -- A row in `key_hint` tells claims that a key has new parked jobs. A function inserts it, because PostgreSQL checks
--- privileges for every table that a statement names, and only enqueues into a fair queue should need this one. The
--- count below makes this query run.
+-- privileges for every table that a statement names, and only enqueues into a fair queue should need this one.
 key_hints AS MATERIALIZED (
   SELECT holdfast.key_hint_add(:ns, queue, concurrency_key, min(seq))
   FROM inserted_jobs
@@ -79,6 +75,7 @@ key_hints AS MATERIALIZED (
 SELECT input.i, input.now
 FROM input
 JOIN inserted_jobs ON inserted_jobs.id = input.id
+-- Always true. PostgreSQL runs `key_hints` only if the statement reads it.
 WHERE (SELECT count(*) FROM key_hints) >= 0
 
 -- name: job_enqueue_bulk (PostgreSQL only)
@@ -99,7 +96,7 @@ added AS (
     CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END,
     :type, :priority, now, now, coalesce(:run_at, now + :delay_ms), @each_bulk_option(:{column}::{column_type}),
     @value_if_json(payload), @value_if_bytes(payload)
-  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, payload, i)
+  FROM clock, :input_rows
   WHERE NOT EXISTS (
     SELECT 1
     FROM holdfast.enqueue_limiter AS limiter
@@ -126,44 +123,37 @@ SELECT 1 AS i, holdfast.job_enqueue_tx(
 
 -- name: idempotency_key_find
 -- Finds the job that owns each idempotency key. `state` is NULL if the job was deleted manually.
--- A job under a batch lease is running although its row says `queued`. A function checks that, because `enqueueTx` runs
--- this statement with the application's role, which cannot read `batch_lease`.
 --! rows: queue text, key text
 SELECT
   key.queue, key.key, key.id,
   coalesce(
-    (
-      SELECT
-        CASE
-          WHEN job.state = 'queued'
-            AND holdfast.batch_lease_holds(job.namespace_id, job.seq, job.lease_epoch)
-          THEN 'running'
-          ELSE job.state
-        END
-      FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns AND job.id = key.id
-    ),
-    (
-      SELECT archive.state
-      FROM holdfast.archive AS archive
-      WHERE archive.namespace_id + 0 = :ns AND archive.id = key.id
-      LIMIT 1
-    )
+    (SELECT @actual_state FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = key.id),
+    (SELECT archive.state FROM @archived_job(key.id))
   ) AS state,
-  EXISTS (
-    SELECT FROM holdfast.enqueue_limiter AS limiter
-    WHERE limiter.namespace_id = :ns AND limiter.queue = key.queue AND limiter.topic
-  )::integer AS is_topic
-FROM unnest(:rows) WITH ORDINALITY AS input (queue, key, i)
-JOIN holdfast.key AS key
-  ON key.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer]) AND key.queue = input.queue AND key.key = input.key
+  @queue_is_topic(key.queue)::integer AS is_topic
+FROM :input_rows
+JOIN holdfast.key AS key ON @lookup_namespace(key) AND key.queue = input.queue AND key.key = input.key
 
 -- name: idempotency_key_free (PostgreSQL only)
 -- Frees idempotency keys. The caller passes only keys whose job no longer exists.
 --! rows: queue text, key text, id text
 DELETE FROM holdfast.key AS key
-USING unnest(:rows) WITH ORDINALITY AS input (queue, key, id, i)
-WHERE key.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer])
+USING :input_rows
+WHERE @lookup_namespace(key)
   AND key.queue = input.queue
   AND key.key = input.key
   AND key.id = input.id
+
+-- fragment: actual_state
+-- A job that is leased as part of a batch is running, although its row still has the state `queued`. A function checks
+-- that, because `enqueueTx` runs with the application's role, which cannot read `batch_lease`.
+CASE
+  WHEN job.state = 'queued' AND holdfast.batch_lease_holds(job.namespace_id, job.seq, job.lease_epoch) THEN 'running'
+  ELSE job.state
+END
+
+-- fragment: queue_is_topic(queue)
+EXISTS (
+  SELECT FROM holdfast.enqueue_limiter AS limiter
+  WHERE limiter.namespace_id = :ns AND limiter.queue = {queue} AND limiter.topic
+)

@@ -25,7 +25,7 @@ export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqu
     return added ?? (await runSharedPlan(runner, request))
   } catch (error) {
     if (isInvalidJson(error)) return runSharedPlan(runner, request)
-    // Nothing was written. An id already exists, so this is a resend even though the request says otherwise.
+    // Nothing was written. An id already exists, so this is a resend although `resend` is false.
     // @guard postgres-batch-deduplicates-id
     if (sqlStateOf(error) === UNIQUE_VIOLATION) return runSharedPlan(runner, { ...request, resend: true })
     throw error

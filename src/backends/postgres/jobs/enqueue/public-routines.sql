@@ -102,7 +102,7 @@ BEGIN
     IF owner_id <> job_id THEN RETURN owner_id; END IF;
   END IF;
   -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
-  -- 0x01 stands in for a missing key. `key_hint_add` tells claims about the key.
+  -- 0x01 replaces a missing key. `key_hint_add` tells claims about the key.
   is_parked := settings.fair IS TRUE AND run_at_ms <= now_ms;
   stored_key := coalesce(concurrency_key, CASE WHEN is_parked THEN chr(1) END);
   -- 7 attempts and 3 crashes are the client's defaults.

@@ -40,7 +40,7 @@ BEGIN
   END IF;
 
   -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
-  -- 0x01 stands in for a missing key.
+  -- 0x01 replaces a missing key.
   is_parked := target.fair IS TRUE AND run_at_ms <= now_ms;
   stored_key := coalesce(in_concurrency_key, CASE WHEN is_parked THEN chr(1) END);
   INSERT INTO holdfast.job (
