@@ -335,7 +335,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     queue_restrictions: ['a', 'none'],
     queue_stats: [],
     queue_trim: [0, '', 0, 100],
-    queue_types: [100, '', 100, 60_000, 0, 1, 'a', 't', '{}'],
+    queue_types: [100, '', 100, 60_000, 0, 'a', '', 't', '{}'],
     queue_usage: [100],
     queue_wait: [1000],
     lease_find: [`:${WORKER}:nonce.`, 0, 100],

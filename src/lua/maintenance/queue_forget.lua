@@ -1,4 +1,4 @@
--- Removes an unused queue from the registry, unless it has been registered again meanwhile.
+-- Removes an unused queue from the namespace's list of queues, unless a producer has registered it again.
 --
 --! keys: queues
 --! args:

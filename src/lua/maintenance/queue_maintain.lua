@@ -1,123 +1,126 @@
--- Does one batch of a queue's maintenance. It promotes due jobs, applies retention to jobs and outputs, and deletes
--- expired throttle periods and the checkpoints of deleted jobs. A follow-up is a debounced job that waits for another
--- job, the owner of its deduplication key, to finish.
+-- Does one bounded batch of a queue's periodic maintenance. It makes due jobs runnable, deletes expired data, and tells
+-- the caller which other maintenance scripts the queue needs.
 --
 --! keys: JOB_KEYS throttles
 --! args:
 --!   limit  the most jobs and outputs to remove
 --! returns:
---!   counts               three values: jobs removed, outputs removed and jobs promoted
+--!   counts               three values: jobs removed, outputs removed and delayed jobs made runnable
 --!   has_more             1 if more work is due
 --!   has_passed_deadline  1 if a waiting job is past its deadline
 --!   has_parked           1 if claims have set runnable jobs aside in `Key.parked`
 --!   is_keyed             1 if the queue indexes jobs by concurrency key, and so needs key_maintain
---!   has_released         1 if a follow-up was released, else absent
+--!   has_released         1 if a job that waited for a deduplication key can now run, else absent
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/waiting/promote_due jobs/ack/finish lib/check_keys lib/permissions limits/pause_end
---@include deduplication/free_keys
+--@include deduplication/free_keys lib/count_due
 
-local PROMOTE_MAX, THROTTLES_MAX = 500, 500
+local PROMOTE_MAX, THROTTLES_MAX, BLOCKED_PAGE_SIZE = 500, 500, 100
 
--- Removes up to `limit` expired throttle periods, and returns whether more have expired.
-local function expire_throttles(limit)
-  local expired = redis.call('ZRANGEBYSCORE', Key.throttles, '-inf', now, 'LIMIT', 0, limit)
-  batch_write('HDEL', Key.dedupe, expired)
-  batch_write('ZREM', Key.throttles, expired)
-  return #expired >= limit
+-- Reads a sorted set whose scores are expiry times.
+local function read_expired(set, max_count)
+  if max_count <= 0 then return {} end
+  return redis.call('ZRANGEBYSCORE', set, '-inf', now, 'LIMIT', 0, max_count)
 end
 
--- Releases follow-ups whose owner was deleted by hand, because no script would ever finish that owner. It checks one
--- page of the jobs that wait with the score `Time.NEVER`, which are at the end of `Key.scheduled`. The page rotates
--- with the time.
-local function release_stranded_follow_ups()
-  if redis.call('HEXISTS', Key.meta, Meta.FOLLOW_UP_COUNT) == 0 then return end
---@include lib/count_due
-  local PAGE = 100
-  local first_waiting_rank = count_due(Key.scheduled, Time.NEVER - 1)
-  local ids, lost_owners = {}, {}
-  local pages = math.ceil((redis.call('ZCARD', Key.scheduled) - first_waiting_rank) / PAGE)
-  if pages == 0 then return end
-  -- Maintenance runs at a fixed interval, so whole seconds could select the same pages forever.
-  local page_start = first_waiting_rank + now_us % pages * PAGE
-  for index, member in ipairs(redis.call('ZRANGE', Key.scheduled, page_start, page_start + PAGE - 1)) do
-    ids[index] = Delayed.id(member) or ''
-  end
-  for _, field in ipairs(batch_read('HMGET', Key.dedupe, ids)) do
-    local owner = field and Holders.owner(redis.call('HGET', Key.dedupe, field) or '')
-    if owner then
-      local is_deleted = redis.call('HEXISTS', Key.definitions, owner) == 0
-      local is_lost = is_deleted or RunRecord.is_finished(redis.call('HGET', Key.runs, owner) or '')
-      if is_lost then lost_owners[#lost_owners + 1] = owner end
-    end
-  end
-  free_dedupe_keys(lost_owners)
-end
-
+-- Returns the expired jobs in `set` whose data may be deleted, and the number of expired jobs that it has read.
+local function select_deletable(set, max_count)
+  local ids = read_expired(set, max_count)
 --@if dependencies
--- Returns the jobs that have no children. A parent leaves the retention set `set` and is pinned until its children
--- have finished. `expiry_flag` is the `ParentFlag` that records what has expired.
-local function without_parents(ids, set, expiry_flag)
+  -- A parent (a job that others depend on) is pinned instead: it is deleted when its children have finished.
   local childless_ids = {}
   for index, parent_record in ipairs(batch_read('HMGET', Key.parents, ids)) do
     if parent_record and has_flag(parse_parent(parent_record), ParentFlag.HAS_CHILDREN) then
       redis.call('ZREM', set, ids[index])
-      pin_parent(ids[index], expiry_flag)
+      pin_parent(ids[index], set == Key.job_expiry and ParentFlag.JOB_EXPIRED or ParentFlag.OUTPUT_EXPIRED)
     else
-      childless_ids[#childless_ids + 1] = ids[index]
+      table.insert(childless_ids, ids[index])
     end
   end
-  return childless_ids
+  return childless_ids, #ids
+--@else
+  return ids, #ids
+--@end
 end
 
---@end
+local function expire_jobs(max_count)
+  local ids, expired_count = select_deletable(Key.job_expiry, max_count)
+  if expired_count > 0 then remove_finished(ids) end
+  return expired_count
+end
+
+local function expire_outputs(max_count)
+  local ids, expired_count = select_deletable(Key.output_expiry, max_count)
+  batch_write('HDEL', Key.outputs, ids)
+  batch_write('ZREM', Key.output_expiry, ids)
+  return expired_count
+end
+
+-- Frees the deduplication keys whose throttle period has ended. Returns whether there may be more.
+local function expire_throttles()
+  local fields = read_expired(Key.throttles, THROTTLES_MAX)
+  batch_write('HDEL', Key.dedupe, fields)
+  batch_write('ZREM', Key.throttles, fields)
+  return #fields >= THROTTLES_MAX
+end
+
+-- Returns one page of the jobs that wait for other jobs. They are at the end of `Key.scheduled`, due at `Time.NEVER`.
+local function sample_blocked_jobs()
+  local first_rank = count_due(Key.scheduled, Time.NEVER - 1)
+  local page_count = math.ceil((redis.call('ZCARD', Key.scheduled) - first_rank) / BLOCKED_PAGE_SIZE)
+  if page_count == 0 then return {} end
+  -- The clock's microseconds serve as a random number, so that repeated calls cover all pages.
+  local page_start = first_rank + (now_us % page_count) * BLOCKED_PAGE_SIZE
+  local ids = {}
+  for index, member in ipairs(redis.call('ZRANGE', Key.scheduled, page_start, page_start + BLOCKED_PAGE_SIZE - 1)) do
+    ids[index] = Delayed.id(member) or ''
+  end
+  return ids
+end
+
+local function is_deleted_or_finished(id)
+  if redis.call('HEXISTS', Key.definitions, id) == 0 then return true end
+  return RunRecord.is_finished(redis.call('HGET', Key.runs, id) or '')
+end
+
+-- A follow-up is a debounced job that waits until another job, the owner of its deduplication key, has finished. If the
+-- owner was deleted by hand, no other script would ever release the follow-up.
+local function release_stranded_follow_ups()
+  if redis.call('HEXISTS', Key.meta, Meta.FOLLOW_UP_COUNT) == 0 then return end
+  local lost_owners = {}
+  -- `Key.dedupe` maps a job's id to its key, and that key to the jobs that hold it.
+  for _, dedupe_key in ipairs(batch_read('HMGET', Key.dedupe, sample_blocked_jobs())) do
+    local owner = dedupe_key and Holders.owner(redis.call('HGET', Key.dedupe, dedupe_key) or '')
+    if owner and is_deleted_or_finished(owner) then table.insert(lost_owners, owner) end
+  end
+  if #lost_owners > 0 then free_dedupe_keys(lost_owners) end
+end
+
 local paused, _, limits_text = check_keys_and_read_meta()
-if dedupe_state.exists then AssertType.sorted_set(Key.throttles) end
+local uses_deduplication = dedupe_state.exists
+if uses_deduplication then AssertType.sorted_set(Key.throttles) end
 check_permissions(Key.meta, MOVE_COMMANDS)
 
--- Remove a timed pause that has ended.
-if not paused and parse_pause_end(redis.call('HGET', Key.meta, Meta.PAUSE)) then
-  redis.call('HDEL', Key.meta, Meta.PAUSE)
-end
+local has_timed_pause_ended = not paused and parse_pause_end(redis.call('HGET', Key.meta, Meta.PAUSE))
+if has_timed_pause_ended then redis.call('HDEL', Key.meta, Meta.PAUSE) end
 local promoted_count = promote_due(Key.scheduled, PROMOTE_MAX) + promote_due(Key.retrying, PROMOTE_MAX)
 
-local expired_jobs = redis.call('ZRANGEBYSCORE', Key.job_expiry, '-inf', now, 'LIMIT', 0, limit)
---@if dependencies
-if #expired_jobs > 0 then remove_finished(without_parents(expired_jobs, Key.job_expiry, ParentFlag.JOB_EXPIRED)) end
---@else
-if #expired_jobs > 0 then remove_finished(expired_jobs) end
---@end
-local remaining_limit = limit - #expired_jobs
-local expired_outputs = {}
-if remaining_limit > 0 then
-  expired_outputs = redis.call('ZRANGEBYSCORE', Key.output_expiry, '-inf', now, 'LIMIT', 0, remaining_limit)
-end
-local outputs_to_delete = expired_outputs
---@if dependencies
-outputs_to_delete = without_parents(expired_outputs, Key.output_expiry, ParentFlag.OUTPUT_EXPIRED)
---@end
-batch_write('HDEL', Key.outputs, outputs_to_delete)
-batch_write('ZREM', Key.output_expiry, outputs_to_delete)
+local job_count = expire_jobs(tonumber(limit))
+local output_count = expire_outputs(limit - job_count)
+local has_reached_limit = job_count + output_count >= tonumber(limit)
+-- The sweep removes the checkpoints that deleted jobs have left behind.
+local has_more_checkpoints = redis.call('EXISTS', Key.step_index) == 1 and get_step_store().sweep()
+local has_more_throttles = uses_deduplication and expire_throttles()
+if uses_deduplication then release_stranded_follow_ups() end
 
-local has_more = remaining_limit <= #expired_outputs
-if redis.call('EXISTS', Key.step_index) == 1 then
-  local has_more_checkpoints = get_step_store().sweep()
-  has_more = has_more or has_more_checkpoints
-end
-if dedupe_state.exists then
-  local has_more_throttles = expire_throttles(THROTTLES_MAX)
-  has_more = has_more or has_more_throttles
-  release_stranded_follow_ups()
-end
-
-local deadline = redis.call('ZRANGE', Key.deadlines, 0, 0, 'WITHSCORES')[2]
-local has_passed_deadline, is_keyed = deadline and tonumber(deadline) <= now, Limits.is_keyed(limits_text or '')
+local has_passed_deadline = #read_expired(Key.deadlines, 1) > 0
 return {
-  #expired_jobs,
-  #expired_outputs,
+  job_count,
+  output_count,
   promoted_count,
-  has_more and 1 or 0,
+  (has_reached_limit or has_more_checkpoints or has_more_throttles) and 1 or 0,
   has_passed_deadline and 1 or 0,
   redis.call('EXISTS', Key.parked),
-  is_keyed and 1 or 0,
+  Limits.is_keyed(limits_text or '') and 1 or 0,
   dedupe_state.has_released and 1 or nil,
 }

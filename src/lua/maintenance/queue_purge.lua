@@ -1,9 +1,10 @@
--- Removes one batch of old jobs from one key, in arrival order.
+-- Deletes one batch of old jobs for `purge()`. A queue keeps its jobs in several Redis keys, and each call scans one of
+-- them in enqueue order. Each `purge_` function below returns the number of deleted jobs and the next cursor.
 --
 --! keys: JOB_KEYS
 --! args:
 --!   source         the key to scan, as a `Source`
---!   after          the sequence to start after
+--!   after          the cursor: the sequence number of the last job that was scanned
 --!   limit          the most jobs to scan
 --!   min_age_ms     counted from the finish time of a finished job, and from the enqueue time of a waiting job
 --!   clock_skew_ms  how far to scan past the cutoff, in case the server's clock was set back
@@ -12,87 +13,96 @@
 --!   removed              the number of jobs removed
 --!   next_after           the `after` of the next batch, or empty at the end
 --!   has_released         1 if a job that waited for a deduplication key can now run
---!   pending_trigger_ids  the finished jobs that were skipped, because a trigger still needs them
+--!   pending_trigger_ids  the finished jobs that were skipped, because a hook or a waiting caller needs them
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/control/remove_job lib/check_keys jobs/claim/remove_claimed lib/permissions
 
 local BYTES_MAX = 524288
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
-local _, placeholder_count = check_keys_and_read_meta()
-check_permissions(Key.meta, MOVE_COMMANDS)
-local cutoff, pending_trigger_ids = now - min_age_ms, {}
+local END_OF_SCAN = ''
+local FINISHED_SETS = { [Source.COMPLETED] = Key.completed, [Source.CANCELLED] = Key.cancelled, [Source.DLQ] = Key.dlq }
+local page_size, cutoff = tonumber(limit), now - min_age_ms
 
--- Each `purge_` function returns the first two values of the reply. This one also drops placeholders, without counting
--- them.
-local function purge_fifo()
-  local entries = redis.call('LRANGE', Key.fifo, 0, limit - 1)
-  local purged_ids, count, is_exhausted = {}, 0, false
-  for _, entry in ipairs(entries) do
-    is_exhausted = tonumber(Entry.run_at(entry)) > cutoff
-    if is_exhausted then break end
-    count = count + 1
-    if Entry.has_job(entry) then purged_ids[#purged_ids + 1] = Entry.id(entry) end
+-- Returns the next ids of a sorted set, and a table from each id to its sequence number.
+local function read_page(set)
+  local ids_and_scores = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
+  local ids, sequence_of = {}, {}
+  for index = 1, #ids_and_scores, 2 do
+    local id, sequence = ids_and_scores[index], ids_and_scores[index + 1]
+    table.insert(ids, id)
+    sequence_of[id] = sequence
   end
-  remove_claimed({ ready = 0, fifo = count }, count - #purged_ids, placeholder_count)
-  delete_jobs(purged_ids)
-  batch_write('ZREM', Key.deadlines, purged_ids)
-  return { #purged_ids, (is_exhausted or #entries < tonumber(limit)) and '' or after }
+  return ids, sequence_of
 end
 
-local function enqueued_at(id)
-  local header = parse_header(redis.call('HGET', Key.definitions, id) or '')
-  return header and tonumber(header.created) or 0
+-- Returns whether a job was enqueued so recently that no later job can be old enough.
+local function ends_scan(header)
+  return header and tonumber(header.created) > cutoff + clock_skew_ms
 end
 
-local function purge_finished(set)
-  local scored_ids = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
-  local ids, purged_ids = {}, {}
-  for index = 1, #scored_ids, 2 do
-    ids[#ids + 1] = scored_ids[index]
+-- Trims the front of the list of runnable jobs, so it needs no cursor. The list also has placeholders, which are the
+-- entries of jobs that were removed earlier.
+local function purge_fifo(placeholder_count)
+  local ids, entry_count = {}, 0
+  for _, entry in ipairs(redis.call('LRANGE', Key.fifo, 0, page_size - 1)) do
+    if tonumber(Entry.run_at(entry)) > cutoff then break end
+    entry_count = entry_count + 1
+    if Entry.has_job(entry) then table.insert(ids, Entry.id(entry)) end
   end
-  if #ids == 0 then return { 0, '' } end
-  local is_exhausted = #ids < tonumber(limit) or enqueued_at(ids[#ids]) > cutoff + clock_skew_ms
-  for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
-    local job = run_record and parse_run(run_record)
-    if not job or tonumber(job.updated) <= cutoff then
-      table.insert(job and has_pending_trigger(ids[index]) and pending_trigger_ids or purged_ids, ids[index])
-    end
-  end
-  remove_finished(purged_ids)
-  return { #purged_ids, is_exhausted and '' or scored_ids[#scored_ids] }
+  local placeholders_taken = entry_count - #ids
+  remove_claimed({ ready = 0, fifo = entry_count }, placeholders_taken, placeholder_count)
+  delete_jobs(ids)
+  batch_write('ZREM', Key.deadlines, ids)
+  return #ids, entry_count < page_size and END_OF_SCAN or after
 end
 
--- Definitions include their payloads, so they are read one by one, up to a byte limit.
+-- Purges all other waiting jobs. Definitions include payloads, so they are read one by one, up to a byte limit.
 local function purge_waiting()
-  local scored_ids =
-    redis.call('ZRANGEBYSCORE', Key.waiting_index, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
+  local ids, sequence_of = read_page(Key.waiting_index)
   local count, bytes = 0, 0
-  for index = 1, #scored_ids, 2 do
-    local id = scored_ids[index]
+  for index, id in ipairs(ids) do
     local definition = redis.call('HGET', Key.definitions, id)
     local header = definition and parse_header(definition)
-    if header and tonumber(header.created) > cutoff + clock_skew_ms then return { count, '' } end
-    if
-      not header or (tonumber(header.created) <= cutoff and string.find(states, waiting_state(id, header), 1, true))
-    then
+    if ends_scan(header) then break end
+    local is_corrupt, is_old = not header, header and tonumber(header.created) <= cutoff
+    if is_corrupt or (is_old and string.find(states, waiting_state(id, header), 1, true)) then
       remove_job(id, definition, redis.call('HGET', Key.runs, id))
       count = count + 1
     end
     bytes = bytes + #(definition or '')
-    if bytes > BYTES_MAX then return { count, scored_ids[index + 1] } end
+    if bytes > BYTES_MAX or index == page_size then return count, sequence_of[id] end
   end
-  return { count, #scored_ids < limit * 2 and '' or scored_ids[#scored_ids] }
+  return count, END_OF_SCAN
 end
 
-local reply
-if source == Source.FIFO then
-  reply = purge_fifo()
-elseif source == Source.WAITING_INDEX then
-  reply = purge_waiting()
-else
-  local finished_sets =
-    { [Source.COMPLETED] = Key.completed, [Source.CANCELLED] = Key.cancelled, [Source.DLQ] = Key.dlq }
-  reply = purge_finished(finished_sets[source])
+-- Also returns the old jobs that must stay for now.
+local function purge_finished(set)
+  local ids, sequence_of = read_page(set)
+  if #ids == 0 then return 0, END_OF_SCAN end
+  local last_id = ids[#ids]
+  local is_last_page = #ids < page_size or ends_scan(parse_header(redis.call('HGET', Key.definitions, last_id) or ''))
+  local purged_ids, skipped_ids = {}, {}
+  for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
+    local id, run = ids[index], run_record and parse_run(run_record)
+    local is_corrupt, is_old = not run, run and tonumber(run.updated) <= cutoff
+    if is_old and has_pending_trigger(id) then
+      table.insert(skipped_ids, id)
+    elseif is_old or is_corrupt then
+      table.insert(purged_ids, id)
+    end
+  end
+  remove_finished(purged_ids)
+  return #purged_ids, is_last_page and END_OF_SCAN or sequence_of[last_id], skipped_ids
 end
-add_pair(reply, dedupe_state.has_released and 1 or 0, pending_trigger_ids)
-return reply
+
+local _, placeholder_count = check_keys_and_read_meta()
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local removed_count, next_after, skipped_ids
+if source == Source.FIFO then
+  removed_count, next_after = purge_fifo(placeholder_count)
+elseif source == Source.WAITING_INDEX then
+  removed_count, next_after = purge_waiting()
+else
+  removed_count, next_after, skipped_ids = purge_finished(FINISHED_SETS[source])
+end
+return { removed_count, next_after, dedupe_state.has_released and 1 or 0, skipped_ids or {} }

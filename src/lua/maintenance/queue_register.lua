@@ -1,4 +1,5 @@
--- Records in the namespace's registry that a queue is in use.
+-- Records in the namespace's list of queues that a queue is in use. It also returns the setting of the feed, the
+-- stream of job events, because each queue needs its own copy of that setting.
 --
 --! keys: queues feed
 --! args:

@@ -10,44 +10,43 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/ack/finish lib/check_keys lib/permissions
 
+-- Returns up to `max_count` jobs to remove from the `surplus` oldest jobs of `set`.
+local function select_surplus(set, surplus, max_count)
 --@if dependencies
--- Returns up to `limit` jobs beyond the newest `max_retained` of one state, skipping parents. Any number of parents may
--- remain, so the page of the surplus that is scanned rotates with the time.
-local PAGE_SIZE = 1000
-local function surplus_jobs(key, max_retained, limit)
-  local surplus = max_retained == '' and 0 or redis.call('ZCARD', key) - max_retained
-  if surplus <= 0 or limit <= 0 then return {} end
-  local page_start = math.floor(now / 1000) % math.ceil(surplus / PAGE_SIZE) * PAGE_SIZE
-  local ids, childless_ids = redis.call('ZRANGE', key, page_start, math.min(page_start + PAGE_SIZE, surplus) - 1), {}
+  -- A parent (a job that others depend on) is pinned: it stays until its children have finished. Parents could fill the
+  -- first page forever, so the page to scan changes every second.
+  local PAGE_SIZE = 1000
+  local page_number = math.floor(now / 1000) % math.ceil(surplus / PAGE_SIZE)
+  local page_start = page_number * PAGE_SIZE
+  local ids = redis.call('ZRANGE', set, page_start, math.min(page_start + PAGE_SIZE, surplus) - 1)
+  local childless_ids = {}
   for index, parent_record in ipairs(batch_read('HMGET', Key.parents, ids)) do
-    -- A job with children is pinned: it stays until they have finished.
     if parent_record and has_flag(parse_parent(parent_record), ParentFlag.HAS_CHILDREN) then
       pin_parent(ids[index])
-    elseif #childless_ids < limit then
-      childless_ids[#childless_ids + 1] = ids[index]
+    elseif #childless_ids < max_count then
+      table.insert(childless_ids, ids[index])
     end
   end
   return childless_ids
-end
 --@else
--- Returns up to `limit` of the oldest jobs beyond the newest `max_retained` of one state. An empty `max_retained` means
--- no limit.
-local function surplus_jobs(key, max_retained, limit)
-  local surplus = max_retained == '' and 0 or math.min(redis.call('ZCARD', key) - max_retained, limit)
-  return surplus > 0 and redis.call('ZRANGE', key, 0, surplus - 1) or {}
-end
+  return redis.call('ZRANGE', set, 0, math.min(surplus, max_count) - 1)
 --@end
+end
+
+-- Trims the jobs of one state, and returns how many it removed.
+local function trim(set, max_retained, max_count)
+  if max_retained == '' or max_count <= 0 then return 0 end
+  local surplus = redis.call('ZCARD', set) - max_retained
+  if surplus <= 0 then return 0 end
+  local ids = select_surplus(set, surplus, max_count)
+  if #ids > 0 then remove_finished(ids) end
+  return #ids
+end
 
 check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
-local removed_count = 0
-local function trim(key, max_retained)
-  local ids = surplus_jobs(key, max_retained, limit - removed_count)
-  if #ids > 0 then remove_finished(ids) end
-  removed_count = removed_count + #ids
-end
-trim(Key.completed, completed_count)
-trim(Key.cancelled, cancelled_count)
-trim(Key.dlq, dlq_count)
+local removed_count = trim(Key.completed, completed_count, tonumber(limit))
+removed_count = removed_count + trim(Key.cancelled, cancelled_count, limit - removed_count)
+removed_count = removed_count + trim(Key.dlq, dlq_count, limit - removed_count)
 return removed_count

@@ -1,6 +1,8 @@
--- Tracks the job types that no live worker handles, and dead-letters jobs that have waited too long for a handler.
--- A claim parks a job that its worker cannot handle: it moves the job to `Key.parked`. Parked jobs are grouped by
--- concurrency key, or in this case by a label, which is a group name that stands for a job type.
+-- Dead-letters jobs whose type no worker has handled for too long.
+--
+-- A worker that has no handler for a job parks it: the job moves to `Key.parked`, where other workers can claim it.
+-- This script returns the types of those jobs. The caller compares them with the handlers of all live workers, and
+-- reports the result in its next call. The time for which a type has had no handler is called an outage here.
 --
 --! keys: JOB_KEYS
 --! args:
@@ -9,91 +11,123 @@
 --!   types_max      the most types to return
 --!   gap_ms         how long a report of an unhandled type stays valid
 --!   dead_after_ms  how long a job may wait for a handler
---!   handled_count  the number of handled types
---! more args: the handled types, then pairs of an unhandled type and the failure for its jobs
+--! args per reported type:
+--!   job_type
+--!   failure  empty if a live worker handles the type, or else the failure to record for its jobs
 --! returns:
 --!   parked_types  the types that have parked jobs
 --!   dead_lettered_ids
 --! flags: allow-oom
---@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
---@include limits/keys/key_labels
+--@include lib/now maintenance/dead_letter_waiting lib/check_keys lib/permissions limits/keys/key_labels
 
--- Of the queue's settings, only its `Limits` are needed. They say whether it is in keyed mode, which a queue enters
--- when it is fair, or when its concurrency keys have rate limits, overrides or pauses.
+local function read_reports()
+  local reports = {}
+  for arg_index = args_read + 1, #ARGV, 2 do
+    local job_type, failure = ARGV[arg_index], ARGV[arg_index + 1]
+    table.insert(reports, { job_type = job_type, is_handled = failure == '', failure = failure })
+  end
+  return reports
+end
+
+-- Returns the parked types of a queue with per-key flow control. Such a queue keeps a list of them, which may still
+-- name types that have no parked job left.
+local function listed_parked_types(max_count)
+  local types = {}
+  for _, entry in ipairs(parse_labels(redis.call('HGET', Key.meta, Meta.TYPE_LABELS) or '')) do
+    if #types < max_count and first_parked_under(entry) then table.insert(types, entry.type) end
+  end
+  return types
+end
+
+-- Returns the parked types of any other queue, by reading one job from each group in `Key.parked`. A group's name is a
+-- concurrency key, or a label (a job type with a prefix). Its members start with a hash of that name, the digest.
+local function scan_parked_types(max_count)
+  local types, next_group = {}, '-'
+  while #types < max_count do
+    local member = redis.call('ZRANGEBYLEX', Key.parked, next_group, '+', 'LIMIT', 0, 1)[1]
+    if not member then break end
+    local group_name = parked_under(member)
+    if is_label(group_name) then table.insert(types, TypeLabel.without_prefix(group_name)) end
+    next_group = '(' .. Parked.digest(member) .. SortsAfter.DIGITS
+  end
+  return types
+end
+
+-- Returns the outages by job type. An outage without a recent report is dropped, because it may have ended unnoticed.
+local function parse_outages(text)
+  local outages = {}
+  for since, reported_at, job_type in string.gmatch(text, '(%d+) (%d+) ([^\n]*)\n') do
+    if now - reported_at <= tonumber(gap_ms) then outages[job_type] = { since = since, reported_at = reported_at } end
+  end
+  return outages
+end
+
+local function format_outages(outages)
+  local lines = {}
+  for job_type, outage in pairs(outages) do
+    table.insert(lines, outage.since .. ' ' .. outage.reported_at .. ' ' .. job_type .. '\n')
+  end
+  return table.concat(lines)
+end
+
+-- Starts, extends or ends the stored outage of each reported type, and returns all outages.
+local function update_outages(reports)
+  local stored_text = redis.call('HGET', Key.meta, Meta.UNHANDLED_TYPES)
+  local outages = parse_outages(stored_text or '')
+  for _, report in ipairs(reports) do
+    local previous = outages[report.job_type]
+    if report.is_handled then
+      outages[report.job_type] = nil
+    else
+      outages[report.job_type] = { since = previous and previous.since or now_text, reported_at = now_text }
+    end
+  end
+  if next(outages) then
+    redis.call('HSET', Key.meta, Meta.UNHANDLED_TYPES, format_outages(outages))
+  elseif stored_text then
+    redis.call('HDEL', Key.meta, Meta.UNHANDLED_TYPES)
+  end
+  return outages
+end
+
+local function has_waited_too_long(since)
+  return now - since >= tonumber(dead_after_ms)
+end
+
+-- A job has been runnable since its run time or its last change, whichever is later.
+local function runnable_since(job, member)
+  local changed_at = job.has_stored_run and job.run.updated or job.header.created
+  return math.max(tonumber(Parked.run_at(member)) or 0, tonumber(changed_at) or now)
+end
+
+-- Dead-letters the parked jobs of one type that have themselves waited too long, and appends their ids to `ids`.
+local function dead_letter_overdue_jobs(report, ids)
+  local max_count = limit - #ids
+  if max_count <= 0 then return end
+  local prefix = label_prefix(report.job_type) -- all members for this type start with it
+  local range_start, range_end = '[' .. prefix, '(' .. prefix .. SortsAfter.HEX
+  for _, member in ipairs(redis.call('ZRANGEBYLEX', Key.parked, range_start, range_end, 'LIMIT', 0, max_count)) do
+    local job = read_waiting_job(Parked.id(member))
+    if job and has_waited_too_long(runnable_since(job, member)) then
+      dead_letter_waiting(job, 'UNKNOWN_JOB_TYPE', report.failure, retention_ms)
+      table.insert(ids, job.id)
+    end
+  end
+end
+
 local _, _, limits_text = check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
--- Find the types that have parked jobs. Only one of the next two loops runs.
-local parked_types, range_start = {}, '-'
-local is_keyed = Limits.is_keyed(limits_text or '')
--- In keyed mode, `Meta.TYPE_LABELS` lists the types. Skip those that have no parked job left.
-for _, label in ipairs(parse_labels(is_keyed and redis.call('HGET', Key.meta, Meta.TYPE_LABELS) or '')) do
-  if #parked_types < tonumber(types_max) and first_parked_under(label) then
-    parked_types[#parked_types + 1] = label.type
-  end
-end
--- Other queues have no such list, so read the first job of each group.
-while not is_keyed and #parked_types < tonumber(types_max) do
-  local member = redis.call('ZRANGEBYLEX', Key.parked, range_start, '+', 'LIMIT', 0, 1)[1]
-  if not member then break end
-  local group = parked_under(member)
-  if is_label(group) then parked_types[#parked_types + 1] = TypeLabel.without_prefix(group) end
-  -- The members of a group start with the same digest, so this skips to the next group.
-  range_start = '(' .. Parked.digest(member) .. SortsAfter.DIGITS
-end
+local find_parked_types = Limits.is_keyed(limits_text or '') and listed_parked_types or scan_parked_types
+local parked_types = find_parked_types(tonumber(types_max))
 
--- `Meta.UNHANDLED_TYPES` has a line `<since> <last reported> <type>` per type. A line that was last reported more than
--- `gap_ms` ago is discarded, because a worker may have handled the type in between.
-local times_by_type, stored_text = {}, redis.call('HGET', Key.meta, Meta.UNHANDLED_TYPES)
-for since, reported, job_type in string.gmatch(stored_text or '', '(%d+) (%d+) ([^\n]*)\n') do
-  if now - reported <= tonumber(gap_ms) then times_by_type[job_type] = { since = since, reported = reported } end
-end
--- Forget the types that are handled again, then record this report for the unhandled types.
-local last_handled_arg = args_read + tonumber(handled_count)
-for arg_index = args_read + 1, last_handled_arg do
-  times_by_type[ARGV[arg_index]] = nil
-end
-for arg_index = last_handled_arg + 1, #ARGV, 2 do
-  local previous = times_by_type[ARGV[arg_index]]
-  times_by_type[ARGV[arg_index]] = { since = previous and previous.since or now_text, reported = now_text }
-end
-local lines = {}
-for job_type, times in pairs(times_by_type) do
-  lines[#lines + 1] = times.since .. ' ' .. times.reported .. ' ' .. job_type .. '\n'
-end
-if #lines > 0 then
-  redis.call('HSET', Key.meta, Meta.UNHANDLED_TYPES, table.concat(lines))
-elseif stored_text then
-  redis.call('HDEL', Key.meta, Meta.UNHANDLED_TYPES)
-end
+local reports = read_reports()
+local outages = update_outages(reports)
 
--- A job is dead-lettered only if both the job and its type have waited for `dead_after_ms`.
 local dead_lettered_ids = {}
-local function dead_letter(member, failure)
-  local id = Parked.id(member)
-  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
-  local header = definition and parse_header(definition)
-  local job = header and (run_record and parse_run(run_record) or first_run(header))
-  if not job then return end
-  local changed_at = tonumber(run_record and job.updated or header.created) or now
-  local ready_at = math.max(tonumber(Parked.run_at(member)) or 0, changed_at)
-  if now - ready_at < tonumber(dead_after_ms) then return end
-  remove_waiting(id, header, run_record and job)
-  redis.call('HSETNX', Key.failures, id, failure)
-  finish(id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = 'UNKNOWN_JOB_TYPE' })
-  dead_lettered_ids[#dead_lettered_ids + 1] = id
-end
-
-for arg_index = last_handled_arg + 1, #ARGV, 2 do
-  local job_type, failure = ARGV[arg_index], ARGV[arg_index + 1]
-  local remaining_limit, prefix = limit - #dead_lettered_ids, label_prefix(job_type)
-  if remaining_limit > 0 and now - times_by_type[job_type].since >= tonumber(dead_after_ms) then
-    -- The members of all jobs that are parked under this type start with `prefix`.
-    local members =
-      redis.call('ZRANGEBYLEX', Key.parked, '[' .. prefix, '(' .. prefix .. SortsAfter.HEX, 'LIMIT', 0, remaining_limit)
-    for _, member in ipairs(members) do
-      dead_letter(member, failure)
-    end
+for _, report in ipairs(reports) do
+  if not report.is_handled and has_waited_too_long(outages[report.job_type].since) then
+    dead_letter_overdue_jobs(report, dead_lettered_ids)
   end
 end
 return { parked_types, dead_lettered_ids }

@@ -11,7 +11,9 @@
 --! returns: the number of names in the bucket
 --@include lib/now
 
-local NAMES_MAX, RETENTION_MS = 1000, 8 * 24 * 3600 * 1000 -- 8 days
+local NAMES_MAX = 1000
+local OVERFLOW_NAME = '\n'
+local NAME_RETENTION_MS = 8 * 24 * 3600 * 1000 -- 8 days
 
 local function parse_numbers(text)
   local numbers = {}
@@ -21,27 +23,35 @@ local function parse_numbers(text)
   return numbers
 end
 
-local cutoff = Format.integer(now - RETENTION_MS)
--- Remove at most 100 unused names per call, which keeps the script short.
-local expired_names = redis.call('ZRANGEBYSCORE', Key.series_names, '-inf', cutoff, 'LIMIT', 0, 100)
-if #expired_names > 0 then redis.call('ZREM', Key.series_names, unpack(expired_names)) end
-
-for arg_index = args_read + 1, #ARGV, 3 do
-  local queue, job_type, counts = unpack(ARGV, arg_index, arg_index + 2)
-  local name = queue .. '\n' .. job_type
-  if not redis.call('ZSCORE', Key.series_names, name) and redis.call('ZCARD', Key.series_names) >= NAMES_MAX then
-    name = '\n'
-  end
-  local totals = parse_numbers(redis.call('HGET', Key.series, name))
-  for index, number in ipairs(parse_numbers(counts)) do
+-- Adds two lists of numbers element by element.
+local function add_counts(stored_counts, new_counts)
+  local totals = parse_numbers(stored_counts)
+  for index, number in ipairs(parse_numbers(new_counts)) do
     totals[index] = (totals[index] or 0) + number
   end
   for index, number in ipairs(totals) do
     totals[index] = Format.integer(number)
   end
-  redis.call('HSET', Key.series, name, table.concat(totals, ' '))
-  redis.call('ZADD', Key.series_names, Format.integer(now), name)
+  return table.concat(totals, ' ')
 end
-redis.call('PEXPIRE', Key.series_names, RETENTION_MS)
+
+local function series_name(queue, job_type)
+  local name = queue .. '\n' .. job_type
+  local has_room = redis.call('ZSCORE', Key.series_names, name) or redis.call('ZCARD', Key.series_names) < NAMES_MAX
+  return has_room and name or OVERFLOW_NAME
+end
+
+-- Remove at most 100 unused names per call, which keeps the script short.
+local cutoff = Format.integer(now - NAME_RETENTION_MS)
+local expired_names = redis.call('ZRANGEBYSCORE', Key.series_names, '-inf', cutoff, 'LIMIT', 0, 100)
+if #expired_names > 0 then redis.call('ZREM', Key.series_names, unpack(expired_names)) end
+
+for arg_index = args_read + 1, #ARGV, 3 do
+  local queue, job_type, counts = unpack(ARGV, arg_index, arg_index + 2)
+  local name = series_name(queue, job_type)
+  redis.call('HSET', Key.series, name, add_counts(redis.call('HGET', Key.series, name), counts))
+  redis.call('ZADD', Key.series_names, now_text, name)
+end
+redis.call('PEXPIRE', Key.series_names, NAME_RETENTION_MS)
 redis.call('PEXPIRE', Key.series, ttl_ms)
 return redis.call('HLEN', Key.series)

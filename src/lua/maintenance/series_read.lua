@@ -1,4 +1,5 @@
--- Reads the time buckets that series_add wrote.
+-- Reads job counts for the dashboard's charts. Each time bucket is a hash from the name of a series (a queue and a job
+-- type) to its counts. series_add writes them.
 --
 --! keys: series_names
 --! keys per bucket: series

@@ -12,10 +12,6 @@
 --! flags: allow-oom
 --@include lib/now
 
-AssertType.hash(Key.workers)
-AssertType.sorted_set(Key.heartbeats)
-local next_schedule_check = redis.call('ZRANGE', Key.schedule_checks, 0, 0, 'WITHSCORES')[2]
-
 -- Removes up to 100 workers whose last heartbeat is in this range. Later heartbeats remove the rest.
 local function remove_workers(min_time, max_time)
   local worker_ids = redis.call('ZRANGEBYSCORE', Key.heartbeats, min_time, max_time, 'LIMIT', 0, 100)
@@ -23,9 +19,15 @@ local function remove_workers(min_time, max_time)
   redis.call('HDEL', Key.workers, unpack(worker_ids))
   redis.call('ZREM', Key.heartbeats, unpack(worker_ids))
 end
-remove_workers('-inf', string.format('(%.0f', now - max_age_ms))
+
+AssertType.hash(Key.workers)
+AssertType.sorted_set(Key.heartbeats)
+-- Workers learn from the reply when a schedule is due, so they need no separate poll.
+local next_schedule_check = redis.call('ZRANGE', Key.schedule_checks, 0, 0, 'WITHSCORES')[2]
+
+remove_workers('-inf', '(' .. Format.integer(now - max_age_ms))
 -- A heartbeat far in the future means that the clock was set back. Live workers will send a new one soon.
-remove_workers(string.format('(%.0f', now + max_age_ms), '+inf')
+remove_workers('(' .. Format.integer(now + max_age_ms), '+inf')
 
 for arg_index = args_read + 1, #ARGV, 2 do
   local worker_id, record = ARGV[arg_index], ARGV[arg_index + 1]

@@ -12,8 +12,9 @@ local cutoff = Format.integer(now - max_age_ms)
 local heartbeats = redis.call('ZREVRANGEBYSCORE', Key.heartbeats, '+inf', cutoff, 'WITHSCORES', 'LIMIT', 0, limit)
 local reply = { Format.integer(now) }
 for index = 1, #heartbeats, 2 do
-  reply[#reply + 1] = heartbeats[index]
-  reply[#reply + 1] = heartbeats[index + 1]
-  reply[#reply + 1] = redis.call('HGET', Key.workers, heartbeats[index]) or ''
+  local worker_id, heartbeat_at = heartbeats[index], heartbeats[index + 1]
+  table.insert(reply, worker_id)
+  table.insert(reply, heartbeat_at)
+  table.insert(reply, redis.call('HGET', Key.workers, worker_id) or '')
 end
 return reply

@@ -1,5 +1,8 @@
--- Replaces schedules by compare-and-set. A tick is one firing of a schedule. Its jobs are stored with the change until
--- schedule_confirm, so that another process enqueues them if the caller dies first.
+-- Creates, replaces or deletes schedules. A change applies only if the schedule still has the expected revision.
+--
+-- A change that fires a schedule, called a tick, also has jobs to enqueue. Their queues can be on other cluster nodes,
+-- so this script only stores them as pending. The caller enqueues them and calls schedule_confirm. If it dies first,
+-- another process takes them over.
 --
 --! keys: schedules schedule_ids schedule_checks schedule_jobs
 --! args:
@@ -15,11 +18,7 @@
 --! returns: a `ScheduleCode` per change
 --@include lib/now lib/permissions
 
-AssertType.hash(Key.schedules)
-AssertType.sorted_set(Key.schedule_ids)
-AssertType.sorted_set(Key.schedule_checks)
-AssertType.hash(Key.schedule_jobs)
-check_permissions(Key.schedules, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
+local ARGS_PER_CHANGE = 7
 
 local function replace_schedule(id, revision, check_at, record)
   if revision == '' then
@@ -36,27 +35,36 @@ local function replace_schedule(id, revision, check_at, record)
   end
 end
 
-local codes = {}
-for arg_index = args_read + 1, #ARGV, 7 do -- 7 arguments per change
-  local id, expected_revision, new_revision, check_at, record, jobs_name, jobs = unpack(ARGV, arg_index, arg_index + 6)
-  local revision = ScheduleRecord.revision(redis.call('HGET', Key.schedules, id) or '')
-  local code = ScheduleCode.APPLIED
-  if revision == new_revision then
-    -- This change is a resend.
+local function is_pending(jobs_name)
+  return redis.call('HEXISTS', Key.schedule_jobs, jobs_name) == 1
+end
+
+local function apply_change(id, expected_revision, new_revision, check_at, record, jobs_name, jobs)
+  local stored_revision = ScheduleRecord.revision(redis.call('HGET', Key.schedules, id) or '')
+  local is_resend, is_tick = stored_revision == new_revision, jobs ~= ''
+  if is_resend then
     -- @guard redis-tick-enqueues-once
-    if jobs ~= '' and redis.call('HEXISTS', Key.schedule_jobs, jobs_name) == 1 then code = ScheduleCode.MUST_ENQUEUE end
-  elseif revision ~= expected_revision then
-    code = ScheduleCode.CONFLICT
-  elseif jobs ~= '' and redis.call('HEXISTS', Key.schedule_jobs, expected_revision .. ' ' .. id) == 1 then
-    code = ScheduleCode.PREVIOUS_TICK_PENDING
-  else
-    replace_schedule(id, new_revision, check_at, record)
-    if jobs ~= '' then
-      redis.call('HSET', Key.schedule_jobs, jobs_name, jobs)
-      redis.call('ZADD', Key.schedule_checks, Format.integer(now + retry_ms), ScheduleCheck.PENDING_JOBS .. jobs_name)
-      code = ScheduleCode.MUST_ENQUEUE
-    end
+    if is_tick and is_pending(jobs_name) then return ScheduleCode.MUST_ENQUEUE end
+    return ScheduleCode.APPLIED
   end
-  codes[#codes + 1] = code
+  if stored_revision ~= expected_revision then return ScheduleCode.CONFLICT end
+  if is_tick and is_pending(expected_revision .. ' ' .. id) then return ScheduleCode.PREVIOUS_TICK_PENDING end
+
+  replace_schedule(id, new_revision, check_at, record)
+  if not is_tick then return ScheduleCode.APPLIED end
+  redis.call('HSET', Key.schedule_jobs, jobs_name, jobs)
+  redis.call('ZADD', Key.schedule_checks, Format.integer(now + retry_ms), ScheduleCheck.PENDING_JOBS .. jobs_name)
+  return ScheduleCode.MUST_ENQUEUE
+end
+
+AssertType.hash(Key.schedules)
+AssertType.sorted_set(Key.schedule_ids)
+AssertType.sorted_set(Key.schedule_checks)
+AssertType.hash(Key.schedule_jobs)
+check_permissions(Key.schedules, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
+
+local codes = {}
+for first_arg = args_read + 1, #ARGV, ARGS_PER_CHANGE do
+  table.insert(codes, apply_change(unpack(ARGV, first_arg, first_arg + ARGS_PER_CHANGE - 1)))
 end
 return table.concat(codes)

@@ -1,4 +1,5 @@
 -- Lists schedules: those that are due (earliest first), all of them (by id), or those with the given ids.
+-- It also reports pending jobs, which a schedule has fired but no process has enqueued yet. The caller enqueues them.
 --
 --! keys: schedules schedule_ids schedule_checks schedule_jobs
 --! args:
@@ -10,37 +11,44 @@
 --! returns:
 --!   now            the server's time
 --!   next_check     the earliest check time, or empty
---!   pending_names  the fields of `Key.schedule_jobs` that are overdue or block the next tick
---!   schedules      two values each: id and record
+--!   pending_names  the fields of `Key.schedule_jobs` that are overdue, or that block a listed schedule
+--!   schedules      a pair per schedule: its id and record
 --! flags: no-writes
---@include lib/now lib/batch
+--@include lib/now
+
+-- Returns the ids of the due schedules, and the names of the overdue pending jobs. `Key.schedule_checks` has both, with
+-- a one-letter prefix that tells them apart.
+local function read_due()
+  local ids, pending_names = {}, {}
+  for _, member in ipairs(redis.call('ZRANGEBYSCORE', Key.schedule_checks, '-inf', now_text, 'LIMIT', 0, limit)) do
+    local prefix, name = string.sub(member, 1, 1), string.sub(member, 2)
+    table.insert(prefix == ScheduleCheck.PENDING_JOBS and pending_names or ids, name)
+  end
+  return ids, pending_names
+end
 
 local ids, pending_names = {}, {}
 if kind == ScheduleQuery.DUE then
-  local now_score = Format.integer(now)
-  for _, member in ipairs(redis.call('ZRANGEBYSCORE', Key.schedule_checks, '-inf', now_score, 'LIMIT', 0, limit)) do
-    -- A member is a one-letter `ScheduleCheck`, followed by a name or id.
-    local list = string.sub(member, 1, 1) == ScheduleCheck.PENDING_JOBS and pending_names or ids
-    list[#list + 1] = string.sub(member, 2)
-  end
+  ids, pending_names = read_due()
 elseif kind == ScheduleQuery.ALL then
   ids = redis.call('ZRANGEBYLEX', Key.schedule_ids, after == '' and '-' or '(' .. after, '+', 'LIMIT', 0, limit)
 else
   for arg_index = args_read + 1, #ARGV do
-    ids[#ids + 1] = ARGV[arg_index]
+    table.insert(ids, ARGV[arg_index])
   end
 end
 
-local reply =
-  { Format.integer(now), redis.call('ZRANGE', Key.schedule_checks, 0, 0, 'WITHSCORES')[2] or '', pending_names }
+local schedules = {}
 for _, id in ipairs(ids) do
   local record = redis.call('HGET', Key.schedules, id)
   if record then
-    add_pair(reply, id, record)
-    local name = ScheduleRecord.revision(record) .. ' ' .. id
-    if kind ~= ScheduleQuery.ALL and redis.call('HEXISTS', Key.schedule_jobs, name) == 1 then
-      pending_names[#pending_names + 1] = name
-    end
+    table.insert(schedules, { id, record })
+    -- A schedule cannot fire again while the jobs of its current revision are pending.
+    local jobs_name = ScheduleRecord.revision(record) .. ' ' .. id
+    local is_blocked = kind ~= ScheduleQuery.ALL and redis.call('HEXISTS', Key.schedule_jobs, jobs_name) == 1
+    if is_blocked then table.insert(pending_names, jobs_name) end
   end
 end
-return reply
+
+local _, next_check = unpack(redis.call('ZRANGE', Key.schedule_checks, 0, 0, 'WITHSCORES'))
+return { now_text, next_check or '', pending_names, schedules }

@@ -1,10 +1,15 @@
--- Buffers state changes for the feed. They become events later, because the run record with the job's attempt count
--- may not be written yet.
+-- Extends `feed_writer`, which writes a queue's job events, to record moves. A move is a state change that does not
+-- finish the job, such as from queued to running.
+--
+-- An event includes the job's attempt count, which the script may store only after the move. Moves are therefore
+-- buffered, and become events later.
 --@include streams/feed_writer lib/move_hook
 
-feed_writer.moved_ids, feed_writer.moved_states = {}, {}
--- A move is a state change. Setting `move_feed` makes all code that moves a job call `add_move`.
+-- All code that moves a job calls `move_feed.add_move`, unless `move_feed` is nil.
 if feed_writer.has_moves then move_feed = feed_writer end
+
+-- The buffer is two lists in the same order, so that the ids can be passed to HMGET as they are.
+feed_writer.moved_ids, feed_writer.moved_states = {}, {}
 
 function feed_writer.add_move(id, state)
   local index = #feed_writer.moved_ids + 1

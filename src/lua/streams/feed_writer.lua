@@ -1,13 +1,17 @@
--- Writes job events to the queue's `Key.feed` stream, if the feed is enabled (see `FeedState` for the format). Clients
--- relay the entries to the feed's partitions, which live in other cluster slots.
+-- Writes job events for the feed, the optional stream in which applications can follow their jobs.
+--
+-- The feed itself can be on another cluster node. A script therefore buffers its events, and appends them to an outbox
+-- in its own queue, `Key.feed`. Clients relay them from there. An outbox entry maps each job id to
+-- `<state letter><attempts>\n<error code or empty>\n<job type>`.
 --@include lib/batch
 
--- Everything is in one table, because a Lua function has at most 60 upvalues. `has_moves` is true if the feed records
--- every state change, and not only finished jobs.
+-- The state and the functions share one table, because a Lua function can use at most 60 outer variables.
 local feed_writer = { buffer = {} }
 do
   local is_on, sequence = unpack(redis.call('HMGET', Key.meta, Meta.HAS_FEED, Meta.SEQUENCE))
-  feed_writer.is_on, feed_writer.has_moves = is_on, is_on and (tonumber(sequence) or 0) >= Sequence.FEED_MOVES_FLAG
+  feed_writer.is_on = is_on
+  -- Whether to record every state change, and not only finished jobs. The setting is a flag in the queue's job counter.
+  feed_writer.has_moves = is_on and (tonumber(sequence) or 0) >= Sequence.FEED_MOVES_FLAG
 end
 if feed_writer.is_on then
   AssertType.stream(Key.feed)
@@ -23,33 +27,33 @@ end
 
 -- Like `add_event`, for many jobs without an error code. `states` is one `FeedState` for all jobs, or a list.
 function feed_writer.add_events(ids, run_records, states)
-  -- A definition contains the job's input, so only a few are read at once.
-  local DEFINITIONS_PER_READ = 20
-  local buffer, find, match = feed_writer.buffer, string.find, string.match
-  local length, shared_state = #buffer, type(states) == 'string' and states
-  for offset = 0, #ids - 1, DEFINITIONS_PER_READ do
-    local last = math.min(offset + DEFINITIONS_PER_READ, #ids)
-    local definitions = redis.call('HMGET', Key.definitions, unpack(ids, offset + 1, last))
-    for index = offset + 1, last do
-      local definition, run_record = definitions[index - offset], run_records[index]
-      -- A plain search skips the header and the token faster than a pattern does.
-      local header_end = definition and find(definition, '\n', 1, true)
-      if header_end then
-        local token_end = run_record and find(run_record, '|', 1, true)
-        local attempts = token_end and match(run_record, '^%d+', token_end + 1) or '0'
-        buffer[length + 1] = ids[index]
-        buffer[length + 2] = (shared_state or states[index])
-          .. attempts
-          .. '\n'
-          .. match(definition, '^\n[^\n]*', header_end)
-        length = length + 2
-      end
+  local DEFINITIONS_PER_READ = 20 -- a definition contains the job's input, which can be large
+  local find, match = string.find, string.match
+
+  -- The job type is the second line of a definition, and the attempt count is the second field of a run record. A plain
+  -- search skips the first line or field faster than a pattern does.
+  local function add_job(id, state, definition, run_record)
+    local first_line_end = definition and find(definition, '\n', 1, true)
+    if not first_line_end then return end
+    local job_type = match(definition, '^[^\n]*', first_line_end + 1)
+    local first_field_end = run_record and find(run_record, '|', 1, true)
+    local attempts = first_field_end and match(run_record, '^%d+', first_field_end + 1) or '0'
+    add_pair(feed_writer.buffer, id, state .. attempts .. '\n\n' .. job_type)
+  end
+
+  local shared_state = type(states) == 'string' and states
+  for first = 1, #ids, DEFINITIONS_PER_READ do
+    local last = math.min(first + DEFINITIONS_PER_READ - 1, #ids)
+    local definitions = redis.call('HMGET', Key.definitions, unpack(ids, first, last))
+    for index = first, last do
+      add_job(ids[index], shared_state or states[index], definitions[index - first + 1], run_records[index])
     end
   end
 end
 
--- Appends the buffered events. A script calls this once, at its end.
+-- Appends the buffered events to the outbox. A script calls this once, at its end.
 function feed_writer.write()
+  -- Scripts that include feed_moves.lua have a second buffer, for state changes.
   if feed_writer.flush_moves then feed_writer.flush_moves() end
   local buffer = feed_writer.buffer
   for first = 1, #buffer, BATCH_CHUNK do

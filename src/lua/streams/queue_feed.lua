@@ -1,5 +1,5 @@
--- Enables or disables the job event feed for a queue. Only the dependency variants of scripts write events for finished
--- jobs, so a queue with the feed is also marked as having dependencies.
+-- Sets whether a queue writes to the feed, the stream of job events. By default the feed has an event per finished job.
+-- It can also record moves, which are all other state changes.
 --
 --! keys: meta parents blocked_children
 --! args:
@@ -9,22 +9,26 @@
 --! flags: allow-oom
 --@include lib/permissions
 
--- A flag in the sequence counter says whether state changes are recorded (see `Sequence`).
-local is_recording_moves = (tonumber(redis.call('HGET', Key.meta, Meta.SEQUENCE)) or 0) >= Sequence.FEED_MOVES_FLAG
-if record_moves ~= Flag.UNCHANGED and (record_moves == Flag.ON) ~= is_recording_moves then
+-- The setting is a large number that is added to the queue's job counter. Every enqueue reads that counter anyway, so
+-- it learns the setting without another command.
+local function set_record_moves(should_record)
+  local counter = tonumber(redis.call('HGET', Key.meta, Meta.SEQUENCE)) or 0
+  local is_recording = counter >= Sequence.FEED_MOVES_FLAG
+  if should_record == is_recording then return end
   check_permissions(Key.meta, MOVE_COMMANDS)
-  redis.call(
-    'HINCRBY', Key.meta, Meta.SEQUENCE,
-    record_moves == Flag.ON and Sequence.FEED_MOVES_FLAG or -Sequence.FEED_MOVES_FLAG
-  )
+  local increment = should_record and Sequence.FEED_MOVES_FLAG or -Sequence.FEED_MOVES_FLAG
+  redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, increment)
 end
 
+if record_moves ~= Flag.UNCHANGED then set_record_moves(record_moves == Flag.ON) end
+
+-- `Meta.HAS_DEPENDENCIES` makes clients use the versions of the scripts that do extra work when a job finishes. Both
+-- job dependencies and the feed need those versions.
 if is_enabled == Flag.ON then
   redis.call('HSET', Key.meta, Meta.HAS_FEED, 1, Meta.HAS_DEPENDENCIES, 1)
 else
   redis.call('HDEL', Key.meta, Meta.HAS_FEED)
-  if redis.call('EXISTS', Key.parents, Key.blocked_children) == 0 then
-    redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES)
-  end
+  local has_dependencies = redis.call('EXISTS', Key.parents, Key.blocked_children) > 0
+  if not has_dependencies then redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES) end
 end
 return 1

@@ -1,4 +1,5 @@
--- Creates a stream, or updates the retention of an existing one.
+-- Creates an event stream, or updates the retention of an existing one. A stream's record starts with the line
+-- `<partitions> <max age> <max events> <number of consumer groups that have ever joined>`.
 --
 --! keys: streams
 --! args:
@@ -11,7 +12,6 @@
 local record = redis.call('HGET', Key.streams, stream)
 local new_record = record
 if not record then
-  -- No group has joined yet, so the latest join number is 0.
   new_record = partitions .. ' ' .. (retention == '' and StreamRecord.UNLIMITED_RETENTION or retention) .. ' 0\n'
 elseif retention ~= '' then
   -- Replace the two fields after the partition count.

@@ -1,4 +1,4 @@
--- Describes a stream partition.
+-- Returns the range of event offsets in one partition of a stream, and how far the given consumer groups have read.
 --
 --! keys: meta events positions
 --! args per consumer group:
@@ -12,5 +12,6 @@
 --@include lib/now lib/batch
 
 local last_offset = tonumber(redis.call('HGET', Key.meta, StreamMeta.LAST_OFFSET) or 0)
+-- Offsets have no gaps, and only the oldest events are ever removed.
 local first_offset = last_offset + 1 - redis.call('XLEN', Key.events)
 return { now_text, last_offset, first_offset, batch_read('HMGET', Key.positions, ARGV) }

@@ -1,6 +1,10 @@
--- Applies changes to a consumer group's position in a stream partition, in order.
--- One consumer at a time, the holder, leases the position. The lease's epoch is a fencing token, which increases with
--- each new holder. A join number tells a group from an earlier group with the same name.
+-- Applies changes to a consumer group's position in one partition of a stream. A position has these fields:
+-- - offset: the last event that the group has acknowledged.
+-- - holder, leased_until: the one consumer that may process the partition (or ''), and when its lease ends.
+-- - epoch: the lease's fencing token, which increases with each new holder.
+-- - crashes: the consumers' record of crashes in this partition (or false). This script only stores it.
+--
+-- Groups are numbered as they join the stream. This join number tells a group from a dropped group with the same name.
 --
 --! keys: meta events positions
 --! args:
@@ -22,83 +26,107 @@
 --! flags: allow-oom
 --@include lib/now
 
-local end_offset, latest_join = unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.LATEST_JOIN))
-local last_offset = tonumber(end_offset or 0)
-local pruned_through = last_offset - redis.call('XLEN', Key.events)
+local ARGS_PER_CHANGE = 4
 local crash_field = group .. GroupPosition.CRASHES_SUFFIX
-local stored_position, stored_crashes = unpack(redis.call('HMGET', Key.positions, group, crash_field))
-local crashes = stored_crashes
-local stored_join, offset, epoch, leased_until, holder = GroupPosition.fields(stored_position or '')
 
--- Join if necessary. A later join is taken over only if it is `seen_join`, which means that the stream's record was
--- lost.
-if stored_join ~= join then
-  local is_stored_join_later = tonumber(stored_join or 0) > tonumber(join)
-  if from == '' or (is_stored_join_later and stored_join ~= seen_join) then return { stored_join or '' } end
-  if not is_stored_join_later then
-    offset = from == StartFrom.START and pruned_through or last_offset
-    leased_until, holder = 0, ''
-  end
-end
--- The offset is capped at the end of the partition, in case events were lost.
-offset, epoch, leased_until = math.min(tonumber(offset), last_offset), tonumber(epoch or 0), tonumber(leased_until)
-
-local function next_epoch()
-  return math.max(epoch + 1, now_us)
+local function read_partition()
+  local end_text, latest_join = unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.LATEST_JOIN))
+  local last_offset = tonumber(end_text or 0)
+  local pruned_through = last_offset - redis.call('XLEN', Key.events)
+  return { last_offset = last_offset, pruned_through = pruned_through, latest_join = tonumber(latest_join or 0) }
 end
 
-local function acquire_lease(expected_epoch, lease_ms, new_holder)
-  local is_same_holder = holder == new_holder
-  if expected_epoch ~= '' and not (is_same_holder and tonumber(expected_epoch) == epoch) then
-    return GroupCode.LEASE_LOST
+local function parse_position(text, crashes, partition)
+  local stored_join, offset, epoch, leased_until, holder = GroupPosition.fields(text or '')
+  return {
+    join = stored_join,
+    offset = math.min(tonumber(offset or 0), partition.last_offset), -- a failover can lose the newest events
+    epoch = tonumber(epoch or 0),
+    leased_until = tonumber(leased_until or 0),
+    holder = holder or '',
+    crashes = crashes,
+  }
+end
+
+-- Takes over a position that is missing or has another join number. Returns false if the caller may not do that.
+local function take_over(position, partition)
+  if from == '' then return false end
+  -- A later join usually means that the caller is out of date. If the caller has already looked for that join in the
+  -- stream's record, the record was lost instead, and the group continues from the stored position.
+  if tonumber(position.join or 0) > tonumber(join) then return position.join == seen_join end
+  position.offset = from == StartFrom.START and partition.pruned_through or partition.last_offset
+  position.holder, position.leased_until = '', 0
+  return true
+end
+
+local function is_leased(position)
+  return position.holder ~= '' and position.leased_until > now
+end
+
+local function change_holder(position, holder)
+  position.holder, position.epoch = holder, math.max(position.epoch + 1, now_us)
+end
+
+local function lease(position, holder, lease_ms, is_renewal)
+  if holder ~= position.holder then
+    if is_renewal then return GroupCode.LEASE_LOST end
+    if is_leased(position) then return GroupCode.LEASED_BY_OTHER end
+    change_holder(position, holder)
   end
-  if not is_same_holder and holder ~= '' and leased_until > now then return GroupCode.LEASED_BY_OTHER end
-  if not is_same_holder then epoch = next_epoch() end
-  holder, leased_until = new_holder, now + lease_ms
+  position.leased_until = now + lease_ms
+  return GroupCode.DONE
+end
+
+local function acknowledge(position, partition, offset, has_lease)
+  if not has_lease and is_leased(position) then return GroupCode.LEASED_BY_OTHER end
+  if offset < 0 or offset > partition.last_offset then return GroupCode.OUT_OF_RANGE end
+  position.offset = math.max(position.offset, offset)
   return GroupCode.DONE
 end
 
 -- Moving the position revokes the lease.
-local function seek(target)
-  if target == 'start' then
-    target = pruned_through
-  elseif target == 'end' then
-    target = last_offset
-  else
-    target = tonumber(target)
-  end
-  if target < 0 or target > last_offset then return GroupCode.OUT_OF_RANGE end
-  offset, epoch, holder, crashes = target, next_epoch(), '', false
+local function seek(position, partition, target)
+  local named_offsets = { ['start'] = partition.pruned_through, ['end'] = partition.last_offset }
+  local offset = named_offsets[target] or tonumber(target)
+  if offset < 0 or offset > partition.last_offset then return GroupCode.OUT_OF_RANGE end
+  position.offset, position.crashes = offset, false
+  change_holder(position, '')
   return GroupCode.DONE
 end
 
-local function apply_change(kind, expected_epoch, number, text)
-  if kind == GroupAction.LEASE then return acquire_lease(expected_epoch, number, text) end
-  if kind == GroupAction.SEEK then return seek(number) end
+local function apply_change(position, partition, kind, expected_epoch, number, text)
+  if kind == GroupAction.SEEK then return seek(position, partition, number) end
+  local has_lease = expected_epoch ~= ''
   -- @guard redis-stream-ack-checks-epoch
-  if expected_epoch ~= '' and tonumber(expected_epoch) ~= epoch then return GroupCode.LEASE_LOST end
-  if kind == GroupAction.RELEASE then
-    holder = ''
-    return GroupCode.DONE
-  end
-  if kind == GroupAction.SET_CRASHES then
-    crashes = text ~= '' and join .. ' ' .. text
-    return GroupCode.DONE
-  end
-  -- The remaining kind is `GroupAction.ACK`.
-  if expected_epoch == '' and holder ~= '' and leased_until > now then return GroupCode.LEASED_BY_OTHER end
-  if tonumber(number) < 0 or tonumber(number) > last_offset then return GroupCode.OUT_OF_RANGE end
-  offset = math.max(offset, tonumber(number))
+  if has_lease and tonumber(expected_epoch) ~= position.epoch then return GroupCode.LEASE_LOST end
+  if kind == GroupAction.LEASE then return lease(position, text, number, has_lease) end
+  if kind == GroupAction.ACK then return acknowledge(position, partition, tonumber(number), has_lease) end
+  if kind == GroupAction.RELEASE then position.holder = '' end
+  if kind == GroupAction.SET_CRASHES then position.crashes = text ~= '' and join .. ' ' .. text end
   return GroupCode.DONE
 end
+
+-- Writes the fields that have changed, and returns both of them.
+local function save_position(position, stored_text, stored_crashes)
+  local text =
+    string.format('%s %.0f %.0f %.0f %s', join, position.offset, position.epoch, position.leased_until, position.holder)
+  local crashes = position.crashes
+  if text ~= stored_text then redis.call('HSET', Key.positions, group, text) end
+  if crashes and crashes ~= stored_crashes then redis.call('HSET', Key.positions, crash_field, crashes) end
+  if stored_crashes and not crashes then redis.call('HDEL', Key.positions, crash_field) end
+  return { text, crashes }
+end
+
+local partition = read_partition()
+local stored_text, stored_crashes = unpack(redis.call('HMGET', Key.positions, group, crash_field))
+local position = parse_position(stored_text, stored_crashes, partition)
+if position.join ~= join and not take_over(position, partition) then return { position.join or '' } end
 
 local codes = ''
-for arg_index = args_read + 1, #ARGV, 4 do
-  codes = codes .. apply_change(unpack(ARGV, arg_index, arg_index + 3))
+for first_arg = args_read + 1, #ARGV, ARGS_PER_CHANGE do
+  codes = codes .. apply_change(position, partition, unpack(ARGV, first_arg, first_arg + ARGS_PER_CHANGE - 1))
 end
-local position = string.format('%s %.0f %.0f %.0f %s', join, offset, epoch, leased_until, holder)
-if position ~= stored_position then redis.call('HSET', Key.positions, group, position) end
-if crashes and crashes ~= stored_crashes then redis.call('HSET', Key.positions, crash_field, crashes) end
-if stored_crashes and not crashes then redis.call('HDEL', Key.positions, crash_field) end
-if tonumber(join) > tonumber(latest_join or 0) then redis.call('HSET', Key.meta, StreamMeta.LATEST_JOIN, join) end
-return { now_text, last_offset, pruned_through + 1, { position, crashes }, codes }
+
+local records = save_position(position, stored_text, stored_crashes)
+if tonumber(join) > partition.latest_join then redis.call('HSET', Key.meta, StreamMeta.LATEST_JOIN, join) end
+return { now_text, partition.last_offset, partition.pruned_through + 1, records, codes }

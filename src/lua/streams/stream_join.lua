@@ -1,5 +1,7 @@
--- Adds a consumer group to a stream's record, or removes it. The caller then updates the group's position in each
--- partition.
+-- Adds a consumer group to a stream's record, or removes it. The caller then updates each partition.
+--
+-- Groups are numbered as they join, which tells a group from a dropped group with the same name. The first line of the
+-- record ends with the latest join number. A line `<join number> <from> <name>` follows for each group.
 --
 --! keys: streams
 --! args:
@@ -9,24 +11,22 @@
 --! returns: the `StreamRecord`, or nil if the stream does not exist
 --! flags: allow-oom
 
+local function with_group(record)
+  for name in string.gmatch(record, StreamRecord.GROUP_LINE_PATTERN) do
+    if name == group then return record end
+  end
+  local join_number = StreamRecord.latest_join(record) + 1
+  local renumbered_record = string.gsub(record, ' %d+\n', ' ' .. join_number .. '\n', 1)
+  return renumbered_record .. join_number .. ' ' .. from .. ' ' .. group .. '\n'
+end
+
+local function without_group(record)
+  -- gsub looks up each line's name in the table, and keeps the line if it finds no replacement.
+  return (string.gsub(record, StreamRecord.GROUP_LINE_PATTERN, { [group] = '' }))
+end
+
 local record = redis.call('HGET', Key.streams, stream)
 if not record then return false end
-
-local is_member = false
--- Finds the group's line, and removes it if `from` is empty. A callback that returns nil keeps the line.
-local new_record = string.gsub(record, StreamRecord.GROUP_LINE_PATTERN, function(name)
-  if name ~= group then return nil end
-  is_member = true
-  return from == '' and '' or nil
-end)
--- There is nothing to do if the group has already been added, or already been removed.
-if is_member == (from ~= '') then return record end
-
-if from ~= '' then
-  local join_number = StreamRecord.latest_join(record) + 1
-  local group_line = join_number .. ' ' .. from .. ' ' .. group .. '\n'
-  -- The first line ends with the latest join number.
-  new_record = string.gsub(new_record, ' %d+\n', ' ' .. join_number .. '\n', 1) .. group_line
-end
-redis.call('HSET', Key.streams, stream, new_record)
+local new_record = from == '' and without_group(record) or with_group(record)
+if new_record ~= record then redis.call('HSET', Key.streams, stream, new_record) end
 return new_record

@@ -1,4 +1,4 @@
--- Deletes a consumer group's position in a partition, unless the group has joined again meanwhile.
+-- Deletes a consumer group's position in a partition, unless the group has joined again since it was dropped.
 -- A group gets a higher join number each time it joins the stream.
 --
 --! keys: positions
@@ -10,5 +10,5 @@
 
 local stored_join = GroupPosition.join(redis.call('HGET', Key.positions, group) or '')
 if not stored_join or tonumber(stored_join) > tonumber(join) then return 0 end
--- The group's crash record is deleted too, but is not counted.
+-- A second field records the crashes of the group's consumers. It is deleted too, but is not counted.
 return math.min(1, redis.call('HDEL', Key.positions, group, group .. GroupPosition.CRASHES_SUFFIX))

@@ -21,27 +21,40 @@
 local end_offset, latest_join = unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.LATEST_JOIN))
 if tonumber(latest_join or 0) > tonumber(known_join) then return { latest_join } end
 local last_offset = tonumber(end_offset or 0)
-local pruned_through = last_offset - redis.call('XLEN', Key.events)
+local pruned_through = last_offset - redis.call('XLEN', Key.events) -- the last offset that is already gone
 
--- Find how far each group has read.
-local slowest_offset, offsets = last_offset, {}
-for arg_index = args_read + 1, #ARGV, 3 do
-  local group, join, from = unpack(ARGV, arg_index, arg_index + 2)
+-- Returns the offset of the last event that a group has acknowledged. A position with an earlier join number belongs to
+-- a dropped group with the same name.
+local function acknowledged_offset(group, join, from)
   local stored_join, offset = GroupPosition.join_and_offset(redis.call('HGET', Key.positions, group) or '')
-  if tonumber(stored_join or 0) < tonumber(join) then
-    offset = from == StartFrom.START and pruned_through or last_offset
-  end
-  offsets[#offsets + 1] = math.max(tonumber(offset), pruned_through)
-  slowest_offset = math.min(slowest_offset, tonumber(offset))
+  if tonumber(stored_join or 0) >= tonumber(join) then return math.max(tonumber(offset), pruned_through) end
+  return from == StartFrom.START and pruned_through or last_offset
 end
 
-local expired_through = math.max(tonumber(through_offset), max_events == '' and 0 or last_offset - max_events)
-local removable_through = math.min(expired_through, force == Flag.ON and last_offset or slowest_offset)
-local removable_count = math.max(0, removable_through - pruned_through)
-local count = math.min(removable_count, tonumber(limit))
-if count > 0 then redis.call('XTRIM', Key.events, 'MINID', (pruned_through + count + 1) .. '-0') end
--- Turn each group's offset into its number of lost events.
-for index, offset in ipairs(offsets) do
-  offsets[index] = math.max(0, pruned_through + count - offset)
+-- Counts the events that have expired and, unless `force` is set, that every group has acknowledged.
+local function count_removable(group_offsets)
+  local last_surplus = max_events == '' and 0 or last_offset - max_events
+  local last_expired = math.max(tonumber(through_offset), last_surplus)
+  local last_removable = math.min(last_expired, last_offset)
+  for _, offset in ipairs(group_offsets) do
+    if force ~= Flag.ON then last_removable = math.min(last_removable, offset) end
+  end
+  return math.max(0, last_removable - pruned_through)
 end
-return { count, removable_count > count and 1 or 0, offsets }
+
+local group_offsets = {}
+for arg_index = args_read + 1, #ARGV, 3 do
+  table.insert(group_offsets, acknowledged_offset(unpack(ARGV, arg_index, arg_index + 2)))
+end
+
+local removable_count = count_removable(group_offsets)
+local count = math.min(removable_count, tonumber(limit))
+local last_removed = pruned_through + count
+-- An event's id in the Redis stream is `<offset>-0`.
+if count > 0 then redis.call('XTRIM', Key.events, 'MINID', (last_removed + 1) .. '-0') end
+
+local lost_counts = {}
+for index, offset in ipairs(group_offsets) do
+  lost_counts[index] = math.max(0, last_removed - offset)
+end
+return { count, removable_count > count and 1 or 0, lost_counts }

@@ -1,4 +1,7 @@
--- Appends events to a stream partition. A resend returns the original offset and stores nothing.
+-- Appends events to one partition of a stream, and numbers them with consecutive offsets.
+--
+-- The partition remembers the nonce of each recent call, so that a resend stores nothing and gets the original offset.
+-- Even and odd minutes keep their nonces in separate hashes, and the first call of a minute clears that minute's hash.
 --
 --! keys: meta events nonces_even nonces_odd
 --! args:
@@ -13,43 +16,55 @@
 --!   is_awaited    1 if a consumer is waiting for events
 --@include lib/now lib/permissions
 
--- Nonces are grouped by minute in two alternating hashes, so that old nonces are deleted together.
 local NONCE_TTL_MS = 180000
-local minute = math.floor(now / 60000)
-local hash = minute % 2 == 0 and Key.nonces_even or Key.nonces_odd
-local end_offset, stored_minute, awaited_until =
+
+-- Appends the events in the arguments, and returns the new last offset.
+local function append_events(last_offset)
+  local trace = ''
+  for arg_index = args_read + 1, #ARGV, 2 do
+    local header, payload = ARGV[arg_index], ARGV[arg_index + 1]
+    if header == '' then
+      trace = payload
+    else
+      last_offset = last_offset + 1
+      local entry_id, timed_header = last_offset .. '-0', now_text .. ' ' .. header
+      if trace == '' then
+        redis.call('XADD', Key.events, entry_id, timed_header, payload)
+      else
+        redis.call('XADD', Key.events, entry_id, timed_header, payload, 'trace', trace)
+      end
+    end
+  end
+  return last_offset
+end
+
+local function remember_nonce(hash, first_offset, is_new_minute)
+  if is_new_minute then redis.call('UNLINK', hash) end
+  redis.call('HSET', hash, nonce, first_offset)
+  if is_new_minute then redis.call('PEXPIRE', hash, NONCE_TTL_MS) end
+end
+
+local stored_offset, stored_minute, awaited_until =
   unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.PUBLISH_MINUTE, StreamMeta.AWAITED_UNTIL))
 -- A partition without offsets may belong to a deleted stream.
-if not end_offset and is_record_fresh ~= Flag.ON then return {} end
+if not stored_offset and is_record_fresh ~= Flag.ON then return {} end
 if resend == Flag.ON then
   local original_offset = redis.call('HGET', Key.nonces_even, nonce) or redis.call('HGET', Key.nonces_odd, nonce)
   -- @guard redis-publish-deduplicates-resend
   if original_offset then return { original_offset, 0 } end
 end
-local is_new_minute = stored_minute ~= tostring(minute)
-local first_offset = (end_offset or 0) + 1
-local has_waiting_consumer = tonumber(awaited_until or 0) > now
--- Only the first publish of a minute sends the last two commands.
-check_permissions(Key.meta, { 'HSET', 'PEXPIRE', 'UNLINK' }, is_new_minute and 3 or 1)
-if not is_new_minute then AssertType.hash(hash) end
 
-local offset, trace = first_offset - 1, ''
-for arg_index = args_read + 1, #ARGV, 2 do
-  local header, payload = ARGV[arg_index], ARGV[arg_index + 1]
-  if header == '' then
-    trace = payload
-  else
-    offset = offset + 1
-    local id, event_field = offset .. '-0', now_text .. ' ' .. header
-    if trace == '' then
-      redis.call('XADD', Key.events, id, event_field, payload)
-    else
-      redis.call('XADD', Key.events, id, event_field, payload, 'trace', trace)
-    end
-  end
-end
-redis.call('HSET', Key.meta, StreamMeta.LAST_OFFSET, offset, StreamMeta.PUBLISH_MINUTE, minute)
-if is_new_minute then redis.call('UNLINK', hash) end
-redis.call('HSET', hash, nonce, first_offset)
-if is_new_minute then redis.call('PEXPIRE', hash, NONCE_TTL_MS) end
+local minute = math.floor(now / 60000)
+local is_new_minute = stored_minute ~= tostring(minute)
+local nonce_hash = minute % 2 == 0 and Key.nonces_even or Key.nonces_odd
+local first_offset = (stored_offset or 0) + 1
+local has_waiting_consumer = tonumber(awaited_until or 0) > now
+
+-- Redis does not roll back a failed script, so check first that the writes after the append can succeed.
+check_permissions(Key.meta, is_new_minute and { 'HSET', 'PEXPIRE', 'UNLINK' } or { 'HSET' })
+if not is_new_minute then AssertType.hash(nonce_hash) end
+
+local last_offset = append_events(first_offset - 1)
+redis.call('HSET', Key.meta, StreamMeta.LAST_OFFSET, last_offset, StreamMeta.PUBLISH_MINUTE, minute)
+remember_nonce(nonce_hash, first_offset, is_new_minute)
 return { first_offset, has_waiting_consumer and 1 or 0 }

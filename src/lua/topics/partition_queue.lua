@@ -1,22 +1,26 @@
--- Keeps the jobs of each partition of a topic in order.
+-- Keeps the jobs of each partition of a topic in order. Workers may claim only the first job of a partition, its head.
 -- - `Key.partition_queues` has every unfinished job, sorted by partition and position.
--- - `Key.placements` maps an id to its `Placement`, which locates the job there.
--- - `Key.heads` has the head (the first job) of each partition, unless that job is running or delayed. Claims take only
---   heads.
+-- - `Key.placements` maps a job's id to its placement: its partition, position, sequence number and run time.
+-- - `Key.heads` has the heads that can be claimed, which excludes running and delayed jobs.
+--
+-- A script adds each partition that it changes to `partitions_needing_head`, and calls `fill_heads` at its end.
 --@include lib/batch topics/partitions
 
+-- Redis does not roll back a failed script, so check the types before any write.
 AssertType.sorted_set(Key.partition_queues)
 AssertType.sorted_set(Key.heads)
 AssertType.hash(Key.placements)
--- The partitions that may need a new head, and the partitions that got one in this call.
-local partitions_needing_head, partitions_with_new_head = {}, {}
 
--- Returns the job's sequence, even if it was moved to the front of its partition.
+local partitions_needing_head = {}
+local partitions_with_new_head = {} -- tells a claim whether to wake the workers of other partitions
+
+-- A job that was moved to the front of its partition (see topic_enqueue.lua) has its sequence in another field.
 local function placement_sequence(placement)
   return Placement.is_moved_to_front(placement) and Placement.original_sequence(placement)
     or Placement.sequence(placement)
 end
 
+-- Returns the job's member of `Key.heads`.
 local function head_member(placement, id)
   return placement_sequence(placement) .. Placement.partition(placement) .. id
 end
@@ -33,7 +37,7 @@ local function leave_partitions(ids)
   batch_write('ZREM', Key.partition_queues, members)
 end
 
--- Whether any job is delayed. It is nil until `is_any_delayed` first reads it.
+-- Caches whether the topic has any delayed job. Most have none, which saves the two commands of `is_delayed` per head.
 local has_delayed = nil
 local function is_any_delayed()
   if has_delayed == nil then has_delayed = redis.call('EXISTS', Key.scheduled, Key.retrying) > 0 end
@@ -45,7 +49,7 @@ local function is_delayed(placement, id)
   return redis.call('ZSCORE', Key.scheduled, member) or redis.call('ZSCORE', Key.retrying, member)
 end
 
--- Adds the first job of each vacated partition to `Key.heads`, if that job is runnable.
+-- Adds the first job of each changed partition to `Key.heads`, if that job is runnable.
 local function fill_heads()
   local ids, new_heads = {}, {}
   for partition in pairs(partitions_needing_head) do
@@ -56,9 +60,10 @@ local function fill_heads()
   if #ids == 0 then return end
   local runs, may_be_delayed = batch_read('HMGET', Key.runs, ids), is_any_delayed()
   for index, placement in ipairs(batch_read('HMGET', Key.placements, ids)) do
-    local is_running = runs[index] and RunRecord.is_running(runs[index])
-    if placement and not is_running and not (may_be_delayed and is_delayed(placement, ids[index])) then
-      add_pair(new_heads, Placement.run_at(placement), head_member(placement, ids[index]))
+    local id, run_record = ids[index], runs[index]
+    local is_running = run_record and RunRecord.is_running(run_record)
+    if placement and not is_running and not (may_be_delayed and is_delayed(placement, id)) then
+      add_pair(new_heads, Placement.run_at(placement), head_member(placement, id))
       partitions_with_new_head[Placement.partition(placement)] = true
     end
   end

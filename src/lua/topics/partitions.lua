@@ -1,18 +1,34 @@
--- Each change of a topic's partition count starts a new `Generation` of partitions, while the old one drains. To keep
--- each key in order, a new partition waits for every old partition that can hold the same keys. Those have the same
--- number modulo the greatest common divisor of the two counts.
+-- Finds the partitions of a topic. A topic is a queue that assigns each job to a partition by the hash of its ordering
+-- key, and runs the jobs of a partition one at a time.
+--
+-- A change of the partition count starts a new set of partitions, called a generation, while the old generation drains.
+-- A partition's name is its generation's letter and its number in hexadecimal, such as `a0f`. `Key.partition_queues`
+-- has a member per unfinished job, which starts with that name. A range query therefore reads one partition in order.
 
--- Returns the first `PartitionMember` of a partition, or of a whole generation if given only its letter.
+-- Returns the first member of a partition, or of a whole generation if given only its letter.
 local function first_in_partition(partition)
-  return redis.call(
-    'ZRANGEBYLEX', Key.partition_queues, '[' .. partition, '(' .. partition .. SortsAfter.ALL, 'LIMIT', 0, 1
-  )[1]
+  local range_end = '(' .. partition .. SortsAfter.ALL
+  return redis.call('ZRANGEBYLEX', Key.partition_queues, '[' .. partition, range_end, 'LIMIT', 0, 1)[1]
 end
 
--- Returns the generation's letter and partition count, or nil.
+-- Returns the first member of the next partition that has jobs, within the same generation.
+local function first_in_next_partition(partition)
+  local range_start = '(' .. partition .. SortsAfter.ALL
+  local range_end = '(' .. Partition.generation(partition) .. SortsAfter.ALL
+  return redis.call('ZRANGEBYLEX', Key.partition_queues, range_start, range_end, 'LIMIT', 0, 1)[1]
+end
+
 local function parse_generation(text)
   local letter, count = Generation.fields(text or '')
-  return letter, tonumber(count)
+  return letter and { letter = letter, partition_count = tonumber(count) }
+end
+
+-- Returns the current generation (nil if the queue is not a topic), and the old one (nil unless it still has jobs).
+local function read_generations()
+  local current_text, old_text = unpack(redis.call('HMGET', Key.meta, Meta.GENERATION, Meta.OLD_GENERATION))
+  local current, old = parse_generation(current_text), parse_generation(old_text)
+  if current and old and first_in_partition(old.letter) then return current, old end
+  return current, nil
 end
 
 local function greatest_common_divisor(a, b)
@@ -22,27 +38,30 @@ local function greatest_common_divisor(a, b)
   return a
 end
 
--- Returns a function that says whether a partition may start jobs.
-local function partition_barrier()
-  local generations = redis.call('HMGET', Key.meta, Meta.GENERATION, Meta.OLD_GENERATION)
-  local generation, count = parse_generation(generations[1])
-  local old_generation, old_count = parse_generation(generations[2])
-  if not old_generation or not generation or not first_in_partition(old_generation) then
-    return function()
-      return true
-    end
+-- Returns whether `predicate` accepts any old partition that can have the same ordering keys as a current partition.
+-- A key's partition is its hash modulo the count, so the two numbers are equal modulo any common divisor of the counts.
+local function any_overlapping_partition(partition, current, old, predicate)
+  local step = greatest_common_divisor(old.partition_count, current.partition_count)
+  local number = tonumber(Partition.hex_number(partition), 16)
+  for old_number = number % step, old.partition_count - 1, step do
+    if predicate(old.letter .. Format.partition_number(old_number)) then return true end
   end
-  local step, has_old_jobs = greatest_common_divisor(old_count, count), {}
+  return false
+end
+
+-- Returns a function that says whether a partition may start jobs. To keep each key in order, a current partition waits
+-- until the old partitions that overlap it are empty.
+local function partition_barrier()
+  local current, old = read_generations()
+  local cache = {}
+  local function has_jobs(partition)
+    if cache[partition] == nil then cache[partition] = first_in_partition(partition) ~= nil end
+    return cache[partition]
+  end
   return function(partition)
-    if Partition.generation(partition) == old_generation then return true end
-    for old_number = tonumber(Partition.hex_number(partition), 16) % step, old_count - 1, step do
-      if has_old_jobs[old_number] == nil then
-        local old_partition = old_generation .. Format.partition_number(old_number)
-        has_old_jobs[old_number] = first_in_partition(old_partition) ~= nil
-      end
-      -- @guard redis-new-partition-waits-for-old-jobs
-      if has_old_jobs[old_number] then return false end
-    end
+    if not old or Partition.generation(partition) == old.letter then return true end
+    -- @guard redis-new-partition-waits-for-old-jobs
+    if any_overlapping_partition(partition, current, old, has_jobs) then return false end
     return true
   end
 end

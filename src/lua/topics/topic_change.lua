@@ -1,5 +1,5 @@
--- Changes a topic's partition count, unless jobs from before the previous change remain. Existing jobs stay in their
--- partitions, and new jobs go to a new generation of partitions.
+-- Changes a topic's partition count. Existing jobs stay in their partitions, and new jobs go to a new set of
+-- partitions, called a generation. Only two generations can exist, so the change is refused if an older one has jobs.
 --
 --! keys: meta partition_queues
 --! args:
@@ -7,12 +7,12 @@
 --! returns: 1 if the topic now has that many partitions, else 0
 --@include topics/partitions
 
-local generations = redis.call('HMGET', Key.meta, Meta.GENERATION, Meta.OLD_GENERATION)
-local generation, current_count = parse_generation(generations[1])
-local old_generation = parse_generation(generations[2])
-if not generation then return 0 end
-if current_count == tonumber(count) then return 1 end
-if old_generation and first_in_partition(old_generation) then return 0 end
-local next_generation = generation == Generation.FIRST and Generation.SECOND or Generation.FIRST
-redis.call('HSET', Key.meta, Meta.OLD_GENERATION, generations[1], Meta.GENERATION, next_generation .. count)
+local current, old = read_generations()
+if not current then return 0 end
+if current.partition_count == tonumber(count) then return 1 end
+if old then return 0 end
+
+local next_letter = current.letter == Generation.FIRST and Generation.SECOND or Generation.FIRST
+local outgoing, incoming = current.letter .. current.partition_count, next_letter .. count
+redis.call('HSET', Key.meta, Meta.OLD_GENERATION, outgoing, Meta.GENERATION, incoming)
 return 1

@@ -1,6 +1,8 @@
--- Enqueues jobs into a topic. A new job goes to the end of its partition, and a replay takes the position of the job
--- that it replays. The first three arguments of all jobs come first, followed by the last two of all jobs.
--- A partition's head is its first job. Each change of the partition count starts a new generation of partitions.
+-- Enqueues jobs into a topic, a queue whose partitions each run their jobs one at a time, ordered by position.
+--
+-- A new job's position is its sequence number, which puts it last. A replay (a new copy of a finished job) takes the
+-- position of the original instead. `Key.partition_queues` sorts the jobs by partition and position, and
+-- `Key.placements` maps each id to those values. A generation is the set of partitions for one partition count.
 --
 --! keys: meta definitions runs scheduled retrying waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys partition_queues heads placements feed
@@ -28,49 +30,62 @@ local function has_job_after(partition, position)
   return placement and Placement.is_moved_to_front(placement) and Placement.original_position(placement) > position
 end
 
--- Returns the old partition of a key if its current partition waits for a job with a greater position. That job may
--- wait for the replay, so the replay must join the old partitions.
-local function old_partition_for(key_hash, position, partition_count)
-  local old_generation, old_count = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
-  if not old_generation then return nil end
-  -- An old and a new partition can share keys only if their numbers are equal modulo `step`.
-  local step = greatest_common_divisor(old_count, partition_count)
-  for old_number = key_hash % step, old_count - 1, step do
-    if has_job_after(old_generation .. Format.partition_number(old_number), position) then
-      return old_generation .. Format.partition_number(key_hash % old_count)
-    end
-  end
-  return nil
+local function partition_of(key_hash, generation)
+  return generation.letter .. Format.partition_number(key_hash % generation.partition_count)
 end
 
--- Keeps a job that has already started at the front of its partition when a replay is inserted before it. The caller
--- recomputes the head afterwards.
-local function keep_started_first(partition, member)
+-- After a change of the partition count, the current partitions wait until the old ones have drained. A replay must run
+-- before the later jobs of its key, so it joins the old partitions while they may have such a job.
+local function partition_of_replay(key_hash, position, generation)
+  local partition = partition_of(key_hash, generation)
+  local old = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
+  local function has_later_job(old_partition)
+    return has_job_after(old_partition, position)
+  end
+  local must_join_old = old and any_overlapping_partition(partition, generation, old, has_later_job)
+  return must_join_old and partition_of(key_hash, old) or partition
+end
+
+-- Gives a job a position that sorts before all others. Its placement keeps the original position at the end.
+local function move_to_front(id, member, placement)
+  local front = Placement.partition(placement) .. Placement.FRONT_POSITION
+  local run_at, original_position = Placement.run_at(placement), Placement.position_and_sequence(placement)
+  redis.call('ZREM', Key.partition_queues, member)
+  redis.call('ZADD', Key.partition_queues, 0, front .. id)
+  redis.call('HSET', Key.placements, id, front .. run_at .. original_position)
+end
+
+-- A replay may sort before the first job of its partition, the head. That job then stops being claimable until
+-- `fill_heads` chooses the head again. If it has already started, it must stay first.
+local function make_room_for_replay(partition, replay_member)
   local first_member = first_in_partition(partition)
-  if not first_member or first_member < member then return end
+  if not first_member or first_member < replay_member then return end
   local id = PartitionMember.id(first_member)
   local run_record, placement = redis.call('HGET', Key.runs, id), redis.call('HGET', Key.placements, id)
   if not placement then return end
   redis.call('ZREM', Key.heads, head_member(placement, id))
-  if not run_record or RunRecord.has_no_token(run_record) then return end
-  redis.call('ZREM', Key.partition_queues, first_member)
-  redis.call('ZADD', Key.partition_queues, 0, partition .. Placement.FRONT_POSITION .. id)
-  local run_at, original_position = Placement.run_at(placement), Placement.position_and_sequence(placement)
-  redis.call('HSET', Key.placements, id, partition .. Placement.FRONT_POSITION .. run_at .. original_position)
+  local has_started = run_record and not RunRecord.has_no_token(run_record)
+  if has_started then move_to_front(id, first_member, placement) end
+end
+
+-- Returns a job's `key_hash` and `source_position`. These pairs follow the first three arguments of all jobs.
+local function ordering_arguments(job_count, index)
+  local pair_end = job_count * ArgCount.NEW_JOB + index * 2
+  return ARGV[pair_end - 1], ARGV[pair_end]
 end
 
 -- Collects the writes that put the job at `index` into its partition.
 local function add_to_partition(batch, topic, index, sequence)
-  local id, last_arg = batch.ids[index], #batch.ids * ArgCount.NEW_JOB + index * 2
-  local key_hash, source_position = ARGV[last_arg - 1], ARGV[last_arg]
-  local partition, position = topic.generation .. Format.partition_number(key_hash % topic.partition_count), sequence
+  local id = batch.ids[index]
+  local key_hash, source_position = ordering_arguments(#batch.ids, index)
+  local partition, position = partition_of(key_hash, topic.generation), sequence
   local is_replay = source_position ~= ''
   if is_replay then
     position = Format.sequence(source_position)
-    partition = old_partition_for(key_hash, position, topic.partition_count) or partition
-    keep_started_first(partition, partition .. position .. sequence)
+    partition = partition_of_replay(key_hash, position, topic.generation)
+    make_room_for_replay(partition, partition .. position .. sequence)
   end
-  -- Earlier jobs of this call are not in `Key.partition_queues` yet.
+  -- Only a replay, or a job in an empty partition, can become the head.
   if is_replay or not first_in_partition(partition) then partitions_needing_head[partition] = true end
   add_pair(topic.new_members, 0, partition .. position .. sequence .. id)
   add_pair(topic.new_placements, id, partition .. position .. sequence .. Format.time(batch.specs[index].run_at))
@@ -92,9 +107,9 @@ local function add_job(batch, topic, index, sequence)
 end
 
 local count = #ARGV / 5 -- 5 arguments per job
-local generation, partition_count = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
+local generation = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
 if not generation then return { string.rep(EnqueueCode.NOT_A_TOPIC, count), {}, '' } end
-local topic = { generation = generation, partition_count = partition_count, new_members = {}, new_placements = {} }
+local topic = { generation = generation, new_members = {}, new_placements = {} }
 local batch = read_batch(ARGV, count)
 for _, set in ipairs({ Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines }) do
   AssertType.sorted_set(set)
@@ -107,6 +122,7 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 dedupe_keys.load(count)
 --@end
 
+-- `admit` rejects duplicates and applies the enqueue rate limit.
 local admission = begin_admission(batch)
 for index = 1, count do
 --@if deduplication

@@ -1,5 +1,5 @@
--- Makes the head (first job) of each partition claimable again after keys were changed by hand. It also forgets the
--- previous partition count once its jobs are gone.
+-- Repairs a topic whose Redis keys were changed by hand. Workers claim only the first job of each partition, its head,
+-- which they find in `Key.heads`. A partition would stall forever if that entry or the job itself was deleted.
 --
 --! keys: meta definitions runs scheduled retrying partition_queues heads placements
 --! args:
@@ -8,28 +8,37 @@
 --! flags: allow-oom
 --@include topics/partition_queue topics/partitions
 
-local old_generation = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
-if old_generation and not first_in_partition(old_generation) then redis.call('HDEL', Key.meta, Meta.OLD_GENERATION) end
+local removals_left = tonumber(max_removed)
 
-local initial_head_count, removed_count = redis.call('ZCARD', Key.heads), 0
--- A generation is the set of partitions for one partition count. At most two exist, so check both.
-for _, generation in ipairs({ Generation.FIRST, Generation.SECOND }) do
-  local member = first_in_partition(generation)
-  while member and removed_count < tonumber(max_removed) do
-    local partition, id = PartitionMember.partition(member), PartitionMember.id(member)
-    local continue_after = partition .. SortsAfter.ALL
-    if redis.call('HEXISTS', Key.definitions, id) == 1 and redis.call('HEXISTS', Key.placements, id) == 1 then
+-- A change of the partition count leaves an old set of partitions, or generation. Its record can go once it is empty.
+local function forget_drained_generation()
+  local old = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
+  if old and not first_in_partition(old.letter) then redis.call('HDEL', Key.meta, Meta.OLD_GENERATION) end
+end
+
+local function job_exists(id)
+  return redis.call('HEXISTS', Key.definitions, id) == 1 and redis.call('HEXISTS', Key.placements, id) == 1
+end
+
+-- Removes deleted jobs from the front of each partition, and marks the partition for `fill_heads`.
+local function check_partitions(generation_letter)
+  local member = first_in_partition(generation_letter)
+  while member and removals_left > 0 do
+    local partition = PartitionMember.partition(member)
+    if job_exists(PartitionMember.id(member)) then
       partitions_needing_head[partition] = true
+      member = first_in_next_partition(partition)
     else
-      -- The job was deleted by hand.
       redis.call('ZREM', Key.partition_queues, member)
-      removed_count, continue_after = removed_count + 1, member
+      removals_left = removals_left - 1
+      member = first_in_partition(partition) or first_in_next_partition(partition)
     end
-    member = redis.call(
-      'ZRANGEBYLEX', Key.partition_queues, '(' .. continue_after, '(' .. generation .. SortsAfter.ALL, 'LIMIT', 0, 1
-    )[1]
   end
 end
--- Adds the first job of each partition in `partitions_needing_head` to `Key.heads`, if it is runnable.
-fill_heads()
+
+forget_drained_generation()
+local initial_head_count = redis.call('ZCARD', Key.heads)
+check_partitions(Generation.FIRST)
+check_partitions(Generation.SECOND)
+fill_heads() -- adds the first job of each marked partition to `Key.heads`, if it is runnable
 return redis.call('ZCARD', Key.heads) - initial_head_count

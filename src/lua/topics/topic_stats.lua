@@ -1,53 +1,61 @@
--- Counts the jobs of a topic from the sizes of its sets. Only the first job of each partition, its head, can be the
--- oldest runnable job.
+-- Counts the jobs of a topic by state, and finds the job that has been runnable for the longest time.
+-- A topic runs the jobs of each partition in order, so only the first job of a partition, its head, can be runnable.
 --
 --! keys: meta scheduled retrying waiting_index leases completed cancelled dlq heads blocked_children partition_queues
 --!   placements
---! returns: one flat list, as queue_stats returns for one queue
---!   paused         1 or 0
---!   orphans        the queue entries that were dropped because their job did not exist
---!   queued         the waiting jobs that are neither scheduled nor retrying
---!   counts         six values: scheduled, retrying, running, completed, cancelled and dead
---!   oldest         the run time of the oldest runnable job, or empty
---!   now            the server's time
---!   blocked        the scheduled jobs that wait for parents
---!   due_scheduled  the scheduled jobs that are due
---!   due_retries    the retries that are due
+--! returns: the values that are named at the end of this file. queue_stats returns the same for a plain queue
 --! flags: no-writes
 --@include lib/now lib/count_due limits/pause_end topics/partitions
 
--- Returns the due time of the first due job in `set` that is the head of its partition, or nil. To keep the script
--- short, it checks only the first 1,000 due jobs.
-local function first_due_head_time(set)
-  local due_members = redis.call('ZRANGEBYSCORE', set, '-inf', now_text, 'WITHSCORES', 'LIMIT', 0, 1000)
-  local head_by_partition = {}
-  for index = 1, #due_members, 2 do
-    local id = Delayed.id_in_topic(due_members[index])
-    local partition = Placement.partition(redis.call('HGET', Key.placements, id) or '')
-    head_by_partition[partition] = head_by_partition[partition]
-      or PartitionMember.id(first_in_partition(partition) or '')
-    if head_by_partition[partition] == id then return due_members[index + 1] end
+-- Bounds the time for which this script blocks the server.
+local DUE_JOBS_CHECKED_MAX = 1000
+
+local head_by_partition = {} -- a cache for `is_head`
+
+local function is_head(id)
+  local partition = Placement.partition(redis.call('HGET', Key.placements, id) or '')
+  if not head_by_partition[partition] then
+    head_by_partition[partition] = PartitionMember.id(first_in_partition(partition) or '')
   end
+  return head_by_partition[partition] == id
+end
+
+-- Returns when the first head in a set of delayed jobs became due, or infinity if no head is due.
+local function first_due_head_time(set)
+  for _, member in ipairs(redis.call('ZRANGEBYSCORE', set, '-inf', now_text, 'LIMIT', 0, DUE_JOBS_CHECKED_MAX)) do
+    if is_head(Delayed.id_in_topic(member)) then return tonumber(redis.call('ZSCORE', set, member)) end
+  end
+  return math.huge
+end
+
+-- Returns the run time of the oldest runnable job, or '' if there is none. `Key.heads` has the runnable heads by run
+-- time. A delayed head that is due moves there only at the next claim, so the two sets of delayed jobs count too.
+local function oldest_run_time()
+  local _, first_run_time = unpack(redis.call('ZRANGE', Key.heads, 0, 0, 'WITHSCORES'))
+  local first_due_time = math.min(first_due_head_time(Key.scheduled), first_due_head_time(Key.retrying))
+  local oldest = math.min(tonumber(first_run_time) or math.huge, first_due_time)
+  return oldest == math.huge and '' or Format.integer(oldest)
 end
 
 local pause, orphan_count = unpack(redis.call('HMGET', Key.meta, Meta.PAUSE, Meta.ORPHAN_COUNT))
--- `Key.waiting_index` has every waiting job of a topic, including the delayed ones.
-local queued_count = redis.call('ZCARD', Key.waiting_index)
-  - redis.call('ZCARD', Key.scheduled)
-  - redis.call('ZCARD', Key.retrying)
-local reply = { is_pause_active(pause) and 1 or 0, tonumber(orphan_count or 0) or 0, queued_count }
-for _, set in ipairs({ Key.scheduled, Key.retrying, Key.leases, Key.completed, Key.cancelled, Key.dlq }) do
-  reply[#reply + 1] = redis.call('ZCARD', set)
-end
--- A delayed head enters `Key.heads` only when it is promoted, so also look for heads that are due but not promoted yet.
-local oldest = redis.call('ZRANGE', Key.heads, 0, 0, 'WITHSCORES')[2]
-for _, set in ipairs({ Key.scheduled, Key.retrying }) do
-  local due_at = first_due_head_time(set)
-  if due_at and (not oldest or tonumber(due_at) < tonumber(oldest)) then oldest = due_at end
-end
-reply[#reply + 1] = oldest or ''
-reply[#reply + 1] = now_text
-reply[#reply + 1] = redis.call('HLEN', Key.blocked_children) -- blocked
-reply[#reply + 1] = count_due(Key.scheduled, now) -- due_scheduled
-reply[#reply + 1] = count_due(Key.retrying, now) -- due_retries
-return reply
+local scheduled_count = redis.call('ZCARD', Key.scheduled)
+local retrying_count = redis.call('ZCARD', Key.retrying)
+-- `Key.waiting_index` has every unfinished job that is not running.
+local queued_count = redis.call('ZCARD', Key.waiting_index) - scheduled_count - retrying_count
+
+return {
+  is_pause_active(pause) and 1 or 0,
+  tonumber(orphan_count) or 0, -- queue entries that were dropped because their job did not exist
+  queued_count,
+  scheduled_count,
+  retrying_count,
+  redis.call('ZCARD', Key.leases), -- running jobs
+  redis.call('ZCARD', Key.completed),
+  redis.call('ZCARD', Key.cancelled),
+  redis.call('ZCARD', Key.dlq), -- dead letters
+  oldest_run_time(),
+  now_text,
+  redis.call('HLEN', Key.blocked_children), -- scheduled jobs that wait for other jobs
+  count_due(Key.scheduled, now),
+  count_due(Key.retrying, now),
+}

@@ -24,11 +24,11 @@ export async function maintainTypes(
   const { known = [], unknown = [], maxReportGapMs = Number.MAX_SAFE_INTEGER, deadAfterMs = 0 } = request.types ?? {}
   const typesIn = (queueTypes: readonly QueueType[]): readonly string[] =>
     queueTypes.filter((entry) => entry.queue === queue).map(({ type }) => type)
-  const handledTypes = typesIn(known)
+  const handledTypes = typesIn(known).flatMap((type) => [type, ''])
   const limit = Math.min(maxDeadLetters, BATCH.deadLetters)
   const namedArgs = [limit, deadRetentionIn(request, queue) ?? '', DEFERRED_TYPES_MAX, maxReportGapMs, deadAfterMs]
   const failures = typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))])
-  const args = [...namedArgs, handledTypes.length, ...handledTypes, ...failures]
+  const args = [...namedArgs, ...handledTypes, ...failures]
   const [types = [], dead = []] = listOf(await session.runFinishing('queue_types', queue, args)).map(listOf)
   const typeNames = types.map(textOf).sort()
   return { types: typeNames.map((type) => ({ queue, type })), dead: dead.map((id) => `${queue}/${textOf(id)}`) }

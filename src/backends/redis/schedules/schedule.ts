@@ -77,7 +77,6 @@ async function applyBatch(
   if (context.clock.monotonic() - startedAt < STALE_MS) await enqueuePending(context, pendingLists)
 }
 
-/** The letter e also means that the change's jobs are pending and must be enqueued. */
 const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = {
   [ScheduleCode.APPLIED]: 'applied',
   [ScheduleCode.MUST_ENQUEUE]: 'applied',
@@ -131,13 +130,13 @@ function encodeRecord({ revision, checkAt, body }: ScheduleRecord): Uint8Array {
   ])
 }
 
-function decodeRecord(id: string, reply: RedisReply | undefined): StoredSchedule {
+function decodeRecord([id, reply]: readonly RedisReply[]): StoredSchedule {
   const record = bufferOf(reply)
   const revisionEnd = record.indexOf(' ')
   const checkAtEnd = record.indexOf(' ', revisionEnd + 1)
   const checkAt = record.toString('latin1', revisionEnd + 1, checkAtEnd)
   return {
-    id,
+    id: textOf(id),
     revision: Buffer.from(record.toString('latin1', 0, revisionEnd), 'base64url').toString(),
     checkAt: checkAt === '' ? null : Number(checkAt),
     body: storedValue(record.subarray(checkAtEnd + 1)) ?? '',
@@ -195,18 +194,15 @@ export async function listSchedules(
   query: Request<'schedule.list'>,
 ): Promise<Reply<'schedule.list'>> {
   const { ids, due, after, limit } = query
-  // The script lists the named (n), the due (d) or all (a) schedules.
   const kind = ids !== undefined ? ScheduleQuery.BY_ID : due ? ScheduleQuery.DUE : ScheduleQuery.ALL
   const args = [kind, after ?? '', limit, ...new Set(ids)]
-  const [now, nextCheck, pendingNames, ...rows] = listOf(await context.session.runShared('schedule_list', args))
+  const [now, nextCheck, pendingNames, rows] = listOf(await context.session.runShared('schedule_list', args))
   const names = new Set(listOf(pendingNames).map(textOf))
   // @guard redis-tick-enqueues-pending-jobs
   if (names.size > 0) await resumePending(context, [...names])
   const nowMs = numberOf(now)
   const nextAt = optionalNumber(nextCheck)
-  const schedules: StoredSchedule[] = []
-  for (let offset = 0; offset + 1 < rows.length; offset += 2)
-    schedules.push(decodeRecord(textOf(rows[offset]), rows[offset + 1]))
+  const schedules = listOf(rows).map(listOf).map(decodeRecord)
   return {
     schedules: ids === undefined ? schedules : filterSchedules(schedules, query, nowMs),
     nowMs,
@@ -216,10 +212,9 @@ export async function listSchedules(
 
 async function resumePending(context: ScheduleContext, names: readonly string[]): Promise<void> {
   const rows = listOf(await context.session.runShared('schedule_left', [RETRY_MS, ...names]))
-  const pendingLists: PendingJobs[] = []
-  for (let offset = 0; offset + 1 < rows.length; offset += 2) {
-    const jobs = decodeJobs(textOf(rows[offset + 1]))
-    if (jobs !== null) pendingLists.push({ name: textOf(rows[offset]), jobs })
-  }
+  const pendingLists = rows.map(listOf).flatMap(([name, encodedJobs]) => {
+    const jobs = decodeJobs(textOf(encodedJobs))
+    return jobs === null ? [] : { name: textOf(name), jobs }
+  })
   await enqueuePending(context, pendingLists)
 }

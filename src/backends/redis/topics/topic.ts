@@ -63,21 +63,18 @@ async function describeTopic(session: RedisSession, topic: string, isRequested: 
   return isRequested ? { topic, ...counts, backlogs: await readBacklogs(session, topic, reply) } : { topic, ...counts }
 }
 
-/** The reply has the two partition counts and the time, followed by four values for each partition. */
+/** Adds the state of each partition's first job to the reply of `topic_describe`. */
 async function readBacklogs(
   session: RedisSession,
   topic: string,
-  reply: readonly RedisReply[],
+  [, , nowText, rows]: readonly RedisReply[],
 ): Promise<readonly PartitionBacklog[]> {
-  const now = numberOf(reply[2])
-  const backlogs: { isOld: boolean; partition: number; depth: number; id: string }[] = []
-  for (let offset = 3; offset < reply.length; offset += 4)
-    backlogs.push({
-      isOld: textOf(reply[offset]) === PartitionAge.OLD,
-      partition: numberOf(reply[offset + 1]),
-      depth: numberOf(reply[offset + 2]),
-      id: `${topic}/${textOf(reply[offset + 3])}`,
-    })
+  const now = numberOf(nowText)
+  const backlogs = listOf(rows).map((row) => {
+    const [age, partition, depth, firstJob] = listOf(row)
+    const isOld = textOf(age) === PartitionAge.OLD
+    return { isOld, partition: numberOf(partition), depth: numberOf(depth), id: `${topic}/${textOf(firstJob)}` }
+  })
   const headIds = backlogs.map(({ id }) => id)
   const heads = await readJobs(session, headIds, 'plain')
   return backlogs.flatMap(({ id, ...backlog }, index) => {
