@@ -12,7 +12,7 @@ import { toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
 import { EncryptedValue } from '../core/values/codec.ts'
-import { Inspection, limitOption, VALUE_DEPTH_MAX } from '../core/values/inspection.ts'
+import { Inspection, limitOption } from '../core/values/inspection.ts'
 import { isWrapped, requireReadable, unreadableReason } from './value/envelope.ts'
 import { FORMAT_MARKER, FORMAT_VERSION } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
@@ -62,8 +62,7 @@ function decode(bytes: Uint8Array): unknown {
       `a stored value has format version ${bytes[1]}, which this version of Holdfast cannot read; upgrade Holdfast`,
     )
   }
-  // A marked value starts with two bytes: the marker and the format version.
-  return new Reader(bytes, { depthMax: VALUE_DEPTH_MAX, start: isMarked ? 2 : 0, isMarked }).readAll()
+  return new Reader(bytes, isMarked).readAll()
 }
 
 /** Decodes a stored value. Throws STORE_CORRUPT if the value is damaged, or VALUE_UNREADABLE if it needs a codec. */

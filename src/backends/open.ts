@@ -76,35 +76,19 @@ export async function openBackend(url: unknown, options: BackendOptions, caller:
   rejectOption(caller, 'pool', 'applies only to a pg pool; with a URL, use query parameters')
   rejectOption(caller, 'client', 'applies only to an ioredis client; with a URL, use query parameters')
   const location = parseStoreUrl(url)
-  switch (location.kind) {
-    case 'memory':
-      return openMemory(location.name, options)
-    case 'sqlite':
-      return openSqlite(location, options)
-    case 'redis':
-      return openRedis(location.location, options)
-    case 'postgres':
-      return openPostgres(location.location, options)
-    default:
-      return location satisfies never
+  if (location.kind === 'redis') return openRedis(location.location, options)
+  if (location.kind === 'postgres') return openPostgres(location.location, options)
+  if (location.kind === 'memory') {
+    const { MemoryBackend } = await import('./memory/backend.ts')
+    return new MemoryBackend(location.name, options)
   }
+  const { path, mode } = location
+  const { SqliteBackend } = await import('./sqlite/backend.ts')
+  return SqliteBackend.open({ ...options, path: unescapedPath(path), readonly: mode === 'ro', create: mode === 'rwc' })
 }
 
 function rejectOption(caller: CallerOptions, name: keyof CallerOptions, problem: string): void {
   if (caller[name] !== undefined) throw invalidArgument(name, problem)
-}
-
-async function openMemory(name: string, options: BackendOptions): Promise<Backend> {
-  const { MemoryBackend } = await import('./memory/backend.ts')
-  return new MemoryBackend(name, options)
-}
-
-async function openSqlite(
-  { path, mode }: Extract<StoreLocation, { kind: 'sqlite' }>,
-  options: BackendOptions,
-): Promise<Backend> {
-  const { SqliteBackend } = await import('./sqlite/backend.ts')
-  return SqliteBackend.open({ ...options, path: unescapedPath(path), readonly: mode === 'ro', create: mode === 'rwc' })
 }
 
 /** Decodes the percent escapes in the path of a file URL, unless a file or folder has the literal, escaped name. */

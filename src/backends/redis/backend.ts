@@ -89,7 +89,7 @@ export class RedisBackend implements Backend {
     })
     parts.servers.onChange(() => {
       parts.store.registry.forget()
-      parts.store.streams.invalidate()
+      parts.store.streams.groups.invalidate()
       return Promise.resolve()
     })
   }

@@ -32,7 +32,8 @@ export class QueueRegistry {
   /** The queue names and timestamps at the time when the topics were last read. */
   private lastListing = ''
   private topicNames: readonly string[] = []
-  private withDependencies: readonly string[] = []
+  /** The queues that recently had dependencies, as of the last call to `list`. */
+  dependencyQueues: readonly string[] = []
   /** When this process registered each queue that has job dependencies. */
   private readonly dependenciesRegisteredAt = new Map<string, number>()
 
@@ -45,10 +46,11 @@ export class QueueRegistry {
 
   /** Resolves once the queue is registered. Returns null if it was registered within the last hour. */
   register(queue: string): Promise<void> | null {
-    const registeredAt = this.registeredAt.get(queue)
+    return this.isRecent(this.registeredAt.get(queue)) ? null : this.writeRegistration(queue)
+  }
+
+  private isRecent(registeredAt: number | undefined): boolean {
     return registeredAt !== undefined && this.clock.monotonic() - registeredAt < REGISTER_INTERVAL_MS
-      ? null
-      : this.writeRegistration(queue)
   }
 
   private async writeRegistration(queue: string): Promise<void> {
@@ -113,21 +115,14 @@ export class QueueRegistry {
    * is the same as for topics. Returns null if the queue is already registered.
    */
   registerDependencies(queue: string): Promise<void> | null {
-    const now = this.clock.monotonic()
-    return now - (this.dependenciesRegisteredAt.get(queue) ?? Number.NEGATIVE_INFINITY) < REGISTER_INTERVAL_MS
-      ? null
-      : this.writeDependencies(queue, now)
+    return this.isRecent(this.dependenciesRegisteredAt.get(queue)) ? null : this.writeDependencies(queue)
   }
 
-  private async writeDependencies(queue: string, startedAt: number): Promise<void> {
+  private async writeDependencies(queue: string): Promise<void> {
+    const startedAt = this.clock.monotonic()
     await this.addMember(dependencyQueuesKey(this.session.namespace), queue)
     await this.writeRegistration(queue)
     this.dependenciesRegisteredAt.set(queue, startedAt)
-  }
-
-  /** The queues that recently had dependencies, as of the last call to `list`. */
-  get dependencyQueues(): readonly string[] {
-    return this.withDependencies
   }
 
   /** Returns all queues sorted by name, and refreshes the lists of topics and of queues with dependencies. */
@@ -138,7 +133,7 @@ export class QueueRegistry {
       const names = (await this.readWithTimes(topicsKey(this.session.namespace))).filter(isName)
       for (const topic of names) this.session.markTopic(topic)
       this.topicNames = names.sort()
-      this.withDependencies = (await this.readWithTimes(dependencyQueuesKey(this.session.namespace))).filter(isName)
+      this.dependencyQueues = (await this.readWithTimes(dependencyQueuesKey(this.session.namespace))).filter(isName)
       this.lastListing = listing
     }
     return queues.filter(isName).sort()
@@ -164,7 +159,7 @@ export class QueueRegistry {
       const isDropped = numberOf(await this.session.run('queue_drop', queue, [])) === 1
       if (isDropped) await servers.run(scripts.queue_forget, [this.key], [queue, cutoff])
     }
-    for (const queue of this.withDependencies) {
+    for (const queue of this.dependencyQueues) {
       const meta = this.session.keys(queue).key(Key.meta)
       const hasDependencies = numberOf(await servers.command('HEXISTS', meta, [meta, Meta.HAS_DEPENDENCIES])) === 1
       if (!hasDependencies) await servers.run(scripts.queue_forget, [dependencyQueuesKey(namespace)], [queue, cutoff])

@@ -43,25 +43,22 @@ export interface RedisStoreOptions {
   readonly onOutput?: (hints: readonly string[]) => void
 }
 
+type HandlerContext = RedisStoreOptions & ScheduleContext & { readonly onReady: (queue: string) => void }
+
 export class RedisStore {
   readonly registry: QueueRegistry
   readonly streams: Streams
-  private readonly queues: QueueListener
-  private readonly clock: Clock
-  private readonly enqueueContext: ScheduleContext
+  private readonly context: HandlerContext
   private readonly claimListener: ClaimListener
-  private readonly onOutput: RedisStoreOptions['onOutput']
 
   constructor(
     readonly session: RedisSession,
-    { clock, timers, queues, onFinished, onOutput }: RedisStoreOptions,
+    options: RedisStoreOptions,
   ) {
+    const { clock, timers, queues, onFinished } = options
     this.registry = new QueueRegistry(session, clock)
     this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onFinished })
-    this.queues = queues
-    this.clock = clock
-    this.onOutput = onOutput
-    this.enqueueContext = { session, registry: this.registry, statesOf: this.statesOf, queues, clock }
+    this.context = { ...options, session, registry: this.registry, statesOf: this.statesOf, onReady: this.onReady }
     this.claimListener = {
       onWorkRemaining: (queue, isClaimed) => queues.workRemains(queue, isClaimed),
       onJobUnblocked: (queue) => queues.ready(queue),
@@ -71,19 +68,18 @@ export class RedisStore {
     }
   }
 
-  private readonly onReady = (queue: string): void => this.queues.ready(queue)
+  private readonly onReady = (queue: string): void => this.context.queues.ready(queue)
 
   private readonly onRemoved = (queue: string, hasReleased: boolean): void => {
     this.claimListener.onJobsFinished(queue)
     // The next job in the partition, or a follow-up, can start now.
-    if (hasReleased || this.session.isTopic(queue)) this.queues.ready(queue)
+    if (hasReleased || this.session.isTopic(queue)) this.context.queues.ready(queue)
   }
 
   private readonly statesOf = async (ids: readonly string[]) => (await states(this.session, { ids })).states
 
   readonly handlers = {
-    'job.enqueue': (request) =>
-      (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.enqueueContext, request),
+    'job.enqueue': (request) => (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.context, request),
     'job.ackAndClaim': async (request) => {
       // After a server change, leases must be renewed before any job is claimed.
       // @guard redis-renews-before-claiming
@@ -114,7 +110,7 @@ export class RedisStore {
     'job.position': (request) => readPositions(this.session, request),
     'job.list': async (request) => {
       const queues = request.queue === null ? await this.registry.list() : [request.queue]
-      return listJobs({ session: this.session, clock: this.clock }, request, queues)
+      return listJobs(this.context, request, queues)
     },
     'job.history': async ({ ids }) => ({
       attempts: (await readJobs(this.session, ids, 'attempts')).map((view) => view?.attempts ?? []),
@@ -131,15 +127,14 @@ export class RedisStore {
       return reply.more ? reply : { ...reply, more: await this.streams.pruneFeed() }
     },
     'topic.describe': (request) => describeTopics(this.context, request),
-    'schedule.change': (request) => changeSchedules(this.enqueueContext, request),
-    'schedule.list': (request) => listSchedules(this.enqueueContext, request),
+    'schedule.change': (request) => changeSchedules(this.context, request),
+    'schedule.list': (request) => listSchedules(this.context, request),
     'dependency.create': (request) => createDependencies(this.context, request),
-    'dependency.notify': (request) =>
-      notifyChildren({ ...this.context, queues: this.queues, onFinished: this.claimListener.onJobsFinished }, request),
+    'dependency.notify': (request) => notifyChildren(this.context, request),
     'dependency.due': (request) => dependenciesDue(this.context, request),
     'worker.heartbeat': async (request) => {
       const reply = await heartbeat(this.session, request)
-      for (const queue of queuesLeftBy(request)) this.queues.wakeOthers(queue)
+      for (const queue of queuesLeftBy(request)) this.context.queues.wakeOthers(queue)
       return reply
     },
     'worker.list': (request) => listWorkers(this.session, request),
@@ -154,10 +149,6 @@ export class RedisStore {
   } satisfies BackendHandlers
 
   private announceOutput(hints: readonly string[]): void {
-    if (hints.length > 0) this.onOutput?.(hints)
-  }
-
-  private get context() {
-    return { session: this.session, registry: this.registry, onReady: this.onReady }
+    if (hints.length > 0) this.context.onOutput?.(hints)
   }
 }

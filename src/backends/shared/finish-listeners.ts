@@ -39,30 +39,20 @@ export class FinishListeners {
 const NONE: ReadonlySet<string> = new Set()
 /** Feed consumers are woken through the same listeners as result waiters. */
 const FEED_HINT = streamHint(FEED)
-const FINISHING_MESSAGES: ReadonlySet<MessageType> = new Set<MessageType>([
-  'job.ackAndClaim',
-  'lease.reap',
-  'job.cancel',
-  'job.remove',
-])
+
+const hintsFor = (finishedIds: readonly string[]): ReadonlySet<string> =>
+  finishedIds.length === 0 ? NONE : new Set(finishedIds.map(queueOf)).add(FEED_HINT)
 
 /** Returns the queues and stream hints that a message may have affected. Null means any. */
 export function queuesWithFinishedJobs(type: MessageType, request: object): ReadonlySet<string> | null {
   if (type === 'store.maintain') return null
-  if (type === 'stream.publish') return new Set([streamHint((request as Request<'stream.publish'>).stream)])
-  if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FEED_HINT])
-  if (type === 'dependency.notify')
-    return new Set((request as Request<'dependency.notify'>).notifications.map(({ child }) => queueOf(child))).add(
-      FEED_HINT,
-    )
-  const { acks, decisions, ids } = request as {
-    readonly acks?: readonly { readonly id: string }[]
-    readonly decisions?: readonly { readonly id: string }[]
-    readonly ids?: readonly string[]
-  }
-  if (!FINISHING_MESSAGES.has(type)) return NONE
-  const finishedIds = (acks ?? decisions)?.map(({ id }) => id) ?? ids ?? []
-  return finishedIds.length === 0 ? NONE : new Set(finishedIds.map(queueOf)).add(FEED_HINT)
+  if (type === 'stream.publish') return new Set([streamHint((request as Request<typeof type>).stream)])
+  if (type === 'queue.purge') return new Set([(request as Request<typeof type>).queue, FEED_HINT])
+  if (type === 'job.ackAndClaim') return hintsFor((request as Request<typeof type>).acks.map(({ id }) => id))
+  if (type === 'lease.reap') return hintsFor((request as Request<typeof type>).decisions.map(({ id }) => id))
+  if (type === 'job.cancel' || type === 'job.remove') return hintsFor((request as Request<typeof type>).ids)
+  if (type !== 'dependency.notify') return NONE
+  return new Set((request as Request<typeof type>).notifications.map(({ child }) => queueOf(child))).add(FEED_HINT)
 }
 
 /** Returns the hints of the streams that a message may have written to. */

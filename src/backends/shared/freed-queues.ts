@@ -14,14 +14,10 @@ const queuesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> 
 
 export function freedQueues<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): ReadonlySet<string> {
   switch (type) {
-    case 'job.ackAndClaim': {
-      const { acks } = request as Request<'job.ackAndClaim'>
-      return queuesOf(acks)
-    }
-    case 'lease.reap': {
-      const { decisions } = request as Request<'lease.reap'>
-      return queuesOf(decisions)
-    }
+    case 'job.ackAndClaim':
+      return queuesOf((request as Request<'job.ackAndClaim'>).acks)
+    case 'lease.reap':
+      return queuesOf((request as Request<'lease.reap'>).decisions)
     case 'job.cancel': {
       const { ids, force } = request as Request<'job.cancel'>
       const { outcomes } = reply as Reply<'job.cancel'>

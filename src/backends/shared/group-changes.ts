@@ -39,6 +39,14 @@ export function changeGroup(before: Positions, changes: readonly GroupChange[], 
   return { outcomes, positions }
 }
 
+/** Returns true for a change that creates its group if necessary. */
+export const isJoining = (change: GroupChange): change is Extract<GroupChange, { readonly from: GroupStart }> =>
+  change.kind === 'join' || (change.kind === 'hold' && change.epoch === null)
+
+/** The outcome of a change to a group that does not exist. */
+export const missingGroupOutcome = (change: PartitionChange): GroupOutcome =>
+  change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost'
+
 interface ChangeResult {
   readonly outcome: GroupOutcome
   readonly positions: Positions
@@ -50,11 +58,9 @@ function applyChange(positions: Positions, change: GroupChange, stream: StreamSt
   const { partition } = change
   const bounds = stream.partitions[partition]
   if (bounds === undefined) return { outcome: 'unknown', positions }
-  const isJoining = change.kind === 'hold' && change.epoch === null
-  const current = isJoining ? (positions ?? initialPositions(change.from, stream)) : positions
+  const current = isJoining(change) ? (positions ?? initialPositions(change.from, stream)) : positions
   const position = current?.[partition]
-  if (current === null || position === undefined)
-    return { outcome: change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost', positions }
+  if (current === null || position === undefined) return { outcome: missingGroupOutcome(change), positions }
   const updated = changePosition(position, change, { bounds, now: stream.now })
   if (typeof updated === 'string') return { outcome: updated, positions: current }
   return { outcome: 'done', positions: current.map((each, index) => (index === partition ? updated : each)) }
@@ -73,7 +79,7 @@ const initialPositions = (from: GroupStart, { partitions }: StreamState): readon
 
 const isLeased = ({ holder, until }: StoredPosition, now: number): boolean => holder !== null && until > now
 
-type PartitionChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
+export type PartitionChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
 /** Returns the new position, or the outcome that explains why the change was rejected. */
 function changePosition(

@@ -10,7 +10,7 @@ import type {
 } from '../protocol/index.ts'
 import { type Bucket, nextTokenInMs, tokensAt } from './limits.ts'
 
-/** The end time of a pause or limit that does not end by itself. */
+/** The end time of a pause or limit that has no expiry. */
 export const NEVER = Number.MAX_SAFE_INTEGER
 
 export interface KeySettings {

@@ -1,8 +1,11 @@
 /** Serializes a worker's heartbeat for storage. Unreadable records, such as those of a newer release, are skipped. */
 import type { Heartbeat, StoredWorker } from '../protocol/index.ts'
 
+/** The stored names of two fields, which every release reads. */
+const STORED_NAME = { queues: 'lanes', moreQueues: 'moreLanes' } as const
+
 export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
-  return JSON.stringify({ lanes: queues, moreLanes: moreQueues, ...info })
+  return JSON.stringify({ [STORED_NAME.queues]: queues, [STORED_NAME.moreQueues]: moreQueues, ...info })
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string'
@@ -27,10 +30,10 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
   return [
     {
       id,
-      queues: stringsOrEmpty(info.lanes),
+      queues: stringsOrEmpty(info[STORED_NAME.queues]),
       types: stringsOrEmpty(info.types),
       moreTypes: numberOrZero(info.moreTypes),
-      moreQueues: numberOrZero(info.moreLanes),
+      moreQueues: numberOrZero(info[STORED_NAME.moreQueues]),
       concurrency: numberOrZero(info.concurrency),
       running: numberOrZero(info.running),
       isStopping: info.isStopping === true,

@@ -3,6 +3,7 @@
  * not used here because its extensions are global: corrupt or crafted bytes could run the application's extensions or
  * create msgpackr's own types. Memory is allocated only for bytes that are present, never for a declared length.
  */
+import { VALUE_DEPTH_MAX } from '../../core/values/inspection.ts'
 import { KIND, LAST_UNMARKED_KIND, MARKED_KIND, readView } from './kind.ts'
 
 const SPECIAL_NUMBERS: Readonly<Record<string, number>> = {
@@ -18,28 +19,20 @@ function corrupt(problem: string): never {
   throw new TypeError(problem)
 }
 
-export interface ReaderOptions {
-  /** The maximum nesting depth. */
-  readonly depthMax: number
-  /** The offset at which the MessagePack data starts. */
-  readonly start: number
-  readonly isMarked: boolean
-}
-
 export class Reader {
   private readonly bytes: Buffer
   private readonly view: DataView
-  private readonly depthMax: number
-  private readonly isMarked: boolean
   private offset: number
 
-  constructor(payload: Uint8Array, { depthMax, start, isMarked }: ReaderOptions) {
+  constructor(
+    payload: Uint8Array,
+    private readonly isMarked: boolean,
+  ) {
     const { buffer, byteOffset, byteLength } = payload
     this.bytes = Buffer.from(buffer, byteOffset, byteLength)
     this.view = new DataView(buffer, byteOffset, byteLength)
-    this.depthMax = depthMax
-    this.isMarked = isMarked
-    this.offset = start
+    // A marked value starts with two bytes: the marker and the format version.
+    this.offset = isMarked ? 2 : 0
   }
 
   /** Decodes the value. Throws if any bytes follow it. */
@@ -140,7 +133,7 @@ export class Reader {
   }
 
   private checkContainer(depth: number, parts: number): void {
-    if (depth >= this.depthMax) corrupt('the value exceeds the nesting limit')
+    if (depth >= VALUE_DEPTH_MAX) corrupt('the value exceeds the nesting limit')
     if (parts > this.bytes.length - this.offset) corrupt('the value is truncated')
   }
 
@@ -156,7 +149,7 @@ export class Reader {
     const value: Record<string, unknown> = {}
     for (let index = 0; index < length; index += 1) {
       // Reading at the maximum depth rejects a key that is an array or an object.
-      const key = this.read(this.depthMax)
+      const key = this.read(VALUE_DEPTH_MAX)
       if (typeof key !== 'string' || key === '__proto__') corrupt('invalid object key')
       value[key] = this.read(depth + 1)
     }

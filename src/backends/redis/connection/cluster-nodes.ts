@@ -77,22 +77,12 @@ export class ClusterNodes {
   refreshSoon(): void {
     if (this.refreshing !== undefined || this.isClosed) return
     const pauseMs = REFRESH_PAUSE_MS * (1 + this.wiring.random.next())
-    this.refreshing = delay(pauseMs, this.wiring.timers, true).then(() => this.load())
-    this.endRefresh(this.refreshing)
-  }
-
-  /** Reloads the slot map, or joins a refresh that is in progress. */
-  refresh(): Promise<void> {
-    if (this.refreshing === undefined) {
-      this.refreshing = this.load()
-      this.endRefresh(this.refreshing)
-    }
-    return this.refreshing
+    this.startRefresh(delay(pauseMs, this.wiring.timers, true).then(() => this.load())).catch(() => {})
   }
 
   /** Connects to all primaries. Rejects if none is reachable, or if any fails with a permanent error. */
   async connect(): Promise<readonly ServerReport[]> {
-    await this.refresh()
+    await (this.refreshing ?? this.startRefresh(this.load()))
     const attempts = await Promise.allSettled(
       [...this.map.addresses()].map((address) => this.connectionTo(address).nextAttempt()),
     )
@@ -109,11 +99,11 @@ export class ClusterNodes {
     await Promise.all([...this.connections.values()].map((connection) => connection.close()))
   }
 
-  private endRefresh(refreshing: Promise<void>): void {
-    const end = (): void => {
+  private startRefresh(loading: Promise<void>): Promise<void> {
+    this.refreshing = loading.finally(() => {
       this.refreshing = undefined
-    }
-    refreshing.then(end, end)
+    })
+    return this.refreshing
   }
 
   /** Loads the slot map from the first node that answers, trying connected nodes first. */

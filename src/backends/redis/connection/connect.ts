@@ -14,24 +14,18 @@ import { isFinal, NO_TLS_HINT } from './errors.ts'
 import type { RedisLocation } from './location.ts'
 import type { ServerReport } from './server-facts.ts'
 import type { RedisServers } from './servers.ts'
-import { SettingsCheck, type Warn } from './settings-check.ts'
+import { SettingsCheck } from './settings-check.ts'
 import { Standalone } from './standalone.ts'
 import type { Wiring } from './wiring.ts'
 
 const CALL_TIMEOUT_MS = 2000
 
 export interface ServersOptions extends BackendOptions {
-  readonly warn: Warn
   readonly timers?: Timers
   /** The timeout for one call. Default 2 s. */
   readonly callTimeoutMs?: number
   /** A suffix for the client name, for connections that have a special purpose. */
   readonly purpose?: string
-}
-
-/** `RedisServers` with the `connect` method that is called before first use. */
-interface UnconnectedServers extends RedisServers {
-  connect(): Promise<readonly ServerReport[]>
 }
 
 export async function openServers(location: RedisLocation, options: ServersOptions): Promise<RedisServers> {
@@ -45,8 +39,7 @@ export async function openServers(location: RedisLocation, options: ServersOptio
     clientName: `holdfast:${options.namespace}${options.purpose === undefined ? '' : `:${options.purpose}`}`,
     settings,
   }
-  const servers: UnconnectedServers =
-    resolved.topology === 'cluster' ? new Cluster(resolved, wiring) : new Standalone(resolved, wiring)
+  const servers = resolved.topology === 'cluster' ? new Cluster(resolved, wiring) : new Standalone(resolved, wiring)
   try {
     settings.onOpen(await untilConnected(servers, wiring, options.openDeadlineMs, resolved))
     return servers
@@ -57,7 +50,7 @@ export async function openServers(location: RedisLocation, options: ServersOptio
 }
 
 async function untilConnected(
-  servers: UnconnectedServers,
+  servers: Cluster | Standalone,
   { clock, timers }: Wiring,
   timeoutMs: number,
   { driver }: RedisLocation,

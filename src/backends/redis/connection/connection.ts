@@ -10,6 +10,7 @@ import type { TimerHandle } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
 import { Deadlines } from '../../../core/time/deadlines.ts'
 import { type Login, readInTime } from '../../shared/login.ts'
+import { coalesced } from '../combined-call.ts'
 import { commandOf } from './command.ts'
 import {
   cannotConnect,
@@ -49,7 +50,7 @@ export class Connection {
   private firstError: unknown
   private resolveEnded: () => void = () => {}
   private readonly deadlines: Deadlines
-  private readonly replicaWaits = new Map<number, ReplicaWait>()
+  private readonly replicaWaits = new Map<number, () => Promise<number>>()
 
   constructor(
     private readonly target: Target,
@@ -163,16 +164,18 @@ export class Connection {
   }
 
   /**
-   * Waits until `replicas` replicas have all writes sent so far. Returns how many do, which is fewer after a timeout.
+   * Waits until `replicas` replicas have all writes sent so far. Returns how many do, which is fewer after a timeout,
+   * and 0 if the connection fails. WAIT blocks the connection, so callers share it. A command is then delayed by at most
+   * one WAIT, regardless of the number of callers.
    */
   confirm(replicas: number): Promise<number> {
     let wait = this.replicaWaits.get(replicas)
     if (wait === undefined) {
       const waitMs = Math.ceil(this.wiring.callTimeoutMs * WAIT_SHARE)
-      wait = new ReplicaWait(async () => Number(await this.send('WAIT', [replicas, waitMs])))
+      wait = coalesced(() => this.send('WAIT', [replicas, waitMs]).then(Number, () => 0))
       this.replicaWaits.set(replicas, wait)
     }
-    return wait.confirmed()
+    return wait()
   }
 
   /** Closes the socket immediately, without waiting for replies. */
@@ -232,38 +235,5 @@ function driverOptions(options: RedisOptions, timeoutMs: number): RedisOptions &
     ...(isSentinel
       ? { sentinelRetryStrategy: () => null, sentinelCommandTimeout: timeoutMs / 4, updateSentinels: false }
       : {}),
-  }
-}
-
-/**
- * Waits until replicas have the writes of one connection. WAIT blocks the connection, so only one is in flight at a
- * time, and the next one covers all writes sent in the meantime. A command is therefore delayed by at most one WAIT,
- * regardless of the number of callers.
- */
-class ReplicaWait {
-  private current: Promise<number> | undefined
-  private next: Promise<number> | undefined
-
-  constructor(
-    /** Sends WAIT and returns the number of replicas that have all writes of the connection. */
-    private readonly wait: () => Promise<number>,
-  ) {}
-
-  /** Returns the number of replicas that have every write sent before this call, or 0 if the connection fails. */
-  confirmed(): Promise<number> {
-    if (this.current === undefined) return this.start()
-    this.next ??= this.current.then(() => this.start())
-    return this.next
-  }
-
-  private start(): Promise<number> {
-    this.next = undefined
-    const current = this.wait()
-      .catch(() => 0)
-      .finally(() => {
-        this.current = undefined
-      })
-    this.current = current
-    return current
   }
 }

@@ -53,7 +53,8 @@ export class ReconnectingConnection {
   private lastError: unknown
   private endPause: () => void = () => {}
   private runLoop: Promise<void> = Promise.resolve()
-  private lastReport: ServerReport | undefined
+  /** The server's report from the last handshake. */
+  report: ServerReport | undefined
 
   constructor(
     private readonly target: Target,
@@ -65,11 +66,6 @@ export class ReconnectingConnection {
 
   get isReady(): boolean {
     return this.state === 'ready' && this.connection?.isOpen === true
-  }
-
-  /** The server's report from the last handshake. */
-  get report(): ServerReport | undefined {
-    return this.lastReport
   }
 
   /** Resolves or rejects with the current or next connection attempt. The first call starts connecting. */
@@ -137,9 +133,8 @@ export class ReconnectingConnection {
       if (!this.isClosed()) this.events.onLost?.()
     } catch (error) {
       this.lastError = error
-      const { attempt } = this
+      this.attempt.fail(error)
       this.attempt = newAttempt()
-      attempt.fail(error)
     } finally {
       await connection?.ended
       this.connection = undefined
@@ -147,14 +142,13 @@ export class ReconnectingConnection {
   }
 
   private becomeReady(report: ServerReport): void {
-    const hasServerChanged = this.lastReport !== undefined && !isSameServer(this.lastReport, report)
-    this.lastReport = report
+    const hasServerChanged = this.report !== undefined && !isSameServer(this.report, report)
+    this.report = report
     this.lastError = undefined
     this.state = 'ready'
     this.events.onReady?.(report, hasServerChanged)
-    const { attempt } = this
+    this.attempt.succeed()
     this.attempt = newAttempt()
-    attempt.succeed()
   }
 
   private pause(delayMs: number): Promise<void> {

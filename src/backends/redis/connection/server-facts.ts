@@ -72,31 +72,17 @@ const FSYNC_STRENGTH: readonly ServerFacts['appendFsync'][] = ['unknown', 'no', 
 
 /** Merges the facts of all nodes, taking the weakest guarantee for each. */
 export function weakest(reports: readonly ServerReport[], waitReplicas: number): ServerFacts {
-  const [first, ...others] = reports.map(({ facts }) => facts)
-  if (first === undefined) return { ...DEFAULT_FACTS, waitReplicas }
-  const weakestFacts = others.reduce(
-    (merged, node) => ({
-      version: compareVersions(node.version, merged.version) < 0 ? node.version : merged.version,
-      isCluster: merged.isCluster && node.isCluster,
-      maxmemoryPolicy: merged.maxmemoryPolicy === 'noeviction' ? node.maxmemoryPolicy : merged.maxmemoryPolicy,
-      isAofEnabled: merged.isAofEnabled && node.isAofEnabled,
-      appendFsync:
-        FSYNC_STRENGTH.indexOf(node.appendFsync) < FSYNC_STRENGTH.indexOf(merged.appendFsync)
-          ? node.appendFsync
-          : merged.appendFsync,
-      ...(merged.host === undefined || merged.host !== node.host ? {} : { host: merged.host }),
-    }),
-    first,
-  )
-  return { ...weakestFacts, waitReplicas }
-}
-
-const DEFAULT_FACTS: Omit<ServerFacts, 'waitReplicas'> = {
-  version: '',
-  isCluster: false,
-  maxmemoryPolicy: 'noeviction',
-  isAofEnabled: false,
-  appendFsync: 'unknown',
+  const nodes = reports.map(({ facts }) => facts)
+  const host = nodes[0]?.host
+  return {
+    version: nodes.map(({ version }) => version).sort(compareVersions)[0] ?? '',
+    isCluster: nodes.length > 0 && nodes.every(({ isCluster }) => isCluster),
+    maxmemoryPolicy: nodes.find((node) => node.maxmemoryPolicy !== 'noeviction')?.maxmemoryPolicy ?? 'noeviction',
+    isAofEnabled: nodes.length > 0 && nodes.every(({ isAofEnabled }) => isAofEnabled),
+    appendFsync: FSYNC_STRENGTH.find((setting) => nodes.some((node) => node.appendFsync === setting)) ?? 'unknown',
+    ...(host !== undefined && nodes.every((node) => node.host === host) && { host }),
+    waitReplicas,
+  }
 }
 
 function compareVersions(left: string, right: string): number {

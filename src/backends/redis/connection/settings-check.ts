@@ -4,11 +4,10 @@
  * warning is repeated if the setting is fixed and then becomes unsafe again. A restart or failover produces a warning
  * if the settings do not protect acknowledged writes from it.
  */
+import type { Warn } from '../../../core/telemetry.ts'
 import { unsupported } from '../../shared/connection-errors.ts'
 import { addressOf, type RedisLocation } from './location.ts'
 import { isSameServer, type ServerReport } from './server-facts.ts'
-
-export type Warn = (fields: Readonly<Record<string, unknown>>, message: string) => void
 
 interface Problem {
   readonly code: 'EVICTION_POLICY' | 'NO_PERSISTENCE'
@@ -19,8 +18,6 @@ interface Problem {
 }
 
 export class SettingsCheck {
-  /** The problem codes that the last check found on each server. */
-  private readonly problemsByServer = new Map<string, ReadonlySet<string>>()
   private readonly reportsByServer = new Map<string, ServerReport>()
   private isOpened = false
 
@@ -37,15 +34,14 @@ export class SettingsCheck {
 
   /** Checks one server after each handshake, and warns only about new problems. */
   afterHandshake(server: string, report: ServerReport): void {
-    const previousCodes = this.problemsByServer.get(server)
-    const problems = findProblems([report], this.location, server)
-    this.problemsByServer.set(server, new Set(problems.map(({ code }) => code)))
     const previous = this.reportsByServer.get(server)
     this.reportsByServer.set(server, report)
     if (!this.isOpened) return
     const loss = possibleLoss(previous, report, this.location)
     if (loss !== null) this.warn({ code: 'WRITES_MAY_BE_LOST', server }, `Redis at ${server} ${loss}`)
-    for (const { code, fields, message } of problems) if (!previousCodes?.has(code)) this.warn(fields, message)
+    const knownProblems = previous === undefined ? [] : findProblems([previous], this.location, server)
+    for (const { code, fields, message } of findProblems([report], this.location, server))
+      if (!knownProblems.some((known) => known.code === code)) this.warn(fields, message)
   }
 }
 

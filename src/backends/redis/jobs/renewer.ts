@@ -3,9 +3,7 @@ import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../../lease/
 import { openServers } from '../connection/connect.ts'
 import type { RedisLocation } from '../connection/location.ts'
 import { RedisSession } from '../session.ts'
-import { LeasedEpochs } from '../streams/leased-epochs.ts'
-import { GroupCall } from '../streams/stream-group.ts'
-import { StreamRecords } from '../streams/stream-record.ts'
+import { GroupCall, GroupContext } from '../streams/stream-group.ts'
 import { renew } from './lease.ts'
 
 /** Plain data, so that it can be sent to another thread. */
@@ -24,13 +22,7 @@ export async function openRedisRenewer(target: RedisPlace, options: RenewerOptio
   const serverOptions = { ...options, namespace, warn, openDeadlineMs: RENEWER_OPEN_MS, purpose: 'leases' }
   const servers = await openServers(location, serverOptions)
   const session = new RedisSession(servers, namespace)
-  const groupContext = {
-    session,
-    records: new StreamRecords(session),
-    epochs: new LeasedEpochs(),
-    lastPositions: new Map(),
-    timers: options.timers,
-  }
+  const groupContext = new GroupContext(session, options.timers)
   return {
     renew: (request) => renew(session, request),
     renewPartitions: (request) => new GroupCall(groupContext, request).run(),

@@ -69,7 +69,7 @@ export class Wake implements QueueListener {
   listFor(queue: string): string | null {
     const { namespace, servers } = this.options.session
     if (this.options.session.isTopic(queue)) return null
-    return servers.facts().isCluster || this.hasIdleSubscriber(queue) ? null : wakeKey(namespace, queue)
+    return servers.facts().isCluster || this.idleIn(queue).length > 0 ? null : wakeKey(namespace, queue)
   }
 
   /** Only one specific worker can claim a job in a topic, and it is unknown here, so all are woken. */
@@ -113,17 +113,17 @@ export class Wake implements QueueListener {
 
   /** Wakes several workers, because the next one may have no handler either. */
   wakeOthers(queue: string): void {
-    for (const { isIdle, queues, listener } of [...this.subscribers]) if (isIdle && queues.has(queue)) listener(queue)
+    for (const { listener } of this.idleIn(queue)) listener(queue)
     for (let woken = 0; woken < BROADCAST_WAKES; woken += 1) this.push(queue)
   }
 
-  private hasIdleSubscriber(queue: string): boolean {
-    return [...this.subscribers].some(({ isIdle, queues }) => isIdle && queues.has(queue))
+  private idleIn(queue: string): readonly Subscriber[] {
+    return [...this.subscribers].filter(({ isIdle, queues }) => isIdle && queues.has(queue))
   }
 
   /** Wakes an idle worker in this process, which needs no token. */
   private wakeLocal(queue: string): boolean {
-    const idle = [...this.subscribers].filter(({ isIdle, queues }) => isIdle && queues.has(queue))
+    const idle = this.idleIn(queue)
     const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
     for (const { listener } of woken) listener(queue)
     return woken.length > 0
@@ -206,7 +206,7 @@ export class Wake implements QueueListener {
    * of topics are left alone, because they may be meant for another worker.
    */
   private takeAllTokens(queue: string): void {
-    const subscriber = [...this.subscribers].find(({ isIdle, queues }) => isIdle && queues.has(queue))
+    const [subscriber] = this.idleIn(queue)
     if (subscriber === undefined || subscriber.queues.size <= BULK_CLEAR_THRESHOLD) return
     subscriber.tokens += 1
     if (subscriber.tokens % BULK_CLEAR_THRESHOLD !== 0) return

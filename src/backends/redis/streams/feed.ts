@@ -6,11 +6,13 @@
 
 import type { Clock, Timers } from '../../../core/clock.ts'
 import type { JobState } from '../../../core/job.ts'
-import { toStored } from '../../../core/lane-aliases.ts'
+import { type LaneAlias, toStored } from '../../../core/lane-aliases.ts'
+import { Flag } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { FeedState } from '../../../lua/key-map/records.ts'
 import { hashOfKey, partitionOf } from '../../../partitions/partition.ts'
 import { FEED, type JobChange, streamHint } from '../../protocol/index.ts'
+import { coalesced } from '../combined-call.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { TERMINAL_STATE_CODES } from '../dependencies/dependency-queues.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
@@ -25,7 +27,7 @@ export interface FeedOptions {
   readonly records: StreamRecords
   readonly clock: Clock
   readonly timers: Timers
-  /** Called when events were relayed and a consumer is waiting for them. */
+  /** Called when events were appended to a stream for which a consumer is waiting. */
   readonly onPublished: (hint: string) => void
 }
 
@@ -48,11 +50,8 @@ const RELAY_ALL_MS = 1_000
 export class Feed {
   /** The queues in which this process has written events since their last relay. */
   private readonly dirtyQueues = new Set<string>()
-  /** The latest requested relay of each queue, and whether it has started. */
-  private readonly relays = new Map<string, { readonly done: Promise<void>; hasStarted: boolean }>()
+  private readonly relaysByQueue = new Map<string, () => Promise<void>>()
   private isRelayScheduled = false
-  private runningRelay: Promise<void> | null = null
-  private nextRelay: Promise<void> | null = null
   private relayedAllAt = Number.NEGATIVE_INFINITY
 
   constructor(private readonly options: FeedOptions) {
@@ -66,31 +65,19 @@ export class Feed {
   async setEnabled(isOn: boolean, reportsAllChanges: boolean | undefined): Promise<void> {
     const { session, registry } = this.options
     await registry.setFeed(isOn, reportsAllChanges)
-    const moves = reportsAllChanges === undefined ? '-' : Number(reportsAllChanges)
+    const moves = reportsAllChanges === undefined ? Flag.UNCHANGED : Number(reportsAllChanges)
     const queues = await registry.list()
     await Promise.all(queues.map((queue) => session.run('queue_feed', queue, [isOn ? 1 : 0, moves])))
     if (!isOn) await this.relay()
   }
 
   /** Resolves when all events written before this call are in the stream. */
-  relay(): Promise<void> {
-    // A relay that is in progress may already have passed a queue, so another one must follow.
-    if (this.runningRelay !== null) {
-      this.nextRelay ??= this.runningRelay.catch(() => {}).then(() => this.startRelay())
-      return this.nextRelay
-    }
-    return this.startRelay()
-  }
-
-  private startRelay(): Promise<void> {
-    this.nextRelay = null
+  readonly relay = coalesced(async (): Promise<void> => {
     this.relayedAllAt = this.options.clock.monotonic()
-    const running = this.relayAll().finally(() => {
-      if (this.runningRelay === running) this.runningRelay = null
-    })
-    this.runningRelay = running
-    return running
-  }
+    this.dirtyQueues.clear()
+    const queues = await this.options.registry.list()
+    await Promise.all(queues.map((queue) => this.relayQueue(queue)))
+  })
 
   /**
    * A cheaper relay for frequent readers: it covers this process's events on every call, and all queues periodically.
@@ -98,12 +85,6 @@ export class Feed {
   async relayRecent(): Promise<void> {
     if (this.options.clock.monotonic() - this.relayedAllAt >= RELAY_ALL_MS) await this.relay()
     else await this.relayDirty()
-  }
-
-  private async relayAll(): Promise<void> {
-    this.dirtyQueues.clear()
-    const queues = await this.options.registry.list()
-    await Promise.all(queues.map((queue) => this.relayQueue(queue)))
   }
 
   private async relayDirty(): Promise<void> {
@@ -132,17 +113,9 @@ export class Feed {
    * the duplicate work would grow with the server's load.
    */
   private relayQueue(queue: string): Promise<void> {
-    const previous = this.relays.get(queue)
-    if (previous?.hasStarted === false) return previous.done
-    const begin = (): Promise<void> => {
-      relay.hasStarted = true
-      return this.drain(queue).finally(() => {
-        if (this.relays.get(queue) === relay) this.relays.delete(queue)
-      })
-    }
-    const relay = { done: (previous?.done ?? Promise.resolve()).then(begin, begin), hasStarted: false }
-    this.relays.set(queue, relay)
-    return relay.done
+    const relay = this.relaysByQueue.get(queue) ?? coalesced(() => this.drain(queue))
+    this.relaysByQueue.set(queue, relay)
+    return relay()
   }
 
   private async drain(queue: string): Promise<void> {
@@ -213,6 +186,13 @@ function encodeChange(queue: string, text: string, entryId: string): EncodedChan
   const [stateAndAttempt = '', code = '', type = ''] = text.split('\n')
   const state = meaningOf(STATES, stateAndAttempt[0])
   const [attempt, at] = [Number(stateAndAttempt.slice(1)), Number.parseInt(entryId, 10)]
-  const change: Omit<JobChange, 'id' | 'lane'> = { queue, type, state, attempt, ...(code !== '' && { code }), at }
+  const change: Omit<JobChange, 'id' | keyof LaneAlias> = {
+    queue,
+    type,
+    state,
+    attempt,
+    ...(code !== '' && { code }),
+    at,
+  }
   return { state, jsonAfterId: JSON.stringify(toStored(change)).slice(1) }
 }

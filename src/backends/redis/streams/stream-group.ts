@@ -9,22 +9,39 @@
 import { delay, type Timers } from '../../../core/clock.ts'
 import { GroupAction, GroupCode } from '../../../lua/key-map/codes.ts'
 import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, Reply, Request } from '../../protocol/index.ts'
+import { isJoining, missingGroupOutcome, type PartitionChange } from '../../shared/group-changes.ts'
 import { awaitAll } from '../combined-call.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, meaningOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
-import type { LeasedEpochs } from './leased-epochs.ts'
-import { type PartitionView, partitionQueueName, positionOf, readView } from './stream-partition.ts'
-import type { Member, StreamRecord, StreamRecords } from './stream-record.ts'
-import { START_CODES } from './stream-record.ts'
+import { partitionQueueName, partitionQueueNames, positionOf, readView } from './stream-partition.ts'
+import { type Member, START_CODES, type StreamRecord, StreamRecords } from './stream-record.ts'
 
-export interface GroupContext {
-  readonly session: RedisSession
+/** The state that the calls of one store share. Each map has an entry per group and partition. */
+export class GroupContext {
   readonly records: StreamRecords
-  readonly epochs: LeasedEpochs
-  /** The last known position of each group in each partition. */
-  readonly lastPositions: Map<string, GroupPosition>
-  readonly timers: Timers
+  readonly lastPositions = new Map<string, GroupPosition>()
+  /** The epochs of the leases that this process's consumers hold. */
+  readonly leasedEpochs = new Map<string, number>()
+  /** The epochs from before a server change, which must be released before the partition is leased again. */
+  readonly staleEpochs = new Map<string, number>()
+
+  constructor(
+    readonly session: RedisSession,
+    readonly timers: Timers,
+  ) {
+    this.records = new StreamRecords(session)
+  }
+
+  /**
+   * After a server change, events that a consumer has read may be lost, and new events may reuse their offsets. The
+   * consumer must therefore lease the partition again, and restart from its group's stored offset.
+   */
+  invalidate(): void {
+    this.records.forget()
+    for (const [groupPartition, epoch] of this.leasedEpochs) this.staleEpochs.set(groupPartition, epoch)
+    this.leasedEpochs.clear()
+  }
 }
 
 /** How long to wait for a Cluster partition that no change in the call affects. */
@@ -36,8 +53,6 @@ const OUTCOMES: Readonly<Record<string, GroupOutcome>> = {
   [GroupCode.LEASE_LOST]: 'lost',
   [GroupCode.OUT_OF_RANGE]: 'beyond',
 }
-
-type PartitionChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
 interface PendingChange {
   readonly change: PartitionChange
@@ -107,12 +122,8 @@ export class GroupCall {
     this.record = await records.drop(stream, group)
     this.isFresh = true
     const joinNumber = this.record?.joins ?? 0
-    const partitionQueues = Array.from({ length: this.partitions }, (_, partition) =>
-      partitionQueueName(stream, partition),
-    )
-    await awaitAll(
-      partitionQueues.map((partitionQueue) => session.run('stream_leave', partitionQueue, [group, joinNumber])),
-    )
+    const partitionQueues = partitionQueueNames(stream, this.partitions)
+    await awaitAll(partitionQueues.map((queue) => session.run('stream_leave', queue, [group, joinNumber])))
   }
 
   /** Rereads the stream's record, unless the call for another partition has already replaced `knownRecord`. */
@@ -168,18 +179,18 @@ export class GroupCall {
 
   /** Applies the changes for one partition. Returns null if the group does not exist. */
   private async applyChanges(partition: number, changes: readonly PendingChange[]): Promise<GroupPosition | null> {
-    const { session, epochs, lastPositions } = this.context
+    const { session, leasedEpochs, staleEpochs, lastPositions } = this.context
     const cacheKey = this.groupPartitionKey(partition)
+    const staleEpoch = staleEpochs.get(cacheKey)
     const sent: PendingChange[] = []
     for (const { change, index } of changes) {
-      const isStale = change.kind !== 'seek' && change.epoch !== null && epochs.isStale(cacheKey, change.epoch)
+      const isStale = change.kind !== 'seek' && change.epoch === staleEpoch
       if (isStale && change.kind !== 'free') this.outcomes[index] = 'lost'
       else sent.push({ change, index })
     }
-    const staleEpoch = epochs.staleIn(cacheKey)
     const mustReacquire = staleEpoch !== undefined && sent.some(({ change }) => change.kind === 'hold')
     const args = [
-      ...(mustReacquire ? ['free', staleEpoch, '', ''] : []),
+      ...(mustReacquire ? [GroupAction.RELEASE, staleEpoch, '', ''] : []),
       ...sent.flatMap(({ change }) => changeArguments(change)),
     ]
     let storedJoinNumber = ''
@@ -203,28 +214,22 @@ export class GroupCall {
         await this.refreshRecord(record)
         continue
       }
-      const view: PartitionView = readView(reply)
+      const view = readView(reply)
       const position = positionOf(member, view, view.positionFields)
       const outcomeCodes = textOf(reply[4]).slice(mustReacquire ? 1 : 0)
       for (const [sentIndex, { change, index }] of sent.entries()) {
         const outcome = meaningOf(OUTCOMES, outcomeCodes[sentIndex])
         this.outcomes[index] = outcome
-        if (change.kind === 'hold' && outcome === 'done') epochs.recordLease(cacheKey, position.epoch)
+        if (change.kind === 'hold' && outcome === 'done') {
+          leasedEpochs.set(cacheKey, position.epoch)
+          staleEpochs.delete(cacheKey)
+        }
       }
       lastPositions.set(`${cacheKey} ${member.join}`, position)
       return position
     }
   }
 }
-
-type Joining = Extract<GroupChange, { readonly from: GroupStart }>
-
-const isJoining = (change: GroupChange): change is Joining =>
-  change.kind === 'join' || (change.kind === 'hold' && change.epoch === null)
-
-/** The outcome of a change to a group that does not exist. */
-const missingGroupOutcome = (change: PartitionChange): GroupOutcome =>
-  change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost'
 
 /** Returns the arguments of `stream_group` for one change: kind, epoch, number and holder. */
 function changeArguments(change: PartitionChange): readonly RedisArgument[] {

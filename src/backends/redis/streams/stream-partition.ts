@@ -23,6 +23,9 @@ import type { Member } from './stream-record.ts'
 /** The pseudo-queue name used in the partition's keys. No real queue can have this name. */
 export const partitionQueueName = (stream: string, partition: number): string => `${streamHint(stream)}/${partition}`
 
+export const partitionQueueNames = (stream: string, partitions: number): readonly string[] =>
+  Array.from({ length: partitions }, (_, partition) => partitionQueueName(stream, partition))
+
 /** Encodes an event as two script arguments. */
 export const packEvent = ({ type, key, payload }: NewEvent): readonly RedisArgument[] => [
   key === null ? type : `${type}\n${key}`,

@@ -1,63 +1,37 @@
 /**
  * Handles the stream messages on Redis. Each partition may be on a different node, so each gets its own script call.
  */
-import type { Clock, Timers } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
-import {
-  FEED,
-  type GroupPosition,
-  type NewEvent,
-  type Reply,
-  type Request,
-  type Stream,
-  streamHint,
-} from '../../protocol/index.ts'
+import { FEED, type NewEvent, type Reply, type Request, type Stream, streamHint } from '../../protocol/index.ts'
 import { feedPruning } from '../../shared/stream-pruning.ts'
 import { awaitAll } from '../combined-call.ts'
-import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, numberOf } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
-import { Feed } from './feed.ts'
-import { LeasedEpochs } from './leased-epochs.ts'
-import { GroupCall } from './stream-group.ts'
+import { Feed, type FeedOptions } from './feed.ts'
+import { GroupCall, GroupContext } from './stream-group.ts'
 import {
   describePartition,
   fieldsOf,
   packEvents,
   partitionQueueName,
+  partitionQueueNames,
   positionOf,
   readPartition,
 } from './stream-partition.ts'
-import { prune } from './stream-prune.ts'
-import { type StreamRecord, StreamRecords } from './stream-record.ts'
-
-export interface StreamsOptions {
-  readonly session: RedisSession
-  readonly timers: Timers
-  readonly clock: Clock
-  readonly registry: QueueRegistry
-  /** Called when events were published to a stream that a consumer is waiting on. */
-  readonly onPublished: (hint: string) => void
-}
-
-const partitionsOf = ({ partitions }: StreamRecord): readonly number[] =>
-  Array.from({ length: partitions }, (_, partition) => partition)
+import { PruneCall } from './stream-prune.ts'
+import type { StreamRecord, StreamRecords } from './stream-record.ts'
 
 export class Streams {
+  readonly groups: GroupContext
   private readonly session: RedisSession
-  private readonly timers: Timers
-  private readonly onPublished: (hint: string) => void
   private readonly records: StreamRecords
-  private readonly epochs = new LeasedEpochs()
-  private readonly lastPositions = new Map<string, GroupPosition>()
   private readonly feed: Feed
 
-  constructor({ session, timers, clock, registry, onPublished }: StreamsOptions) {
-    this.session = session
-    this.timers = timers
-    this.onPublished = onPublished
-    this.records = new StreamRecords(session)
-    this.feed = new Feed({ session, registry, clock, timers, onPublished, records: this.records })
+  constructor(private readonly options: Omit<FeedOptions, 'records'>) {
+    this.session = options.session
+    this.groups = new GroupContext(options.session, options.timers)
+    this.records = this.groups.records
+    this.feed = new Feed({ ...options, records: this.records })
   }
 
   async describe({ changes, names }: Request<'stream.describe'>): Promise<Reply<'stream.describe'>> {
@@ -78,11 +52,8 @@ export class Streams {
   private async describeStream(stream: string, record: StreamRecord): Promise<Stream> {
     const { keep, members } = record
     const names = members.flatMap(({ group }) => fieldsOf(group))
-    const views = await Promise.all(
-      partitionsOf(record).map((partition) =>
-        describePartition(this.session, partitionQueueName(stream, partition), names),
-      ),
-    )
+    const partitionQueues = partitionQueueNames(stream, record.partitions)
+    const views = await Promise.all(partitionQueues.map((queue) => describePartition(this.session, queue, names)))
     const groups = members.map((member, index) => ({
       group: member.group,
       // Each group has two fields: its position and its crash record.
@@ -138,7 +109,7 @@ export class Streams {
       reply = await send(true)
     }
     const [first, hasWaitingConsumer] = reply
-    if (numberOf(hasWaitingConsumer) === 1) this.onPublished(streamHint(stream))
+    if (numberOf(hasWaitingConsumer) === 1) this.options.onPublished(streamHint(stream))
     return [partition, numberOf(first)]
   }
 
@@ -154,8 +125,7 @@ export class Streams {
   async group(request: Request<'stream.group'>): Promise<Reply<'stream.group'>> {
     // A manual read starts by asking for the group's position, so the feed must be up to date by then.
     if (request.stream === FEED && request.changes.every(({ kind }) => kind === 'join')) await this.feed.relay()
-    const { session, records, epochs, lastPositions, timers } = this
-    return new GroupCall({ session, records, epochs, lastPositions, timers }, request).run()
+    return new GroupCall(this.groups, request).run()
   }
 
   /** Applies retention to the feed. Returns true if more events remain to be removed. */
@@ -167,7 +137,7 @@ export class Streams {
   }
 
   prune(request: Request<'stream.prune'>): Promise<Reply<'stream.prune'>> {
-    return prune({ session: this.session, records: this.records }, request)
+    return new PruneCall(this.groups, request).run()
   }
 
   async delete({ stream }: Request<'stream.delete'>): Promise<Reply<'stream.delete'>> {
@@ -180,12 +150,6 @@ export class Streams {
   /** Returns the pseudo-queue names in which a consumer of this stream must set its wait marker. */
   async partitionQueuesOf(stream: string, mustReread: boolean): Promise<readonly string[]> {
     const record = await (mustReread ? this.records.read(stream) : this.records.find(stream))
-    return record === null ? [] : partitionsOf(record).map((partition) => partitionQueueName(stream, partition))
-  }
-
-  /** Discards the cached state after a server change. */
-  invalidate(): void {
-    this.records.forget()
-    this.epochs.markAllStale()
+    return partitionQueueNames(stream, record?.partitions ?? 0)
   }
 }
