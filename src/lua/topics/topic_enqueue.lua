@@ -1,21 +1,21 @@
--- Enqueues jobs into a topic. A new job goes to the end of its partition, and a replay takes the position of the job
--- that it replays. The first three arguments of all jobs come first, followed by the last two of all jobs.
--- A partition's head is its first job. Each change of the partition count starts a new generation of partitions.
+-- Enqueues jobs into a topic, a queue whose partitions each run their jobs one at a time, ordered by position.
+--
+-- A new job's position is its sequence number, which puts it last. A replay (a new copy of a finished job) takes the
+-- position of the original instead. `Key.partition_queues` sorts the jobs by partition and position, and
+-- `Key.placements` maps each id to those values. A generation is the set of partitions for one partition count.
 --
 --! keys: meta definitions runs scheduled retrying waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys partition_queues heads placements feed
 --! deduplication_keys: dedupe throttles
 --! args per job:
 --!   id
---!   spec             its timing and keys (see enqueue_spec.lua)
+--!   spec             its timing and keys (see enqueue_batch.lua)
 --!   definition       its `Definition`, without the header
 --!   key_hash         the hash of its ordering key, which selects the partition
 --!   source_position  the position of the job that it replays, or empty
 --! returns: the same as job_enqueue
---@include lib/now lib/permissions jobs/enqueue/enqueue_spec topics/partition_queue topics/partitions
---@if deduplication
---@include deduplication/unique_rules
---@end
+--@include lib/now lib/permissions topics/partition_queue topics/partitions
+--@include jobs/enqueue/enqueue_batch jobs/enqueue/admit_jobs
 
 -- Returns whether a partition has a job with a greater position.
 local function has_job_after(partition, position)
@@ -30,56 +30,87 @@ local function has_job_after(partition, position)
   return placement and Placement.is_moved_to_front(placement) and Placement.original_position(placement) > position
 end
 
--- Returns the old partition of a key if its current partition waits for a job with a greater position. That job may
--- wait for the replay, so the replay must join the old partitions.
-local function old_partition_for(key_hash, position, partition_count)
-  local old_generation, old_count = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
-  if not old_generation then return nil end
-  -- An old and a new partition can share keys only if their numbers are equal modulo `step`.
-  local step = greatest_common_divisor(old_count, partition_count)
-  for old_number = key_hash % step, old_count - 1, step do
-    if has_job_after(old_generation .. Format.partition_number(old_number), position) then
-      return old_generation .. Format.partition_number(key_hash % old_count)
-    end
-  end
-  return nil
+local function partition_of(key_hash, generation)
+  return generation.letter .. Format.partition_number(key_hash % generation.partition_count)
 end
 
--- Keeps a job that has already started at the front of its partition when a replay is inserted before it. The caller
--- recomputes the head afterwards.
-local function keep_started_first(partition, member)
+-- After a change of the partition count, the current partitions wait until the old ones have drained. A replay must run
+-- before the later jobs of its key, so it joins the old partitions while they may have such a job.
+local function partition_of_replay(key_hash, position, generation)
+  local partition = partition_of(key_hash, generation)
+  local old = parse_generation(redis.call('HGET', Key.meta, Meta.OLD_GENERATION))
+  local function has_later_job(old_partition)
+    return has_job_after(old_partition, position)
+  end
+  local must_join_old = old and any_overlapping_partition(partition, generation, old, has_later_job)
+  return must_join_old and partition_of(key_hash, old) or partition
+end
+
+-- Gives a job a position that sorts before all others. Its placement keeps the original position at the end.
+local function move_to_front(id, member, placement)
+  local front = Placement.partition(placement) .. Placement.FRONT_POSITION
+  local run_at, original_position = Placement.run_at(placement), Placement.position_and_sequence(placement)
+  redis.call('ZREM', Key.partition_queues, member)
+  redis.call('ZADD', Key.partition_queues, 0, front .. id)
+  redis.call('HSET', Key.placements, id, front .. run_at .. original_position)
+end
+
+-- A replay may sort before the first job of its partition, the head. That job then stops being claimable until
+-- `fill_heads` chooses the head again. If it has already started, it must stay first.
+local function make_room_for_replay(partition, replay_member)
   local first_member = first_in_partition(partition)
-  if not first_member or first_member < member then return end
+  if not first_member or first_member < replay_member then return end
   local id = PartitionMember.id(first_member)
   local run_record, placement = redis.call('HGET', Key.runs, id), redis.call('HGET', Key.placements, id)
   if not placement then return end
   redis.call('ZREM', Key.heads, head_member(placement, id))
-  if not run_record or RunRecord.has_no_token(run_record) then return end
-  redis.call('ZREM', Key.partition_queues, first_member)
-  redis.call('ZADD', Key.partition_queues, 0, partition .. Placement.FRONT_POSITION .. id)
-  local run_at, original_position = Placement.run_at(placement), Placement.position_and_sequence(placement)
-  redis.call('HSET', Key.placements, id, partition .. Placement.FRONT_POSITION .. run_at .. original_position)
+  local has_started = run_record and not RunRecord.has_no_token(run_record)
+  if has_started then move_to_front(id, first_member, placement) end
 end
 
-local count, ids, is_in_batch = #ARGV / 5, {}, {} -- 5 arguments per job
-for index = 1, count do
-  ids[index] = EnqueueArgs.id(ARGV, index)
+-- Returns a job's `key_hash` and `source_position`. These pairs follow the first three arguments of all jobs.
+local function ordering_arguments(job_count, index)
+  local pair_end = job_count * ArgCount.NEW_JOB + index * 2
+  return ARGV[pair_end - 1], ARGV[pair_end]
 end
-local generation, partition_count = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
-if not generation then return { string.rep(EnqueueCode.NOT_A_TOPIC, count), {}, '' } end
-local existing_definitions = batch_read('HMGET', Key.definitions, ids)
-local specs, idempotency_owners = {}, {}
-for index = 1, count do
---@if deduplication
-  specs[index] = parse_spec(dedupe_keys.split_rule(EnqueueArgs.spec(ARGV, index), index))
---@else
-  specs[index] = parse_spec(EnqueueArgs.spec(ARGV, index))
---@end
-  local idempotency_key = specs[index].idempotency_key
-  if idempotency_key ~= '' and idempotency_owners[idempotency_key] == nil then
-    idempotency_owners[idempotency_key] = idempotency_owner(idempotency_key)
+
+-- Collects the writes that put the job at `index` into its partition.
+local function add_to_partition(batch, topic, index, sequence)
+  local id = batch.ids[index]
+  local key_hash, source_position = ordering_arguments(#batch.ids, index)
+  local partition, position = partition_of(key_hash, topic.generation), sequence
+  local is_replay = source_position ~= ''
+  if is_replay then
+    position = Format.sequence(source_position)
+    partition = partition_of_replay(key_hash, position, topic.generation)
+    make_room_for_replay(partition, partition .. position .. sequence)
   end
+  -- Only a replay, or a job in an empty partition, can become the head.
+  if is_replay or not first_in_partition(partition) then partitions_needing_head[partition] = true end
+  add_pair(topic.new_members, 0, partition .. position .. sequence .. id)
+  add_pair(topic.new_placements, id, partition .. position .. sequence .. Format.time(batch.specs[index].run_at))
 end
+
+-- Collects the writes that create the job at `index`, and returns its `EnqueueCode`.
+local function add_job(batch, topic, index, sequence)
+  local id, spec = batch.ids[index], batch.specs[index]
+  local run_at_text = spec.run_at == now and '' or Format.integer(spec.run_at)
+  -- The 0 is the priority, which is the same for all jobs of a topic.
+  local header = now_text .. ' ' .. sequence .. ' 0 ' .. spec.deadline .. ' ' .. run_at_text
+  add_pair(batch.writes.definitions, id, header .. '\n' .. EnqueueArgs.definition(ARGV, index))
+  add_pair(batch.writes.waiting_index, sequence, id)
+  add_options(batch, id, spec)
+  add_to_partition(batch, topic, index, sequence)
+  if spec.run_at <= now then return EnqueueCode.QUEUED end
+  add_pair(batch.writes.scheduled, run_at_text, Delayed.topic_member(sequence, id))
+  return EnqueueCode.SCHEDULED
+end
+
+local count = #ARGV / 5 -- 5 arguments per job
+local generation = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
+if not generation then return { string.rep(EnqueueCode.NOT_A_TOPIC, count), {}, '' } end
+local topic = { generation = generation, new_members = {}, new_placements = {} }
+local batch = read_batch(ARGV, count)
 for _, set in ipairs({ Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines }) do
   AssertType.sorted_set(set)
 end
@@ -91,88 +122,23 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 dedupe_keys.load(count)
 --@end
 
--- This include makes the first write, which reserves a sequence number per job. It defines:
--- - sequence: the last number before this batch.
--- - rate_limiter: the enqueue rate limiter or nil, for `is_admitted` and `close_rate_limiter`.
--- - record_enqueued: a function that writes the jobs' feed events, or nil.
---@include jobs/enqueue/admit_jobs
-local codes, owner_ids = {}, {}
--- The pending writes, by key.
-local hash_fields = {
-  [Key.definitions] = {},
-  [Key.placements] = {},
-  [Key.idempotency_owners] = {},
-  [Key.idempotency_keys] = {},
-  [Key.concurrency_keys] = {},
-}
-local set_members =
-  { [Key.partition_queues] = {}, [Key.scheduled] = {}, [Key.waiting_index] = {}, [Key.deadlines] = {} }
-for index, id in ipairs(ids) do
-  local spec, sequence_text = specs[index], Format.sequence(sequence + index)
-  if existing_definitions[index] or is_in_batch[id] then
-    codes[index] = EnqueueCode.ID_EXISTS
-  elseif idempotency_owners[spec.idempotency_key] then
-    codes[index] = EnqueueCode.DEDUPLICATED
-    owner_ids[#owner_ids + 1] = idempotency_owners[spec.idempotency_key]
+-- `admit` rejects duplicates and applies the enqueue rate limit.
+local admission = begin_admission(batch)
+for index = 1, count do
 --@if deduplication
-  elseif dedupe_keys.newest[dedupe_keys.fields[index]] then
-    codes[index], owner_ids[#owner_ids + 1] = EnqueueCode.DEDUPLICATED, dedupe_keys.newest[dedupe_keys.fields[index]]
+  local key = dedupe_keys.fields[index]
+  local is_new = admit(admission, batch, index, dedupe_keys.newest[key])
+  if is_new and key then dedupe_keys.take(batch.ids[index], key, dedupe_keys.rules[index]) end
+--@else
+  local is_new = admit(admission, batch, index)
 --@end
-  elseif not is_admitted(rate_limiter) then
-    codes[index] = EnqueueCode.RATE_LIMITED
-  else
-    local run_at = now
-    if spec.run_at ~= '' then
-      run_at = tonumber(spec.run_at)
-    elseif spec.delay ~= '' then
-      run_at = now + spec.delay
-    end
-    local run_at_text = Format.integer(run_at)
-    local key_hash = ARGV[count * ArgCount.NEW_JOB + index * 2 - 1]
-    local source_position = ARGV[count * ArgCount.NEW_JOB + index * 2]
-    codes[index], is_in_batch[id] = run_at > now and EnqueueCode.SCHEDULED or EnqueueCode.QUEUED, true
-    local stored_run_at = run_at == now and '' or run_at_text
-    -- The 0 is the priority, which is the same for all jobs of a topic.
-    local header = now_text .. ' ' .. sequence_text .. ' 0 ' .. spec.deadline .. ' ' .. stored_run_at
-    add_pair(hash_fields[Key.definitions], id, header .. '\n' .. EnqueueArgs.definition(ARGV, index))
-
-    local partition, position = generation .. Format.partition_number(key_hash % partition_count), sequence_text
-    if source_position ~= '' then
-      position = Format.sequence(source_position)
-      partition = old_partition_for(key_hash, position, partition_count) or partition
-      keep_started_first(partition, partition .. position .. sequence_text)
-    end
-    -- Earlier jobs of this call are not in `Key.partition_queues` yet.
-    if source_position ~= '' or not first_in_partition(partition) then partitions_needing_head[partition] = true end
-    add_pair(set_members[Key.partition_queues], 0, partition .. position .. sequence_text .. id)
-    add_pair(hash_fields[Key.placements], id, partition .. position .. sequence_text .. Format.time(run_at))
-    add_pair(set_members[Key.waiting_index], sequence_text, id)
-    if run_at > now then add_pair(set_members[Key.scheduled], run_at_text, Delayed.topic_member(sequence_text, id)) end
-    if spec.deadline ~= '' then add_pair(set_members[Key.deadlines], spec.deadline, id) end
-    if spec.idempotency_key ~= '' then
-      idempotency_owners[spec.idempotency_key] = id
-      add_pair(hash_fields[Key.idempotency_owners], spec.idempotency_key, id)
-      add_pair(hash_fields[Key.idempotency_keys], id, spec.idempotency_key)
-    end
-    if spec.concurrency_key ~= '' then add_pair(hash_fields[Key.concurrency_keys], id, spec.concurrency_key) end
---@if deduplication
-    if dedupe_keys.fields[index] then dedupe_keys.take(id, dedupe_keys.fields[index], dedupe_keys.rules[index]) end
---@end
-  end
+  if is_new then batch.codes[index] = add_job(batch, topic, index, Format.sequence(admission.last_sequence + index)) end
 end
 
-for key, fields in pairs(hash_fields) do
-  batch_write('HSET', key, fields)
-end
-for key, members in pairs(set_members) do
-  batch_write('ZADD', key, members)
-end
---@if deduplication
-dedupe_keys.save()
---@end
-local should_wake_worker = next(partitions_needing_head) ~= nil
+write_batch(batch)
+batch_write('HSET', Key.placements, topic.new_placements)
+batch_write('ZADD', Key.partition_queues, topic.new_members)
+local flags = next(partitions_needing_head) and EnqueueFlag.WAKE_WORKER or ''
 fill_heads()
-if record_enqueued then record_enqueued(codes) end
-local retry_after_ms = nil
-if rate_limiter then retry_after_ms = close_rate_limiter(rate_limiter) end
-return { table.concat(codes), owner_ids, should_wake_worker and EnqueueFlag.WAKE_WORKER or '', retry_after_ms }
+local retry_after_ms = end_admission(admission, batch)
+return { table.concat(batch.codes), batch.owner_ids, flags, retry_after_ms }
