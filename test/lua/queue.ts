@@ -347,7 +347,6 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     dependency_probe: [],
     dependency_read: [9, '', 0, 'o1', 'l1', 'none'],
     dependency_notify: [
-      'linked',
       0,
       ...['l1', 'far/a', 'w', '', '', 'X', '{}'],
       ...['l2', 'linked/o1', 'w', '', '', 'X', '{}'],

@@ -1,62 +1,65 @@
--- Applies `debounce` to the jobs of one enqueue, by filling the `debounce` table of job_enqueue.lua. A debounced job is
--- written at once, not with the rest of the batch, because the next job of the same call may replace it.
+-- Applies `debounce` to the jobs of one enqueue. A debounced job replaces the input of the waiting job that has the
+-- same deduplication key. If that job cannot be replaced, the new job becomes its follow-up, and waits for it to
+-- finish. Each job is written at once, because the next job of the same call may replace it.
 --
--- "Key" means a deduplication key here, and `field` is its field in `Key.dedupe`. A key has up to two holders: the job
--- that owns it, and a follow-up, which is a debounced job that waits for the owner to finish. A sender is a client that
--- has enqueued debounced jobs with the key.
+-- - holders: the jobs that have a key, which are its owner and at most one follow-up (see key_holders.lua).
+-- - field: the key's field in `Key.dedupe`.
+-- - rule: the new job's debounce settings. `rule.sender` names the client that sent the job.
+-- - spec: the new job's priority, deadline and concurrency key.
 --@include lib/permissions streams/feed_moves jobs/read/read_states deduplication/unique_rules deduplication/follow_ups
 --@include deduplication/move_unstarted
 
+-- job_enqueue.lua declares this variable, and runs this file only for a batch that needs it.
 debounce = { should_wake_worker = false, read_states = read_states }
 -- DEBOUNCE_SENDERS_MAX in backends/protocol/deduplication-messages.ts.
 local SENDERS_MAX = 32
--- Matches a definition whose options (the third line) start with the flag that steps/job_signal.lua sets.
-local RESUMED_DEFINITION = '^[^\n]*\n[^\n]*\n{"resumed":true'
 
--- Redis does not roll back a script that fails, so trigger any WRONGTYPE or ACL error now, before the first write.
-for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines, Key.parked }) do
-  AssertType.sorted_set(set)
-end
+check_waiting_sets()
 AssertType.hash(Key.runs)
 check_permissions(Key.meta, { 'RPUSH', unpack(MOVE_COMMANDS) })
 
--- Removes jobs that were deleted by hand from the loaded keys that have a follow-up.
+-- Returns the id of a holder that was deleted by hand or is corrupt, or nil.
+local function find_lost_holder(holders)
+  if not is_unfinished(holders.owner) then return holders.owner end
+  local follow_up = holders.follow_up
+  local is_intact = is_unfinished(follow_up) and parse_header(redis.call('HGET', Key.definitions, follow_up))
+  if not is_intact then return follow_up end
+end
+
+-- Removes lost holders from those keys of the call that have a follow-up.
 function debounce.repair()
   for _, field in ipairs(dedupe_keys.with_follow_up) do
-    local holders, is_released = dedupe_keys.holders(field), false
-    local follow_up = holders.follow_up
-    if not is_unfinished(holders.owner) then
-      holders, is_released = leave_shared_key(field, holders, holders.owner)
-    elseif not (is_unfinished(follow_up) and parse_header(redis.call('HGET', Key.definitions, follow_up))) then
-      leave_shared_key(field, holders, follow_up)
+    local holders = dedupe_keys.holders(field)
+    local lost_id = find_lost_holder(holders)
+    if lost_id then
+      local remaining, is_released = leave_shared_key(field, holders, lost_id)
+      dedupe_keys.records[field] = remaining and format_holders(remaining)
+      dedupe_keys.newest[field] = remaining and remaining.owner
+      if is_released then debounce.should_wake_worker = true end
     end
-    if holders then
-      dedupe_keys.records[field] = format_holders(holders)
-      dedupe_keys.newest[field] = holders.follow_up ~= '' and follow_up or holders.owner
-    else
-      dedupe_keys.records[field], dedupe_keys.newest[field] = nil, nil
-    end
-    if is_released then debounce.should_wake_worker = true end
   end
 end
 
--- Returns the last id that a key applied from this sender (or ''), and the entries of the other senders.
+-- To recognise resent jobs, a key has an entry `<sender><last applied id> ` per sender, least recent first.
+-- Returns the last applied id of this sender (or ''), and the entries of the other senders.
 local function last_applied(holders, sender)
-  -- Each entry is `<sender 8><last applied id> `. With a space in front, every entry starts after a space.
-  local senders = ' ' .. holders.senders
-  local _, sender_end = string.find(senders, ' ' .. sender, 1, true)
-  if not sender_end then return '', holders.senders end
-  local last_id, entry_end = string.match(senders, '^(%S*) ?()', sender_end + 1)
-  return last_id, string.sub(senders, 2, sender_end - #sender) .. string.sub(senders, entry_end)
+  local last_id, other_entries, own_entry = '', {}, '^' .. sender .. '(%S*)'
+  for entry in string.gmatch(holders.senders, '%S+ ') do
+    local id = string.match(entry, own_entry)
+    if id then
+      last_id = id
+    else
+      table.insert(other_entries, entry)
+    end
+  end
+  return last_id, other_entries
 end
 
 -- Stores the key's holders, with `id` as the last applied id of the rule's sender.
 local function record_applied(id, field, rule, holders)
-  local last_id, other_senders = last_applied(holders, rule.sender)
-  local _, sender_count = string.gsub(other_senders, ' ', ' ')
-  -- Make room by dropping the first entry, which belongs to the least recent sender.
-  if sender_count >= SENDERS_MAX then other_senders = string.match(other_senders, ' (.*)$') end
-  holders.senders = other_senders .. rule.sender .. (last_id > id and last_id or id) .. ' '
+  local last_id, other_entries = last_applied(holders, rule.sender)
+  if #other_entries >= SENDERS_MAX then table.remove(other_entries, 1) end
+  holders.senders = table.concat(other_entries) .. rule.sender .. (last_id > id and last_id or id) .. ' '
   dedupe_keys.set_holders(field, holders)
 end
 
@@ -104,18 +107,12 @@ local function replace_unclaimed(id, spec, definition, rule)
   local run_at = debounced_run_at(header.created, tonumber((stored_run or first_run(header)).run_at), rule)
   remove_waiting(id, header, stored_run)
   header.priority, header.deadline, header.run_at = spec.priority, spec.deadline, Format.integer(run_at)
-  -- The flag says that the job has signals. The job keeps its signals, so the new definition needs the flag too.
-  local has_resumed_flag = string.find(stored_definition, RESUMED_DEFINITION)
-  if has_resumed_flag then definition = string.gsub(definition, '\n{', '\n{"resumed":true,', 1) end
-  redis.call('HSET', Key.runs, id, format_run(first_run(header)))
-
-  local state = FeedState.QUEUED
-  if previous_state == FeedState.BLOCKED then
-    state = FeedState.BLOCKED
-  elseif run_at > now then
-    state = FeedState.SCHEDULED
+  -- The job keeps its signals, so it also keeps the option that tells a worker to load them.
+  if Definition.has_resumed_option(stored_definition) then
+    definition = string.gsub(definition, '\n{', '\n' .. Definition.RESUMED_OPTIONS_START .. ',', 1)
   end
-  store_debounced(id, header, spec, definition, state, previous_state)
+  redis.call('HSET', Key.runs, id, format_run(first_run(header)))
+  store_debounced(id, header, spec, definition, rescheduled_state(previous_state, run_at), previous_state)
   return true
 end
 

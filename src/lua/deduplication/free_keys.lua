@@ -7,35 +7,40 @@
 -- a worker.
 local dedupe_state = { exists = false, has_released = false }
 
--- The include is inside the function, so that a queue without deduplication keys does not pay for it.
 local function free_dedupe_keys(ids)
   if not dedupe_state.exists then return end
-  -- Defines `parse_holders` and `leave_shared_key`.
+  -- Defines `parse_holders` and `leave_shared_key` only now, so that queues without such keys do not pay for them.
 --@include deduplication/follow_ups
-  local holder_ids, fields, deleted_fields = {}, {}, {}
-  for index, field in ipairs(batch_read('HMGET', Key.dedupe, ids)) do
-    if field then
-      holder_ids[#holder_ids + 1], fields[#fields + 1] = ids[index], field
-    end
+
+  -- The hash `Key.dedupe` maps a job's id to the field of its key, and that field to the key's holders.
+  local job_fields, key_fields, holders_by_field = batch_read('HMGET', Key.dedupe, ids), {}, {}
+  for _, field in ipairs(job_fields) do
+    if field then key_fields[#key_fields + 1] = field end
   end
-  local is_changed = {}
-  for index, record in ipairs(batch_read('HMGET', Key.dedupe, fields)) do
-    local id, field = holder_ids[index], fields[index]
-    -- `record` is stale if the key's other holder was freed earlier in this loop.
-    local holders = parse_holders(is_changed[field] and redis.call('HGET', Key.dedupe, field) or record)
-    deleted_fields[#deleted_fields + 1] = id
+  for index, record in ipairs(batch_read('HMGET', Key.dedupe, key_fields)) do
+    holders_by_field[key_fields[index]] = parse_holders(record)
+  end
+
+  local fields_to_delete = {}
+  local function leave_key(id, field)
+    fields_to_delete[#fields_to_delete + 1] = id
+    local holders = holders_by_field[field]
     -- @guard redis-frees-only-own-key
     if holders and (holders.owner == id or holders.follow_up == id) then
       if holders.follow_up == '' then
-        deleted_fields[#deleted_fields + 1] = field
+        fields_to_delete[#fields_to_delete + 1] = field
       else
-        local _, is_released = leave_shared_key(field, holders, id)
-        is_changed[field] = true
+        local remaining, is_released = leave_shared_key(field, holders, id)
+        holders_by_field[field] = remaining
         if is_released then dedupe_state.has_released = true end
       end
     end
   end
-  batch_write('HDEL', Key.dedupe, deleted_fields)
+
+  for index, field in ipairs(job_fields) do
+    if field then leave_key(ids[index], field) end
+  end
+  batch_write('HDEL', Key.dedupe, fields_to_delete)
 end
 
 -- Returns the suffix for a reply that tells the client to wake a worker, or ''.

@@ -46,13 +46,66 @@ local function replace_metadata(options, json)
   return value_end and string.sub(options, 1, colon) .. json .. string.sub(options, value_end)
 end
 
-if not string.find(priority .. ' ' .. run_at .. ' ' .. delay_ms, '^%-?%d* %-?%d* %d*$') then
-  return redis.error_reply('HOLDFAST_ARGUMENTS job_edit')
+-- A job that was claimed and released before its handler ran has a token, but no attempt and no checkpoint.
+local function has_started(job)
+  if job.state ~= RunState.QUEUED then return true end
+  if job.token == '' then return false end
+  -- A job that was suspended has a checkpoint or an awaited signal.
+  local checkpoints = redis.call('HGET', Key.steps, StepField.HEADER .. id) or ''
+  local has_checkpoint, awaits_signal = StepHeader.has_checkpoint(checkpoints), StepHeader.awaits_signal(checkpoints)
+  return redis.call('HEXISTS', Key.history, id) == 1 or has_checkpoint or awaits_signal
 end
--- Redis does not roll back a script that fails, so trigger any WRONGTYPE or ACL error before the first write.
-for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines, Key.parked }) do
-  AssertType.sorted_set(set)
+
+-- When no worker has a handler for a job, a claim replaces the job's concurrency key with a label for its type. A job
+-- that returns to the queue needs its own key again.
+local function restore_concurrency_key(definition)
+  if not is_label(redis.call('HGET', Key.concurrency_keys, id)) then return end
+  local concurrency_key = parse_concurrency_key(definition)
+  if concurrency_key then
+    redis.call('HSET', Key.concurrency_keys, id, concurrency_key)
+  else
+    redis.call('HDEL', Key.concurrency_keys, id)
+  end
 end
+
+-- A job that waits for parents gets its priority and timing (`<delay> <run_at>`) from its `ChildRecord` when they
+-- finish. Updates that record, or returns false if the job has none.
+local function edit_child_record(child_record, new_priority)
+  local before, timing, after = ChildRecord.around_priority(child_record or '')
+  if not before then return false end
+  if run_at ~= '' then
+    timing = '0 ' .. run_at
+  elseif delay_ms ~= '' then
+    timing = delay_ms .. ' ' .. ChildRecord.UNSET
+  end
+  redis.call('HSET', Key.blocked_children, id, before .. new_priority .. ' ' .. timing .. after)
+  return true
+end
+
+local has_new_time = run_at ~= '' or delay_ms ~= ''
+
+-- Takes the job out of the queue, and puts it back with its new priority and run time. Updates `header` and `job`.
+local function move_job(definition, header, job, stored_run)
+  local previous_state = waiting_state(id, header)
+  local child_record = redis.call('HGET', Key.blocked_children, id)
+  remove_waiting(id, header, stored_run)
+--@if not topic
+  restore_concurrency_key(definition)
+--@end
+  if priority ~= '' then header.priority = priority end
+  local waits_for_parents = edit_child_record(child_record, header.priority)
+  if has_new_time and not waits_for_parents then
+    job.run_at = run_at ~= '' and run_at or Format.integer(now + delay_ms)
+  end
+  header.run_at = job.run_at
+  local state = has_new_time and rescheduled_state(previous_state, tonumber(job.run_at)) or previous_state
+  add_in_state(id, header, state, previous_state)
+end
+
+-- Redis does not roll back a script that fails, so all checks come before the first write.
+local are_integers = string.find(priority .. ' ' .. run_at .. ' ' .. delay_ms, '^%-?%d* %-?%d* %d*$')
+if not are_integers then return redis.error_reply('HOLDFAST_ARGUMENTS job_edit') end
+check_waiting_sets()
 AssertType.list(Key.fifo)
 AssertType.hash(Key.concurrency_keys)
 if not Counter.has_up_to_10_digits(redis.call('HGET', Key.meta, Meta.PLACEHOLDER_COUNT) or '0') then
@@ -66,58 +119,11 @@ local header, stored_run = parse_header(definition), run_record and parse_run(ru
 local type_line, options, payload_start = Definition.type_line_options_and_payload_start(definition)
 if options and metadata ~= '' then options = replace_metadata(options, metadata) end
 if not header or not options or (run_record and not stored_run) then return EditCode.CORRUPT end
-
--- A job that was claimed and released before its handler ran has a token, but no attempt and no checkpoint.
-local function has_started(job)
-  if job.state ~= RunState.QUEUED then return true end
-  if job.token == '' then return false end
-  -- A job that was suspended has a checkpoint or an awaited signal.
-  local checkpoints = redis.call('HGET', Key.steps, StepField.HEADER .. id) or ''
-  local has_checkpoint, awaits_signal = StepHeader.has_checkpoint(checkpoints), StepHeader.awaits_signal(checkpoints)
-  return redis.call('HEXISTS', Key.history, id) == 1 or has_checkpoint or awaits_signal
-end
 local job = stored_run or first_run(header)
 if has_started(job) then return EditCode.ALREADY_STARTED .. read_states({ id })[1] end
 
-local is_timed = run_at .. delay_ms ~= ''
-local is_moved = is_timed or (priority ~= '' and priority ~= header.priority)
-if is_moved then
-  local previous_state = waiting_state(id, header)
-  -- A job that waits for parents has the priority and timing (`<delay> <run_at>`) of its release in its `ChildRecord`.
-  local child_record = redis.call('HGET', Key.blocked_children, id) or ''
-  local child_prefix, timing, inline_parents = ChildRecord.around_priority(child_record)
-  remove_waiting(id, header, stored_run)
---@if not topic
-  -- If a claim set the job aside for lack of a handler, a label for its type replaced its entry in
-  -- `Key.concurrency_keys`. The job now returns to the queue, so restore its own key.
-  if is_label(redis.call('HGET', Key.concurrency_keys, id)) then
-    local concurrency_key = parse_concurrency_key(definition)
-    if concurrency_key then
-      redis.call('HSET', Key.concurrency_keys, id, concurrency_key)
-    else
-      redis.call('HDEL', Key.concurrency_keys, id)
-    end
-  end
---@end
-  if priority ~= '' then header.priority = priority end
-  if child_prefix then
-    if run_at ~= '' then
-      timing = '0 ' .. run_at
-    elseif delay_ms ~= '' then
-      timing = delay_ms .. ' ' .. ChildRecord.UNSET
-    end
-    redis.call('HSET', Key.blocked_children, id, child_prefix .. header.priority .. ' ' .. timing .. inline_parents)
-  elseif is_timed then
-    job.run_at = run_at ~= '' and run_at or Format.integer(now + delay_ms)
-  end
-  header.run_at = job.run_at
-  local state = previous_state
-  if is_timed and previous_state ~= FeedState.BLOCKED then
-    state = tonumber(job.run_at) > now and FeedState.SCHEDULED or FeedState.QUEUED
-  end
-  add_in_state(id, header, state, previous_state)
-end
-
+local is_moved = has_new_time or (priority ~= '' and priority ~= header.priority)
+if is_moved then move_job(definition, header, job, stored_run) end
 job.updated = now_text
 redis.call('HSET', Key.runs, id, format_run(job))
 local new_payload = payload ~= '' and payload or string.sub(definition, payload_start)

@@ -2,6 +2,7 @@
 -- follow-up is a debounced job that arrived when the owner could no longer be replaced, and waits for it to finish.
 --
 -- A sender is a client that has enqueued debounced jobs with the key. `Holders` in the key map has the stored format.
+--@include lib/now
 
 local function parse_holders(text)
   local owner, kind, follow_up, senders = Holders.fields(text or '')
@@ -14,7 +15,7 @@ end
 
 -- Returns the job whose throttle period is still open, or nil.
 local function throttled_by(text)
-  local ends_at, id = string.match(text or '', '^(%d+) (.+)$')
+  local ends_at, id = Holders.throttle_end_and_id(text or '')
   return ends_at and tonumber(ends_at) > now and id or nil
 end
 

@@ -1,13 +1,25 @@
--- Moves a job that has not started, for job_edit.lua and debounce_rules.lua.
---
--- `move_feed` (lib/move_hook.lua) records state changes for the job event feed, unless it is nil.
---@include jobs/waiting/add_waiting jobs/waiting/remove_waiting
+-- Helpers for changing a job that has not started, which job_edit.lua and debounce_rules.lua share. Such a job is
+-- queued, scheduled or blocked. `header` is always the parsed first line of the job's definition.
+--@include lib/move_hook jobs/waiting/add_waiting jobs/waiting/remove_waiting
+
+-- Redis does not roll back a script that fails, so a key of the wrong type must fail it before the first write.
+local function check_waiting_sets()
+  for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines, Key.parked }) do
+    AssertType.sorted_set(set)
+  end
+end
 
 -- Returns the job's `FeedState`. A blocked job waits for its parents, or for another job to free its deduplication key.
 local function waiting_state(id, header)
   local due_at = redis.call('ZSCORE', Key.scheduled, delayed_member(id, header))
   if due_at == Time.NEVER then return FeedState.BLOCKED end
   return due_at and FeedState.SCHEDULED or FeedState.QUEUED
+end
+
+-- Returns the state of a job that gets a new run time.
+local function rescheduled_state(previous_state, run_at)
+  if previous_state == FeedState.BLOCKED then return FeedState.BLOCKED end
+  return run_at > now and FeedState.SCHEDULED or FeedState.QUEUED
 end
 
 -- The inverse of `parse_header`.
@@ -20,7 +32,8 @@ end
 -- A queued job never goes to `Key.fifo`, so the next move does not have to search that list.
 local function add_in_state(id, header, state, previous_state)
   local saved_move_feed, run_at = move_feed, tonumber(header.run_at)
-  -- Placing a job records a feed event. Suppress it if the state is unchanged, or if the enqueue records it anyway.
+  -- `add_ready` and `add_delayed` report a state change to `move_feed`, which writes job events. Turn it off if
+  -- the state is unchanged, or if the job is new, because the enqueue reports new jobs.
   if not previous_state or state == previous_state then move_feed = nil end
   if state == FeedState.QUEUED then
     add_ready(id, header, run_at)

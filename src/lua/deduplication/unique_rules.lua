@@ -1,39 +1,38 @@
--- Applies `unique` and `throttle` to the jobs of one enqueue. backends/protocol/deduplication-messages.ts has the
--- rules, and key_holders.lua describes how deduplication keys are stored.
--- The keys are read once and written once. In between, their state is kept here, so later jobs of the call see the
--- earlier ones. For speed, a unique job allocates no table.
+-- Tracks the deduplication keys of one enqueue, for the `unique`, `throttle` and `debounce` options. The enqueue calls
+-- `split_rule` per job, then `load`, then `take` per job that it creates, and finally `save`. Redis is therefore read
+-- once and written once, and later jobs of the call still see the keys of earlier jobs.
 --
--- A key has up to two holders: the job that owns it, and a follow-up, which is a debounced job that waits for the owner
--- to finish.
+-- Each key is a field of the hash `Key.dedupe`. A unique or debounce key has up to two holders: the job that owns it,
+-- and a follow-up, which is a debounced job that waits for the owner to finish.
 --@include lib/batch deduplication/key_holders
 
+-- These are separate tables so that a unique job, the common case, allocates no table of its own.
 local dedupe_keys = {
-  -- By position in the call: the key's field in `Key.dedupe`, and the rule (nil for `unique`).
-  fields = {},
-  rules = {},
-  -- By field: the id of the newest job that holds the key, and the record that was stored or that a debounced job set.
-  records = {},
-  newest = {},
-  -- The fields that have a follow-up, and whether any other key has an owner with a run record.
-  with_follow_up = {},
-  has_claimed_owner = false,
+  fields = {}, -- a job's position in the call -> the field of its key
+  rules = {}, -- a job's position in the call -> its throttle or debounce settings, or nil for a unique job
+  newest = {}, -- field -> the id of the newest job that holds the key
+  records = {}, -- field -> its `Holders` record, unless a unique job of this call took the key
+  with_follow_up = {}, -- the fields of the keys that have a follow-up
+  has_claimed_owner = false, -- whether the owner of any other key has been claimed or moved
 }
+-- The arguments of the commands in `save`.
 local stale_fields, dedupe_entries, throttle_entries = {}, {}, {}
 
--- Removes the deduplication rule from the front of a job's spec, and returns the remaining spec. `packRule` in
--- backends/redis/deduplication/keys.ts encodes it as `#<kind><ms> <max wait> <sender> <bytes> <field> `:
--- - kind: a `RuleKind`.
--- - ms: the throttle period or the debounce wait.
--- The spec of a unique job that has only defaults is just its field.
+-- `#<RuleKind><throttle period or debounce wait> <max wait> <sender> <field length> `, from `packRule` in
+-- backends/redis/deduplication/keys.ts. The field and a space follow.
+local RULE_PATTERN = '^#(' .. CodePattern.RULE_KIND .. ')(%d+) (%d*) (%w*) (%d+) ()'
+
+-- A spec is the argument that holds a job's options. Reads the rule at its front, if any, and returns the rest.
 function dedupe_keys.split_rule(spec, index)
-  if string.byte(spec) == Holders.FIELD_BYTE then
+  -- A unique job without other options sends only its field.
+  if Holders.is_unique_field(spec) then
     dedupe_keys.fields[index] = spec
     return ''
   end
-  local kind, ms, max_wait, sender, field_bytes, field_start =
-    string.match(spec, '^#(' .. CodePattern.RULE_KIND .. ')(%d+) (%d*) (%w*) (%d+) ()')
+  local kind, ms, max_wait, sender, field_length, field_start = string.match(spec, RULE_PATTERN)
   if not kind then return spec end
-  dedupe_keys.fields[index] = string.sub(spec, field_start, field_start + field_bytes - 1)
+  local space_after_field = field_start + field_length
+  dedupe_keys.fields[index] = string.sub(spec, field_start, space_after_field - 1)
   if kind ~= RuleKind.UNIQUE then
     dedupe_keys.rules[index] = {
       is_debounce = kind ~= RuleKind.THROTTLE,
@@ -43,44 +42,55 @@ function dedupe_keys.split_rule(spec, index)
       sender = sender,
     }
   end
-  return string.sub(spec, field_start + field_bytes + 1)
+  return string.sub(spec, space_after_field + 1)
 end
 
--- Reads the keys of the call's jobs. Writes nothing.
-function dedupe_keys.load(job_count)
-  local fields, owner_ids, owner_fields, records, newest = {}, {}, {}, dedupe_keys.records, dedupe_keys.newest
-  for index = 1, job_count do
-    fields[#fields + 1] = dedupe_keys.fields[index]
-  end
-  if next(dedupe_keys.rules) then AssertType.sorted_set(Key.throttles) end
-  local stored_records = batch_read('HMGET', Key.dedupe, fields)
-  for index = 1, #fields do
-    local field, record = fields[index], stored_records[index]
-    if record and string.byte(field) ~= Holders.FIELD_BYTE then
+-- Reads the holders of these keys. Returns the fields of the keys that have only an owner.
+local function load_holders(fields)
+  local records, newest, with_owner_only = dedupe_keys.records, dedupe_keys.newest, {}
+  for index, record in ipairs(batch_read('HMGET', Key.dedupe, fields)) do
+    local field = fields[index]
+    if record and not Holders.is_unique_field(field) then
       newest[field] = throttled_by(record)
     elseif record and not records[field] then
       local owner, follow_up = Holders.owner_and_follow_up(record)
       if follow_up == '' then
         records[field], newest[field] = record, owner
-        owner_ids[#owner_ids + 1], owner_fields[#owner_fields + 1] = owner, field
+        with_owner_only[#with_owner_only + 1] = field
       elseif follow_up then
-        -- `debounce.repair` checks these keys.
         records[field], newest[field] = record, follow_up
-        dedupe_keys.with_follow_up[#dedupe_keys.with_follow_up + 1] = field
+        table.insert(dedupe_keys.with_follow_up, field)
       end
     end
   end
+  return with_owner_only
+end
 
-  -- A key is free if its owner has finished or was deleted without freeing it.
+-- A key is free if its owner has finished or was deleted without freeing it.
+local function forget_stale_owners(fields)
+  local owner_ids = {}
+  for index = 1, #fields do
+    owner_ids[index] = dedupe_keys.newest[fields[index]]
+  end
   for index, run_record in ipairs(batch_read('HMGET', Key.runs, owner_ids)) do
-    local owner, field = owner_ids[index], owner_fields[index]
-    if is_unfinished(owner, run_record) then
-      dedupe_keys.has_claimed_owner = dedupe_keys.has_claimed_owner or run_record
-    else
+    local owner, field = owner_ids[index], fields[index]
+    if not is_unfinished(owner, run_record) then
       add_pair(stale_fields, owner, field)
-      records[field], newest[field] = nil, nil
+      dedupe_keys.records[field], dedupe_keys.newest[field] = nil, nil
+    elseif run_record then
+      dedupe_keys.has_claimed_owner = true
     end
   end
+end
+
+-- Reads the keys of the call's jobs, and writes nothing. `debounce.repair` checks the keys that have a follow-up.
+function dedupe_keys.load(job_count)
+  local fields = {}
+  for index = 1, job_count do
+    fields[#fields + 1] = dedupe_keys.fields[index] -- adds nothing for a job without a key
+  end
+  if next(dedupe_keys.rules) then AssertType.sorted_set(Key.throttles) end
+  forget_stale_owners(load_holders(fields))
 end
 
 -- Returns the parsed record of a unique or debounce key, or nil if the key is free.
@@ -94,15 +104,16 @@ function dedupe_keys.set_holders(field, holders)
   add_pair(dedupe_entries, field, dedupe_keys.records[field])
 end
 
--- Makes a new job the newest holder of a key. A debounced job's record is set by `record_applied`.
+-- Makes a new job the newest holder of a key. For a debounced job, the caller must also call `set_holders`.
 function dedupe_keys.take(id, field, rule)
   dedupe_keys.newest[field] = id
-  if rule and not rule.is_debounce then
+  local is_throttle = rule and not rule.is_debounce
+  if is_throttle then
     local ends_at = Format.integer(now + rule.ms)
     add_pair(dedupe_entries, field, ends_at .. ' ' .. id)
     return add_pair(throttle_entries, ends_at, field)
   end
-  add_pair(dedupe_entries, id, field)
+  add_pair(dedupe_entries, id, field) -- lets the job free its key when it finishes
   if not rule then add_pair(dedupe_entries, field, id .. Holders.UNIQUE_OWNER_SUFFIX) end
 end
 

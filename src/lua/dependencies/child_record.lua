@@ -1,50 +1,59 @@
--- The child's side of a dependency. A blocked child has a `ChildRecord` in `Key.blocked_children`. The parents that it
--- waits for are either inline (listed in that record) or members of `Key.pending_parents`.
--- parent_record.lua must be included first. It defines `queue`, the name of this queue.
-for _, hash in ipairs({ Key.blocked_children, Key.released_children }) do
-  AssertType.hash(hash)
-end
-for _, set in ipairs({ Key.pending_parents, Key.parent_polls }) do
-  AssertType.sorted_set(set)
+-- The child's side of a dependency. A child is a job that waits for other jobs, its parents. While it waits, it has a
+-- `ChildRecord` in the hash `Key.blocked_children`, and its parents are stored in one of two ways:
+-- - Inline: the record lists all of their ids. This is faster, but works only as long as parents simply complete.
+-- - Indexed: each parent that the child still waits for is a member of the sorted set `Key.pending_parents`.
+--@include dependencies/parent_record
+
+AssertType.hash(Key.blocked_children)
+AssertType.hash(Key.released_children)
+AssertType.sorted_set(Key.pending_parents)
+AssertType.sorted_set(Key.parent_polls)
+
+local function split_ids(id_list)
+  local ids = {}
+  for id in IdList.each(id_list) do
+    ids[#ids + 1] = id
+  end
+  return ids
 end
 
 -- Returns up to `limit` members of `Key.pending_parents` that belong to a child.
 local function pending_parent_members(id, limit)
-  return redis.call(
-    'ZRANGEBYLEX', Key.pending_parents, '[' .. id .. ' ', '(' .. id .. SortsAfter.SPACE, 'LIMIT', 0, limit
-  )
+  return redis.call('ZRANGEBYLEX', Key.pending_parents, JobRange.min(id), JobRange.max(id), 'LIMIT', 0, limit)
 end
 
--- Moves a child's pending inline parents into `Key.pending_parents`, and returns its record without them. This must
--- happen before anything other than the completion of a parent affects the child.
+-- Turns a child's inline parents into indexed parents, and returns the child's new record.
 local function index_parents(id, child_record)
-  local sequence, inline_parents = ChildRecord.sequence_and_inline_parents(child_record)
+  local inline_parents = ChildRecord.inline_parents(child_record)
   if not inline_parents then return child_record end
-  -- Cut off the last two fields, and the space before each.
-  local shortened_record = string.sub(child_record, 1, -#sequence - #inline_parents - 3)
-  local ids, pending_members, pinned = {}, {}, ''
-  for parent in string.gmatch(inline_parents, '%S+') do
-    ids[#ids + 1] = parent
-  end
-  for index, parent_record in ipairs(batch_read('HMGET', Key.parents, ids)) do
-    if not parent_record or not ParentRecord.is_completed(parent_record) then
-      add_pair(pending_members, 0, id .. ' ' .. queue .. '/' .. ids[index])
+  local parent_ids, pending_members, expired_parents = split_ids(inline_parents), {}, ''
+  for index, parent_record in ipairs(batch_read('HMGET', Key.parents, parent_ids)) do
+    if not ParentRecord.is_completed(parent_record or '') then
+      add_pair(pending_members, 0, ParentMember.of(id, full_id(parent_ids[index])))
     elseif ParentRecord.is_completed_and_expired(parent_record) then
-      -- This parent is retained only for its children, so the child must free it when it finishes.
-      pinned = pinned .. ' ' .. ids[index]
+      expired_parents = expired_parents .. ' ' .. parent_ids[index]
     end
   end
   batch_write('ZADD', Key.pending_parents, pending_members)
-  if pinned ~= '' then redis.call('HSET', Key.released_children, id, queue .. '/' .. id .. pinned) end
-  redis.call('HSET', Key.blocked_children, id, shortened_record)
-  return shortened_record
+  -- Expired parents are stored only for their children. The child remembers them, to delete them when it finishes.
+  if expired_parents ~= '' then redis.call('HSET', Key.released_children, id, full_id(id) .. expired_parents) end
+  local new_record = ChildRecord.without_inline_parents(child_record)
+  redis.call('HSET', Key.blocked_children, id, new_record)
+  return new_record
 end
 
--- Moves the inline dependencies of a parent and all of its children into `Key.children` and `Key.pending_parents`.
+-- Indexes both sides of a parent's inline dependencies.
 local function index_family(id, parent)
-  for child in string.gmatch(parent.inline, '%S+') do
+  for child in IdList.each(parent.inline) do
     local child_record = redis.call('HGET', Key.blocked_children, child)
     if child_record then index_parents(child, child_record) end
   end
   index_children(id, parent)
+end
+
+-- Deletes the waiting state of a child.
+local function delete_child_record(id)
+  redis.call('HDEL', Key.blocked_children, id)
+  redis.call('ZREM', Key.parent_polls, id)
+  batch_write('ZREM', Key.pending_parents, pending_parent_members(id, BATCH_CHUNK))
 end

@@ -1,98 +1,113 @@
--- Releases the children of parents that have just completed. ack_retained.lua calls `after_jobs_completed`.
+-- Updates dependencies after an ack has completed jobs. A child (a job that waits for a completed job) in the same
+-- queue is released at once. Other children are reported in the reply, and the client notifies them.
 --
--- Two common shapes have fast paths: a parent whose only child is a trigger (such as a hook), and a parent whose
--- children are inline (stored in its own record). Other parents are indexed: their children are in `Key.children`.
--- `parent_records` maps ids to their `ParentRecord`, and `is_retained` is false if the jobs' retention is 0.
--- `finished_parents` and `reported_count` collect the reply (see parent_record.lua).
---@include dependencies/release_same_queue dependencies/read_children
+-- `parent_records` maps job ids to their `ParentRecord`. `is_retained` is false if the jobs' retention is 0. Such a job
+-- is deleted, unless it has children: it is then pinned, which means stored until they have finished.
+--@include lib/check_claim_keys jobs/ack/finish dependencies/release_inline dependencies/read_children
 
--- Releases the children of parents whose children are all inline and still waiting. Returns the ids of the other
--- parents.
-local function complete_inline_parents(parent_records, is_retained)
-  local child_ids, is_listed, children_by_parent, indexed_ids, finished, records = {}, {}, {}, {}, {}, {}
-  for id, record in pairs(parent_records) do
-    local child_list = ParentRecord.inline_children_if_new(record)
-    if child_list then
-      children_by_parent[id] = child_list
-    else
-      indexed_ids[#indexed_ids + 1] = id
-    end
-    for child in string.gmatch(child_list or '', '%S+') do
-      if not is_listed[child] then
-        child_ids[#child_ids + 1], is_listed[child] = child, true
-      end
-    end
-  end
-
-  local waiting_children = read_inline_children(child_ids)
-  for id, child_list in pairs(children_by_parent) do
-    -- A list of one child is just that child's id, so try it before splitting the list.
-    local are_all_waiting = waiting_children[child_list] ~= nil
-    if not are_all_waiting then
-      are_all_waiting = true
-      for child in string.gmatch(child_list, '%S+') do
-        are_all_waiting = are_all_waiting and waiting_children[child] ~= nil
-      end
-    end
-    if are_all_waiting then
-      finished[id] = true
-      add_pair(
-        records, id,
-        (is_retained and ParentRecord.COMPLETED .. ' ' or ParentRecord.COMPLETED_AND_EXPIRED .. ' ') .. child_list
-      )
-    else
-      indexed_ids[#indexed_ids + 1] = id
-    end
-  end
-  batch_write('HSET', Key.parents, records)
-  release_same_batch(waiting_children, finished, is_retained)
-  return indexed_ids
-end
-
--- Completes the parents whose only child is a trigger, and removes them from `parent_records`. They release no job, so
--- they are only reported.
+-- A trigger is a child that is not a job, such as a hook. This fast path completes the parents whose only child is a
+-- trigger, and removes them from `parent_records`.
 local function complete_trigger_parents(ids, parent_records, is_retained)
-  local candidates, records, times = {}, {}, {}
+  local candidate_ids, parent_fields, due_now = {}, {}, {}
   for _, id in ipairs(ids) do
-    if parent_records[id] == ParentRecord.UNFINISHED then candidates[#candidates + 1] = id end
+    if parent_records[id] == ParentRecord.UNFINISHED then candidate_ids[#candidate_ids + 1] = id end
   end
-  local only_child = read_only_children(candidates)
-  for _, id in ipairs(candidates) do
+  local only_child = read_only_children(candidate_ids)
+  for _, id in ipairs(candidate_ids) do
     local member = only_child[id]
-    if member and ChildMember.is_unnotified_trigger(member, id) and reported_count < REPORTED_MAX then
+    if member and ChildMember.is_unnotified_trigger(member, id) and finished_report.children_left > 0 then
+      table.insert(finished_report.parents, { id, ParentState.COMPLETED, ChildMember.child(member, id) })
+      finished_report.children_left = finished_report.children_left - 1
+      add_pair(parent_fields, id, is_retained and ParentRecord.COMPLETED or ParentRecord.COMPLETED_AND_EXPIRED)
+      add_pair(due_now, now_text, id)
       parent_records[id] = nil
-      finished_parents[#finished_parents + 1] = { id, ParentState.COMPLETED, ChildMember.child(member, id) }
-      reported_count = reported_count + 1
-      add_pair(records, id, is_retained and ParentRecord.COMPLETED or ParentRecord.COMPLETED_AND_EXPIRED)
-      add_pair(times, now_text, id)
     end
   end
-  batch_write('HSET', Key.parents, records)
-  batch_write('ZADD', Key.pending_notifications, times)
-  if not is_retained then batch_write('ZADD', Key.pinned_parents, times) end
+  batch_write('HSET', Key.parents, parent_fields)
+  batch_write('ZADD', Key.pending_notifications, due_now)
+  if not is_retained then batch_write('ZADD', Key.pinned_parents, due_now) end
 end
 
--- A job with children stays stored for them. An unretained job without children is deleted.
+-- Returns the dependencies of these parents whose child is in this queue and has not been notified.
+local function find_same_queue_dependencies(parents)
+  local FOUND_MAX = 100 -- keeps the ack short. The client notifies the other children
+  local found = {}
+  for id in pairs(parents) do
+    if #found >= FOUND_MAX then break end
+    for _, member in ipairs(child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.NOTIFIED, FOUND_MAX - #found)) do
+      local child_id = id_in_this_queue(ChildMember.child(member, id))
+      if child_id then found[#found + 1] = { parent_id = id, child_id = child_id, member = member } end
+    end
+  end
+  return found
+end
+
+-- Marks each dependency as satisfied, for both the child and the parent. Returns whether a child was released.
+local function satisfy_dependencies(dependencies)
+  local child_records = load_blocked_children(dependencies)
+  local satisfied, notified_members = {}, {}
+  for _, dependency in ipairs(dependencies) do
+    local parent_id, child_id = dependency.parent_id, dependency.child_id
+    local was_pending = redis.call('ZREM', Key.pending_parents, ParentMember.of(child_id, full_id(parent_id))) == 1
+    if was_pending then
+      satisfied[#satisfied + 1] = dependency
+      add_pair(notified_members, '0', parent_id .. ChildStatus.NOTIFIED .. full_id(child_id))
+    end
+  end
+  batch_write('ZREM', Key.children, pluck(satisfied, 'member'))
+  batch_write('ZADD', Key.children, notified_members)
+  remember_expired_parents(satisfied)
+  return release_unblocked(satisfied, child_records)
+end
+
+-- The general path, which finds the children in `Key.children`. Returns whether a child was released.
+local function complete_other_parents(parent_records, is_retained)
+  local parents, parent_fields, to_notify, to_pin = {}, {}, {}, {}
+  for id, record in pairs(parent_records) do
+    local parent = parse_parent(record)
+    index_family(id, parent)
+    parent.state, parent.replayed = ParentState.COMPLETED, ''
+    if not is_retained then
+      set_flag(parent, ParentFlag.JOB_EXPIRED)
+      add_pair(to_pin, now_text, id)
+    end
+    add_pair(parent_fields, id, format_parent(parent))
+    parents[id] = parent
+  end
+  batch_write('HSET', Key.parents, parent_fields)
+  local dependencies = find_same_queue_dependencies(parents)
+  local has_released = #dependencies > 0 and satisfy_dependencies(dependencies)
+  for id, parent in pairs(parents) do
+    if report_finished(id, parent) then add_pair(to_notify, now_text, id) end
+  end
+  batch_write('ZADD', Key.pending_notifications, to_notify)
+  batch_write('ZADD', Key.pinned_parents, to_pin)
+  return has_released
+end
+
 local function after_jobs_completed(ids, parent_records, is_retained)
-  local finished, unretained, childless = {}, {}, {}
+  local with_children, unused_record_ids, ids_to_delete = {}, {}, {}
   for _, id in ipairs(ids) do
     local record = parent_records[id]
-    local replayed = record and ParentRecord.replayed_job(record)
-    if replayed then resolve_by_replay(replayed, id) end
+    local replayed_id = record and ParentRecord.replayed_job(record)
+    if replayed_id then resolve_by_replay(replayed_id, id) end
     if record and ParentRecord.has_children(record) then
-      finished[id] = record
+      with_children[id] = record
     else
-      if record then childless[#childless + 1] = id end
-      if not is_retained then unretained[#unretained + 1] = id end
+      if record then unused_record_ids[#unused_record_ids + 1] = id end
+      if not is_retained then ids_to_delete[#ids_to_delete + 1] = id end
     end
   end
+  batch_write('HDEL', Key.parents, unused_record_ids)
 
-  batch_write('HDEL', Key.parents, childless)
-  if next(finished) then complete_trigger_parents(ids, finished, is_retained) end
-  if next(finished) then
-    local indexed_ids = complete_inline_parents(finished, is_retained)
-    if #indexed_ids > 0 then complete_indexed_parents(indexed_ids, finished, is_retained) end
+  -- Each path takes the parents that the paths before it have left in `with_children`.
+  if next(with_children) then complete_trigger_parents(ids, with_children, is_retained) end
+  local has_released_inline = next(with_children) and complete_inline_parents(with_children, is_retained)
+  local has_released_other = next(with_children) and complete_other_parents(with_children, is_retained)
+  if has_released_inline or has_released_other then
+    -- These flags of check_claim_keys.lua make the claim that follows the ack look for the released jobs.
+    has_secondary_sets, has_ready = true, true
   end
   free_parents(ids)
-  if #unretained > 0 then delete_records(unretained) end
+  if #ids_to_delete > 0 then delete_records(ids_to_delete) end
 end

@@ -1,6 +1,5 @@
--- Returns the dependency work that is due, and postpones the next check of each item with exponential backoff.
--- A pinned parent is retained only until its children finish. An inline dependency is stored in the records of its
--- jobs, and not in the sorted sets.
+-- Returns the background work that is due for the dependencies of a queue. The client does that work, because a child
+-- and the parent that it waits for can be in different queues. Repeated checks back off exponentially.
 --
 --! keys: meta definitions runs waiting_index parents children pending_notifications pinned_parents blocked_children
 --!   pending_parents parent_polls released_children
@@ -25,40 +24,70 @@ local function next_check(checks)
   return Format.integer(now + math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ^ checks))
 end
 
--- Inline parents are in this queue, so the script checks them itself.
--- Returns whether at least one inline parent is unfinished, and none has failed or finished without a notification.
-local function is_waiting_normally(child_record)
-  local ids, has_unfinished = {}, false
-  local _, inline = ChildRecord.sequence_and_inline_parents(child_record)
-  for parent in string.gmatch(inline or '', '%S+') do
-    ids[#ids + 1] = parent
-  end
-  local runs = batch_read('HMGET', Key.runs, ids)
-  for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
-    local is_unfinished = record and ParentRecord.is_unfinished(record) and not RunRecord.is_finished(runs[index] or '')
-    if is_unfinished and not runs[index] then
-      is_unfinished = redis.call('HEXISTS', Key.definitions, ids[index]) == 1
+-- Deletes the dependency data of a deleted parent, one chunk per call.
+local function delete_dependencies(id)
+  local members = child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.END, BATCH_CHUNK)
+  batch_write('ZREM', Key.children, members)
+  if #members == BATCH_CHUNK then return end
+  redis.call('HDEL', Key.parents, id)
+  redis.call('ZREM', Key.pending_notifications, id)
+end
+
+-- Returns finished parents that have children to notify, and cleans up after those that have none left.
+local function collect_finished_parents(limit)
+  for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.pending_notifications, '-inf', '+inf', 'LIMIT', 0, limit)) do
+    if finished_report.children_left == 0 then break end
+    local parent = parse_parent(redis.call('HGET', Key.parents, id))
+    local has_unnotified = parent.state ~= ParentState.UNFINISHED and report_finished(id, parent)
+    if not has_unnotified and has_flag(parent, ParentFlag.DELETED) then
+      delete_dependencies(id)
+    elseif not has_unnotified then
+      redis.call('ZREM', Key.pending_notifications, id)
     end
-    if not is_unfinished and not ParentRecord.is_completed(record or '') then return false end
-    has_unfinished = has_unfinished or is_unfinished
+  end
+  return finished_report.parents
+end
+
+local function is_blocked(id, child_record)
+  -- A blocked child has no run record, unless job_edit has written one without a token.
+  local run_record = redis.call('HGET', Key.runs, id)
+  if run_record and not RunRecord.is_unclaimed(run_record) then return false end
+  return ChildRecord.is_valid(child_record or '') and redis.call('ZSCORE', Key.waiting_index, id)
+end
+
+local function is_parent_unfinished(id, parent_record, run_record)
+  if not ParentRecord.is_unfinished(parent_record or '') then return false end
+  if run_record then return not RunRecord.is_finished(run_record) end
+  return redis.call('HEXISTS', Key.definitions, id) == 1
+end
+
+-- Inline parents are listed in the child's own record. They are in this queue, so the client need not poll them.
+-- Returns whether at least one of them is unfinished, and all others have completed.
+local function waits_for_inline_parents(child_record)
+  local ids, has_unfinished = split_ids(ChildRecord.inline_parents(child_record) or ''), false
+  local run_records = batch_read('HMGET', Key.runs, ids)
+  for index, parent_record in ipairs(batch_read('HMGET', Key.parents, ids)) do
+    if is_parent_unfinished(ids[index], parent_record, run_records[index]) then
+      has_unfinished = true
+    elseif not ParentRecord.is_completed(parent_record or '') then
+      return false
+    end
   end
   return has_unfinished
 end
 
--- Handles a job that no longer waits. While it is unfinished, it will still delete its pinned parents itself. Otherwise
--- maintenance has to check those parents.
+-- Handles a child that no longer waits. `Key.released_children` lists the expired parents that it deletes when it
+-- finishes. If it has finished without doing so, they are pinned, so that `collect_pinned_parents` finds them.
 local function stop_polling(id)
-  local released_record = redis.call('HGET', Key.released_children, id)
-  if released_record and RunRecord.is_unfinished(redis.call('HGET', Key.runs, id) or '') then
+  local child_and_parents = redis.call('HGET', Key.released_children, id)
+  if child_and_parents and RunRecord.is_unfinished(redis.call('HGET', Key.runs, id) or '') then
     redis.call('ZADD', Key.parent_polls, Format.integer(now + UNFINISHED_POLL_MS), id)
     return
   end
-  for parent in string.gmatch(released_record or '', ' (%S+)') do
-    pin_parent(parent)
+  for parent_id in IdList.each_after_first(child_and_parents or '') do
+    pin_parent(parent_id)
   end
-  redis.call('ZREM', Key.parent_polls, id)
-  redis.call('HDEL', Key.blocked_children, id)
-  batch_write('ZREM', Key.pending_parents, pending_parent_members(id, BATCH_CHUNK))
+  delete_child_record(id)
 end
 
 local function postpone_poll(id, child_record)
@@ -68,85 +97,58 @@ local function postpone_poll(id, child_record)
 end
 
 -- Returns up to `limit` children that must poll, each with its pending parents, and whether more may be due.
-local function polling_children(limit)
-  local due = redis.call('ZRANGEBYSCORE', Key.parent_polls, '-inf', now, 'LIMIT', 0, SCAN_MAX)
+local function collect_polling_children(limit)
+  local due_ids = redis.call('ZRANGEBYSCORE', Key.parent_polls, '-inf', now, 'LIMIT', 0, SCAN_MAX)
   local polling, parent_count = {}, 0
-  for _, id in ipairs(due) do
+  for _, id in ipairs(due_ids) do
     if #polling >= limit or parent_count >= PENDING_PARENTS_MAX then return polling, false end
     local child_record = redis.call('HGET', Key.blocked_children, id)
-    -- A blocked child has no run record, unless job_edit has written one without a token.
-    local is_unclaimed = RunRecord.is_unclaimed(redis.call('HGET', Key.runs, id) or RunRecord.UNCLAIMED_PREFIX)
-    local is_blocked = child_record
-      and ChildRecord.is_valid(child_record)
-      and is_unclaimed
-      and redis.call('ZSCORE', Key.waiting_index, id)
-    if not is_blocked then
+    if not is_blocked(id, child_record) then
       stop_polling(id)
-    elseif is_waiting_normally(child_record) then
+    elseif waits_for_inline_parents(child_record) then
       postpone_poll(id, child_record)
     else
-      child_record = index_parents(id, child_record)
-      local entry, members = { id }, pending_parent_members(id, BATCH_CHUNK)
-      for position, member in ipairs(members) do
-        entry[position + 1] = ParentMember.parent(member, id)
+      postpone_poll(id, index_parents(id, child_record))
+      local entry = { id }
+      for _, member in ipairs(pending_parent_members(id, BATCH_CHUNK)) do
+        entry[#entry + 1] = ParentMember.parent(member, id)
+        parent_count = parent_count + 1
       end
       polling[#polling + 1] = entry
-      parent_count = parent_count + #members
-      postpone_poll(id, child_record)
     end
   end
-  return polling, #due == SCAN_MAX
+  return polling, #due_ids == SCAN_MAX
 end
 
-for _, hash in ipairs({ Key.meta, Key.definitions, Key.runs }) do
-  AssertType.hash(hash)
+-- Returns the pinned parents that are due for a check of whether their children have finished.
+local function collect_pinned_parents(limit)
+  local pinned, child_count = {}, 0
+  for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.pinned_parents, '-inf', now, 'LIMIT', 0, limit)) do
+    if child_count >= REPORTED_MAX then break end
+    local parent = parse_parent(redis.call('HGET', Key.parents, id))
+    index_children(id, parent)
+    local child_ids = list_children(id, '', CHILDREN_MAX)
+    local finished_at = RunRecord.updated(redis.call('HGET', Key.runs, id) or '') or now_text
+    pinned[#pinned + 1] = { id, finished_at, unpack(child_ids) }
+    child_count = child_count + #child_ids
+    redis.call('ZADD', Key.pinned_parents, next_check(parent.checks), id)
+    parent.checks = math.min(parent.checks + 1, CHECK_COUNT_MAX)
+    save_parent(id, parent)
+  end
+  return pinned
 end
+
+AssertType.hash(Key.meta)
+AssertType.hash(Key.definitions)
+AssertType.hash(Key.runs)
 check_permissions(Key.meta, MOVE_COMMANDS)
 
--- Deletes the dependency data of a deleted parent, after all of its children were notified.
-local function delete_dependencies(id)
-  local members = child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.END, BATCH_CHUNK)
-  batch_write('ZREM', Key.children, members)
-  if #members == BATCH_CHUNK then return end
-  redis.call('HDEL', Key.parents, id)
-  redis.call('ZREM', Key.pending_notifications, id)
-end
-
--- `report_finished` (parent_record.lua) appends to `finished_parents`, and counts the children in `reported_count`. A
--- parent with no child left to notify leaves the set.
-for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.pending_notifications, '-inf', '+inf', 'LIMIT', 0, finished_max)) do
-  local parent, count_before = parse_parent(redis.call('HGET', Key.parents, id)), #finished_parents
-  if parent.state ~= ParentState.UNFINISHED then report_finished(id, parent) end
-  if #finished_parents == count_before and reported_count < REPORTED_MAX then
-    if has_flag(parent, ParentFlag.DELETED) then
-      delete_dependencies(id)
-    else
-      redis.call('ZREM', Key.pending_notifications, id)
-    end
-  end
-end
-
-local polling, has_more = polling_children(tonumber(polling_max))
-
--- Report the pinned parents. The client checks whether their children have finished.
-local pinned, pinned_child_count = {}, 0
-for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.pinned_parents, '-inf', now, 'LIMIT', 0, pinned_max)) do
-  if pinned_child_count >= REPORTED_MAX then break end
-  local parent = parse_parent(redis.call('HGET', Key.parents, id))
-  index_children(id, parent)
-  local entry = list_children(id, '', CHILDREN_MAX)
-  pinned_child_count = pinned_child_count + #entry
-  table.insert(entry, 1, RunRecord.updated(redis.call('HGET', Key.runs, id) or '') or now_text)
-  table.insert(entry, 1, id)
-  pinned[#pinned + 1] = entry
-  redis.call('ZADD', Key.pinned_parents, next_check(parent.checks), id)
-  parent.checks = math.min(parent.checks + 1, CHECK_COUNT_MAX)
-  save_parent(id, parent)
-end
-
-if
-  redis.call('EXISTS', Key.parents, Key.blocked_children) == 0 and redis.call('HEXISTS', Key.meta, Meta.HAS_FEED) == 0
-then
+local finished_parents = collect_finished_parents(finished_max)
+local polling, has_more = collect_polling_children(tonumber(polling_max))
+local pinned = collect_pinned_parents(pinned_max)
+-- Without this flag, the queue returns to faster scripts. The job event feed needs the flag too.
+local has_dependencies = redis.call('EXISTS', Key.parents, Key.blocked_children) > 0
+if not has_dependencies and redis.call('HEXISTS', Key.meta, Meta.HAS_FEED) == 0 then
   redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES)
 end
 return { finished_parents, polling, pinned, now_text, has_more and 1 or 0 }

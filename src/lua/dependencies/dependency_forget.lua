@@ -1,6 +1,5 @@
--- Removes the dependencies of parents whose children have all finished, so that retention can delete those parents.
--- A pinned parent is retained only until its children finish. An inline dependency is stored in the records of its
--- jobs, and not in the sorted sets.
+-- Removes the dependencies of parent jobs whose children have all finished. Those parents were pinned: retention had to
+-- skip them, because their children could still read their results. Afterwards, retention can delete them.
 --
 --! keys: meta job_expiry output_expiry parents children pending_notifications pinned_parents
 --! args per parent:
@@ -11,22 +10,22 @@
 --@include lib/now dependencies/parent_record dependencies/read_children lib/permissions
 
 local DEPENDENCIES_MAX = 1000
-for _, set in ipairs({ Key.job_expiry, Key.output_expiry }) do
-  AssertType.sorted_set(set)
-end
-check_permissions(Key.meta, MOVE_COMMANDS)
+-- Most parents have this record, so it is parsed only once. Nothing below changes such a parent.
+local COMMON_PARENT = parse_parent(ParentRecord.COMPLETED_AND_EXPIRED)
+-- The arguments of the writes at the end.
+local removed_members, unpinned_ids, deleted_ids, expired_jobs, expired_outputs = {}, {}, {}, {}, {}
 
-local ids, members, unpinned_ids, deleted_ids, expired_jobs, expired_outputs = {}, {}, {}, {}, {}, {}
-for offset = 1, #ARGV, 2 do
-  ids[#ids + 1] = ARGV[offset]
-end
-
--- Returns the next `limit` members of `Key.children` to remove, or nil if the parent has gained a child.
-local function unused_members(id, finished_count, limit)
-  local page = child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.END, limit)
-  local count = #page < limit and #page
-    or redis.call('ZLEXCOUNT', Key.children, '[' .. id .. ChildStatus.UNNOTIFIED, '(' .. id .. ChildStatus.END)
-  return count <= finished_count and page or nil
+-- Returns as many of the parent's members of `Key.children` as this call may still remove, or nil if the parent has
+-- gained a child. `only_member` saves the read if the parent is known to have just that member.
+local function removable_members(id, parent, finished_count, only_member)
+  if only_member and parent.inline == '' and finished_count > 0 then return { only_member } end
+  -- Inline children are listed in the parent's record. Move them to `Key.children`, to count them with the others.
+  index_children(id, parent)
+  local limit = DEPENDENCIES_MAX - #removed_members
+  local members = child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.END, limit)
+  local count = #members
+  if count == limit then count = redis.call('ZLEXCOUNT', Key.children, JobRange.min(id), JobRange.max(id)) end
+  return count <= finished_count and members or nil
 end
 
 -- Hands a parent back to retention. A replay keeps its record, which names the job that it replays.
@@ -42,28 +41,33 @@ local function unpin(id, parent)
   end
 end
 
--- Most parents are completed and expired, and have no further data. `unpin` does not change such a parent.
-local expired_parent, only_child = parse_parent(ParentRecord.COMPLETED_AND_EXPIRED), read_only_children(ids)
+AssertType.sorted_set(Key.job_expiry)
+AssertType.sorted_set(Key.output_expiry)
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local ids, finished_counts = {}, {}
+for first = 1, #ARGV, 2 do
+  ids[#ids + 1] = ARGV[first]
+  finished_counts[#ids] = tonumber(ARGV[first + 1])
+end
+local only_child = read_only_children(ids)
 for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
-  local id, finished_count = ids[index], tonumber(ARGV[index * 2])
-  local parent = record == ParentRecord.COMPLETED_AND_EXPIRED and expired_parent or parse_parent(record)
-  -- The member of an only child has been read already.
-  local page = only_child[id] and parent.inline == '' and finished_count > 0 and { only_child[id] }
-  -- Move any inline children into `Key.children`, so that they are counted and removed with the others.
-  index_children(id, parent)
-  page = page or unused_members(id, finished_count, DEPENDENCIES_MAX - #members)
-  for _, member in ipairs(page or {}) do
-    members[#members + 1] = member
+  local id = ids[index]
+  local parent = record == ParentRecord.COMPLETED_AND_EXPIRED and COMMON_PARENT or parse_parent(record)
+  local members = removable_members(id, parent, finished_counts[index], only_child[id])
+  if members then
+    for _, member in ipairs(members) do
+      removed_members[#removed_members + 1] = member
+    end
+    if #removed_members == DEPENDENCIES_MAX then break end -- the parent may have more, so it stays pinned
+    unpin(id, parent)
   end
-  if #members == DEPENDENCIES_MAX then break end
-  if page then unpin(id, parent) end
 end
 
-batch_write('ZREM', Key.children, members)
+batch_write('ZREM', Key.children, removed_members)
 batch_write('ZADD', Key.job_expiry, expired_jobs)
 batch_write('ZADD', Key.output_expiry, expired_outputs)
 batch_write('HDEL', Key.parents, deleted_ids)
-for _, set in ipairs({ Key.pending_notifications, Key.pinned_parents }) do
-  batch_write('ZREM', set, unpinned_ids)
-end
-return #members
+batch_write('ZREM', Key.pending_notifications, unpinned_ids)
+batch_write('ZREM', Key.pinned_parents, unpinned_ids)
+return #removed_members

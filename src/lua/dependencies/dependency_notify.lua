@@ -1,8 +1,8 @@
--- Notifies children that a parent has finished, and releases those that have no other pending parent.
+-- Notifies children (jobs that wait for other jobs) that a parent has finished or is missing. A child with no other
+-- pending parent is released. If the parent failed, the child's policy says whether it runs, waits or is cancelled.
 --
 --! keys: JOB_KEYS
 --! args:
---!   queue          the children's queue
 --!   lost_after_ms  how long a parent may be missing before its child is dead-lettered
 --! args per notification:
 --!   child                   the child's id
@@ -14,103 +14,104 @@
 --!   failure                 the failure to record, as JSON
 --! returns: a `NotifyCode` per notification, then any `ReplySuffix`
 --! flags: allow-oom
---@include dependencies/release_child lib/check_keys lib/permissions
+--@include jobs/waiting/remove_waiting jobs/ack/finish dependencies/release_child lib/check_keys lib/permissions
 
-check_keys_and_read_meta()
-check_permissions(Key.meta, MOVE_COMMANDS)
-
--- Returns the arguments of the notification at this position.
-local function notification(position)
-  return unpack(
-    ARGV, args_read + (position - 1) * ArgCount.NOTIFICATION + 1, args_read + position * ArgCount.NOTIFICATION
-  )
+local function read_notifications()
+  local notifications = {}
+  for first = args_read + 1, #ARGV, ArgCount.NOTIFICATION do
+    local child_id, parent, outcome, cancelled_retention_ms, dead_retention_ms, error_code, failure =
+      unpack(ARGV, first, first + ArgCount.NOTIFICATION - 1)
+    notifications[#notifications + 1] = {
+      child_id = child_id,
+      parent_id = id_in_this_queue(parent),
+      pending_member = ParentMember.of(child_id, parent),
+      outcome = outcome,
+      retention_ms = outcome == ParentOutcome.MISSING and dead_retention_ms or cancelled_retention_ms,
+      error_code = error_code,
+      failure = failure,
+      code = NotifyCode.GONE, -- the reply, unless the child turns out to be waiting
+    }
+  end
+  return notifications
 end
 
--- By child: the position of the notification that cancelled or dead-lettered it.
-local finished_by = {}
+-- Dead-letters the child of a missing parent, or cancels the child of a failed parent. Returns a `NotifyCode`.
+local function finish_child(notification, priority)
+  local id, is_dead = notification.child_id, notification.outcome == ParentOutcome.MISSING
+  local header = waiting_header(id, priority)
+  if not header then return NotifyCode.GONE end
+  remove_waiting(id, header, nil)
+  redis.call('HSET', Key.failures, id, notification.failure)
+  local final = { set = Key.cancelled, state = RunState.CANCELLED, code = '' }
+  if is_dead then final = { set = Key.dlq, state = RunState.DEAD, code = notification.error_code } end
+  final.retention_ms = notification.retention_ms
+  finish(id, first_run(header), final)
+  return is_dead and NotifyCode.DEAD or NotifyCode.CANCELLED
+end
 
--- Handles a parent that is missing, or that failed while the child's policy is not to run anyway.
-local function notify_failure(position)
-  local id, parent, outcome, cancelled_retention_ms, dead_retention_ms, error_code, failure = notification(position)
+-- Handles a parent that is missing, or that failed while the child needs it to complete. Returns a `NotifyCode`.
+local function notify_failure(notification)
+  local id, outcome = notification.child_id, notification.outcome
   local polls, policy, missing_since, priority, delay, run_at =
     ChildRecord.fields(redis.call('HGET', Key.blocked_children, id) or '')
   if not polls then return NotifyCode.GONE end
-  local is_pending = redis.call('ZSCORE', Key.pending_parents, id .. ' ' .. parent)
+  local is_pending = redis.call('ZSCORE', Key.pending_parents, notification.pending_member)
   local waits_for_replay = outcome == ParentOutcome.FAILED and policy == OnParentFailure.WAIT
   if not is_pending or waits_for_replay then return NotifyCode.STILL_BLOCKED end
   if outcome == ParentOutcome.MISSING then
     if missing_since == ChildRecord.UNSET then missing_since = now_text end
     if now - missing_since < tonumber(lost_after_ms) then
-      redis.call(
-        'HSET', Key.blocked_children, id, table.concat({ polls, policy, missing_since, priority, delay, run_at }, ' ')
-      )
+      local new_record = table.concat({ polls, policy, missing_since, priority, delay, run_at }, ' ')
+      redis.call('HSET', Key.blocked_children, id, new_record)
       return NotifyCode.STILL_BLOCKED
     end
   end
-  local header = waiting_header(id, priority)
-  if not header then return NotifyCode.GONE end
-  finished_by[id] = position
-  local code, retention_ms = NotifyCode.CANCELLED, cancelled_retention_ms
-  if outcome == ParentOutcome.MISSING then
-    code, retention_ms = NotifyCode.DEAD, dead_retention_ms
-  end
-  return finish_child(id, header, { retention_ms = retention_ms, code = error_code, failure = failure }, code)
+  return finish_child(notification, priority)
 end
 
-local ids, child_records = {}, {}
-for position = 1, (#ARGV - args_read) / ArgCount.NOTIFICATION do
-  local id = notification(position)
-  ids[position] = id
-end
--- Some children list their parents in their own record. `index_parents` moves those into `Key.pending_parents`.
-for index, record in ipairs(batch_read('HMGET', Key.blocked_children, ids)) do
-  if record and not child_records[ids[index]] then child_records[ids[index]] = index_parents(ids[index], record) end
+local function is_satisfied(outcome, child_record)
+  if outcome == ParentOutcome.FAILED then return ChildRecord.runs_after_failure(child_record) end
+  return outcome == ParentOutcome.COMPLETED
 end
 
--- Remove the dependencies that are satisfied. `satisfied` has the positions of their notifications.
-local codes, satisfied, members = {}, {}, {}
-for position = 1, #ids do
-  local id, parent, outcome = notification(position)
-  local record = child_records[id]
-  local runs_anyway = record and outcome == ParentOutcome.FAILED and ChildRecord.runs_after_failure(record)
-  if record and (outcome == ParentOutcome.COMPLETED or runs_anyway) then
-    satisfied[#satisfied + 1] = position
-    members[#members + 1] = id .. ' ' .. parent
-    codes[position] = NotifyCode.STILL_BLOCKED
-  else
-    codes[position] = record and notify_failure(position) or NotifyCode.GONE
-  end
-end
-batch_write('ZREM', Key.pending_parents, members)
-
--- When a child finishes, it deletes its expired parents in this queue, so it must remember them.
-local parent_ids, child_ids = {}, {}
-local queue_prefix = queue .. '/'
-for _, position in ipairs(satisfied) do
-  local id, parent = notification(position)
-  if string.sub(parent, 1, #queue_prefix) == queue_prefix then
-    parent_ids[#parent_ids + 1] = string.sub(parent, #queue_prefix + 1)
-    child_ids[#parent_ids] = id
-  end
-end
-record_pinned_parents(child_ids, parent_ids)
-
--- A child can be notified of several parents in one call. It is checked once, at its last notification.
-local is_checked, no_longer_waiting = {}, {}
-for index = #satisfied, 1, -1 do
-  local position = satisfied[index]
-  local id = ids[position]
-  if finished_by[id] then
-    if finished_by[id] < position then codes[position] = NotifyCode.GONE end
-  elseif not is_checked[id] then
-    local code = try_release(id, child_records[id])
-    if code then
-      no_longer_waiting[#no_longer_waiting + 1] = id
-      codes[position] = code
+-- Applies the failures in order. Returns the notifications that end the wait for their parent instead, and the set of
+-- children that were cancelled or dead-lettered.
+local function apply_failures(notifications, child_records)
+  local satisfied, is_finished = {}, {}
+  for _, notification in ipairs(notifications) do
+    local id = notification.child_id
+    if child_records[id] and is_satisfied(notification.outcome, child_records[id]) then
+      satisfied[#satisfied + 1] = notification
+      if not is_finished[id] then notification.code = NotifyCode.STILL_BLOCKED end
+    elseif child_records[id] then
+      notification.code = notify_failure(notification)
+      local has_finished = notification.code == NotifyCode.CANCELLED or notification.code == NotifyCode.DEAD
+      if has_finished then is_finished[id] = true end
     end
   end
-  is_checked[id] = true
+  return satisfied, is_finished
 end
-batch_write('HDEL', Key.blocked_children, no_longer_waiting)
-batch_write('ZREM', Key.parent_polls, no_longer_waiting)
-return table.concat(codes) .. released_suffix()
+
+-- Removes the satisfied dependencies, and releases the children that have no others.
+local function apply_satisfied(satisfied, child_records, is_finished)
+  local in_this_queue, last_first = {}, {}
+  for _, notification in ipairs(satisfied) do
+    if notification.parent_id then in_this_queue[#in_this_queue + 1] = notification end
+  end
+  -- If a child has several notifications, the last one must report its release.
+  for index = #satisfied, 1, -1 do
+    if not is_finished[satisfied[index].child_id] then last_first[#last_first + 1] = satisfied[index] end
+  end
+  batch_write('ZREM', Key.pending_parents, pluck(satisfied, 'pending_member'))
+  remember_expired_parents(in_this_queue)
+  release_unblocked(last_first, child_records)
+end
+
+check_keys_and_read_meta()
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local notifications = read_notifications()
+local child_records = load_blocked_children(notifications)
+local satisfied, is_finished = apply_failures(notifications, child_records)
+apply_satisfied(satisfied, child_records, is_finished)
+return table.concat(pluck(notifications, 'code')) .. released_suffix()

@@ -1,8 +1,7 @@
 -- Checks many queues on one server for dependency work that is due.
 -- The work is to notify children, to check parents that are retained only for their children, or to poll parents.
 --
---! keys: pending_notifications pinned_parents parent_polls
---! keys per further queue: pending_notifications pinned_parents parent_polls
+--! keys per queue: pending_notifications pinned_parents parent_polls
 --! returns: per queue, 1 if dependency_due has work there, else 0
 --! flags: no-writes
 --@include lib/now
@@ -12,10 +11,8 @@ local function is_due(set)
   return due_at and tonumber(due_at) <= now
 end
 
-local due_flags =
-  { (is_due(Key.pending_notifications) or is_due(Key.pinned_parents) or is_due(Key.parent_polls)) and 1 or 0 }
--- Each queue has three keys, so the second queue starts at the fourth.
-for first_key = 4, #KEYS, 3 do
+local due_flags = {}
+for first_key = 1, #KEYS, 3 do
   local pending_notifications, pinned_parents, parent_polls = unpack(KEYS, first_key, first_key + 2)
   local has_work = is_due(pending_notifications) or is_due(pinned_parents) or is_due(parent_polls)
   due_flags[#due_flags + 1] = has_work and 1 or 0

@@ -1,10 +1,11 @@
--- Reads the parents and children of jobs.
+-- Reads the parents that jobs still wait for, and the children that depend on those jobs. A dependency is either inline
+-- (listed in the records of its two jobs) or indexed (a member of `Key.pending_parents` and of `Key.children`).
 --
 --! keys: children pending_parents parents blocked_children
 --! args:
 --!   limit          the most children to list per job
 --!   after          list the children after this full id. Empty for the first page
---!   with_triggers  a `Flag`: whether triggers, such as hooks, count as children
+--!   with_triggers  a `Flag`: whether to include triggers, which are children that are not jobs, such as hooks
 --! args per job:
 --!   id
 --! returns: per job, a list of its pending parents, its number of children, and a page of its children
@@ -12,73 +13,63 @@
 --@include dependencies/read_children
 
 local PENDING_PARENTS_MAX = 1000
-local queue = HashTag.queue(Key.parents)
+local queue_prefix, page_size = HashTag.queue(Key.parents) .. '/', tonumber(limit)
 
--- An inline dependency is stored in the records of its two jobs, and not in the sorted sets (see parent_record.lua).
-local function add_inline_parents(id, pending_parents)
-  local parent_ids = ChildRecord.inline_parents(redis.call('HGET', Key.blocked_children, id) or '')
-  for parent in string.gmatch(parent_ids or '', '%S+') do
-    if not ParentRecord.is_completed(redis.call('HGET', Key.parents, parent) or '') then
-      pending_parents[#pending_parents + 1] = queue .. '/' .. parent
-    end
+local function read_pending_parents(id)
+  local parents, min, max = {}, JobRange.min(id), JobRange.max(id)
+  for _, member in ipairs(redis.call('ZRANGEBYLEX', Key.pending_parents, min, max, 'LIMIT', 0, PENDING_PARENTS_MAX)) do
+    parents[#parents + 1] = ParentMember.parent(member, id)
   end
+  local inline_parents = ChildRecord.inline_parents(redis.call('HGET', Key.blocked_children, id) or '')
+  for parent_id in IdList.each(inline_parents or '') do
+    local is_completed = ParentRecord.is_completed(redis.call('HGET', Key.parents, parent_id) or '')
+    if not is_completed then parents[#parents + 1] = queue_prefix .. parent_id end
+  end
+  return parents
 end
 
-local function inline_children(id)
-  local child_names = {}
-  local child_ids = ParentRecord.inline_children(redis.call('HGET', Key.parents, id) or '')
-  for child in string.gmatch(child_ids or '', '%S+') do
-    child_names[#child_names + 1] = queue .. '/' .. child
+local function read_inline_children(id)
+  local children = {}
+  local child_list = ParentRecord.inline_children(redis.call('HGET', Key.parents, id) or '')
+  for child_id in IdList.each(child_list or '') do
+    children[#children + 1] = queue_prefix .. child_id
   end
-  table.sort(child_names)
-  return child_names
+  table.sort(children)
+  return children
 end
 
-local function select_page(all)
-  local page = {}
-  for _, child in ipairs(all) do
-    if child > after and #page < tonumber(limit) then page[#page + 1] = child end
-  end
-  return page
-end
-
--- Within each status, triggers sort after all jobs.
-local function count_triggers(id)
-  local count = 0
-  for _, status_range in ipairs({
-    { ChildStatus.UNNOTIFIED .. ChildMember.TRIGGER_PREFIX, ChildStatus.NOTIFIED },
-    { ChildStatus.NOTIFIED .. ChildMember.TRIGGER_PREFIX, ChildStatus.NOTIFIED_OF_REPLAY },
-    { ChildStatus.NOTIFIED_OF_REPLAY .. ChildMember.TRIGGER_PREFIX, ChildStatus.END },
-  }) do
-    count = count + redis.call('ZLEXCOUNT', Key.children, '[' .. id .. status_range[1], '(' .. id .. status_range[2])
+local function count_indexed_children(id)
+  local count = redis.call('ZLEXCOUNT', Key.children, JobRange.min(id), JobRange.max(id))
+  if count == 0 or with_triggers == Flag.ON then return count end
+  -- Subtract the triggers. A parent's members are grouped by status, and triggers come last in each group.
+  for _, status in ipairs({ ChildStatus.UNNOTIFIED, ChildStatus.NOTIFIED, ChildStatus.NOTIFIED_OF_REPLAY }) do
+    local first_trigger = '[' .. id .. status .. ChildMember.TRIGGER_PREFIX
+    count = count - redis.call('ZLEXCOUNT', Key.children, first_trigger, JobRange.max_with_status(id, status))
   end
   return count
 end
 
-local function without_triggers(child_ids)
-  local job_ids = {}
-  for _, child in ipairs(child_ids) do
-    if not ChildMember.is_trigger_id(child) then job_ids[#job_ids + 1] = child end
+local function inline_page(children)
+  local page = {}
+  for _, child in ipairs(children) do
+    if child > after and #page < page_size then page[#page + 1] = child end
   end
-  return job_ids
+  return page
 end
 
-local results = {}
+local function indexed_page(id)
+  local page = {}
+  for _, child in ipairs(list_children(id, after, page_size)) do
+    if with_triggers == Flag.ON or not ChildMember.is_trigger_id(child) then page[#page + 1] = child end
+  end
+  return page
+end
+
+local reply = {}
 for arg_index = args_read + 1, #ARGV do
-  local id, pending_parents = ARGV[arg_index], {}
-  local range_start, range_end = '[' .. id .. ' ', '(' .. id .. SortsAfter.SPACE
-  for _, member in
-    ipairs(redis.call('ZRANGEBYLEX', Key.pending_parents, range_start, range_end, 'LIMIT', 0, PENDING_PARENTS_MAX))
-  do
-    pending_parents[#pending_parents + 1] = ParentMember.parent(member, id)
-  end
-  add_inline_parents(id, pending_parents)
-
-  local inline, count = inline_children(id), redis.call('ZLEXCOUNT', Key.children, range_start, range_end)
-  local trigger_count = with_triggers == Flag.OFF and count > 0 and count_triggers(id) or 0
-  count = count - trigger_count
-  local page = count > 0 and list_children(id, after, tonumber(limit)) or select_page(inline)
-  if trigger_count > 0 then page = without_triggers(page) end
-  results[#results + 1] = { pending_parents, #inline + count, page }
+  local id = ARGV[arg_index]
+  local inline_children, indexed_count = read_inline_children(id), count_indexed_children(id)
+  local page = indexed_count > 0 and indexed_page(id) or inline_page(inline_children)
+  reply[#reply + 1] = { read_pending_parents(id), #inline_children + indexed_count, page }
 end
-return results
+return reply

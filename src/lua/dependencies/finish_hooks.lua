@@ -1,86 +1,88 @@
--- The hooks that finish.lua calls in a queue with dependencies. A parent that finishes is marked for notification. If
--- retention would delete it, it is pinned instead: it stays until its children have finished.
--- It builds on parent_record.lua and child_record.lua, which finish_wrapper.lua includes.
+-- Updates dependencies when jobs are cancelled, dead-lettered or deleted. A job can have two roles:
+-- - As a parent, it must notify the children that wait for it. If retention would delete it, it is pinned instead: it
+--   stays until its children have finished.
+-- - As a child, it stops waiting, and deletes the pinned parents that no other child needs.
 --
--- An inline dependency is stored in the records of its jobs, and not in the sorted sets.
---@include dependencies/resolve_by_replay
+-- finish.lua calls these hooks, and provides `unindex_finished` and `delete_records`. The `record_` functions of
+-- finish_wrapper.lua write to the job event feed.
+--@include dependencies/child_record dependencies/resolve_by_replay
 
--- Removes the waiting state of children that have finished.
-local function delete_child_records(ids)
+local function stop_waiting_for_parents(ids)
   if redis.call('EXISTS', Key.blocked_children) == 0 then return end
   for index, record in ipairs(batch_read('HMGET', Key.blocked_children, ids)) do
-    local id = ids[index]
     if record then
-      index_parents(id, record)
-      redis.call('HDEL', Key.blocked_children, id)
-      redis.call('ZREM', Key.parent_polls, id)
-      batch_write('ZREM', Key.pending_parents, pending_parent_members(id, BATCH_CHUNK))
+      index_parents(ids[index], record) -- also notes the child's pinned parents, for `free_parents`
+      delete_child_record(ids[index])
     end
   end
 end
 
--- Removes a finished child from its parent. Returns whether the parent has other children.
-local function remove_child(id, parent, child)
+-- Removes a finished child from its parent, and returns whether the parent has other children. Children are either
+-- inline (listed in the parent's record, which the caller saves) or members of `Key.children`.
+local function remove_child(id, parent, child_id)
   if parent.inline ~= '' then
     local remaining = {}
-    for other in string.gmatch(parent.inline, '%S+') do
-      if other ~= child then remaining[#remaining + 1] = other end
+    for other_id in IdList.each(parent.inline) do
+      if other_id ~= child_id then remaining[#remaining + 1] = other_id end
     end
     parent.inline = table.concat(remaining, ' ')
     return parent.inline ~= ''
   end
-  local name = queue .. '/' .. child
+  local child = full_id(child_id)
   redis.call(
-    'ZREM', Key.children, id .. ChildStatus.UNNOTIFIED .. name, id .. ChildStatus.NOTIFIED .. name,
-    id .. ChildStatus.NOTIFIED_OF_REPLAY .. name
+    'ZREM', Key.children, id .. ChildStatus.UNNOTIFIED .. child, id .. ChildStatus.NOTIFIED .. child,
+    id .. ChildStatus.NOTIFIED_OF_REPLAY .. child
   )
   return #child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.END, 1) > 0
 end
 
--- Deletes the pinned parents of finished children. Parents in other queues are deleted later, when maintenance checks
--- the states of their children.
-local function free_parents(ids)
-  if redis.call('EXISTS', Key.released_children) == 0 then return end
-  local parent_ids, child_of, finished = {}, {}, {}
-  for index, record in ipairs(batch_read('HMGET', Key.released_children, ids)) do
-    if record then finished[#finished + 1] = ids[index] end
-    -- The record is the child's full id, followed by its pinned parents.
-    for id in string.gmatch(record or '', ' (%S+)') do
-      parent_ids[#parent_ids + 1] = id
-      child_of[#parent_ids] = ids[index]
-    end
-  end
-  if #finished == 0 then return end
-  batch_write('HDEL', Key.released_children, finished)
-  batch_write('ZREM', Key.parent_polls, finished)
-
-  local still_pinned, records, deletable = {}, {}, {}
+-- Removes the child `child_ids[i]` from the parent `parent_ids[i]`. Returns the parents that have no child left.
+local function remove_children(parent_ids, child_ids)
+  local still_pinned, childless_ids, parent_fields = {}, {}, {}
   for index, record in ipairs(batch_read('HMGET', Key.parents, parent_ids)) do
-    local id, child = parent_ids[index], child_of[index]
-    -- Most parents have only this one inline child, so they need not be parsed.
-    local parent = record ~= ParentRecord.COMPLETED_AND_EXPIRED .. ' ' .. child
-      and (still_pinned[id] or parse_parent(record))
-    local has_other_children = false
-    if parent then has_other_children = remove_child(id, parent, child) end
-    if has_other_children then
-      still_pinned[id] = parent
-    else
+    local id, child_id = parent_ids[index], child_ids[index]
+    -- Most parents list only this child, so they need not be parsed.
+    local is_only_child = record == ParentRecord.COMPLETED_AND_EXPIRED .. ' ' .. child_id
+    if is_only_child then
       still_pinned[id] = nil
-      deletable[#deletable + 1] = id
+    else
+      local parent = still_pinned[id] or parse_parent(record)
+      local has_other_children = remove_child(id, parent, child_id)
+      still_pinned[id] = has_other_children and parent or nil
     end
+    if not still_pinned[id] then childless_ids[#childless_ids + 1] = id end
   end
   for id, parent in pairs(still_pinned) do
-    if parent.inline ~= '' then add_pair(records, id, format_parent(parent)) end
+    if parent.inline ~= '' then add_pair(parent_fields, id, format_parent(parent)) end
   end
+  batch_write('HSET', Key.parents, parent_fields)
+  return childless_ids
+end
 
-  batch_write('HSET', Key.parents, records)
-  batch_write('HDEL', Key.parents, deletable)
-  for _, set in ipairs({ Key.pending_notifications, Key.pinned_parents }) do
-    batch_write('ZREM', set, deletable)
+-- Deletes the pinned parents that only these finished children needed. Maintenance deletes parents in other queues.
+local function free_parents(ids)
+  if redis.call('EXISTS', Key.released_children) == 0 then return end
+  local released_ids, parent_ids, child_ids = {}, {}, {}
+  for index, child_and_parents in ipairs(batch_read('HMGET', Key.released_children, ids)) do
+    if child_and_parents then
+      released_ids[#released_ids + 1] = ids[index]
+      for parent_id in IdList.each_after_first(child_and_parents) do
+        parent_ids[#parent_ids + 1] = parent_id
+        child_ids[#child_ids + 1] = ids[index]
+      end
+    end
   end
-  if #deletable == 0 then return end
-  unindex_finished(deletable)
-  delete_records(deletable)
+  if #released_ids == 0 then return end
+  batch_write('HDEL', Key.released_children, released_ids)
+  batch_write('ZREM', Key.parent_polls, released_ids)
+
+  local childless_ids = remove_children(parent_ids, child_ids)
+  if #childless_ids == 0 then return end
+  batch_write('HDEL', Key.parents, childless_ids)
+  batch_write('ZREM', Key.pending_notifications, childless_ids)
+  batch_write('ZREM', Key.pinned_parents, childless_ids)
+  unindex_finished(childless_ids)
+  delete_records(childless_ids)
 end
 
 -- Records that a job finished. Returns whether it has children.
@@ -113,7 +115,7 @@ local function before_jobs_deleted(ids)
       redis.call('HDEL', Key.parents, id)
     end
   end
-  delete_child_records(ids)
+  stop_waiting_for_parents(ids)
   free_parents(ids)
 end
 
@@ -121,7 +123,7 @@ end
 local function before_job_finished(id, job, final)
   record_finished(id, final.state, job.attempts, final.code)
   local record = redis.call('HGET', Key.parents, id)
-  delete_child_records({ id })
+  stop_waiting_for_parents({ id })
   if not record then return end
   local has_children = finish_parent(id, record, final.state)
   -- The job would be deleted at once, but its children still need it.

@@ -5,7 +5,7 @@
 -- - 1 if feed events were written, which the client must relay.
 --@include lib/now dependencies/parent_record dependencies/child_record streams/feed_moves
 
--- The `record_` functions write a feed event when a job finishes, at most once per job.
+-- The script calls the `record_` functions to write a feed event when a job finishes, at most once per job.
 local is_recorded = {}
 
 local function record_finished(id, state, attempts, code)
@@ -24,7 +24,8 @@ end
 
 -- Records jobs that are being deleted. Deleting an unfinished job cancels it.
 local function record_deleted(ids)
-  for index, run_record in ipairs(feed_writer.is_on and batch_read('HMGET', Key.runs, ids) or {}) do
+  if not feed_writer.is_on then return end
+  for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
     local previous_state, attempts = RunRecord.state_and_attempts(run_record or '')
     if not RunRecord.is_finished(previous_state or '') then
       record_finished(ids[index], FeedState.CANCELLED, attempts or 0, '')
@@ -32,14 +33,19 @@ local function record_deleted(ids)
   end
 end
 
+local function variant_need()
+  if redis.call('EXISTS', Key.parents, Key.blocked_children) > 0 then return VariantNeed.DEPENDENCIES end
+  return feed_writer.is_on and VariantNeed.FEED_ONLY or VariantNeed.NONE
+end
+
+-- The loader inserts the script here.
 local function run_wrapped()
 --@script
 end
+
 local reply = run_wrapped()
 if type(reply) == 'table' and reply.err then return reply end
 feed_writer.write()
-local need = redis.call('EXISTS', Key.parents, Key.blocked_children) > 0 and VariantNeed.DEPENDENCIES
-  or feed_writer.is_on and VariantNeed.FEED_ONLY
-  or VariantNeed.NONE
+local need = variant_need()
 if need == VariantNeed.NONE then redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES) end
-return { reply, finished_parents, need, #feed_writer.buffer > 0 and 1 or 0 }
+return { reply, finished_report.parents, need, #feed_writer.buffer > 0 and 1 or 0 }

@@ -1,29 +1,41 @@
--- The parent's side of a dependency. Each parent has a `ParentRecord` in `Key.parents`.
---
--- A few children from the parent's own enqueue call are inline: the record lists their ids, and they count as notified
--- once the parent completes. All other children are members of `Key.children`, each with a `ChildStatus`.
--- A pinned parent has outlived its retention, and stays only until its children have finished.
---@include lib/batch
+-- The parent's side of a dependency. A parent is a job that other jobs, its children, wait for. Each parent has a
+-- `ParentRecord` in the hash `Key.parents`, and its children are stored in one of two ways:
+-- - Inline: the record lists their ids. This is faster, and used for a few children from the parent's own enqueue call.
+-- - Indexed: each is a member of the sorted set `Key.children`, with a `ChildStatus` that says whether it was notified.
+--@include lib/now lib/batch
+
+AssertType.hash(Key.parents)
+AssertType.sorted_set(Key.children)
+AssertType.sorted_set(Key.pending_notifications)
+AssertType.sorted_set(Key.pinned_parents)
 
 -- The most children that a reply lists, per parent and in total.
 local CHILDREN_MAX, REPORTED_MAX = 500, 2000
-AssertType.hash(Key.parents)
-for _, set in ipairs({ Key.children, Key.pending_notifications, Key.pinned_parents }) do
-  AssertType.sorted_set(set)
+-- The part of the reply that tells the client which children to notify. Each parent is `{ id, state, child... }`.
+local finished_report = { parents = {}, children_left = REPORTED_MAX }
+
+-- Parent and child can be in different queues, so the sorted sets name the other job by its full id, `<queue>/<id>`.
+local queue_prefix = HashTag.queue(Key.parents) .. '/'
+
+local function full_id(id)
+  return queue_prefix .. id
 end
--- For the reply: a list `{ id, state, child... }` per finished parent, and the total number of those children.
-local finished_parents, reported_count = {}, 0
-local queue = HashTag.queue(Key.parents)
+
+-- The inverse of `full_id`. Returns nil for a job of another queue.
+local function id_in_this_queue(name)
+  if string.sub(name, 1, #queue_prefix) ~= queue_prefix then return nil end
+  return string.sub(name, #queue_prefix + 1)
+end
 
 -- A missing or malformed record counts as an unfinished job without children.
 local function parse_parent(record)
   local state, flags, checks, replayed, inline = ParentRecord.fields(record or '')
   return {
     state = state or ParentState.UNFINISHED,
-    flags = flags or '',
-    checks = tonumber(checks or 0),
-    replayed = replayed or '',
-    inline = inline or '',
+    flags = flags or '', -- any number of `ParentFlag` letters
+    checks = tonumber(checks or 0), -- how often maintenance has checked whether the children have finished
+    replayed = replayed or '', -- if this job is a replay, the id of the job that it runs again
+    inline = inline or '', -- the ids of the inline children, separated by spaces
   }
 end
 
@@ -44,13 +56,14 @@ local function save_parent(id, parent)
   redis.call('HSET', Key.parents, id, format_parent(parent))
 end
 
--- Moves a parent's inline children into `Key.children`. This must happen before anything other than completion happens
--- to the parent, and before anything happens to one child alone.
+-- Turns a parent's inline children into indexed children. Inline children have no status of their own: they all count
+-- as notified once the parent completes. Any other event therefore needs the index.
 local function index_children(id, parent)
   if parent.inline == '' then return end
-  local status, members = parent.state == ParentState.COMPLETED and ChildStatus.NOTIFIED or ChildStatus.UNNOTIFIED, {}
-  for child in string.gmatch(parent.inline, '%S+') do
-    add_pair(members, 0, id .. status .. queue .. '/' .. child)
+  local status = parent.state == ParentState.COMPLETED and ChildStatus.NOTIFIED or ChildStatus.UNNOTIFIED
+  local members = {}
+  for child in IdList.each(parent.inline) do
+    add_pair(members, 0, id .. status .. full_id(child))
   end
   parent.inline = ''
   batch_write('ZADD', Key.children, members)
@@ -62,26 +75,25 @@ local function child_members(id, from, to, limit)
   return redis.call('ZRANGEBYLEX', Key.children, '[' .. id .. from, '(' .. id .. to, 'LIMIT', 0, limit)
 end
 
--- After a replay has resolved the parent, the children that know only of its failure must be notified again.
+-- A failed parent is resolved when a replay of it completes. Children that know of the failure are then notified again.
 local function unnotified_children(id, parent, limit)
-  return child_members(
-    id, ChildStatus.UNNOTIFIED,
-    has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) and ChildStatus.NOTIFIED_OF_REPLAY or ChildStatus.NOTIFIED, limit
-  )
+  local is_resolved = has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY)
+  local up_to_date = is_resolved and ChildStatus.NOTIFIED_OF_REPLAY or ChildStatus.NOTIFIED
+  return child_members(id, ChildStatus.UNNOTIFIED, up_to_date, limit)
 end
 
 -- Adds a finished parent to the reply, with as many unnotified children as still fit. Returns whether it has any.
 local function report_finished(id, parent)
-  if reported_count == REPORTED_MAX then return #unnotified_children(id, parent, 1) > 0 end
-  local members = unnotified_children(id, parent, math.min(CHILDREN_MAX, REPORTED_MAX - reported_count))
+  if finished_report.children_left == 0 then return #unnotified_children(id, parent, 1) > 0 end
+  local members = unnotified_children(id, parent, math.min(CHILDREN_MAX, finished_report.children_left))
   if #members == 0 then return false end
-  local entry =
-    { id, parent.state .. (has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) and ParentFlag.RESOLVED_BY_REPLAY or '') }
-  for index, member in ipairs(members) do
-    entry[index + 2] = ChildMember.child(member, id)
+  local resolved_flag = has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) and ParentFlag.RESOLVED_BY_REPLAY or ''
+  local entry = { id, parent.state .. resolved_flag }
+  for _, member in ipairs(members) do
+    entry[#entry + 1] = ChildMember.child(member, id)
   end
-  finished_parents[#finished_parents + 1] = entry
-  reported_count = reported_count + #members
+  table.insert(finished_report.parents, entry)
+  finished_report.children_left = finished_report.children_left - #members
   return true
 end
 
@@ -91,7 +103,8 @@ local function mark_for_notification(id, parent)
   report_finished(id, parent)
 end
 
--- Pins a parent that retention would remove. The optional `flag` says whether the job or its output has expired.
+-- Keeps a parent that retention would remove until its children have finished. The optional `flag` says whether the job
+-- or only its output has expired.
 local function pin_parent(id, flag)
   local parent = parse_parent(redis.call('HGET', Key.parents, id))
   if flag and not has_flag(parent, flag) then

@@ -1,17 +1,13 @@
--- Range reads on `Key.children`, whose members sort by parent, then by `ChildStatus`, then by child.
+-- Reads the children that depend on parent jobs. `Key.children` has a member `<parent id><ChildStatus><child>` per
+-- dependency. Its members sort as text, so the children of one parent with one notification status form a range.
 
 -- Returns up to `limit` children of a parent, sorted by id, starting after `after` ('' for the first page).
 local function list_children(id, after, limit)
   local child_ids = {}
   -- Read a page from the range of each status, then merge the pages.
-  for _, status_range in ipairs({
-    { ChildStatus.UNNOTIFIED, ChildStatus.NOTIFIED },
-    { ChildStatus.NOTIFIED, ChildStatus.NOTIFIED_OF_REPLAY },
-    { ChildStatus.NOTIFIED_OF_REPLAY, ChildStatus.END },
-  }) do
-    local range_start, range_end = '(' .. id .. status_range[1] .. after, '(' .. id .. status_range[2]
-    local members = redis.call('ZRANGEBYLEX', Key.children, range_start, range_end, 'LIMIT', 0, limit)
-    for _, member in ipairs(members) do
+  for _, status in ipairs({ ChildStatus.UNNOTIFIED, ChildStatus.NOTIFIED, ChildStatus.NOTIFIED_OF_REPLAY }) do
+    local min, max = '(' .. id .. status .. after, JobRange.max_with_status(id, status)
+    for _, member in ipairs(redis.call('ZRANGEBYLEX', Key.children, min, max, 'LIMIT', 0, limit)) do
       child_ids[#child_ids + 1] = ChildMember.child(member, id)
     end
   end
@@ -22,13 +18,10 @@ local function list_children(id, after, limit)
   return child_ids
 end
 
--- Below this many parents, reading them one by one is cheap enough.
-local RANGE_READ_MIN = 8
-
--- Finds the parents that have exactly one child, and returns their members of `Key.children` by parent id. Sub-jobs
--- have consecutive ids and one trigger each, so one range read covers a whole batch of them. The result may omit any
--- parent.
+-- Finds parents that have exactly one child, and returns their members by parent id. Jobs of one batch usually have
+-- consecutive ids, so one range read replaces a read per parent. This is only a shortcut: it may miss any parent.
 local function read_only_children(ids)
+  local RANGE_READ_MIN = 8 -- fewer parents are cheap enough to read one by one
   local only_child = {}
   if #ids < RANGE_READ_MIN then return only_child end
   local first, last = ids[1], ids[1]
@@ -39,14 +32,12 @@ local function read_only_children(ids)
       last = id
     end
   end
-  -- The range covers all members of the first and the last parent.
-  local limit = 2 * #ids
-  local members =
-    redis.call('ZRANGEBYLEX', Key.children, '[' .. first .. ' ', '(' .. last .. SortsAfter.SPACE, 'LIMIT', 0, limit)
+  local limit = 2 * #ids -- leaves room for other parents in the range
+  local members = redis.call('ZRANGEBYLEX', Key.children, JobRange.min(first), JobRange.max(last), 'LIMIT', 0, limit)
   local previous
   for _, member in ipairs(members) do
-    local id = string.sub(member, 1, string.find(member, ' ', 1, true) - 1)
-    only_child[id] = id ~= previous and member or nil
+    local id = ChildMember.parent(member)
+    only_child[id] = id ~= previous and member or nil -- a second member rules the parent out
     previous = id
   end
   -- The limit may have cut off further children of the last parent.

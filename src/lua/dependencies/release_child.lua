@@ -1,8 +1,9 @@
--- Releases, cancels or dead-letters a child, depending on how its parents finished.
--- It builds on parent_record.lua and child_record.lua, which finish_wrapper.lua includes.
---@include jobs/waiting/remove_waiting jobs/waiting/add_waiting jobs/ack/finish
+-- Releases children: a job that no longer waits for any parent job becomes queued or scheduled. Until then, the child
+-- is in `Key.scheduled` with the due time `Time.NEVER`, and has a `ChildRecord` in `Key.blocked_children`.
+--@include dependencies/child_record jobs/waiting/add_waiting
 
--- Builds the header of a waiting child. Returns nil if the job no longer waits.
+-- Builds the header of a waiting child without reading its definition, which includes the payload. Returns nil if the
+-- job no longer waits.
 local function waiting_header(id, priority)
   local sequence = redis.call('ZSCORE', Key.waiting_index, id)
   if not sequence then return end
@@ -16,9 +17,11 @@ local function waiting_header(id, priority)
   return redis.call('ZSCORE', Key.scheduled, delayed_member(id, header)) == Time.NEVER and header or nil
 end
 
--- Queues or schedules a child as if it had been enqueued now. Its definition is not read, because that includes the
--- payload.
-local function release(id, header, delay, run_at)
+-- Queues or schedules a child as if it had been enqueued now. Returns a `NotifyCode`.
+local function release_child(id, child_record)
+  local priority, delay, run_at = ChildRecord.priority_and_timing(child_record)
+  local header = waiting_header(id, priority)
+  if not header then return NotifyCode.GONE end
   local due_at = run_at ~= ChildRecord.UNSET and tonumber(run_at) or now + delay
   redis.call('ZREM', Key.scheduled, delayed_member(id, header))
   header.run_at = Format.integer(due_at)
@@ -28,47 +31,59 @@ local function release(id, header, delay, run_at)
   else
     add_ready(id, header, due_at)
   end
+  return NotifyCode.RELEASED
 end
 
--- Records which parents are pinned: their retention has expired, and they are deleted when their children finish.
--- `parent_ids[i]` is a parent in this queue for which the child `ids[i]` no longer waits.
-local function record_pinned_parents(ids, parent_ids)
-  if #parent_ids == 0 then return end
-  local stored_records = batch_read('HMGET', Key.released_children, ids)
-  local new_records, fields = {}, {}
-  for index, record in ipairs(batch_read('HMGET', Key.parents, parent_ids)) do
-    local id = ids[index]
+-- The functions below take a list of dependencies. Each has a `child_id`, and a `parent_id` if the parent is in this
+-- queue. A job can appear in several of them.
+local function pluck(dependencies, field)
+  local values = {}
+  for index = 1, #dependencies do
+    values[index] = dependencies[index][field]
+  end
+  return values
+end
+
+-- Returns the records of the children that still wait, by id. Ensures that `Key.pending_parents` has their parents.
+local function load_blocked_children(dependencies)
+  local child_records = {}
+  for index, record in ipairs(batch_read('HMGET', Key.blocked_children, pluck(dependencies, 'child_id'))) do
+    local id = dependencies[index].child_id
+    if record and not child_records[id] then child_records[id] = index_parents(id, record) end
+  end
+  return child_records
+end
+
+-- A parent whose retention has expired is deleted by its last child to finish. Each child therefore lists such parents
+-- in `Key.released_children`, after its own full id. All parents must be in this queue.
+local function remember_expired_parents(dependencies)
+  local stored_lists = batch_read('HMGET', Key.released_children, pluck(dependencies, 'child_id'))
+  local new_lists, fields = {}, {}
+  for index, record in ipairs(batch_read('HMGET', Key.parents, pluck(dependencies, 'parent_id'))) do
     if record and ParentRecord.is_finished_and_expired(record) then
-      new_records[id] = (new_records[id] or stored_records[index] or queue .. '/' .. id) .. ' ' .. parent_ids[index]
+      local id = dependencies[index].child_id
+      new_lists[id] = (new_lists[id] or stored_lists[index] or full_id(id)) .. ' ' .. dependencies[index].parent_id
     end
   end
-  for id, record in pairs(new_records) do
-    add_pair(fields, id, record)
+  for id, list in pairs(new_lists) do
+    add_pair(fields, id, list)
   end
   batch_write('HSET', Key.released_children, fields)
 end
 
--- Releases a child that has no pending parents. `record` is its `ChildRecord`. Returns a `NotifyCode`.
-local function release_waiting(id, record)
-  local _, _, _, priority, delay, run_at = ChildRecord.fields(record)
-  local header = waiting_header(id, priority)
-  if header then release(id, header, delay, run_at) end
-  return header and NotifyCode.RELEASED or NotifyCode.GONE
-end
-
--- Like `release_waiting`, but returns nil while the child still has a pending parent.
-local function try_release(id, record)
-  if pending_parent_members(id, 1)[1] then return end
-  return release_waiting(id, record)
-end
-
--- Cancels or dead-letters a child. `result` is the `NotifyCode` that says which, and is returned.
-local function finish_child(id, header, notification, result)
-  remove_waiting(id, header, nil)
-  redis.call('HSET', Key.failures, id, notification.failure)
-  local final = { set = Key.dlq, state = RunState.DEAD, code = notification.code }
-  if result == NotifyCode.CANCELLED then final = { set = Key.cancelled, state = RunState.CANCELLED, code = '' } end
-  final.retention_ms = notification.retention_ms
-  finish(id, first_run(header), final)
-  return result
+-- Releases the children that have no pending parent left, and returns whether there were any. The first dependency of
+-- each such child gets the result in its `code`.
+local function release_unblocked(dependencies, child_records)
+  local is_checked, unblocked_ids = {}, {}
+  for _, dependency in ipairs(dependencies) do
+    local id = dependency.child_id
+    if child_records[id] and not is_checked[id] and #pending_parent_members(id, 1) == 0 then
+      dependency.code = release_child(id, child_records[id])
+      unblocked_ids[#unblocked_ids + 1] = id
+    end
+    is_checked[id] = true
+  end
+  batch_write('HDEL', Key.blocked_children, unblocked_ids)
+  batch_write('ZREM', Key.parent_polls, unblocked_ids)
+  return #unblocked_ids > 0
 end

@@ -1,8 +1,7 @@
--- A replay that completes resolves the failed job that it replays, and any job which that one replayed. Children that
--- wait for a resolved job are then released. The resolution is stored in the job's `RetrySettings`, in a field that
--- earlier releases ignore.
--- parent_record.lua must be included first.
-local REPLAYS_MAX = 100
+-- A replay is a new job that runs a failed job again. When it completes, it resolves the failed job: children that wait
+-- for that job are released as if it had completed. The replay's id is stored in the failed job's `RetrySettings`, in a
+-- JSON field that earlier releases ignore.
+--@include dependencies/parent_record
 
 -- Returns the id of the replay that resolved the job (or nil), and the job's retry settings.
 local function resolved_by(id)
@@ -20,23 +19,21 @@ local function replayed_job(definition)
     return (string.gsub(text, '[{}]', ''))
   end)
   options = string.gsub(options, '%b{}', '')
-  local source_queue, source_id = string.match(options, '"replayOf":"([^"/]*)/([^"]*)"')
-  return source_queue == queue and source_id or nil
+  return id_in_this_queue(string.match(options, '"replayOf":"([^"]*)"') or '')
 end
 
--- Resolves the job `id`, then follows the chain of jobs that it replayed.
+-- Resolves the job `id`. If that job was itself a replay, its original is resolved too, and so on.
 local function resolve_by_replay(id, replay_id)
-  for _ = 1, REPLAYS_MAX do
-    local definition = RunRecord.is_cancelled_or_dead(redis.call('HGET', Key.runs, id) or '')
-      and redis.call('HGET', Key.definitions, id)
+  local CHAIN_MAX = 100
+  for _ = 1, CHAIN_MAX do
+    local has_failed = RunRecord.is_cancelled_or_dead(redis.call('HGET', Key.runs, id) or '')
+    local definition = has_failed and redis.call('HGET', Key.definitions, id)
     if not definition then return end
     local earlier_replay_id, settings = resolved_by(id)
     if earlier_replay_id then return end
     -- Insert the replay as the first field of the JSON object.
-    redis.call(
-      'HSET', Key.retry_settings, id,
-      RetrySettings.RESOLVED_BY_PREFIX .. replay_id .. '"' .. (settings and ',' .. string.sub(settings, 2) or '}')
-    )
+    local other_fields = settings and ',' .. string.sub(settings, 2) or '}'
+    redis.call('HSET', Key.retry_settings, id, RetrySettings.RESOLVED_BY_PREFIX .. replay_id .. '"' .. other_fields)
     local parent = parse_parent(redis.call('HGET', Key.parents, id))
     if has_flag(parent, ParentFlag.HAS_CHILDREN) then
       index_children(id, parent)

@@ -21,6 +21,10 @@ function capture(pattern: string): Accessor {
   return (text) => `string.match(${text}, ${quote(pattern)})`
 }
 
+function eachMatch(pattern: string): Accessor {
+  return (text) => `string.gmatch(${text}, ${quote(pattern)})`
+}
+
 function matches(pattern: string): Accessor {
   return (text) => `string.find(${text}, ${quote(pattern)})`
 }
@@ -95,6 +99,7 @@ export const Counter = {
  */
 export const Definition = {
   DEFAULT_HEADER_END: ' 0  \n', // priority 0, no deadline, no run time
+  RESUMED_OPTIONS_START: '{"resumed":true', // tells the first claim that the job already has signals
   header_fields: capture('^(%d+) (%d+) (%-?%d+) (%-?%d*) (%-?%d*)\n'),
   created: slice(1, 13),
   sequence: slice(15, 28),
@@ -107,6 +112,7 @@ export const Definition = {
   options_without_braces: capture('^[^\n]*\n[^\n]*\n{([^\n]*)}\n'),
   split_at_options: capture('^([^\n]*\n[^\n]*\n)([^\n]*)()'), // the lines before, the options, and their end
   type_line_options_and_payload_start: capture('^[^\n]*\n([^\n]*\n)([^\n]*)\n()'),
+  has_resumed_option: matches('^[^\n]*\n[^\n]*\n{"resumed":true'),
   without_payload: capture('^[^\n]*\n[^\n]*\n[^\n]*\n'),
 }
 
@@ -132,7 +138,6 @@ export const RunRecord = {
   CANCELLING_BYTE: RunState.CANCELLING.charCodeAt(0),
   SEPARATOR_BYTE: '|'.charCodeAt(0),
   FIRST_ATTEMPT_COUNTS: '|1|0|',
-  UNCLAIMED_PREFIX: 'Q|',
   fields: capture('^([RXQWCKD])([^|]*)|(%d+)|(%d+)|(%d+)|(%d*),(%d+),(%-?%d+)(.*)$'),
   state: slice(1, 1),
   without_state: slice(2),
@@ -213,11 +218,12 @@ export const Log = { header_and_body_start: capture('^(%d+) (%d+) (%d+)\n()'), l
  * - `t\n<type>\n<key>` is an open throttle period: `<end> <id>`.
  */
 export const Holders = {
-  FIELD_BYTE: 'u'.charCodeAt(0),
   UNIQUE_OWNER_SUFFIX: ' u  ',
   fields: capture('^(%S+) ([ud]) (%S*) (.*)$'),
   owner: capture('^%S+'),
   owner_and_follow_up: capture('^(%S+) [ud] (%S*) '),
+  throttle_end_and_id: capture('^(%d+) (.+)$'),
+  is_unique_field: (text: string): string => `(string.byte(${text}) == ${'u'.charCodeAt(0)})`,
 }
 
 /**
@@ -303,6 +309,25 @@ export const KeyOrder = {
 // Dependencies. One is inline if a single call enqueued both jobs into one queue, and they have few dependencies. The
 // two records then hold each other's ids, and `Key.children` and `Key.pending_parents` have no member for it.
 
+/** Ids that are separated by spaces. */
+export const IdList = { each: eachMatch('%S+'), each_after_first: eachMatch(' (%S+)') }
+
+/** The ZRANGEBYLEX bounds of one job's members in `Key.children` or `Key.pending_parents`. */
+export const JobRange = {
+  min: (id: string): string => `('[' .. ${id} .. ' ')`,
+  max: (id: string): string => `('(' .. ${id} .. '${SortsAfter.SPACE}')`,
+  max_with_status: (id: string, status: string): string => `('(' .. ${id} .. ${status} .. '\\255')`,
+}
+
+/**
+ * The dependencies of a new job: `<position> <OnParentFailure or -> <priority> <delay> <run_at or -> <replayed id>`,
+ * then `|<parents>|<children>`. A job that only has one child uses the short form `<position>|<child>`.
+ */
+export const DependencyArg = {
+  fields: capture('^(%d+) (%S) (%S+ %S+ %S+) ([^|]*)|([^|]*)|(.*)$'),
+  short_fields: capture('^(%d+)|(.+)$'),
+}
+
 export const ParentState = { UNFINISHED: '-', COMPLETED: 'C', CANCELLED: 'K', DEAD: 'D' } as const
 
 export const ParentFlag = {
@@ -339,6 +364,7 @@ export const ChildMember = {
   TRIGGER_PREFIX: '~',
   HOOK: '~hook',
   CALLER: '~caller',
+  parent: (member: string): string => `string.sub(${member}, 1, string.find(${member}, ' ', 1, true) - 1)`,
   child: (member: string, parentId: string): string => `string.sub(${member}, #(${parentId}) + 3)`,
   is_unnotified_trigger: (member: string, parentId: string): string =>
     `string.find(${member}, '^ a~', #(${parentId}) + 1)`,
@@ -347,6 +373,7 @@ export const ChildMember = {
 
 /** `<child id> <full parent id>`, with score 0. */
 export const ParentMember = {
+  of: (childId: string, parent: string): string => `(${childId} .. ' ' .. ${parent})`,
   parent: (member: string, childId: string): string => `string.sub(${member}, #(${childId}) + 2)`,
 }
 
@@ -358,7 +385,10 @@ export const OnParentFailure = { CANCEL: 'c', RUN: 'r', WAIT: 'w' } as const
  */
 export const ChildRecord = {
   UNSET: '-',
+  new: (policy: string, priorityAndTiming: string): string => `('0 ' .. ${policy} .. ' - ' .. ${priorityAndTiming})`,
   fields: capture('^(%d+) ([crw]) (%S+) (%-?%d+) (%d+) (%S+)'),
+  priority_and_timing: capture('^%d+ [crw] %S+ (%-?%d+) (%d+) (%S+)'),
+  without_inline_parents: capture('^%S+ %S+ %S+ %S+ %S+ %S+'),
   polls_and_rest: capture('^(%d%d?) (.*)$'),
   inline_parents: capture('^%S+ %S+ %S+ %S+ %S+ %S+ %d+ (.+)$'),
   sequence_and_inline_parents: capture('^%S+ %S+ %S+ %S+ %S+ %S+ (%d+) (.+)$'),

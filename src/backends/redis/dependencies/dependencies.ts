@@ -101,7 +101,7 @@ export async function notifyChildren(
   const calls = groupByQueue(notifications, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.notifications, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...notificationArguments(item)])
-      const notifying = session.runOnJobs('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGoneFlag)
+      const notifying = session.runOnJobs('dependency_notify', queue, [lostAfterMs, ...args], hasGoneFlag)
       queues.soon(queue)
       const letters = textOf(await notifying)
       chunk.forEach(({ index }, position) => {

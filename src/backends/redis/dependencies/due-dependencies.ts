@@ -65,17 +65,7 @@ export async function dependenciesDue(
       const [child, ...parents] = listOf(entry)
       // The child's parent list was deleted manually, so release the child.
       if (parents.length === 0)
-        await session.run('dependency_notify', queue, [
-          queue,
-          0,
-          textOf(child),
-          '',
-          ParentOutcome.COMPLETED,
-          '',
-          '',
-          '',
-          '',
-        ])
+        await session.run('dependency_notify', queue, [0, textOf(child), '', ParentOutcome.COMPLETED, '', '', '', ''])
       else polls.push({ child: nameOf(child), parents: parents.map(textOf) })
     }
     for (const entry of listOf(dueExpiring)) {

@@ -1,0 +1,126 @@
+-- The fast path for completing parent jobs whose dependencies are inline: the parent's record lists its children, and
+-- each child's record lists its parents. Small graphs from one enqueue call are stored this way. A child is released
+-- (queued or scheduled) when the records of all its parents say that they have completed.
+--@include lib/move_hook dependencies/release_child
+
+-- Returns, by id, those children that still wait for inline parents. `child_lists` maps parent ids to an `IdList`.
+local function read_inline_children(child_lists)
+  local ids, is_listed, children = {}, {}, {}
+  for _, child_list in pairs(child_lists) do
+    for id in IdList.each(child_list) do
+      if not is_listed[id] then ids[#ids + 1] = id end
+      is_listed[id] = true
+    end
+  end
+  for index, record in ipairs(batch_read('HMGET', Key.blocked_children, ids)) do
+    local sequence, parent_list = ChildRecord.sequence_and_inline_parents(record or '')
+    if parent_list then
+      children[ids[index]] = { record = record, sequence = sequence, parent_ids = split_ids(parent_list) }
+    end
+  end
+  return children
+end
+
+local function are_all_waiting(child_list, children)
+  if children[child_list] then return true end -- a list of one id needs no splitting
+  for id in IdList.each(child_list) do
+    if not children[id] then return false end
+  end
+  return true
+end
+
+-- Adds those parents of the children that completed in earlier calls to `completed`.
+local function add_earlier_parents(children, completed)
+  local ids = {}
+  for _, child in pairs(children) do
+    for _, id in ipairs(child.parent_ids) do
+      if not completed[id] then ids[#ids + 1] = id end
+    end
+  end
+  for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
+    if record and ParentRecord.is_completed(record) then
+      completed[ids[index]] = ParentRecord.is_completed_and_expired(record) and 'expired' or 'retained'
+    end
+  end
+end
+
+-- Returns whether all parents of a child have completed. If so, also returns the expired parents, each after a space.
+local function check_parents(child, completed)
+  local expired_parents = ''
+  for _, id in ipairs(child.parent_ids) do
+    -- @guard redis-child-waits-for-all-parents
+    if not completed[id] then return false end
+    if completed[id] == 'expired' then expired_parents = expired_parents .. ' ' .. id end
+  end
+  return true, expired_parents
+end
+
+-- Has the effect of `release_child` for each id. In a plain queue, children that can run at once share their writes.
+local function release_in_bulk(ids, children)
+--@if topic
+  for _, id in ipairs(ids) do
+    release_child(id, children[id].record)
+  end
+--@else
+  local run_fields, ready_members = {}, {}
+  for _, id in ipairs(ids) do
+    local child = children[id]
+    local priority, delay, run_at = ChildRecord.priority_and_timing(child.record)
+    if delay ~= '0' or run_at ~= ChildRecord.UNSET then
+      release_child(id, child.record)
+    elseif redis.call('ZREM', Key.scheduled, Delayed.member(child.sequence, priority, id)) == 1 then
+      add_pair(run_fields, id, format_run(first_run({ sequence = child.sequence, run_at = now_text })))
+      add_pair(ready_members, -priority, now_text .. child.sequence .. id)
+      if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
+    end
+  end
+  batch_write('HSET', Key.runs, run_fields)
+  batch_write('ZADD', Key.ready, ready_members)
+--@end
+end
+
+-- Releases the children whose parents have all completed, and returns whether there were any.
+local function release_inline_children(children, completed)
+  local released_ids, ended_polls, expired_parent_fields = {}, {}, {}
+  for id, child in pairs(children) do
+    local is_unblocked, expired_parents = check_parents(child, completed)
+    if is_unblocked then
+      released_ids[#released_ids + 1] = id
+      if expired_parents == '' then
+        ended_polls[#ended_polls + 1] = id
+      else
+        -- The child deletes these parents when it finishes. Its poll stays, so that maintenance finds them otherwise.
+        add_pair(expired_parent_fields, id, full_id(id) .. expired_parents)
+      end
+    end
+  end
+  release_in_bulk(released_ids, children)
+  batch_write('HSET', Key.released_children, expired_parent_fields)
+  batch_write('HDEL', Key.blocked_children, released_ids)
+  batch_write('ZREM', Key.parent_polls, ended_polls)
+  return #released_ids > 0
+end
+
+-- Completes the parents whose children are all inline and still waiting, and removes them from `parent_records`, a map
+-- from id to `ParentRecord`. Returns whether a child was released.
+local function complete_inline_parents(parent_records, is_retained)
+  local child_lists = {}
+  for id, record in pairs(parent_records) do
+    child_lists[id] = ParentRecord.inline_children_if_new(record)
+  end
+  local children = read_inline_children(child_lists)
+
+  -- By parent id: 'retained', or 'expired' if its retention is over and it is stored only for its children.
+  local completed, parent_fields = {}, {}
+  local completed_record = is_retained and ParentRecord.COMPLETED or ParentRecord.COMPLETED_AND_EXPIRED
+  for id, child_list in pairs(child_lists) do
+    if are_all_waiting(child_list, children) then
+      completed[id] = is_retained and 'retained' or 'expired'
+      add_pair(parent_fields, id, completed_record .. ' ' .. child_list)
+      parent_records[id] = nil
+    end
+  end
+  batch_write('HSET', Key.parents, parent_fields)
+  add_earlier_parents(children, completed)
+  return release_inline_children(children, completed)
+end
