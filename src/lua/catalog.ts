@@ -63,7 +63,6 @@ export const SCRIPT_NAMES = [
   'series_read',
   'signal_finished',
   'signal_forward',
-  'signal_inherit',
   'stream_group',
   'stream_join',
   'stream_leave',

@@ -289,7 +289,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       '',
       'x',
     ],
-    job_inherit: ['n9', 1, '', '{}\nj1', 3, '', '{}\nu'],
+    job_inherit: ['n9', 2, 1, '', '{}\nj1', 3, '', '{}\nu', 'key', '"go"', 'j1'],
     job_key_holders: ['u\ntype\nkey', 't\ntype\nkey'],
     job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type', 'newest'],
     job_live_output: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
@@ -306,7 +306,6 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_states: everyId,
     signal_finished: ['r1', 'other key'],
     signal_forward: ['r1', 'lane/n9'],
-    signal_inherit: ['n9', 'key', '"go"', 'j1'],
     job_steps: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_ack_and_claim: [
       ...[5, WORKER, 'n3', 60_000, 0],

@@ -233,9 +233,17 @@ export const Holders = {
 export const StepHeader = {
   DELETED_PREFIX: '-',
   REPLAY_PREFIX: '\n>',
+  each_replay: eachMatch('\n>([^\n]+)'),
+  each_number: eachMatch('%d+'),
   fields: capture('^(%-?)(%d+) (%d+) (,[%d,]*)(.*)$'),
   has_checkpoint: matches('^[1-9]'),
   awaits_signal: matches('\n'),
+}
+
+/** The name of a field of `Key.steps`: a `StepField`, a number or digest, and the job's id. */
+export const StepFieldName = {
+  of: (prefix: string, item: string, id: string): string => `(${prefix} .. ${item} .. ' ' .. ${id})`,
+  job_of_output_header: capture('^[od]%d* (.*)$'), // OUTPUT_HEADER or DELETED_OUTPUT
 }
 
 // Limits

@@ -24,10 +24,11 @@ local function read_chunk(header, number)
   return chunk, chunk_end
 end
 
--- Returns the number of the first chunk that ends after the position. Every chunk holds at least one value, so few
--- candidates remain for a viewer that is near the start or has nearly caught up.
+-- Returns the number of the first chunk with an unread value, by binary search.
 local function find_first_chunk(header, after)
-  local low, high = math.max(1, header.count - (header.last - after) + 1), math.min(header.count, after + 1)
+  -- Every chunk has at least one value. So at most `unread` chunks are unread, and at most `after` have been read.
+  local unread = header.last - after
+  local low, high = math.max(1, header.count - unread + 1), math.min(header.count, after + 1)
   while low < high do
     local middle = math.floor((low + high) / 2)
     local _, chunk_end = read_chunk(header, middle)
@@ -56,9 +57,10 @@ end
 local function read_page(id, after)
   local state = read_states({ id })[1]
   if state == StateCode.NOT_FOUND then return false end
-  local header = parse_output_header(id, redis.call('HGET', Key.steps, StepField.OUTPUT_HEADER .. ' ' .. id))
-  -- Output with another sequence belongs to an earlier job with the same id.
-  if not header or header.sequence ~= output_sequence(redis.call('HGET', Key.runs, id)) then return { state, 0, {} } end
+  local header = parse_output_header(id, redis.call('HGET', Key.steps, output_header_field(id)))
+  -- Output with another sequence number belongs to an earlier job with the same id.
+  local is_own = header and header.sequence == RunRecord.unpadded_sequence(redis.call('HGET', Key.runs, id) or '')
+  if not is_own then return { state, 0, {} } end
   return { state, header.last, read_chunks(header, after) }
 end
 

@@ -1,9 +1,11 @@
--- Appends and deletes live output. This is part of step_store.lua, and shares its `deletions_left`. The name of
--- every header field is also a member of `Key.step_index`, so that maintenance finds chunks whose job no longer exists.
+-- Appends and deletes live output: the numbered values that a running job streams to its viewers, stored in chunks
+-- with one header per job. It adds its functions to the table `step_store` of step_store.lua.
+--
+-- Each header's field is also a member of `Key.step_index`, so that maintenance finds chunks whose job is gone.
 --@include live-output/output_header
 
--- A chunk counts as several deletions, so that one script deletes at most 5,000 chunks. Deleting 20,000 blocked Redis
--- for about 50 ms (measured 2026-12-26).
+-- `step_store.deletions_left` limits the work of one call. A chunk counts as several deletions, so that a call deletes
+-- at most 5,000 chunks. Deleting 20,000 blocked Redis for about 50 ms (measured 2026-12-26).
 local DELETIONS_PER_CHUNK = 4
 -- Deleting this many bytes counts as one more deletion.
 local BYTES_PER_DELETION = 4096
@@ -13,18 +15,20 @@ local function format_output_header(header)
 end
 
 -- Deletes the header in `field`, and as many chunks as `deletions_left` allows. Maintenance deletes the other chunks.
-local function delete_output(field, id, header_text)
+function step_store.delete_output(field, id, header_text)
   local header, fields = parse_output_header(id, header_text), { field }
-  local chunk_bytes = header and header.count > 0 and math.floor(header.bytes / header.count)
-  while header and header.count > 0 and deletions_left > 0 do
+  local average_bytes = header and header.count > 0 and math.floor(header.bytes / header.count)
+  while header and header.count > 0 and step_store.deletions_left > 0 do
     fields[#fields + 1] = chunk_field(header, header.count)
-    header.count, header.bytes = header.count - 1, header.bytes - chunk_bytes
-    deletions_left = deletions_left - DELETIONS_PER_CHUNK - math.floor(chunk_bytes / BYTES_PER_DELETION)
+    header.count, header.bytes = header.count - 1, header.bytes - average_bytes
+    local cost = DELETIONS_PER_CHUNK + math.floor(average_bytes / BYTES_PER_DELETION)
+    step_store.deletions_left = step_store.deletions_left - cost
   end
   batch_write('HDEL', Key.steps, fields)
   redis.call('ZREM', Key.step_index, field)
   if not header or header.count == 0 then return end
-  local deleted_field = StepField.DELETED_OUTPUT .. header.sequence .. ' ' .. id
+  -- Chunks remain. Their header moves to another field, so that a new job with this id does not see them.
+  local deleted_field = StepFieldName.of(StepField.DELETED_OUTPUT, header.sequence, id)
   redis.call('HSET', Key.steps, deleted_field, format_output_header(header))
   redis.call('ZADD', Key.step_index, 0, deleted_field) -- the score 0 makes it due for maintenance at once
 end
@@ -32,14 +36,14 @@ end
 -- Appends the `count` chunks of `list` that start at `first_index`. A chunk starts with its end, the number of its last
 -- value, by which a resent chunk is recognised.
 function step_store.append_output(id, run_record, list, first_index, count)
-  local field = StepField.OUTPUT_HEADER .. ' ' .. id
-  local sequence = output_sequence(run_record) or '0'
+  local field = output_header_field(id)
+  local sequence = RunRecord.unpadded_sequence(run_record or '') or '0'
   local fields = {}
   local header_text = redis.call('HGET', Key.steps, field)
   local header = parse_output_header(id, header_text)
   if not header or header.sequence ~= sequence then
     -- A release without live output deleted an earlier job with this id, and left its chunks behind.
-    if header then delete_output(field, id, header_text) end
+    if header then step_store.delete_output(field, id, header_text) end
     header = { id = id, sequence = sequence, count = 0, last = 0, bytes = 0 }
   end
 
@@ -55,6 +59,6 @@ function step_store.append_output(id, run_record, list, first_index, count)
   end
   if #fields == 0 then return end
   add_pair(fields, field, format_output_header(header))
-  if is_new then redis.call('ZADD', Key.step_index, next_check, field) end
+  if is_new then redis.call('ZADD', Key.step_index, step_store.next_sweep_at, field) end
   batch_write('HSET', Key.steps, fields)
 end

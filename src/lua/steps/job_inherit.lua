@@ -1,27 +1,35 @@
--- Stores the checkpoints that a replay inherits, before the replay is enqueued. Called without checkpoints, it deletes
--- them again, for a replay that was rejected.
+-- Stores the checkpoints and signals that a replay (a new job that continues a finished one) takes over, before the
+-- replay is enqueued. Called with neither, it deletes them again, for a replay that was rejected.
 --
 --! keys: definitions steps step_index
 --! args:
 --!   id  the replay
---! args per checkpoint:
---!   number
---!   consumed_signal  the number of the signal that the step received, or empty
---!   data             the step's description and result
+--!   checkpoint_count
+--! more args: per checkpoint, its number, the number of the signal that it consumed (or empty) and its data. Then per
+--!   signal, its deduplication key, its name as JSON and its value
 --! returns: 1, or 0 if the replay already exists and nothing was done
 --@include steps/step_store lib/permissions
 
-local count = (#ARGV - args_read) / ArgCount.CHECKPOINT
-check_checkpoints(ARGV, args_read + 1, count)
+local ARGS_PER_SIGNAL = 3
+local first_checkpoint = args_read + 1
+local first_signal = first_checkpoint + checkpoint_count * ArgCount.CHECKPOINT
+if (#ARGV + 1 - first_signal) % ARGS_PER_SIGNAL ~= 0 then return redis.error_reply('HOLDFAST_ARGUMENTS job_inherit') end
+check_checkpoints(ARGV, first_checkpoint, checkpoint_count)
 AssertType.sorted_set(Key.step_index)
 check_permissions(Key.definitions, MOVE_COMMANDS)
 if redis.call('HEXISTS', Key.definitions, id) == 1 then return 0 end
 
-if count == 0 then
-  get_step_store().drop({ id })
-else
-  get_step_store().record(id, ARGV, args_read + 1, count)
+local store = get_step_store()
+if #ARGV == args_read then
+  store.drop({ id })
+  return 1
 end
--- `get_step_store` has set `step_store`, which buffers new checkpoints until now.
-step_store.save()
+store.record(id, ARGV, first_checkpoint, checkpoint_count)
+for first = first_signal, #ARGV, ARGS_PER_SIGNAL do
+  local signal_key, name, value = unpack(ARGV, first, first + ARGS_PER_SIGNAL - 1)
+  local key_digest = redis.sha1hex(signal_key)
+  local is_resent = redis.call('HEXISTS', Key.steps, StepFieldName.of(StepField.SEEN_KEY, key_digest, id)) == 1
+  if not is_resent then store.signal(store.open(id), name .. '\n' .. value, key_digest) end
+end
+store.save()
 return 1

@@ -1,4 +1,5 @@
--- Stores signals, and wakes the jobs that wait for them.
+-- Stores signals, which are named messages to a job, and wakes the suspended jobs that wait for them. A signal is
+-- unconsumed until a step of its job receives it.
 --
 --! keys: meta definitions runs ready scheduled retrying waiting_index deadlines steps step_index feed
 --! args:
@@ -15,6 +16,7 @@ for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index
   AssertType.sorted_set(set)
 end
 check_permissions(Key.definitions, MOVE_COMMANDS)
+local store = get_step_store()
 
 -- A first claim reads only the definition, so the definition must say that there are signals to load.
 local function mark_resumed(id, definition)
@@ -22,13 +24,22 @@ local function mark_resumed(id, definition)
   if not first_lines then return end
   -- Options of two characters are the empty object.
   local other_options = #options > 2 and ',' .. string.sub(options, 2) or '}'
-  redis.call(
-    'HSET', Key.definitions, id,
-    first_lines .. '{"resumed":true' .. other_options .. string.sub(definition, options_end)
-  )
+  local new_options = Definition.RESUMED_OPTIONS_START .. other_options
+  redis.call('HSET', Key.definitions, id, first_lines .. new_options .. string.sub(definition, options_end))
 end
 
-local is_in_batch = {}
+local function unconsumed_count(steps)
+  local _, count = string.gsub(steps.unconsumed, '%d+', '')
+  return count
+end
+
+local function awaits(steps, name)
+  return string.find(steps.awaited_names .. '\n', '\n' .. name .. '\n', 1, true)
+end
+
+-- The store writes only at the end, so duplicates within this call are tracked here.
+local is_seen_in_call = {}
+
 local function send_signal(id, signal_key, name, value)
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
   if not definition then return SignalCode.NOT_FOUND end
@@ -36,25 +47,18 @@ local function send_signal(id, signal_key, name, value)
   if not header or (run_record and not job) then return SignalCode.CORRUPT end
   if job and RunRecord.is_finished(run_record) then return SignalCode.JOB_FINISHED end
 
-  local checkpoints, digest = get_step_store().open(id), redis.sha1hex(signal_key)
-  if checkpoints.is_corrupt then return SignalCode.CORRUPT end
-  local signal_key_field = StepField.SEEN_KEY .. digest .. ' ' .. id
-  if is_in_batch[signal_key_field] or redis.call('HEXISTS', Key.steps, signal_key_field) == 1 then
-    return SignalCode.STORED
-  end
-  -- The list has one more comma than signals.
-  local _, commas = string.gsub(checkpoints.unconsumed, ',', ',')
-  if commas > tonumber(unconsumed_max) then return SignalCode.TOO_MANY end
-  -- This is the first signal of a job that was never claimed.
-  if checkpoints.is_new and checkpoints.signal_count == 0 and (not job or job.token == '') then
-    mark_resumed(id, definition)
-  end
-  is_in_batch[signal_key_field] = true
-  step_store.signal(checkpoints, name .. '\n' .. value, digest)
+  local steps, key_digest = store.open(id), redis.sha1hex(signal_key)
+  if steps.is_corrupt then return SignalCode.CORRUPT end
+  local seen_field = StepFieldName.of(StepField.SEEN_KEY, key_digest, id)
+  if is_seen_in_call[seen_field] or redis.call('HEXISTS', Key.steps, seen_field) == 1 then return SignalCode.STORED end
+  if unconsumed_count(steps) >= tonumber(unconsumed_max) then return SignalCode.TOO_MANY end
 
-  -- `awaited_names` has a line per signal name that the job waited for when it was suspended.
-  local is_awaited = job and string.find(checkpoints.awaited_names .. '\n', '\n' .. name .. '\n', 1, true)
-  if not is_awaited then return SignalCode.STORED end
+  local was_claimed = job and job.token ~= ''
+  if steps.is_new and steps.signal_count == 0 and not was_claimed then mark_resumed(id, definition) end
+  is_seen_in_call[seen_field] = true
+  store.signal(steps, name .. '\n' .. value, key_digest)
+
+  if not (job and awaits(steps, name)) then return SignalCode.STORED end
   local was_suspended = redis.call('ZREM', Key.scheduled, delayed_member(id, header)) == 1
   if not was_suspended then return SignalCode.STORED end
   make_due(id, header, job)
@@ -65,6 +69,6 @@ local codes = {}
 for arg_index = args_read + 1, #ARGV, 4 do
   codes[#codes + 1] = send_signal(unpack(ARGV, arg_index, arg_index + 3))
 end
-get_step_store().save()
+store.save()
 feed_writer.write()
 return table.concat(codes)

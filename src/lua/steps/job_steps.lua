@@ -1,4 +1,4 @@
--- Reads a page of checkpoints and signals for each job, until the reply is full.
+-- Reads a page of checkpoints (stored step results) and signals for each job, until the reply is full.
 --
 --! keys: definitions steps
 --! args:
@@ -20,7 +20,7 @@ local bytes, value_count = 0, 0
 
 -- Values are read one by one, because each can be as large as a payload. The numbers of a replay can have gaps.
 local function read_value(list, field_prefix, number, id)
-  local text = redis.call('HGET', Key.steps, field_prefix .. number .. ' ' .. id)
+  local text = redis.call('HGET', Key.steps, StepFieldName.of(field_prefix, number, id))
   if not text then return end
   list[#list + 1] = number
   list[#list + 1] = text
@@ -31,17 +31,17 @@ local function has_room()
   return value_count < max_values and bytes < bytes_max
 end
 
-local function read_page(id, number)
-  local header = parse_checkpoint_header(id, redis.call('HGET', Key.steps, StepField.HEADER .. id))
-  local checkpoints, signals = {}, {}
-  if header.is_deleted then header = parse_checkpoint_header(id, nil) end
+local function read_page(id, after)
+  local header = read_checkpoint_header(id)
+  local checkpoints, signals, number = {}, {}, after
+  if header.is_deleted then header = parse_checkpoint_header(id, nil) end -- left by an earlier job with this id
   -- Return an unreadable checkpoint, which fails this job without failing the others in the call.
-  if header.is_corrupt then checkpoints = { number + 1, '' } end
+  if header.is_corrupt then checkpoints = { after + 1, '' } end
   while number < header.last and has_room() do
     number = number + 1
     read_value(checkpoints, StepField.CHECKPOINT, number, id)
   end
-  for unconsumed in string.gmatch(header.unconsumed, '%d+') do
+  for unconsumed in StepHeader.each_number(header.unconsumed) do
     read_value(signals, StepField.SIGNAL, unconsumed, id)
   end
   return { checkpoints, number < header.last and 1 or 0, signals, header.signal_count }

@@ -4,17 +4,13 @@
 --! args:
 --!   id          the finished job
 --!   signal_key  the signal's deduplication key
---! returns: one flat list
+--! returns:
 --!   is_duplicate  1 if the job has already received a signal with that key, else 0
---!   replay_ids    one value per replay, oldest first
+--!   replay_ids    a list, oldest first
 --! flags: no-writes
 --@include steps/checkpoint_header
 
-local reply = { redis.call('HEXISTS', Key.steps, StepField.SEEN_KEY .. redis.sha1hex(signal_key) .. ' ' .. id) }
--- The job's `StepHeader` has no field for replays. Its last field, `awaited_names`, has a line per signal name that the
--- job waited for, and signal_forward.lua appends a line per replay. `REPLAY_PREFIX` tells those lines from the names.
-local header = parse_checkpoint_header(id, redis.call('HGET', Key.steps, StepField.HEADER .. id))
-for replay_id in string.gmatch(header.awaited_names, StepHeader.REPLAY_PREFIX .. '([^\n]+)') do
-  reply[#reply + 1] = replay_id
-end
-return reply
+-- A job remembers the key of each signal that it has received, as a hash field that is named after the key's SHA-1.
+local seen_key_field = StepFieldName.of(StepField.SEEN_KEY, redis.sha1hex(signal_key), id)
+local is_duplicate = redis.call('HEXISTS', Key.steps, seen_key_field)
+return { is_duplicate, read_checkpoint_header(id).replay_ids }

@@ -1,4 +1,4 @@
--- Records that a replay continues a finished job, so that later signals to that job can be forwarded.
+-- Records that a new job, a replay, continues a finished job, so that later signals can be forwarded to the replay.
 --
 --! keys: definitions steps step_index
 --! args:
@@ -11,11 +11,11 @@ AssertType.sorted_set(Key.step_index)
 check_permissions(Key.definitions, MOVE_COMMANDS)
 if redis.call('HEXISTS', Key.definitions, id) == 0 then return 0 end
 
--- The job's `StepHeader` has no field for replays. Each is a line in `awaited_names`, after the signal names that the
--- job waited for. signal_finished.lua recognises these lines by their prefix.
-local header, replay_line = get_step_store().open(id), StepHeader.REPLAY_PREFIX .. replay_id
-if not string.find(header.awaited_names, replay_line, 1, true) then
-  header.awaited_names = header.awaited_names .. replay_line
+local store = get_step_store()
+local header = store.open(id)
+for _, known_id in ipairs(header.replay_ids) do
+  if known_id == replay_id then return 1 end
 end
-step_store.save()
+table.insert(header.replay_ids, replay_id)
+store.save()
 return 1

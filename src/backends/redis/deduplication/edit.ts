@@ -37,7 +37,6 @@ export async function edit(
   const outcome = unlessCorrupt(meaningOf(OUTCOMES, letter), id)
   const state = outcome === 'not_found' ? null : meaningOf(STATES, stateLetter)
   if (outcome === 'not_found' || state === null) return { outcome: 'not_found' }
-  // The letter m means that the job moved, because its priority or run time changed.
   if (letter === EditCode.MOVED && state !== 'waiting') onReady(parsedId.queue)
   return { outcome, state }
 }

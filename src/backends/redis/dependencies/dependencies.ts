@@ -3,12 +3,11 @@
  * be in different Cluster slots.
  */
 import type { JobDefinition, JobId, JobState, ParentPolicy } from '../../../core/job.ts'
-import { NotifyCode, ParentOutcome, StateCode } from '../../../lua/key-map/codes.ts'
+import { Flag, NotifyCode, ParentOutcome, StateCode } from '../../../lua/key-map/codes.ts'
 import { OnParentFailure } from '../../../lua/key-map/records.ts'
 import {
   CHILDREN_MAX,
   CHILDREN_PREVIEW,
-  type Dependency,
   type NotificationOutcome,
   type ParentNotification,
   type ParentStatus,
@@ -16,11 +15,11 @@ import {
   type Request,
   type StoredJob,
 } from '../../protocol/index.ts'
-import type { RedisArgument } from '../connection/servers.ts'
-import { type JobView, readJobs } from '../jobs/read.ts'
+import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import { readJobs } from '../jobs/read.ts'
 import type { QueueListener } from '../notify/wake.ts'
 import { hasGoneFlag, hasReleased, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, localId, type RedisSession } from '../session.ts'
+import { BATCH, chunksOf, groupByQueue, localId, mapInBatches, type RedisSession } from '../session.ts'
 import type { DependencyContext } from './due-dependencies.ts'
 
 /** Job states by the letters that the Lua scripts return. */
@@ -41,17 +40,16 @@ export async function createDependencies(
   { dependencies }: Request<'dependency.create'>,
 ): Promise<Reply<'dependency.create'>> {
   const parents: (ParentStatus | null)[] = dependencies.map(() => null)
-  const calls = groupByQueue(dependencies, ({ parent }: Dependency) => parent).map(async ({ queue, items }) => {
-    for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
+  const calls = groupByQueue(dependencies, ({ parent }) => parent).map(async ({ queue, items }) => {
+    for (const chunk of chunksOf(items, BATCH.claimJobs)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
-      const isUnknown = (reply: unknown): boolean =>
-        listOf(reply as never).some((each) => textOf(each) === StateCode.NOT_FOUND)
+      const isUnknown = (reply: RedisReply): boolean => listOf(reply).map(textOf).includes(StateCode.NOT_FOUND)
       const replies = listOf(await session.runOnJobs('dependency_create', queue, args, isUnknown)).map(textOf)
       chunk.forEach(({ index }, position) => {
         const code = replies[position] ?? ''
         const state = meaningOf(STATES, code[0])
-        const by = code.length > 1 && { resolvedBy: `${queue}/${code.slice(1)}` }
-        parents[index] = state === null ? null : { state, isResolvedByReplay: by !== false, ...by }
+        const replay = code.length > 1 && { resolvedBy: `${queue}/${code.slice(1)}` }
+        parents[index] = state === null ? null : { state, isResolvedByReplay: replay !== false, ...replay }
       })
       // The queue is registered only if it has a parent, so a nonexistent queue is never listed. Children poll anyway.
       if (replies.some((code) => code !== StateCode.NOT_FOUND)) {
@@ -159,25 +157,20 @@ export async function getJobs(
   { ids, childrenAfter }: Request<'job.get'>,
 ): Promise<Reply<'job.get'>> {
   const views = await readJobs(session, ids, 'values')
-  const jobs: (StoredJob | null)[] = views.map((view) => view?.job ?? null)
-  const withDependencies = views.filter((view): view is JobView => view?.hasDependencies === true)
+  const jobs = views.map((view) => view?.job ?? null)
+  const withDependencies = views.flatMap((view) => (view?.hasDependencies ? [view.job] : []))
   if (withDependencies.length === 0) return { jobs }
-  const pageArguments = childrenAfter === undefined ? [CHILDREN_PREVIEW, '', 0] : [CHILDREN_MAX, childrenAfter, 1]
-  const found = new Map<string, StoredJob>()
-  const calls = groupByQueue(withDependencies, ({ job }) => job.id).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
-      const locals = chunk.map(({ local }) => local)
-      const replies = listOf(await session.run('dependency_read', queue, [...pageArguments, ...locals]))
-      chunk.forEach(({ item: { job } }, place) => {
-        const [open, count, children] = listOf(replies[place])
-        found.set(job.id, {
-          ...job,
-          ...(job.state === 'waiting' && job.followUpOf === undefined && { blockingParents: listOf(open).map(textOf) }),
-          ...(numberOf(count) > 0 && { children: { count: numberOf(count), ids: listOf(children).map(textOf) } }),
-        })
-      })
-    }),
+  const page = childrenAfter === undefined ? [CHILDREN_PREVIEW, '', Flag.OFF] : [CHILDREN_MAX, childrenAfter, Flag.ON]
+  const batching = { idOf: ({ id }: StoredJob) => id, maxItems: BATCH.values, fallback: null }
+  const replies = await mapInBatches(withDependencies, batching, async (queue, chunk) =>
+    listOf(await session.run('dependency_read', queue, [...page, ...chunk.map(({ local }) => local)])),
   )
-  await Promise.all(calls)
-  return { jobs: jobs.map((job) => (job === null ? null : (found.get(job.id) ?? job))) }
+  const found = new Map(withDependencies.map((job, index) => [job.id, addDependencies(job, listOf(replies[index]))]))
+  return { jobs: jobs.map((job) => job && (found.get(job.id) ?? job)) }
 }
+
+const addDependencies = (job: StoredJob, [parents, count, children]: readonly RedisReply[]): StoredJob => ({
+  ...job,
+  ...(job.state === 'waiting' && job.followUpOf === undefined && { blockingParents: listOf(parents).map(textOf) }),
+  ...(numberOf(count) > 0 && { children: { count: numberOf(count), ids: listOf(children).map(textOf) } }),
+})

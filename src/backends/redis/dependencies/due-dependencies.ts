@@ -23,8 +23,8 @@ const QUEUES_PER_PROBE = 200
 
 /** Returns the queues that have due work. In a Cluster each queue has its own slot, so each needs its own call. */
 async function dueQueues(session: RedisSession, queues: readonly string[]): Promise<readonly string[]> {
-  const most = session.servers.facts().isCluster ? 1 : QUEUES_PER_PROBE
-  const parts = chunksOf(queues, most, () => 0).map(async (part) => {
+  const probeSize = session.servers.facts().isCluster ? 1 : QUEUES_PER_PROBE
+  const parts = chunksOf(queues, probeSize).map(async (part) => {
     const keys = part.flatMap((queue) => PROBED_KEYS.map((role) => session.keys(queue).key(role)))
     const found = listOf(await session.servers.run(session.scripts.dependency_probe, keys, []))
     return part.filter((_queue, index) => numberOf(found[index]) === 1)
@@ -54,13 +54,13 @@ export async function dependenciesDue(
   const queues = [...(await dueQueues(session, registry.dependencyQueues))]
   for (const [index, queue] of queues.entries()) {
     // A queue is visited again if it has more due polls. That visit must not return the other kinds a second time.
-    const sections = queues.indexOf(queue) < index ? [polls] : [pendingParents, polls, expiring]
-    const left = [pendingParents, polls, expiring].map((each) => (sections.includes(each) ? limit - each.length : 0))
-    if (left.every((each) => each <= 0)) break
-    const [over, duePolls, dueExpiring, now, hasMorePolls] = listOf(await session.run('dependency_due', queue, left))
-    if (numberOf(hasMorePolls) === 1) queues.push(queue)
+    const isRevisit = queues.indexOf(queue) < index
+    const left = [pendingParents, polls, expiring].map((due) => (isRevisit && due !== polls ? 0 : limit - due.length))
+    if (left.every((count) => count <= 0)) break
+    const [finished, duePolls, dueExpiring, now, hasMore] = listOf(await session.run('dependency_due', queue, left))
+    if (numberOf(hasMore) === 1) queues.push(queue)
     const nameOf = (local: RedisReply | undefined): JobId => `${queue}/${textOf(local)}`
-    pendingParents.push(...readFinishedParents(queue, over))
+    pendingParents.push(...readFinishedParents(queue, finished))
     for (const entry of listOf(duePolls)) {
       const [child, ...parents] = listOf(entry)
       // The child's parent list was deleted manually, so release the child.
@@ -80,13 +80,10 @@ export async function dependenciesDue(
 async function markNotified(session: RedisSession, notified: Request<'dependency.due'>['notified']): Promise<void> {
   const pairs = notified.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
   const calls = groupByQueue(pairs, ({ parent }) => parent).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.claimJobs, () => 0).map((chunk) =>
-      session.run(
-        'dependency_notified',
-        queue,
-        chunk.flatMap(({ item, local }) => [local, item.child]),
-      ),
-    ),
+    chunksOf(items, BATCH.claimJobs).map((chunk) => {
+      const args = chunk.flatMap(({ item, local }) => [local, item.child])
+      return session.run('dependency_notified', queue, args)
+    }),
   )
   await Promise.all(calls)
 }
@@ -99,10 +96,10 @@ async function unregisterChildren(
   parents: readonly JobId[],
   counts: readonly number[] = [],
 ): Promise<void> {
-  const entries = parents.map((id, index) => ({ id, most: counts[index] ?? Number.MAX_SAFE_INTEGER }))
+  const entries = parents.map((id, index) => ({ id, finishedCount: counts[index] ?? Number.MAX_SAFE_INTEGER }))
   for (const { queue, items } of groupByQueue(entries, ({ id }) => id)) {
-    for (const chunk of chunksOf(items, BATCH.leases, () => 0)) {
-      const args = chunk.flatMap(({ local, item }) => [local, item.most])
+    for (const chunk of chunksOf(items, BATCH.leases)) {
+      const args = chunk.flatMap(({ local, item }) => [local, item.finishedCount])
       while (numberOf(await session.run('dependency_forget', queue, args)) >= FORGET_MAX);
     }
   }

@@ -21,7 +21,7 @@ import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { parseJson } from '../jobs/record.ts'
 import { stepArguments, stepBytes, valueArgument } from '../jobs/update.ts'
 import { bufferOf, hasMissing, hasNone, listOf, meaningOf, numberOf, storedValue, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+import { BATCH, chunksOf, groupByQueue, localId, type RedisSession } from '../session.ts'
 
 export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
   const jobs: (JobSteps | null)[] = queries.map(() => null)
@@ -125,8 +125,8 @@ async function signalFinished(
   local: string,
   key: string,
 ): Promise<SignalOutcome> {
-  const [isDuplicate, ...replays] = listOf(await session.run('signal_finished', queue, [local, key]))
-  return outcomeWhenFinished(replays.map(textOf), isDuplicate === 1)
+  const [isDuplicate, replays] = listOf(await session.run('signal_finished', queue, [local, key]))
+  return outcomeWhenFinished(listOf(replays).map(textOf), isDuplicate === 1)
 }
 
 export const inheritsSteps = ({ steps }: JobDefinition): boolean => steps !== undefined
@@ -146,19 +146,19 @@ export async function enqueueWithSteps(
   for (const { queue, local, item } of replays) {
     if (!(await session.detectTopic(queue))) await registry.register(queue)
     for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
-      await session.run('job_inherit', queue, [local, ...chunk.flatMap(stepArguments)])
+      await session.run('job_inherit', queue, [local, chunk.length, ...chunk.flatMap(stepArguments)])
     for (const chunk of chunksOf(item.signals ?? [], BATCH.moves, ({ value }) => value.length))
-      await session.run('signal_inherit', queue, [local, ...chunk.flatMap(signalArguments)])
+      await session.run('job_inherit', queue, [local, 0, ...chunk.flatMap(signalArguments)])
     // Set up forwarding first, so that a running replay gets its signals. A replay that is never stored is ignored.
-    for (const source of groupByQueue(item.replayOf === null ? [] : [item.replayOf], (id) => id)) {
-      const args = [...source.items.map((each) => each.local), item.id]
-      await session.runOnJobs('signal_forward', source.queue, args, (reply) => reply === 0)
-    }
+    const source = item.replayOf === null ? null : localId(item.replayOf)
+    if (source !== null)
+      await session.runOnJobs('signal_forward', source.queue, [source.local, item.id], (reply) => reply === 0)
   }
   const reply = await enqueue(context, request)
   for (const { queue, local, index } of replays) {
     // Delete the unused checkpoints. A failure must not hide the enqueue's result, and maintenance cleans up later.
-    if (reply.results[index]?.outcome !== 'created') await session.run('job_inherit', queue, [local]).catch(() => null)
+    if (reply.results[index]?.outcome !== 'created')
+      await session.run('job_inherit', queue, [local, 0]).catch(() => null)
   }
   return reply
 }

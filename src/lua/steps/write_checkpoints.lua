@@ -1,0 +1,89 @@
+-- Writes and deletes the checkpoints (stored step results) and signals of jobs. It adds its functions to the table
+-- `step_store` of step_store.lua. Changes are buffered, and `save` writes them for all jobs with three commands.
+--@include lib/now lib/batch steps/checkpoint_header
+
+local open_headers, fields_to_write, fields_to_delete = {}, {}, {}
+
+-- Deletes a job's header, checkpoints and signals immediately.
+function step_store.delete_checkpoints(header)
+  local id = header.id
+  local fields, digest_fields = { StepField.HEADER .. id }, {}
+  for number = 1, header.last do
+    fields[#fields + 1] = StepFieldName.of(StepField.CHECKPOINT, number, id)
+  end
+  for number in StepHeader.each_number(header.unconsumed) do
+    fields[#fields + 1] = StepFieldName.of(StepField.SIGNAL, number, id)
+  end
+  for number = 1, header.signal_count do
+    digest_fields[number] = StepFieldName.of(StepField.KEY_DIGEST, number, id)
+  end
+  for number, key_digest in ipairs(batch_read('HMGET', Key.steps, digest_fields)) do
+    if key_digest then add_pair(fields, digest_fields[number], StepFieldName.of(StepField.SEEN_KEY, key_digest, id)) end
+  end
+  batch_write('HDEL', Key.steps, fields)
+  redis.call('ZREM', Key.step_index, id)
+  step_store.deletions_left = step_store.deletions_left - #fields
+end
+
+-- Returns the job's header, which says which checkpoints and signals it has. `save` stores any change to it.
+function step_store.open(id)
+  local header = open_headers[id] or read_checkpoint_header(id)
+  -- @guard redis-new-job-drops-stale-checkpoints
+  if header.is_deleted then
+    -- This data belongs to an earlier job with the same id.
+    step_store.delete_checkpoints(header)
+    header = parse_checkpoint_header(id, nil)
+  end
+  open_headers[id] = header
+  return header
+end
+
+-- Adds `count` checkpoints from `list`, starting at `first_index`. A resent checkpoint is recognised by its number.
+function step_store.record(id, list, first_index, count)
+  local header = step_store.open(id)
+  for index = first_index, first_index + count * ArgCount.CHECKPOINT - 1, ArgCount.CHECKPOINT do
+    local number, consumed_signal, data = unpack(list, index, index + 2)
+    -- @guard redis-checkpoint-is-stored-once
+    if tonumber(number) > header.last then
+      header.last = tonumber(number)
+      add_pair(fields_to_write, StepFieldName.of(StepField.CHECKPOINT, number, id), now_text .. data)
+      -- @guard redis-step-consumes-signal
+      if consumed_signal ~= '' then
+        header.unconsumed = string.gsub(header.unconsumed, ',' .. consumed_signal .. ',', ',', 1)
+        fields_to_delete[#fields_to_delete + 1] = StepFieldName.of(StepField.SIGNAL, consumed_signal, id)
+      end
+    end
+  end
+end
+
+-- Adds a signal. `key_digest` is the SHA-1 of its deduplication key, if it has one.
+function step_store.signal(header, text, key_digest)
+  local id, number = header.id, header.signal_count + 1
+  header.signal_count, header.unconsumed = number, header.unconsumed .. number .. ','
+  add_pair(fields_to_write, StepFieldName.of(StepField.SIGNAL, number, id), now_text .. text)
+  if not key_digest then return end
+  -- SEEN_KEY detects duplicates, and KEY_DIGEST lets `delete_checkpoints` find that field.
+  add_pair(fields_to_write, StepFieldName.of(StepField.KEY_DIGEST, number, id), key_digest)
+  add_pair(fields_to_write, StepFieldName.of(StepField.SEEN_KEY, key_digest, id), '')
+end
+
+local function format_step_header(header)
+  local text = header.last .. ' ' .. header.signal_count .. ' ' .. header.unconsumed .. header.awaited_names
+  for _, replay_id in ipairs(header.replay_ids) do
+    text = text .. StepHeader.REPLAY_PREFIX .. replay_id
+  end
+  return text
+end
+
+function step_store.save()
+  local index_members = {}
+  for id, header in pairs(open_headers) do
+    if header.is_new then add_pair(index_members, step_store.next_sweep_at, id) end
+    -- A corrupt header is left as it is. Treating it as empty would run the steps again.
+    if not header.is_corrupt then add_pair(fields_to_write, StepField.HEADER .. id, format_step_header(header)) end
+  end
+  batch_write('HDEL', Key.steps, fields_to_delete)
+  batch_write('ZADD', Key.step_index, index_members)
+  batch_write('HSET', Key.steps, fields_to_write)
+  open_headers, fields_to_write, fields_to_delete = {}, {}, {}
+end
