@@ -67,8 +67,8 @@ end
 local function needs_wake_up(header, state, previous_state)
   if state == FeedState.BLOCKED then return false end
   if state == FeedState.QUEUED then return previous_state ~= FeedState.QUEUED end
-  local first_due_at = redis.call('ZRANGE', Key.scheduled, 0, 0, 'WITHSCORES')[2]
-  return not first_due_at or tonumber(header.run_at) < tonumber(first_due_at)
+  local first_due_at = SortedSet.lowest_score(Key.scheduled)
+  return not first_due_at or tonumber(header.run_at) < first_due_at
 end
 
 -- Writes a debounced job. `previous_state` is nil for a new job.

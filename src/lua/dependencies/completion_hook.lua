@@ -102,7 +102,7 @@ local function after_jobs_completed(ids, parent_records, is_retained)
 
   -- Each path takes the parents that the paths before it have left in `with_children`.
   if next(with_children) then complete_trigger_parents(ids, with_children, is_retained) end
-  local has_released_inline = next(with_children) and complete_inline_parents(with_children, is_retained)
+  local has_released_inline = next(with_children) and inline_path.complete_parents(with_children, is_retained)
   local has_released_other = next(with_children) and complete_other_parents(with_children, is_retained)
   if has_released_inline or has_released_other then
     -- These flags of check_claim_keys.lua make the claim that follows the ack look for the released jobs.

@@ -52,8 +52,8 @@ AssertType.hash(Key.retry_settings)
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 local parent_ids, registered = {}, {}
-for first = 1, #ARGV, 2 do
-  parent_ids[#parent_ids + 1] = ARGV[first]
+for id in each_pair(ARGV) do
+  parent_ids[#parent_ids + 1] = id
 end
 for index, state_code in ipairs(read_states(parent_ids)) do
   local id = parent_ids[index]
@@ -61,8 +61,7 @@ for index, state_code in ipairs(read_states(parent_ids)) do
 end
 
 local replies, new_members = {}, {}
-for first = 1, #ARGV, 2 do
-  local id, child = ARGV[first], ARGV[first + 1]
+for id, child in each_pair(ARGV) do
   local parent = registered[id]
   replies[#replies + 1] = parent and parent.reply or StateCode.NOT_FOUND
   if parent and can_add_child(id, child, parent.child_status) then

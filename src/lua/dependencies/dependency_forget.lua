@@ -46,9 +46,9 @@ AssertType.sorted_set(Key.output_expiry)
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 local ids, finished_counts = {}, {}
-for first = 1, #ARGV, 2 do
-  ids[#ids + 1] = ARGV[first]
-  finished_counts[#ids] = tonumber(ARGV[first + 1])
+for id, finished_count in each_pair(ARGV) do
+  ids[#ids + 1] = id
+  finished_counts[#ids] = tonumber(finished_count)
 end
 local only_child = read_only_children(ids)
 for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do

@@ -12,8 +12,7 @@
 -- Returns the distinct ids of the parents that exist, and their parsed records by id.
 local function read_parents()
   local ids, is_listed = {}, {}
-  for first = 1, #ARGV, 2 do
-    local id = ARGV[first]
+  for id in each_pair(ARGV) do
     if not is_listed[id] then ids[#ids + 1] = id end
     is_listed[id] = true
   end
@@ -42,8 +41,7 @@ end
 local function advance_children(parent_ids, parents)
   local only_child = read_only_children(parent_ids)
   local old_members, new_members, is_done = {}, {}, {}
-  for first = 1, #ARGV, 2 do
-    local id, child = ARGV[first], ARGV[first + 1]
+  for id, child in each_pair(ARGV) do
     local parent = parents[id]
     local is_only_child = parent and only_child[id] == id .. ChildStatus.UNNOTIFIED .. child
     if is_only_child and not has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) then

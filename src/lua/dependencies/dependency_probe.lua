@@ -7,8 +7,8 @@
 --@include lib/now
 
 local function is_due(set)
-  local due_at = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2]
-  return due_at and tonumber(due_at) <= now
+  local due_at = SortedSet.lowest_score(set)
+  return due_at and due_at <= now
 end
 
 local due_flags = {}

@@ -3,9 +3,8 @@
 --   stays until its children have finished.
 -- - As a child, it stops waiting, and deletes the pinned parents that no other child needs.
 --
--- finish.lua calls these hooks, and provides `unindex_finished` and `delete_records`. The `record_` functions of
--- finish_wrapper.lua write to the job event feed.
---@include dependencies/child_record dependencies/resolve_by_replay
+-- finish.lua calls these hooks. The `record_` functions of finish_wrapper.lua write to the job event feed.
+--@include jobs/ack/delete_records dependencies/child_record dependencies/resolve_by_replay
 
 local function stop_waiting_for_parents(ids)
   if redis.call('EXISTS', Key.blocked_children) == 0 then return end

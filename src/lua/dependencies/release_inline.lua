@@ -3,8 +3,11 @@
 -- (queued or scheduled) when the records of all its parents say that they have completed.
 --@include lib/move_hook dependencies/release_child
 
+-- One table holds these functions, because the ack script is close to Lua's limit of 200 local variables.
+local inline_path = {}
+
 -- Returns, by id, those children that still wait for inline parents. `child_lists` maps parent ids to an `IdList`.
-local function read_inline_children(child_lists)
+function inline_path.read_children(child_lists)
   local ids, is_listed, children = {}, {}, {}
   for _, child_list in pairs(child_lists) do
     for id in IdList.each(child_list) do
@@ -21,7 +24,7 @@ local function read_inline_children(child_lists)
   return children
 end
 
-local function are_all_waiting(child_list, children)
+function inline_path.are_all_waiting(child_list, children)
   if children[child_list] then return true end -- a list of one id needs no splitting
   for id in IdList.each(child_list) do
     if not children[id] then return false end
@@ -30,7 +33,7 @@ local function are_all_waiting(child_list, children)
 end
 
 -- Adds those parents of the children that completed in earlier calls to `completed`.
-local function add_earlier_parents(children, completed)
+function inline_path.add_earlier_parents(children, completed)
   local ids = {}
   for _, child in pairs(children) do
     for _, id in ipairs(child.parent_ids) do
@@ -45,7 +48,7 @@ local function add_earlier_parents(children, completed)
 end
 
 -- Returns whether all parents of a child have completed. If so, also returns the expired parents, each after a space.
-local function check_parents(child, completed)
+function inline_path.check_parents(child, completed)
   local expired_parents = ''
   for _, id in ipairs(child.parent_ids) do
     -- @guard redis-child-waits-for-all-parents
@@ -56,7 +59,7 @@ local function check_parents(child, completed)
 end
 
 -- Has the effect of `release_child` for each id. In a plain queue, children that can run at once share their writes.
-local function release_in_bulk(ids, children)
+function inline_path.release_in_bulk(ids, children)
 --@if topic
   for _, id in ipairs(ids) do
     release_child(id, children[id].record)
@@ -80,10 +83,10 @@ local function release_in_bulk(ids, children)
 end
 
 -- Releases the children whose parents have all completed, and returns whether there were any.
-local function release_inline_children(children, completed)
+function inline_path.release_unblocked(children, completed)
   local released_ids, ended_polls, expired_parent_fields = {}, {}, {}
   for id, child in pairs(children) do
-    local is_unblocked, expired_parents = check_parents(child, completed)
+    local is_unblocked, expired_parents = inline_path.check_parents(child, completed)
     if is_unblocked then
       released_ids[#released_ids + 1] = id
       if expired_parents == '' then
@@ -94,7 +97,7 @@ local function release_inline_children(children, completed)
       end
     end
   end
-  release_in_bulk(released_ids, children)
+  inline_path.release_in_bulk(released_ids, children)
   batch_write('HSET', Key.released_children, expired_parent_fields)
   batch_write('HDEL', Key.blocked_children, released_ids)
   batch_write('ZREM', Key.parent_polls, ended_polls)
@@ -103,24 +106,24 @@ end
 
 -- Completes the parents whose children are all inline and still waiting, and removes them from `parent_records`, a map
 -- from id to `ParentRecord`. Returns whether a child was released.
-local function complete_inline_parents(parent_records, is_retained)
+function inline_path.complete_parents(parent_records, is_retained)
   local child_lists = {}
   for id, record in pairs(parent_records) do
     child_lists[id] = ParentRecord.inline_children_if_new(record)
   end
-  local children = read_inline_children(child_lists)
+  local children = inline_path.read_children(child_lists)
 
   -- By parent id: 'retained', or 'expired' if its retention is over and it is stored only for its children.
   local completed, parent_fields = {}, {}
   local completed_record = is_retained and ParentRecord.COMPLETED or ParentRecord.COMPLETED_AND_EXPIRED
   for id, child_list in pairs(child_lists) do
-    if are_all_waiting(child_list, children) then
+    if inline_path.are_all_waiting(child_list, children) then
       completed[id] = is_retained and 'retained' or 'expired'
       add_pair(parent_fields, id, completed_record .. ' ' .. child_list)
       parent_records[id] = nil
     end
   end
   batch_write('HSET', Key.parents, parent_fields)
-  add_earlier_parents(children, completed)
-  return release_inline_children(children, completed)
+  inline_path.add_earlier_parents(children, completed)
+  return inline_path.release_unblocked(children, completed)
 end

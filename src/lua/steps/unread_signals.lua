@@ -1,27 +1,32 @@
--- Finds the signals that completing jobs have not consumed.
+-- Finds the signals that were sent to completing jobs, but that no step has received. The ack's reply lists them,
+-- because they would otherwise be lost without a warning.
 --@include lib/batch
 
--- Returns the unconsumed signals of the completions at `args_read`. Each is the position of its ack, from 0, and its
--- name as JSON.
+-- Returns `{ position of the ack from 0, signal name as JSON }` per unread signal. The acks are the script's arguments
+-- after `args_read`: first the unretained completions, then the groups of retained ones (see job_ack_and_claim.lua).
 local function find_unread_signals()
-  local header_fields, signals, offset = {}, {}, args_read
-  local function add_jobs(count, args_per_ack)
+  local ids, header_fields, offset = {}, {}, args_read
+  local function read_ids(count, args_per_ack)
     for _ = 1, tonumber(count) do
-      header_fields[#header_fields + 1] = StepField.HEADER .. ARGV[offset + 1]
+      local id = ARGV[offset + 1]
+      ids[#ids + 1] = id
+      header_fields[#ids] = StepField.HEADER .. id
       offset = offset + args_per_ack
     end
   end
-  add_jobs(unretained_count, ArgCount.UNRETAINED_ACK)
+  read_ids(unretained_count, ArgCount.UNRETAINED_ACK)
   for _ = 1, tonumber(retained_groups) do
     offset = offset + ArgCount.GROUP_HEADER
-    add_jobs(ARGV[offset], ArgCount.RETAINED_ACK)
+    read_ids(ARGV[offset], ArgCount.RETAINED_ACK) -- a group's header ends with its number of jobs
   end
+
+  local signals = {}
   for index, header in ipairs(batch_read('HMGET', Key.steps, header_fields)) do
     local deleted_mark, _, _, unconsumed = StepHeader.fields(header or '')
     if deleted_mark == '' then
-      for number in string.gmatch(unconsumed, '%d+') do
-        local text = redis.call('HGET', Key.steps, StepField.SIGNAL .. number .. string.sub(header_fields[index], 2))
-        local name = text and string.match(text, '^%d+("[^\n]*")\n')
+      for number in StepHeader.each_number(unconsumed) do
+        local text = redis.call('HGET', Key.steps, StepFieldName.of(StepField.SIGNAL, number, ids[index]))
+        local name = text and string.match(text, '^%d+("[^\n]*")\n') -- a signal is `<time><name>\n<value>`
         if name then signals[#signals + 1] = { index - 1, name } end
       end
     end
