@@ -127,3 +127,7 @@ job.namespace_id = :ns AND job.queue = {queue} AND job.state = 'queued' AND NOT 
 -- fragment: is_parked_in(queue)
 -- Matches the jobs of a queue that wait for a limit, a handler or their topic partition, by the parked index.
 job.namespace_id = :ns AND job.queue = {queue} AND job.state = 'queued' AND job.parked
+
+-- fragment: is_delayed_in(queue)
+-- Matches the delayed jobs and pending retries of a queue.
+job.namespace_id = :ns AND job.queue = {queue} AND job.state IN ('scheduled', 'retry_wait')

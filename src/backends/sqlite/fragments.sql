@@ -47,3 +47,7 @@ namespace_id = :ns AND queue = {queue} AND state = 'queued' AND parked = 0
 -- fragment: is_parked_in(queue)
 -- Matches the jobs of a queue that wait for a limit, a handler or their topic partition, by the parked index.
 namespace_id = :ns AND queue = {queue} AND state = 'queued' AND parked = 1
+
+-- fragment: is_delayed_in(queue)
+-- Matches the delayed jobs and pending retries of a queue.
+namespace_id = :ns AND queue = {queue} AND state IN ('scheduled', 'retry_wait')

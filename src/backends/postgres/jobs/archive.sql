@@ -1,26 +1,20 @@
 -- The archive of finished jobs, and its retention by age (`keep_until`) and by count.
 --
--- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
--- The table is partitioned by the day on which a record expires. `counter` has its size per queue and state, as rows of
--- changes that a reader sums.
+-- The table is partitioned by the day on which a record expires. Records without such a day are in `archive_undated`,
+-- and `archive_rest` is the default partition. `counter` has the size per queue and state, as changes that are summed.
 --
--- Listings return the empty value, `\x`, in place of the payload. The header `reversible` also generates a variant that
--- lists the oldest jobs first. `+ 0` on a column stops the planner from choosing an index for it. `i` is the 1-based
--- position of an input row. Some writes return it for each row they changed. `0 AS now` stands in for the store's time
--- where the caller does not need it.
+-- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. The
+-- header `reversible` also generates a variant that lists the oldest jobs first.
+--
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: archive_find
--- Returns the states of archived jobs. The lateral subquery with LIMIT forces one index lookup per id.
+-- Returns the states of archived jobs.
 --! rows: id text
 SELECT archived.*
-FROM unnest(:id) AS input (id)
-CROSS JOIN LATERAL (
-  SELECT archive.id, archive.state
-  FROM holdfast.archive AS archive
-  WHERE archive.namespace_id + 0 = :ns AND archive.id = input.id
-  LIMIT 1
-) AS archived
+FROM :input_rows
+CROSS JOIN LATERAL (SELECT id, state FROM @archived_job(input.id)) AS archived
 
 -- name: archive_list
 -- Lists one page of archived jobs from all queues, newest first, without payloads or outputs. Skips from queue to queue
@@ -30,13 +24,11 @@ CROSS JOIN LATERAL (
 SELECT page.*
 FROM (@scan_queues(holdfast.archive, true)) AS queues
 CROSS JOIN LATERAL (
-  --@include select_archived,
-    E'\\x' AS payload, NULL::text AS output
+  SELECT @archived_columns, @no_payload
   FROM holdfast.archive AS archive
   WHERE archive.namespace_id = :ns
     AND archive.queue = queues.queue
-    AND archive.seq < :before
-    AND archive.seq >= :floor
+    AND @is_in_page
     AND (:type IS NULL OR archive.type = :type)
     AND (:state IS NULL OR archive.state = :state)
   ORDER BY archive.seq DESC
@@ -57,73 +49,33 @@ WITH totals AS MATERIALIZED (
   GROUP BY queue, state
 )
 SELECT page.*
-FROM unnest(:rows) AS input (before, type, "limit", queue, state, floor)
+FROM :input_rows
 CROSS JOIN LATERAL (
-  SELECT input.state <> 'completed' AND (
-    SELECT coalesce(sum(jobs), 0)
-    FROM totals
-    WHERE totals.state = input.state
-  ) < (
-    SELECT coalesce(sum(jobs), 0)
-    FROM totals
-    WHERE totals.queue = input.queue
-  ) AS is_by_state
+  SELECT input.state <> 'completed' AND (@total_with_same(state)) < (@total_with_same(queue)) AS is_by_state
+  -- Makes the planner evaluate the choice once, instead of copying it into both branches.
   OFFSET 0
 ) AS strategy
 CROSS JOIN LATERAL (
-  --@include select_archived,
-    E'\\x' AS payload, NULL::text AS output
+  SELECT @archived_columns, @no_payload
   FROM (
-    (
-      SELECT *
-      FROM holdfast.archive AS archive
-      WHERE NOT strategy.is_by_state
-        AND archive.namespace_id = :ns
-        AND archive.queue = input.queue
-        AND archive.state = input.state
-        AND archive.seq < input.before
-        AND archive.seq >= input.floor
-        AND (input.type IS NULL OR archive.type = input.type)
-      ORDER BY archive.seq DESC
-      LIMIT input."limit"
-    )
+    (SELECT * FROM @archive_page(NOT is_by_state AND queue = input.queue AND state = input.state))
     UNION ALL
     (
       SELECT *
-      FROM holdfast.archive AS archive
-      WHERE strategy.is_by_state
-        AND archive.namespace_id = :ns
-        AND @unindexed(archive.queue) = input.queue
-        AND archive.state = input.state
-        AND archive.state <> 'completed'
-        AND archive.seq < input.before
-        AND archive.seq >= input.floor
-        AND (input.type IS NULL OR archive.type = input.type)
-      ORDER BY archive.seq DESC
-      LIMIT input."limit"
+      FROM @archive_page(is_by_state AND @unindexed(queue) = input.queue AND @has_unsuccessful_state(input.state))
     )
   ) AS archive
 ) AS page
 
 -- name: archive_list_state
--- Lists one page of cancelled or dead-lettered jobs from all queues, newest first. The redundant test against
--- `completed` lets the planner use the partial index of unsuccessful jobs.
+-- Lists one page of cancelled or dead-lettered jobs from all queues, newest first.
 --! reversible
 --! rows: before bigint, type text, limit bigint, state text, floor bigint
 SELECT page.*
-FROM unnest(:rows) AS input (before, type, "limit", state, floor)
+FROM :input_rows
 CROSS JOIN LATERAL (
-  --@include select_archived,
-    E'\\x' AS payload, NULL::text AS output
-  FROM holdfast.archive AS archive
-  WHERE archive.namespace_id = :ns
-    AND archive.state = input.state
-    AND archive.state <> 'completed'
-    AND archive.seq < input.before
-    AND archive.seq >= input.floor
-    AND (input.type IS NULL OR archive.type = input.type)
-  ORDER BY archive.seq DESC
-  LIMIT input."limit"
+  SELECT @archived_columns, @no_payload
+  FROM @archive_page(@has_unsuccessful_state(input.state))
 ) AS page
 
 -- name: archive_scan
@@ -132,25 +84,9 @@ CROSS JOIN LATERAL (
 --! args: queue text, state text, after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 scanned AS (
-  (
-    SELECT seq, id, queue, state, token, finished_at, created_at
-    FROM holdfast.archive
-    WHERE :state = 'completed' AND namespace_id = :ns AND queue = :queue AND seq > :after
-    ORDER BY seq
-    LIMIT :limit
-  )
+  (@scan_archive(:state = 'completed' AND queue = :queue))
   UNION ALL
-  (
-    SELECT seq, id, queue, state, token, finished_at, created_at
-    FROM holdfast.archive
-    WHERE :state <> 'completed'
-      AND namespace_id = :ns
-      AND state = :state
-      AND state <> 'completed'
-      AND seq > :after
-    ORDER BY seq
-    LIMIT :limit
-  )
+  (@scan_archive(:state <> 'completed' AND @has_unsuccessful_state(:state)))
 )
 SELECT seq, id, queue, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueued_ms
 FROM scanned, clock
@@ -170,7 +106,7 @@ ORDER BY queue
 --! rows: id text, token text
 UPDATE holdfast.archive AS archive
 SET token = NULL
-FROM unnest(:rows) AS input (id, token)
+FROM :input_rows
 WHERE archive.token = input.token AND @archive_by_id
 
 -- name: archive_remove
@@ -178,15 +114,12 @@ WHERE archive.token = input.token AND @archive_by_id
 --! rows: id text
 WITH deleted AS (
   DELETE FROM holdfast.archive AS archive
-  USING unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE archive.state <> '' AND @archive_by_id
-  RETURNING
-    archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key, input.i
+  USING :input_rows
+  WHERE @no_index_only_scan(archive) AND @archive_by_id
+  RETURNING @deleted_columns, input.i
 ),
---@include orphan_chunks,
---@include delete_chunks,
---@include uncount_archived
-SELECT i, 0 AS now
+--@include clean_up_deleted
+SELECT i
 FROM deleted
 
 -- name: archive_prune
@@ -209,7 +142,7 @@ deleted_undated AS (
       LIMIT :limit
       FOR UPDATE SKIP LOCKED
     ))
-  RETURNING archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
+  RETURNING @deleted_columns
 ),
 deleted_rest AS (
   DELETE FROM holdfast.archive_rest AS archive
@@ -222,7 +155,7 @@ deleted_rest AS (
     LIMIT :limit - (SELECT count(*) FROM deleted_undated)
     FOR UPDATE SKIP LOCKED
   ))
-  RETURNING archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
+  RETURNING @deleted_columns
 ),
 deleted AS (
   SELECT *
@@ -231,9 +164,7 @@ deleted AS (
   SELECT *
   FROM deleted_rest
 ),
---@include orphan_chunks,
---@include delete_chunks,
---@include uncount_archived
+--@include clean_up_deleted
 SELECT 1
 FROM deleted
 
@@ -243,10 +174,8 @@ FROM deleted
 --! args: queue text, state text, count bigint
 SELECT archived.seq
 FROM holdfast.archive AS archived
-WHERE archived.namespace_id = :ns
-  AND archived.queue = :queue
-  AND archived.state = :state
-  AND (SELECT sum(jobs) FROM holdfast.counter WHERE namespace_id = :ns AND queue = :queue AND state = :state) > :count
+WHERE @has_queue_and_state(archived)
+  AND (SELECT sum(jobs) FROM holdfast.counter WHERE @has_queue_and_state(counter)) > :count
 ORDER BY archived.seq DESC
 LIMIT 1 OFFSET :count
 
@@ -263,9 +192,7 @@ WITH expired_parents AS (
   CROSS JOIN LATERAL (
     SELECT pinned.id
     FROM holdfast.parent AS pinned
-    WHERE pinned.namespace_id = :ns
-      AND pinned.queue = :queue
-      AND pinned.state = :state
+    WHERE @has_queue_and_state(pinned)
       AND pinned.seq <= :last
       AND (pinned.keep_until IS NULL OR pinned.keep_until > clock.now)
     ORDER BY pinned.seq
@@ -276,20 +203,10 @@ WITH expired_parents AS (
 picked AS MATERIALIZED (
   SELECT surplus.namespace_id, surplus.queue, surplus.seq
   FROM holdfast.archive AS surplus
-  WHERE surplus.namespace_id = :ns
-    AND surplus.queue = :queue
-    AND surplus.state = :state
+  WHERE @has_queue_and_state(surplus)
     AND surplus.seq > :after
     AND surplus.seq <= :last
-    AND (
-      SELECT parent.seq
-      FROM holdfast.parent AS parent
-      WHERE parent.namespace_id = :ns
-        AND parent.queue = :queue
-        AND parent.state = :state
-        AND parent.seq = surplus.seq
-      LIMIT 1
-    ) IS NULL
+    AND @has_no_row(parent, seq, @has_queue_and_state(parent) AND parent.seq = surplus.seq)
   ORDER BY surplus.seq
   LIMIT :limit
   FOR UPDATE SKIP LOCKED
@@ -297,13 +214,11 @@ picked AS MATERIALIZED (
 deleted AS (
   DELETE FROM holdfast.archive AS archive
   USING picked
-  WHERE archive.namespace_id = ANY (ARRAY[picked.namespace_id]) AND archive.queue = picked.queue
+  WHERE @lookup(archive.namespace_id, picked.namespace_id) AND archive.queue = picked.queue
     AND archive.seq = picked.seq
-  RETURNING archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
+  RETURNING @deleted_columns
 ),
---@include orphan_chunks,
---@include delete_chunks,
---@include uncount_archived
+--@include clean_up_deleted
 SELECT seq
 FROM deleted
 
@@ -324,11 +239,45 @@ FROM (
   ORDER BY expired.output_until
   LIMIT :limit
 ) AS input
+-- `+ 0` makes the planner find the record by its id, and not in the index of expiring outputs.
 WHERE archive.output_until + 0 IS NOT NULL AND @archive_by_id
-RETURNING 1
 
--- fragment: uncount_archived
--- Decrements the counters and frees the idempotency keys of the archive records in `deleted`.
+-- fragment: archive_page(condition)
+-- Ends a subquery that reads the page which an input row asks for.
+holdfast.archive AS archive
+WHERE archive.namespace_id = :ns
+  AND {condition}
+  AND archive.seq < input.before
+  AND archive.seq >= input.floor
+  AND (input.type IS NULL OR archive.type = input.type)
+ORDER BY archive.seq DESC
+LIMIT input."limit"
+
+-- fragment: has_unsuccessful_state(state)
+-- The redundant test against `completed` lets the planner use the partial index of unsuccessful jobs.
+archive.state = {state} AND archive.state <> 'completed'
+
+-- fragment: total_with_same(column)
+SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.{column} = input.{column}
+
+-- fragment: scan_archive(condition)
+SELECT seq, id, queue, state, token, finished_at, created_at
+FROM holdfast.archive
+WHERE namespace_id = :ns AND {condition} AND seq > :after
+ORDER BY seq
+LIMIT :limit
+
+-- fragment: has_queue_and_state(table)
+{table}.namespace_id = :ns AND {table}.queue = :queue AND {table}.state = :state
+
+-- fragment: deleted_columns
+archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
+
+-- fragment: clean_up_deleted
+-- For the records in the CTE `deleted`: deletes their live output (chunks), decrements the counters and frees their
+-- idempotency keys.
+--@include orphan_chunks,
+--@include delete_chunks,
 counter_changes AS (
   INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
   SELECT namespace_id, queue, state, -count(*)
@@ -338,7 +287,7 @@ counter_changes AS (
 freed_keys AS (
   DELETE FROM holdfast.key AS key
   USING deleted
-  WHERE key.namespace_id = ANY (ARRAY[deleted.namespace_id])
+  WHERE @lookup(key.namespace_id, deleted.namespace_id)
     AND key.queue = deleted.queue
     AND key.key = deleted.idempotency_key
     AND key.id = deleted.id

@@ -1,43 +1,27 @@
 -- Reading and listing jobs. A job is in the `job` table until it finishes, and in `archive` afterwards.
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
--- filter matches all jobs, and `states` is a JSON array. Listings return the empty value, `\x`, in place of the
--- payload.
+-- filter matches all jobs. The header `reversible` also generates a variant that lists the oldest jobs first.
 --
--- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. A
--- batch lease is one row that leases many jobs, its members, whose own rows still say `queued`. The `batch_` columns
--- have the real values for such a job. `+ 0` on a column stops the planner from choosing an index for it. The header
--- `reversible` also generates a variant that lists the oldest jobs first.
+-- A batch lease is one row that leases many jobs without updating their own rows. `batch_lease_of_job` joins it, and
+-- adds columns such as `batch_state`. They have the real values for such a job, and are NULL for all other jobs.
+--
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_get
 -- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
 --! rows: id text
---@include select_unfinished,
-  @value_as_text(payload) AS payload,
-  NULL::text AS output,
-  (
-    SELECT child.waits::text
-    FROM holdfast.child AS child
-    WHERE child.namespace_id + 0 = :ns AND child.id = ANY (ARRAY[job.id])
-  ) AS waits,
-  EXISTS (
-    SELECT FROM holdfast.parent AS parent
-    WHERE parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[job.id])
-  )::integer AS is_parent
+SELECT
+  @unfinished_columns, @value_as_text(payload) AS payload, NULL::text AS output,
+  (SELECT waits::text FROM holdfast.child AS child WHERE @in_namespace(child) AND @lookup(child.id, job.id)) AS waits,
+  @is_parent(job)::integer AS is_parent
 FROM @jobs_by_id
 --@include batch_lease_of_job
 UNION ALL
---@include select_archived,
-  @value_as_text(payload) AS payload,
-  @value_as_text(output) AS output,
-  NULL::text AS waits,
-  EXISTS (
-    SELECT FROM holdfast.parent AS parent
-    WHERE parent.namespace_id + 0 = :ns AND parent.id = ANY (ARRAY[archive.id])
-  )::integer AS is_parent
+SELECT @archived_columns, @value_as_text(payload), @value_as_text(output), NULL::text, @is_parent(archive)::integer
 FROM holdfast.archive AS archive
-WHERE namespace_id + 0 = :ns AND id = ANY (:id)
+WHERE @in_namespace(archive) AND id = ANY (:id)
 
 -- name: job_find
 -- Returns the state, lease token and cancellation flag of an unfinished or archived job.
@@ -45,18 +29,13 @@ WHERE namespace_id + 0 = :ns AND id = ANY (:id)
 SELECT
   job.id, coalesce(batch_state, job.state) AS state, coalesce(batch_token, job.token) AS token,
   job.cancel_requested::integer
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 JOIN holdfast.job AS job ON @job_by_id
 --@include batch_lease_of_job
 UNION ALL
 SELECT archived.*
-FROM unnest(:id) AS input (id)
-CROSS JOIN LATERAL (
-  SELECT archive.id, archive.state, archive.token, archive.cancel_requested::integer
-  FROM holdfast.archive AS archive
-  WHERE archive.namespace_id + 0 = :ns AND archive.id = input.id
-  LIMIT 1
-) AS archived
+FROM :input_rows
+CROSS JOIN LATERAL (SELECT id, state, token, cancel_requested::integer FROM @archived_job(input.id)) AS archived
 
 -- name: job_lock
 -- Locks a job before it is edited or gets a signal, so that a concurrent claim or suspend sees the whole change. After
@@ -65,7 +44,7 @@ CROSS JOIN LATERAL (
 SELECT
   job.seq, job.id, CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state, job.awaits,
   coalesce(job.signals, 0) AS signals
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 JOIN holdfast.job AS job ON @job_by_id
 --@include batch_lease_of_job
 FOR NO KEY UPDATE OF job
@@ -74,60 +53,30 @@ FOR NO KEY UPDATE OF job
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
 --! reversible
 --! args: before bigint, type text, queue text, states text, limit bigint, floor bigint
---@include select_unfinished,
-  E'\\x' AS payload, NULL::text AS output
+SELECT @unfinished_columns, @no_payload
 FROM holdfast.job AS job
 --@include batch_lease_of_job
-WHERE seq < :before
-  AND seq >= :floor
-  AND namespace_id = :ns
-  AND (:type IS NULL OR type = :type)
-  AND (:queue IS NULL OR queue = :queue)
-  AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
+WHERE @is_in_page AND namespace_id = :ns AND @matches_filters
 ORDER BY seq DESC
 LIMIT :limit
 
 -- name: job_list_seqs
 -- Returns a JSON array with the `seq` of each unfinished job in `states` and in the queues from `first` to `last`.
 -- Returns NULL if the limit is reached. Running jobs are always few, so they are not limited. Each branch has an ORDER
--- BY so that the planner picks that state's index.
+-- BY so that the planner picks that state's index. Parked jobs, which wait for a limit, have their own index.
 --! args: states text, first text, last text, limit bigint
-WITH
---@include batch_leased_jobs,
+WITH batch_leased AS MATERIALIZED (@batch_leased_jobs),
 candidates AS MATERIALIZED (
-  (
-    SELECT seq
-    FROM holdfast.job
-    WHERE :states::jsonb @> '"queued"'
-      AND namespace_id = :ns
-      AND queue BETWEEN :first AND :last
-      AND state = 'queued'
-      AND NOT parked
-    ORDER BY queue, priority DESC
-    LIMIT :limit
-  )
+  (@queued_seqs AND NOT parked ORDER BY queue, priority DESC LIMIT :limit)
   UNION ALL
-  (
-    SELECT seq
-    FROM holdfast.job
-    WHERE :states::jsonb @> '"queued"'
-      AND namespace_id = :ns
-      AND queue BETWEEN :first AND :last
-      AND state = 'queued'
-      AND parked
-    ORDER BY queue, concurrency_key
-    LIMIT :limit
-  )
+  (@queued_seqs AND parked ORDER BY queue, concurrency_key LIMIT :limit)
   UNION ALL
   SELECT delayed.seq
   FROM json_array_elements_text(:states::json) AS listed (state)
   CROSS JOIN LATERAL (
     SELECT job.seq
     FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns
-      AND job.state = listed.state
-      AND job.queue BETWEEN :first AND :last
-      AND job.state IN ('scheduled', 'retry_wait')
+    WHERE @in_queue_range(job) AND job.state = listed.state AND job.state IN ('scheduled', 'retry_wait')
     ORDER BY job.queue
     LIMIT :limit
   ) AS delayed
@@ -136,7 +85,7 @@ candidates AS MATERIALIZED (
   (
     SELECT (SELECT job.seq FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = child.id)
     FROM holdfast.child AS child
-    WHERE :states::jsonb @> '"waiting"' AND child.namespace_id = :ns AND child.queue BETWEEN :first AND :last
+    WHERE @lists_state(waiting) AND @in_queue_range(child)
     ORDER BY child.queue
     LIMIT :limit
   )
@@ -150,11 +99,11 @@ SELECT CASE
     UNION ALL
     SELECT seq
     FROM holdfast.job
-    WHERE :states::jsonb @> '"running"' AND namespace_id = :ns AND state = 'running'
+    WHERE @lists_state(running) AND namespace_id = :ns AND state = 'running'
     UNION ALL
     SELECT seq
     FROM batch_leased
-    WHERE :states::jsonb @> '"running"'
+    WHERE @lists_state(running)
   ))::text
 END AS seqs
 
@@ -162,15 +111,12 @@ END AS seqs
 -- Like `job_list`, but restricted to the JSON array `seqs`.
 --! reversible
 --! args: seqs text, type text, queue text, states text, limit bigint
---@include select_unfinished,
-  E'\\x' AS payload, NULL::text AS output
+SELECT @unfinished_columns, @no_payload
 FROM holdfast.job AS job
 --@include batch_lease_of_job
 WHERE seq = ANY (ARRAY(SELECT json_array_elements_text(:seqs::json)::bigint))
-  AND namespace_id + 0 = :ns
-  AND (:type IS NULL OR type = :type)
-  AND (:queue IS NULL OR queue = :queue)
-  AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
+  AND @in_namespace(job)
+  AND @matches_filters
 ORDER BY seq DESC
 LIMIT :limit
 
@@ -180,30 +126,15 @@ LIMIT :limit
 -- archived jobs in `states`.
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
 SELECT
-  (SELECT count(*) FROM holdfast.job WHERE :live = 1 AND seq < :before AND seq >= :floor AND namespace_id + 0 = :ns) + (
+  (SELECT count(*) FROM holdfast.job WHERE :live = 1 AND @is_in_page AND @in_namespace(job)) + (
     SELECT coalesce(sum(totals.jobs), 0)::bigint
     FROM (@scan_queues(holdfast.archive, true)) AS queues
-    CROSS JOIN LATERAL (
-      SELECT count(*) AS jobs
-      FROM holdfast.archive AS archive
-      WHERE archive.namespace_id = :ns
-        AND archive.queue = queues.queue
-        AND archive.seq < :before
-        AND archive.seq >= :floor
-    ) AS totals
+    CROSS JOIN LATERAL (@count_archived_in_page(archive.queue = queues.queue)) AS totals
     WHERE :every = 1 OR queues.queue = :queue
   ) + (
     SELECT coalesce(sum(totals.jobs), 0)::bigint
     FROM json_array_elements_text(:states::json) AS listed (state)
-    CROSS JOIN LATERAL (
-      SELECT count(*) AS jobs
-      FROM holdfast.archive AS archive
-      WHERE archive.namespace_id = :ns
-        AND archive.state = listed.state
-        AND archive.state <> 'completed'
-        AND archive.seq < :before
-        AND archive.seq >= :floor
-    ) AS totals
+    CROSS JOIN LATERAL (@count_archived_in_page(@has_unsuccessful_state(listed.state))) AS totals
     WHERE :queue IS NULL
   ) AS jobs
 
@@ -226,8 +157,7 @@ ORDER BY seq
 -- Counts the jobs ahead of each given job in its queue, up to the limit. A job with a concurrency key or in a topic has
 -- no fixed position, and gets no row.
 --! rows: id text, limit bigint
-WITH
---@include batch_leased_jobs
+WITH batch_leased AS MATERIALIZED (@batch_leased_jobs)
 SELECT
   job.id,
   (
@@ -246,28 +176,53 @@ SELECT
     WHERE front.priority > job.priority
       OR (front.priority = job.priority AND (front.run_at, front.seq) < (job.run_at, job.seq))
   ) AS jobs_ahead
-FROM unnest(:rows) WITH ORDINALITY AS input (id, "limit", i)
+FROM :input_rows
 JOIN holdfast.job AS job ON @unindexed(job.state) = 'queued'
   AND job.concurrency_key IS NULL
   AND job.partition_queue IS NULL
   AND job.seq NOT IN (SELECT seq FROM batch_leased)
   AND @job_by_id
 
--- fragment: select_unfinished
--- Selects the columns of an unfinished job, without its payload. The statement must include batch_lease_of_job.
-SELECT
-  seq, id, queue, coalesce(batch_state, state) AS state, type, priority, created_at,
-  coalesce(batch_started_at, updated_at) AS updated_at, run_at, @each_option({column}::{wire_type}),
-  coalesce(batch_attempts, attempts) AS attempts, crashes, idempotency_key, @real_concurrency_key AS concurrency_key,
-  replay_of, coalesce(batch_epoch, lease_epoch) AS lease_epoch, coalesce(batch_worker_id, worker_id) AS worker_id,
-  coalesce(batch_started_at, started_at) AS started_at, cancel_requested::integer, last_failure::text, partition_queue,
-  position, key_hash, deduplication, @value_as_text(progress) AS progress,
-  coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
+-- fragment: unfinished_columns
+seq, id, queue, coalesce(batch_state, state) AS state, type, priority, created_at,
+coalesce(batch_started_at, updated_at) AS updated_at, run_at, @each_option({column}::{wire_type}),
+coalesce(batch_attempts, attempts) AS attempts, crashes, idempotency_key, @real_concurrency_key AS concurrency_key,
+replay_of, coalesce(batch_epoch, lease_epoch) AS lease_epoch, coalesce(batch_worker_id, worker_id) AS worker_id,
+coalesce(batch_started_at, started_at) AS started_at, cancel_requested::integer, last_failure::text, partition_queue,
+position, key_hash, deduplication, @value_as_text(progress) AS progress,
+coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
 
--- fragment: select_archived
--- Selects the columns of an archived job, without its payload and output.
-SELECT
-  seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}::{wire_type}), attempts,
-  crashes, idempotency_key, concurrency_key, replay_of, lease_epoch, worker_id, started_at, cancel_requested::integer,
-  last_failure::text, partition_queue, position, key_hash, deduplication, @value_as_text(progress) AS progress,
-  NULL::bigint AS lease_expires_at, finished_at, dlq_code
+-- fragment: archived_columns
+seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}::{wire_type}), attempts,
+crashes, idempotency_key, concurrency_key, replay_of, lease_epoch, worker_id, started_at, cancel_requested::integer,
+last_failure::text, partition_queue, position, key_hash, deduplication, @value_as_text(progress) AS progress,
+NULL::bigint AS lease_expires_at, finished_at, dlq_code
+
+-- fragment: no_payload
+-- Listings return an empty value in place of the payload.
+E'\\x' AS payload, NULL::text AS output
+
+-- fragment: is_in_page
+seq < :before AND seq >= :floor
+
+-- fragment: matches_filters
+(:type IS NULL OR type = :type)
+  AND (:queue IS NULL OR queue = :queue)
+  AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
+
+-- fragment: in_queue_range(table)
+{table}.namespace_id = :ns AND {table}.queue BETWEEN :first AND :last
+
+-- fragment: lists_state(state)
+:states::jsonb @> '"{state}"'
+
+-- fragment: queued_seqs
+SELECT seq FROM holdfast.job WHERE @lists_state(queued) AND @in_queue_range(job) AND state = 'queued'
+
+-- fragment: count_archived_in_page(condition)
+SELECT count(*) AS jobs
+FROM holdfast.archive AS archive
+WHERE archive.namespace_id = :ns AND {condition} AND @is_in_page
+
+-- fragment: is_parent(job)
+EXISTS (SELECT FROM holdfast.parent AS parent WHERE @in_namespace(parent) AND @lookup(parent.id, {job}.id))

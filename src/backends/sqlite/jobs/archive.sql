@@ -16,11 +16,9 @@ WHERE namespace_id = :ns AND id = :id
 -- Lists one page of archived jobs from all queues, newest first, without payloads or outputs.
 -- NOT INDEXED makes SQLite scan by descending `seq` and stop at the limit, instead of sorting the whole namespace.
 --! reversible
---@include select_archived,
-  NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
+SELECT @archived_columns, @no_payload
 FROM holdfast_archive NOT INDEXED
-WHERE seq < :before
-  AND seq >= :floor
+WHERE @is_in_page
   AND namespace_id = :ns
   AND (:type IS NULL OR type = :type)
   AND (:state IS NULL OR state = :state)
@@ -30,14 +28,12 @@ LIMIT :limit
 -- name: archive_list_queue
 -- Lists one page of a queue's archived jobs in one state, newest first, without payloads or outputs.
 --! reversible
---@include select_archived,
-  NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
+SELECT @archived_columns, @no_payload
 FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
 WHERE namespace_id = :ns
   AND queue = :queue
   AND state = :state
-  AND seq < :before
-  AND seq >= :floor
+  AND @is_in_page
   AND (:type IS NULL OR type = :type)
 ORDER BY seq DESC
 LIMIT :limit
@@ -46,14 +42,12 @@ LIMIT :limit
 -- Lists one page of cancelled or dead-lettered jobs from all queues, newest first. The redundant test against
 -- `completed` lets the planner use the partial index of unsuccessful jobs.
 --! reversible
---@include select_archived,
-  NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
+SELECT @archived_columns, @no_payload
 FROM holdfast_archive INDEXED BY holdfast_archive_unsuccessful
 WHERE namespace_id = :ns
   AND state = :state
   AND state <> 'completed'
-  AND seq < :before
-  AND seq >= :floor
+  AND @is_in_page
   AND (:type IS NULL OR type = :type)
 ORDER BY seq DESC
 LIMIT :limit
@@ -104,33 +98,15 @@ WHERE namespace_id = :ns AND id = :id
 -- Deletes the archived jobs whose retention has expired, with their attempts, logs, checkpoints and signals. Only jobs
 -- marked `has_history` have such rows.
 DELETE FROM holdfast_attempt
-WHERE job_seq IN (
-  SELECT seq
-  FROM (
-    --@include expired_jobs
-    LIMIT :limit
-  )
-  WHERE has_history = 1
-);
+WHERE job_seq IN (SELECT seq FROM (@expired_jobs LIMIT :limit) WHERE has_history = 1);
 
 DELETE FROM holdfast_job_log
-WHERE job_seq IN (
-  SELECT seq
-  FROM (
-    --@include expired_jobs
-    LIMIT :limit
-  )
-  WHERE has_history = 1
-);
+WHERE job_seq IN (SELECT seq FROM (@expired_jobs LIMIT :limit) WHERE has_history = 1);
 
--- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
 DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
-  FROM (
-    --@include expired_jobs
-    LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
-  ) AS archived
+  FROM (@expired_jobs LIMIT @limit_unless_empty(holdfast_job_step, seq)) AS archived
   CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(archived)
   WHERE archived.has_history = 1
 );
@@ -138,10 +114,7 @@ WHERE seq IN (
 DELETE FROM holdfast_job_signal
 WHERE job_seq IN (
   SELECT seq
-  FROM (
-    --@include expired_jobs
-    LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
-  )
+  FROM (@expired_jobs LIMIT @limit_unless_empty(holdfast_job_signal, job_seq))
   WHERE has_history = 1
 );
 
@@ -182,39 +155,23 @@ WHERE namespace_id = :ns
   );
 
 DELETE FROM holdfast_attempt
-WHERE job_seq IN (
-  --@include surplus_jobs
-  LIMIT :limit
-);
+WHERE job_seq IN (@surplus_jobs LIMIT :limit);
 
 DELETE FROM holdfast_job_log
-WHERE job_seq IN (
-  --@include surplus_jobs
-  LIMIT :limit
-);
+WHERE job_seq IN (@surplus_jobs LIMIT :limit);
 
--- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
 DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
-  FROM (
-    --@include surplus_jobs
-    LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
-  ) AS archived
+  FROM (@surplus_jobs LIMIT @limit_unless_empty(holdfast_job_step, seq)) AS archived
   CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(archived)
 );
 
 DELETE FROM holdfast_job_signal
-WHERE job_seq IN (
-  --@include surplus_jobs
-  LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
-);
+WHERE job_seq IN (@surplus_jobs LIMIT @limit_unless_empty(holdfast_job_signal, job_seq));
 
 DELETE FROM holdfast_archive
-WHERE seq IN (
-  --@include surplus_jobs
-  LIMIT :limit
-)
+WHERE seq IN (@surplus_jobs LIMIT :limit)
 RETURNING seq
 
 -- name: output_drop
@@ -253,3 +210,7 @@ SELECT seq, has_history
 FROM holdfast_archive INDEXED BY holdfast_archive_keep
 WHERE namespace_id = :ns AND keep_until <= :now
 ORDER BY keep_until
+
+-- fragment: limit_unless_empty(table, key)
+-- A limit of 0 if the table is empty, so that a store without steps or signals skips the search for them.
+iif((SELECT max({key}) FROM {table}) IS NULL, 0, :limit)

@@ -130,11 +130,7 @@ SET
   updated_at = :now,
   lease_expires_at = NULL,
   has_history = 1
-WHERE namespace_id = :ns
-  AND id = :id
-  AND state = 'running'
-  AND token = :token
-  AND cancel_requested = 0
+WHERE @runs_under_token AND cancel_requested = 0
 
 -- name: job_promote
 -- Makes a delayed job or a pending retry ready to run now.

@@ -4,17 +4,14 @@
 -- numbered within an attempt. A worker's write applies only while its lease `token` matches.
 --
 -- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_update
 -- Stores a running job's progress, and deletes its oldest log lines to make room for new ones. Resent lines are not
 -- counted twice. `room` is the number of old lines that may stay.
 --! when: has_lines
 DELETE FROM holdfast_job_log
-WHERE job_seq = (
-  SELECT seq
-  FROM holdfast_job
-  WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
-)
+WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @runs_under_token)
   AND (lease_epoch, number) <= (
     SELECT log.lease_epoch, log.number
     FROM holdfast_job AS job
@@ -30,7 +27,7 @@ UPDATE holdfast_job
 SET
   progress = coalesce(:progress, progress),
   has_history = max(has_history, :has_lines)
-WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
+WHERE @runs_under_token
 
 -- name: job_progress
 -- Returns the progress of an unfinished or archived job, or no row if it has reported none.
@@ -49,10 +46,7 @@ LIMIT 1
 INSERT OR IGNORE INTO holdfast_job_log (job_seq, lease_epoch, number, line)
 SELECT job.seq, job.lease_epoch, :number, :line
 FROM holdfast_job AS job
-WHERE job.namespace_id = :ns
-  AND job.id = :id
-  AND job.state = 'running'
-  AND job.token = :token
+WHERE @runs_under_token
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_job_log AS log
@@ -63,10 +57,7 @@ WHERE job.namespace_id = :ns
 -- Lists one page of a job's log lines, starting after the given lease epoch and line number.
 SELECT :id AS id, lease_epoch, number, line
 FROM holdfast_job_log
-WHERE job_seq = coalesce(
-  (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id),
-  (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
-)
+WHERE job_seq = coalesce(@seq_in(holdfast_job), @seq_in(holdfast_archive))
   AND (lease_epoch, number) > (:lease_epoch, :number)
 ORDER BY lease_epoch, number
 LIMIT :limit
@@ -75,10 +66,7 @@ LIMIT :limit
 -- Lists the stored attempts of an unfinished or archived job, oldest first.
 SELECT :id AS id, attempt, outcome, worker_id, lease_epoch, started_at, finished_at, duration_ms, failure
 FROM holdfast_attempt
-WHERE job_seq = coalesce(
-  (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id),
-  (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
-)
+WHERE job_seq = coalesce(@seq_in(holdfast_job), @seq_in(holdfast_archive))
 ORDER BY lease_epoch
 
 -- name: attempt_last
@@ -97,25 +85,27 @@ LIMIT 1
 
 -- name: attempt_trim
 -- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
--- `trimmed_attempts`. That is usually one row, but release 0.1.0 may have stored many.
+-- `trimmed_attempts`.
 DELETE FROM holdfast_attempt
-WHERE job_seq = (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id)
-  AND lease_epoch > (
-    SELECT lease_epoch
-    FROM holdfast_attempt
-    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id)
-    ORDER BY lease_epoch
-    LIMIT 1 OFFSET :first - 1
-  )
-  AND lease_epoch < (
-    SELECT lease_epoch
-    FROM holdfast_attempt
-    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE namespace_id = :ns AND id = :id)
-    ORDER BY lease_epoch DESC
-    LIMIT 1 OFFSET :newest - 1
-  );
+WHERE job_seq = @seq_in(holdfast_job)
+  AND lease_epoch > (@nth_epoch(:first, ASC))
+  AND lease_epoch < (@nth_epoch(:newest, DESC));
 
 -- `changes()` is the number of rows that the DELETE above has removed.
 UPDATE holdfast_job
 SET trimmed_attempts = coalesce(trimmed_attempts, 0) + changes()
 WHERE namespace_id = :ns AND id = :id AND changes() > 0
+
+-- fragment: nth_epoch(n, direction)
+-- The epoch of the job's nth oldest (ASC) or nth newest (DESC) attempt.
+SELECT lease_epoch
+FROM holdfast_attempt
+WHERE job_seq = @seq_in(holdfast_job)
+ORDER BY lease_epoch {direction}
+LIMIT 1 OFFSET {n} - 1
+
+-- fragment: seq_in(table)
+(SELECT seq FROM {table} WHERE namespace_id = :ns AND id = :id)
+
+-- fragment: runs_under_token
+namespace_id = :ns AND id = :id AND state = 'running' AND token = :token

@@ -9,15 +9,15 @@
 
 -- name: job_get
 -- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
---@include select_unfinished,
-  lease_expires_at, NULL AS finished_at, NULL AS dlq_code, payload, NULL AS output,
+SELECT
+  @unfinished_columns, payload, NULL AS output,
   (SELECT waits FROM holdfast_child AS child WHERE child.namespace_id = :ns AND child.id = :id) AS waits,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
 UNION ALL
---@include select_archived,
-  NULL, finished_at, dlq_code, payload, output, NULL,
+SELECT
+  @archived_columns, payload, output, NULL,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id)
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
@@ -45,15 +45,9 @@ WHERE namespace_id = :ns AND id = :id
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
 -- NOT INDEXED makes SQLite scan by descending `seq` and stop at the limit, instead of sorting the whole namespace.
 --! reversible
---@include select_unfinished,
-  lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
+SELECT @unfinished_columns, @no_payload
 FROM holdfast_job NOT INDEXED
-WHERE seq < :before
-  AND seq >= :floor
-  AND namespace_id = :ns
-  AND (:queue IS NULL OR queue = :queue)
-  AND (:type IS NULL OR type = :type)
-  AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
+WHERE @is_in_page AND namespace_id = :ns AND @matches_filters
 ORDER BY seq DESC
 LIMIT :limit
 
@@ -66,38 +60,23 @@ matching (seq) AS MATERIALIZED (
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_ready
-  WHERE requested.state = 'queued'
-    AND namespace_id = :ns
-    AND queue BETWEEN :first AND :last
-    AND job.state = 'queued'
-    AND parked = 0
+  WHERE requested.state = 'queued' AND @in_queue_range(job) AND job.state = 'queued' AND parked = 0
   UNION ALL
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_parked
-  WHERE requested.state = 'queued'
-    AND namespace_id = :ns
-    AND queue BETWEEN :first AND :last
-    AND job.state = 'queued'
-    AND parked = 1
+  WHERE requested.state = 'queued' AND @in_queue_range(job) AND job.state = 'queued' AND parked = 1
   UNION ALL
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_timed
-  WHERE namespace_id = :ns
-    AND queue BETWEEN :first AND :last
-    AND job.state = requested.state
-    AND job.state IN ('scheduled', 'retry_wait')
+  WHERE @in_queue_range(job) AND job.state = requested.state AND job.state IN ('scheduled', 'retry_wait')
   UNION ALL
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_child AS child INDEXED BY holdfast_child_queue
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_id
-  WHERE requested.state = 'waiting'
-    AND child.namespace_id = :ns
-    AND child.queue BETWEEN :first AND :last
-    AND job.namespace_id = :ns
-    AND job.id = child.id
+  WHERE requested.state = 'waiting' AND @in_queue_range(child) AND job.namespace_id = :ns AND job.id = child.id
   LIMIT :limit
 )
 SELECT CASE
@@ -118,14 +97,9 @@ END AS seqs
 -- name: job_list_by_seq
 -- Like `job_list`, but restricted to the sequence numbers in the JSON array `seqs`.
 --! reversible
---@include select_unfinished,
-  lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
+SELECT @unfinished_columns, @no_payload
 FROM holdfast_job NOT INDEXED
-WHERE seq IN (SELECT value FROM json_each(:seqs))
-  AND namespace_id = :ns
-  AND (:queue IS NULL OR queue = :queue)
-  AND (:type IS NULL OR type = :type)
-  AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
+WHERE seq IN (SELECT value FROM json_each(:seqs)) AND namespace_id = :ns AND @matches_filters
 ORDER BY seq DESC
 LIMIT :limit
 
@@ -137,11 +111,11 @@ SELECT
   (
     SELECT count(*)
     FROM holdfast_job NOT INDEXED
-    WHERE :live = 1 AND seq < :before AND seq >= :floor AND namespace_id = :ns
+    WHERE :live = 1 AND @is_in_page AND namespace_id = :ns
   ) + (
     SELECT count(*)
     FROM holdfast_archive NOT INDEXED
-    WHERE :every = 1 AND seq < :before AND seq >= :floor AND namespace_id = :ns
+    WHERE :every = 1 AND @is_in_page AND namespace_id = :ns
   ) + (
     SELECT count(*)
     FROM json_each(:states) AS each_state
@@ -150,8 +124,7 @@ SELECT
       AND archive.namespace_id = :ns
       AND archive.queue = :queue
       AND archive.state = each_state.value
-      AND archive.seq < :before
-      AND archive.seq >= :floor
+      AND @is_in_page
   ) + (
     SELECT count(*)
     FROM json_each(:states) AS each_state
@@ -160,8 +133,7 @@ SELECT
       AND archive.namespace_id = :ns
       AND archive.state = each_state.value
       AND archive.state <> 'completed'
-      AND archive.seq < :before
-      AND archive.seq >= :floor
+      AND @is_in_page
   ) AS jobs
 
 -- name: job_scan
@@ -197,16 +169,28 @@ WHERE job.namespace_id = :ns
   AND job.concurrency_key IS NULL
   AND job.partition_queue IS NULL
 
--- fragment: select_unfinished
--- Selects the columns that an unfinished job shares with an archived job.
-SELECT
-  seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts, crashes,
-  idempotency_key, @real_concurrency_key AS concurrency_key, replay_of, lease_epoch, worker_id, started_at,
-  cancel_requested, last_failure, progress, partition_queue, position, key_hash, deduplication
+-- fragment: unfinished_columns
+@common_columns, @real_concurrency_key AS concurrency_key, lease_expires_at, NULL AS finished_at, NULL AS dlq_code
 
--- fragment: select_archived
--- Selects the columns that an archived job shares with an unfinished job.
-SELECT
-  seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts, crashes,
-  idempotency_key, concurrency_key, replay_of, lease_epoch, worker_id, started_at, cancel_requested, last_failure,
-  progress, partition_queue, position, key_hash, deduplication
+-- fragment: archived_columns
+@common_columns, concurrency_key, NULL AS lease_expires_at, finished_at, dlq_code
+
+-- fragment: common_columns
+seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts, crashes,
+idempotency_key, replay_of, lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress,
+partition_queue, position, key_hash, deduplication
+
+-- fragment: no_payload
+-- Listings return an empty value in place of the payload.
+'' AS payload, NULL AS output
+
+-- fragment: is_in_page
+seq < :before AND seq >= :floor
+
+-- fragment: matches_filters
+(:queue IS NULL OR queue = :queue)
+  AND (:type IS NULL OR type = :type)
+  AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
+
+-- fragment: in_queue_range(table)
+{table}.namespace_id = :ns AND {table}.queue BETWEEN :first AND :last

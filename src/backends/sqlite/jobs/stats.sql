@@ -1,204 +1,111 @@
 -- Counting jobs by queue and state, at a cost that is bounded however long the queues are.
+--
+-- A queued job is either ready, or parked: it waits in a separate index for a limit, a handler or its topic partition.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: stats_count
 -- Counts the jobs of the queues in the array `queues_json`, or of all queues if that is NULL. A count may stop at
--- `limit`. Each branch of the final UNION reads one index, and the caller combines the rows of each queue and state.
--- - `oldest_ms` is how long the oldest ready job has waited. Topic jobs have no age here, because only the head of a
---   partition can start.
--- - `due` counts the delayed jobs whose time has come.
-WITH RECURSIVE ready_queue AS MATERIALIZED (
-  --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_ready, state = 'queued' AND parked = 0)
-),
-parked_queue AS MATERIALIZED (
-  --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_parked, state = 'queued' AND parked = 1)
-),
--- The highest priorities among each queue's ready jobs, with one index lookup each.
-priority_level (queue, priority, level_number) AS (
-  SELECT
-    queue,
-    (SELECT max(priority) FROM holdfast_job INDEXED BY holdfast_job_ready WHERE @is_ready_in(ready_queue.queue)),
-    1
-  FROM ready_queue
-  UNION ALL
-  SELECT
-    queue,
-    (
-      SELECT max(job.priority)
-      FROM holdfast_job AS job INDEXED BY holdfast_job_ready
-      WHERE job.namespace_id = :ns
-        AND job.queue = priority_level.queue
-        AND job.state = 'queued'
-        AND job.parked = 0
-        AND job.priority < priority_level.priority
-    ),
-    level_number + 1
-  FROM priority_level
-  WHERE priority IS NOT NULL AND level_number <= 100
-),
-delayed_queue AS MATERIALIZED (
-  --@include queues_to_count(holdfast_job INDEXED BY holdfast_job_due, state IN ('scheduled', 'retry_wait'))
-),
-waiting_queue AS MATERIALIZED (
-  --@include queues_to_count(holdfast_child INDEXED BY holdfast_child_queue, true)
-),
-archive_queue AS MATERIALIZED (
-  --@include queues_to_count(holdfast_archive INDEXED BY holdfast_archive_by_queue, true)
-)
--- Ready jobs. A limit of 2^53 - 1 means no limit, and counting without the subquery then takes a third less time.
+-- `limit`. Each branch of the UNION returns these columns, and the caller combines the rows of each queue and state:
+-- - `queue`, `state` and the number of `jobs`.
+-- - `oldest_ms`: how long the oldest job has been able to run, or NULL. The caller computes it separately for topics.
+-- - `due`: the number of delayed jobs whose time has come.
+WITH RECURSIVE ready_queue AS MATERIALIZED (@queues_to_count(@job_index(ready), state = 'queued' AND parked = 0)),
+parked_queue AS MATERIALIZED (@queues_to_count(@job_index(parked), state = 'queued' AND parked = 1)),
+priority_level (queue, priority, level_number) AS (@highest_priorities),
+delayed_queue AS MATERIALIZED (@queues_to_count(@job_index(due), state IN ('scheduled', 'retry_wait'))),
+waiting_queue AS MATERIALIZED (@queues_to_count(holdfast_child INDEXED BY holdfast_child_queue, true)),
+archive_queue AS MATERIALIZED (@queues_to_count(@archive_by_queue, true))
+@count_ready
+UNION ALL @age_of_ready
+UNION ALL @count_parked
+UNION ALL @count_delayed
+UNION ALL @count_waiting
+UNION ALL @count_finished
+UNION ALL @count_running
+
+-- fragment: count_ready
 SELECT
   queue, 'queued' AS state,
-  CASE
-    WHEN :limit >= 9007199254740991 THEN (
-      SELECT count(*)
-      FROM holdfast_job INDEXED BY holdfast_job_ready
-      WHERE @is_ready_in(ready_queue.queue)
-    )
-    ELSE (
-      SELECT count(*)
-      FROM (
-        SELECT 1
-        FROM holdfast_job INDEXED BY holdfast_job_ready
-        WHERE @is_ready_in(ready_queue.queue)
-        LIMIT :limit
-      )
-    )
-  END AS jobs,
+  @count_many(@job_index(ready), @is_ready_in(ready_queue.queue)) AS jobs,
   NULL AS oldest_ms, 0 AS due
 FROM ready_queue
+
+-- fragment: highest_priorities
+-- Numbers the 101 highest priorities among each queue's ready jobs, with one index lookup each.
+SELECT queue, (SELECT max(priority) FROM @job_index(ready) WHERE @is_ready_in(ready_queue.queue)), 1
+FROM ready_queue
 UNION ALL
--- The oldest ready job is the first job of some priority. After 100 priorities, the remaining jobs are scanned.
+SELECT
+  queue,
+  (
+    SELECT max(priority)
+    FROM @job_index(ready)
+    WHERE @is_ready_in(priority_level.queue) AND priority < priority_level.priority
+  ),
+  level_number + 1
+FROM priority_level
+WHERE priority IS NOT NULL AND level_number <= 100
+
+-- fragment: age_of_ready
+-- Ready jobs are indexed by priority and then by time, so the oldest job is the first job of some priority. After 100
+-- priorities, the remaining jobs are scanned instead.
 SELECT
   queue, 'queued', 0,
   :now - CASE
     WHEN level_number <= 100 THEN (
       SELECT min(run_at)
-      FROM holdfast_job INDEXED BY holdfast_job_ready
+      FROM @job_index(ready)
       WHERE @is_ready_in(priority_level.queue) AND priority = priority_level.priority
     )
-    ELSE (
-      SELECT min(run_at)
-      FROM (
-        SELECT run_at
-        FROM holdfast_job INDEXED BY holdfast_job_ready
-        WHERE @is_ready_in(priority_level.queue) AND priority <= priority_level.priority
-        LIMIT :limit
-      )
-    )
+    ELSE @oldest_run_at(@job_index(ready), @is_ready_in(priority_level.queue) AND priority <= priority_level.priority)
   END,
   0
 FROM priority_level
 WHERE priority IS NOT NULL
-UNION ALL
--- Parked jobs, which are queued but wait for a limit, a handler or their topic partition.
+
+-- fragment: count_parked
+-- `>= ''` leaves topic jobs out of the age. They are the only parked jobs whose concurrency key is NULL.
 SELECT
   queue, 'queued',
-  (
-    SELECT count(*)
-    FROM (
-      SELECT 1
-      FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE @is_parked_in(parked_queue.queue)
-      LIMIT :limit
-    )
-  ),
-  :now - (
-    SELECT min(run_at)
-    FROM (
-      SELECT run_at
-      FROM holdfast_job INDEXED BY holdfast_job_parked
-      WHERE @is_parked_in(parked_queue.queue)
-        -- This excludes NULL, and therefore topic jobs.
-        AND concurrency_key >= ''
-      LIMIT :limit
-    )
-  ),
+  @count_to_limit(@job_index(parked), @is_parked_in(parked_queue.queue)),
+  :now - @oldest_run_at(@job_index(parked), @is_parked_in(parked_queue.queue) AND concurrency_key >= ''),
   0
 FROM parked_queue
-UNION ALL
--- Delayed jobs and pending retries: their number, the age of the oldest due one, and the number that are due.
+
+-- fragment: count_delayed
+-- Only topic jobs have a `partition_queue`.
 SELECT
   queue, each_state.value,
-  (
-    SELECT count(*)
-    FROM (
-      SELECT 1
-      FROM holdfast_job INDEXED BY holdfast_job_timed
-      WHERE namespace_id = :ns
-        AND queue = delayed_queue.queue
-        AND state IN ('scheduled', 'retry_wait')
-        AND state = each_state.value
-      LIMIT :limit
-    )
-  ),
-  (
-    SELECT CASE WHEN partition_queue IS NULL THEN :now - run_at END
-    FROM holdfast_job INDEXED BY holdfast_job_due
-    WHERE namespace_id = :ns
-      AND queue = delayed_queue.queue
-      AND state IN ('scheduled', 'retry_wait')
-      AND run_at <= :now
-    ORDER BY run_at
-    LIMIT 1
-  ),
-  (
-    SELECT count(*)
-    FROM (
-      SELECT state
-      FROM holdfast_job INDEXED BY holdfast_job_due
-      WHERE namespace_id = :ns
-        AND queue = delayed_queue.queue
-        AND state IN ('scheduled', 'retry_wait')
-        AND run_at <= :now
-      ORDER BY run_at
-      LIMIT :limit
-    )
-    WHERE state = each_state.value
-  )
+  @count_to_limit(@job_index(timed), @is_delayed_in(delayed_queue.queue) AND state = each_state.value),
+  (SELECT CASE WHEN partition_queue IS NULL THEN :now - run_at END FROM @due_in(delayed_queue.queue) LIMIT 1),
+  (SELECT count(*) FROM (SELECT state FROM @due_in(delayed_queue.queue) LIMIT :limit) WHERE state = each_state.value)
 FROM delayed_queue
 CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
-UNION ALL
--- Jobs that wait for their parents.
+
+-- fragment: due_in(queue)
+@job_index(due) WHERE @is_delayed_in({queue}) AND run_at <= :now ORDER BY run_at
+
+-- fragment: count_waiting
+-- Each job that waits for other jobs has a row in `holdfast_child`.
 SELECT
   queue, 'waiting',
-  (
-    SELECT count(*)
-    FROM (
-      SELECT 1
-      FROM holdfast_child INDEXED BY holdfast_child_queue
-      WHERE namespace_id = :ns AND queue = waiting_queue.queue
-      LIMIT :limit
-    )
-  ),
+  @count_to_limit(holdfast_child INDEXED BY holdfast_child_queue, namespace_id = :ns AND queue = waiting_queue.queue),
   NULL, 0
 FROM waiting_queue
-UNION ALL
--- Finished jobs.
+
+-- fragment: count_finished
 SELECT
   queue, each_state.value,
-  CASE
-    WHEN :limit >= 9007199254740991 THEN (
-      SELECT count(*)
-      FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
-      WHERE namespace_id = :ns AND queue = archive_queue.queue AND state = each_state.value
-    )
-    ELSE (
-      SELECT count(*)
-      FROM (
-        SELECT 1
-        FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
-        WHERE namespace_id = :ns AND queue = archive_queue.queue AND state = each_state.value
-        LIMIT :limit
-      )
-    )
-  END,
+  @count_many(@archive_by_queue, namespace_id = :ns AND queue = archive_queue.queue AND state = each_state.value),
   NULL, 0
 FROM archive_queue
 CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS each_state
-UNION ALL
+
+-- fragment: count_running
 -- Running jobs are always few, so they are counted in full.
 SELECT queue, state, count(*), NULL, 0
-FROM holdfast_job INDEXED BY holdfast_job_lease
+FROM @job_index(lease)
 WHERE namespace_id = :ns
   AND state = 'running'
   AND (:queues_json IS NULL OR queue IN (SELECT value FROM json_each(:queues_json)))
@@ -211,3 +118,22 @@ FROM json_each(:queues_json)
 UNION ALL
 SELECT queue
 FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found
+
+-- fragment: count_to_limit(table, condition)
+(SELECT count(*) FROM (SELECT 1 FROM {table} WHERE {condition} LIMIT :limit))
+
+-- fragment: count_many(table, condition)
+-- A limit of 2^53 - 1 means no limit, and counting without the subquery then takes a third less time.
+CASE
+  WHEN :limit >= 9007199254740991 THEN (SELECT count(*) FROM {table} WHERE {condition})
+  ELSE @count_to_limit({table}, {condition})
+END
+
+-- fragment: oldest_run_at(table, condition)
+(SELECT min(run_at) FROM (SELECT run_at FROM {table} WHERE {condition} LIMIT :limit))
+
+-- fragment: job_index(name)
+holdfast_job INDEXED BY holdfast_job_{name}
+
+-- fragment: archive_by_queue
+holdfast_archive INDEXED BY holdfast_archive_by_queue

@@ -3,9 +3,9 @@
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
+-- A member's ordinal is its 0-based index in `seqs`.
 --
--- A member's ordinal is its 0-based index in `seqs`. The feed is the optional stream of job events. `OFFSET 0` stops
--- the planner from merging a subquery into the outer query, which fixes the order of evaluation.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_ack (PostgreSQL only)
@@ -25,8 +25,7 @@ FROM finished
 -- name: batch_ack_and_claim (PostgreSQL only)
 -- Like `job_ack_and_claim`, but also finishes members of batches, and can lease the claimed jobs as a batch.
 --! arrays
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint, positions text[]
+--@include batch_claim_parameters
 --@include batch_complete_and_archive,
 --@include batch_claim_jobs
 --@include ack_and_claim_result
@@ -34,8 +33,7 @@ FROM finished
 -- name: batch_delete_and_claim (PostgreSQL only)
 -- Like `batch_ack_and_claim`, for completed jobs of which none is retained.
 --! arrays
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint, positions text[]
+--@include batch_claim_parameters
 --@include batch_complete_and_delete,
 --@include batch_claim_jobs
 --@include ack_and_claim_result
@@ -45,17 +43,9 @@ FROM finished
 --! args: batches text[]
 --! rows: id text, row_token text, batch integer, member integer, keep_ms bigint, duration_ms float, output value
 --! rows: keep_output_ms bigint
---@include precise_clock,
---@include fence,
---@include feed,
---@include batch_guard_off,
---@include batch_acked,
-completion AS (
-  SELECT *
-  FROM unnest(:rows) WITH ORDINALITY AS input (
-    id, row_token, batch, member, keep_ms, duration_ms, output, keep_output_ms, i
-  )
-),
+--@include ack_setup,
+acked_batch AS MATERIALIZED (@lock_acked_batches),
+completion AS (SELECT * FROM :input_rows),
 finished AS (
   --@include batch_delete_completed
   -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
@@ -68,9 +58,7 @@ finished AS (
     coalesce(input.epoch, job.lease_epoch) AS lease_epoch, coalesce(input.started_at, job.started_at) AS started_at,
     coalesce(input.worker_id, job.worker_id) AS worker_id,
     coalesce(input.row_token, input.batch_token || input.member::text) AS token,
-    (SELECT now FROM clock), 'completed'::text AS "to", NULL::text AS outcome, NULL::text AS attempt_failure,
-    input.duration_ms, NULL::text AS failure, NULL::text AS failure_if_none, NULL::integer AS new_crashes,
-    NULL::text AS dlq_code, input.output, input.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
+    (SELECT now FROM clock), @completed_outcome
 ),
 --@include batch_remove_finished,
 --@include archive_finished
@@ -79,15 +67,9 @@ finished AS (
 -- Finishes completed jobs of which none is retained. It starts a statement, and declares its own parameters.
 --! args: batches text[]
 --! rows: id text, row_token text, batch integer, member integer
---@include precise_clock,
---@include fence,
---@include feed,
---@include batch_guard_off,
---@include batch_acked,
-completion AS (
-  SELECT *
-  FROM unnest(:rows) WITH ORDINALITY AS input (id, row_token, batch, member, i)
-),
+--@include ack_setup,
+acked_batch AS MATERIALIZED (@lock_acked_batches),
+completion AS (SELECT * FROM :input_rows),
 finished AS (
   --@include batch_delete_completed
   RETURNING 0 AS keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id
@@ -98,8 +80,8 @@ finished AS (
 -- fragment: batch_delete_completed
 -- Deletes the completed jobs in `completion` whose leases are valid. `batch` is a position in `acked_batch`. A member
 -- of a batch is given by its ordinal (`member`), and any other job by `row_token`.
--- Some jobs are left to job_finish, because handling them here would slow every call: jobs with stored attempts or
--- logs, jobs with dependencies, replays, all jobs if the feed is enabled, and jobs whose row has just moved.
+-- It skips a job that is not plain or whose row has just moved, and all jobs while job events are published (`feed`).
+-- The caller passes those to `job_finish`. `OFFSET 0` makes the planner evaluate a subquery before the outer query.
 DELETE FROM holdfast.job AS job
 USING (
   SELECT
@@ -121,12 +103,11 @@ WHERE job.ctid = input.tid
       -- @guard postgres-ack-checks-batch-member
       AND job.seq = input.seq AND job.lease_epoch < input.epoch
   END
-  AND NOT job.has_history
-  AND job.has_dependencies IS NULL
-  AND job.replay_of IS NULL
+  AND @is_plain_job
 
 -- fragment: batch_remove_finished
 -- Removes the jobs in `finished` from the batches in `acked_batch`, and deletes the batches that are then empty.
+-- `remaining_batch.seqs` has a gap for each finished member, or is NULL if no member is left.
 remaining_batch AS MATERIALIZED (
   SELECT
     token,
@@ -152,22 +133,20 @@ reduced_batch AS (
   WHERE remaining_batch.seqs IS NOT NULL AND @batch_by_token
 )
 
--- fragment: batch_acked
--- Locks the batches whose members are being acknowledged. The entry '' of `batches` stands for the jobs that are leased
+-- fragment: lock_acked_batches
+-- Locks the batches whose members are being acknowledged. The entry '' of `batches` represents the jobs that are leased
 -- in their own rows. `|| '{}'` decodes an array once instead of once per member.
-acked_batch AS MATERIALIZED (
-  SELECT
-    input.number, input.token, lease.epoch, lease.started_at, lease.worker_id, lease.seqs || '{}' AS seqs,
-    lease.tids || '{}' AS tids
-  FROM unnest(:batches) WITH ORDINALITY AS input (token, number)
-  LEFT JOIN LATERAL (
-    SELECT *
-    FROM holdfast.batch_lease AS lease
-    WHERE lease.namespace_id = :ns AND lease.token = input.token
-    FOR UPDATE
-  ) AS lease ON true
-)
+SELECT
+  input.number, input.token, lease.epoch, lease.started_at, lease.worker_id, lease.seqs || '{}' AS seqs,
+  lease.tids || '{}' AS tids
+FROM unnest(:batches) WITH ORDINALITY AS input (token, number)
+LEFT JOIN LATERAL (
+  SELECT *
+  FROM holdfast.batch_lease AS lease
+  WHERE lease.namespace_id = :ns AND lease.token = input.token
+  FOR UPDATE
+) AS lease ON true
 
 -- fragment: batch_by_token
--- Forces one primary key lookup per batch (see job_by_id).
+-- Forces one primary key lookup per batch (see `lookup_namespace`).
 lease.namespace_id = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token

@@ -3,21 +3,13 @@
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
 --
--- The parameters are those of `job_claim`, and:
--- - `batch_min`: the fewest jobs that are leased as a batch.
--- - `lock_wait_ms`: how long to wait for the queue's claim lock, or NULL to claim without it.
--- - `positions`: where this process last claimed in each queue, as `queue/priority/run_at/seq`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_claim (PostgreSQL only)
 -- Like `job_claim`, but can lease the jobs as a batch, and can start at a remembered position.
 --! arrays
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint, positions text[]
---@include precise_clock,
---@include fence,
---@include feed,
---@include batch_guard_off,
+--@include batch_claim_parameters
+--@include ack_setup,
 --@include batch_claim_jobs
 --@include claim_result
 
@@ -25,49 +17,26 @@
 -- Waits until an earlier send of a claim has finished, if it had to wait for the claim lock. The server keeps running
 -- that statement after its connection is lost, so it can still lease jobs.
 --! args: worker_id text, nonce text, wait_ms bigint
-SELECT holdfast.claim_lock_wait(hashtextextended(:worker_id || ':' || :nonce, :ns::integer), :wait_ms)
+SELECT holdfast.claim_lock_wait(@own_lock_key, :wait_ms)
 
--- fragment: batch_claim_lock
--- Makes the large claims of a queue run one after another. Concurrent claims all start at the same job, and each locks
--- the members of those that commit first. A saturated server would spend most of its time on claims that get nothing.
--- A queue has one lock for claims of 500 jobs, five for claims of 100, and so on, so that small claims share commits.
--- The keys change every 3 s, because a client that does not read a large reply keeps the lock. With another default
--- isolation level, the statement runs in a transaction, which would keep the lock for one more round trip.
-claim_lock_result AS MATERIALIZED (
-  SELECT
-    CASE
-      WHEN :lock_wait_ms IS NULL OR status.is_blocked OR NOT EXISTS (SELECT FROM claimable_queue) THEN 'free'
-      WHEN current_setting('default_transaction_isolation') <> 'read committed' THEN 'free'
-      WHEN pg_try_advisory_xact_lock(key) THEN 'free'
-      WHEN :lock_wait_ms = 0 THEN 'timeout'
-      -- `batch_await_original` waits for this lock.
-      WHEN NOT pg_try_advisory_xact_lock(hashtextextended(:worker_id || ':' || :nonce, :ns::integer)) THEN 'timeout'
-      WHEN holdfast.claim_lock_wait(key, :lock_wait_ms) THEN 'waited'
-      ELSE 'timeout'
-    END AS result
-  FROM clock, status, hashtextextended(
-    concat_ws('/', :ns, (:queues)[1], clock.now / 3000, clock.now_us % greatest(1, 500 / greatest(1, :limit))),
-    'holdfast.batch_lease'::regclass::oid::bigint
-  ) AS key
-),
-claim_lock AS MATERIALIZED (
-  SELECT
-    result,
-    CASE
-      WHEN result = 'free' THEN 0
-      ELSE @now_ms - clock.now
-    END AS waited_ms
-  FROM claim_lock_result, clock
-)
+-- fragment: batch_claim_parameters
+--@include claim_parameters
+-- - `batch_min`: the fewest jobs that are leased as a batch.
+-- - `lock_wait_ms`: how long to wait for the queue's claim lock, or NULL to claim without it.
+-- - `positions`: where this process last claimed in each queue, as `queue/priority/run_at/seq`.
+--! args: batch_min bigint, lock_wait_ms bigint, positions text[]
 
 -- fragment: batch_claim_jobs
 -- Like `claim`, but leases the eligible jobs (see `batch_member_text`) as a batch if there are enough of them. It has
 -- its own scan, because `scan_range` would make every small claim about 13 % slower.
+--
+-- Step 1: find the queues (`claimable_queue` and `status`), and wait for other large claims (`claim_lock`).
 --@include claimable_queues,
 --@include batch_claim_lock,
---@include batch_open,
+-- Step 2: decide where to start in the index of ready jobs (`scan_range`).
+open_batch AS MATERIALIZED (@open_batches),
 --@include batch_scan_ranges,
--- `bytes_before` is the payload size of the preceding jobs, which is compared with the byte limit.
+-- Step 3: lock ready jobs. `bytes_before` is the payload size of the preceding jobs.
 picked AS MATERIALIZED (
   SELECT sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before, ready.*
   FROM (
@@ -79,15 +48,12 @@ picked AS MATERIALIZED (
         job.lease_epoch, job.run_at, job.priority, job.type, job.queue,
         --@include batch_member_text
       FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns
-        AND job.queue = scan_range.queue
+      WHERE @is_ready_in(scan_range.queue)
         AND job.priority BETWEEN scan_range.min_priority AND scan_range.max_priority
         AND (job.run_at, job.seq) > (scan_range.after_run_at, scan_range.after_seq)
         AND (job.run_at, job.seq) <= (scan_range.until_run_at, scan_range.until_seq)
-        AND job.state = 'queued'
-        AND NOT job.parked
         AND @is_not_batch_member
-      ORDER BY job.priority DESC, job.run_at, job.seq
+      ORDER BY @claim_order
       LIMIT :limit
       FOR UPDATE SKIP LOCKED
     ) AS ready
@@ -95,6 +61,7 @@ picked AS MATERIALIZED (
     LIMIT :limit
   ) AS ready
 ),
+-- Step 4: keep the jobs that this worker may have (`taken`).
 --@include take_picked,
 -- The position from which the next claim can continue (see `scan-position.ts`).
 last_taken AS MATERIALIZED (
@@ -102,8 +69,9 @@ last_taken AS MATERIALIZED (
   FROM taken
   WHERE :positions IS NOT NULL
 ),
+-- Step 5: lease the eligible jobs (`batch_jobs`) with one row (`new_batch`).
 --@include batch_add,
--- The other jobs get the lease in their own rows. A member leaves a gap, so that each job keeps its ordinal.
+-- Step 6: lease the other jobs in their own rows. A member leaves a gap, so that each job keeps its ordinal.
 selected AS (
   SELECT ARRAY(
     SELECT CASE WHEN member_text IS NULL OR NOT EXISTS (SELECT FROM batch_jobs) THEN seq END
@@ -112,6 +80,40 @@ selected AS (
   ) AS seqs
 ),
 --@include lease_selected
+
+-- fragment: batch_claim_lock
+-- Makes the large claims of a queue run one after another. Concurrent claims all start at the same job, and each locks
+-- the members of those that commit first. A saturated server would spend most of its time on claims that get nothing.
+claim_lock_result AS MATERIALIZED (
+  SELECT
+    CASE
+      WHEN :lock_wait_ms IS NULL OR status.is_blocked OR NOT EXISTS (SELECT FROM claimable_queue) THEN 'free'
+      -- The statement then runs in a transaction, which would keep the lock for one more round trip.
+      WHEN current_setting('default_transaction_isolation') <> 'read committed' THEN 'free'
+      WHEN pg_try_advisory_xact_lock(key) THEN 'free'
+      WHEN :lock_wait_ms = 0 THEN 'timeout'
+      -- `batch_await_original` waits for this lock.
+      WHEN NOT pg_try_advisory_xact_lock(@own_lock_key) THEN 'timeout'
+      WHEN holdfast.claim_lock_wait(key, :lock_wait_ms) THEN 'waited'
+      ELSE 'timeout'
+    END AS result
+  FROM clock, status, @queue_lock_key AS key
+),
+claim_lock AS MATERIALIZED (
+  SELECT result, CASE WHEN result = 'free' THEN 0 ELSE @now_ms - clock.now END AS waited_ms
+  FROM claim_lock_result, clock
+)
+
+-- fragment: queue_lock_key
+-- A queue has one lock for claims of 500 jobs, five for claims of 100, and so on, so that small claims share commits.
+-- The keys change every 3 s, because a client that does not read a large reply keeps the lock.
+hashtextextended(
+  concat_ws('/', :ns, (:queues)[1], clock.now / 3000, clock.now_us % greatest(1, 500 / greatest(1, :limit))),
+  'holdfast.batch_lease'::regclass::oid::bigint
+)
+
+-- fragment: own_lock_key
+hashtextextended(:worker_id || ':' || :nonce, :ns::integer)
 
 -- fragment: batch_scan_ranges
 -- The ranges of the ready index that a claim scans, in order. Members stay at the front of the index, so with many busy
@@ -216,12 +218,10 @@ CASE
     )
 END AS member_text
 
--- fragment: batch_open
--- The batches whose members a claim must skip. They are read after the wait for `claim_lock`.
-open_batch AS MATERIALIZED (
-  SELECT token, worker_id, started_at, max_seq, last_queue, last_priority, last_run_at, last_seq, seqs
-  FROM holdfast.batch_leases_now(:ns, :queues, '{}', (SELECT length(result) FROM claim_lock))
-)
+-- fragment: open_batches
+-- The batches whose members a claim must skip. The last argument only delays the read until after `claim_lock`.
+SELECT token, worker_id, started_at, max_seq, last_queue, last_priority, last_run_at, last_seq, seqs
+FROM holdfast.batch_leases_now(:ns, :queues, '{}', (SELECT length(result) FROM claim_lock))
 
 -- fragment: is_not_batch_member
 -- Skips the jobs that `open_batch` lists. Most ready jobs are newer than all of them, which saves building the set.
@@ -231,13 +231,11 @@ open_batch AS MATERIALIZED (
   OR job.seq NOT IN (SELECT unnest(seqs) FROM open_batch)
 )
 
--- fragment: batch_late_members
+-- fragment: members_of_concurrent_batches
 -- The members of batches that were committed while the claim was locking `picked`. A batch does not change the rows of
 -- its members, so a row lock alone does not show that a job is free. This check runs after all locks are held.
-late_member AS MATERIALIZED (
-  SELECT unnest(seqs) AS seq
-  FROM holdfast.batch_leases_now(:ns, :queues, ARRAY(SELECT token FROM open_batch), (SELECT jobs FROM picked_total))
-)
+SELECT unnest(seqs) AS seq
+FROM holdfast.batch_leases_now(:ns, :queues, ARRAY(SELECT token FROM open_batch), (SELECT jobs FROM picked_total))
 
 -- fragment: batch_guard_off
 -- Turns off the trigger `batch_lease_guard` for the rest of the transaction. That trigger copies a member's lease into

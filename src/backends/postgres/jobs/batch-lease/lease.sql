@@ -3,6 +3,8 @@
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
+--
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_spill (PostgreSQL only)
@@ -15,7 +17,7 @@ WITH
 SELECT holdfast.batch_lease_spill(:ns, batch, ordinals)
 FROM (
   SELECT batch, array_agg(ordinal) AS ordinals
-  FROM unnest(:rows) WITH ORDINALITY AS input (batch, ordinal, i)
+  FROM :input_rows
   WHERE NOT EXISTS (SELECT FROM fence)
   GROUP BY batch
   ORDER BY min(i)
@@ -62,6 +64,7 @@ LEFT JOIN LATERAL (
     lease.worker_id AS batch_worker_id, lease.started_at AS batch_started_at, lease.expires_at AS batch_expires_at,
     lease.token || (array_position(lease.seqs, job.seq) - 1) AS batch_token
   FROM holdfast.batch_leases(:ns) AS lease
+  -- Rules out most jobs with one hashed lookup. `IS TRUE` keeps the planner from turning that into a join.
   WHERE (job.state = 'queued' AND job.seq IN (SELECT unnest(seqs) FROM holdfast.batch_leases(:ns))) IS TRUE
     AND lease.epoch > job.lease_epoch
     AND job.seq = ANY (lease.seqs)
@@ -70,10 +73,8 @@ LEFT JOIN LATERAL (
 
 -- fragment: batch_leased_jobs
 -- The jobs that are running under a batch lease.
-batch_leased AS MATERIALIZED (
-  SELECT job.seq, job.queue
-  FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS input
-  JOIN holdfast.job AS job ON input.seq <> 0
-    AND job.lease_epoch < input.epoch
-    AND @job_by_seq
-)
+SELECT job.seq, job.queue
+FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS input
+JOIN holdfast.job AS job ON input.seq <> 0
+  AND job.lease_epoch < input.epoch
+  AND @job_by_seq

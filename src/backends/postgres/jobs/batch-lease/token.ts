@@ -14,7 +14,7 @@
  * This file parses the tokens of members.
  */
 
-/** A member's token is `epoch:worker:nonce.b.ordinal`. Earlier releases read it like any other token. */
+/** A member's token is `epoch:worker:nonce.b.ordinal`. */
 const BATCH_SUFFIX = '.b.'
 const ORDINAL = /^(?:0|[1-9]\d{0,5})$/
 

@@ -1,23 +1,17 @@
--- Claiming ready jobs for a worker. Jobs are claimed by priority, then by run time, then in enqueue order (`seq`). A
--- parked job is queued, but waits outside the ready index for a limit, a handler or its topic partition.
+-- Claiming ready jobs for a worker, by priority, then by run time, then in enqueue order (`seq`). The fragment `claim`
+-- outlines the steps, and result.sql describes what the statements return.
 --
--- result.sql describes what the statements return. They share these parameters:
--- - `queues`: the queues to claim from, in order of preference.
--- - `limit` and `bytes`: the most jobs and payload bytes to claim.
--- - `types`: the job types that the worker can handle, or NULL for all.
--- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
---   the number of jobs that its earlier statements have leased.
+-- Two kinds of job have the state `queued` but are not ready:
+-- - A parked job waits in a separate index for a limit, a handler or its topic partition.
+-- - A batch member is already running. One row in `batch_lease` leases it together with other jobs.
 --
--- A queue's policy is `limited` if its claims must check limits or parked jobs, and `by_key` if they serve it one
--- concurrency key at a time. A batch lease is one row that leases many jobs, its members, whose own rows still say
--- `queued`. The feed is the optional stream of job events.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_claim (PostgreSQL only)
 -- Claims ready jobs. If a job is due or past its deadline, it claims nothing and reports that, unless `force` is set.
 --! arrays
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint
+--@include claim_parameters
 --@include precise_clock,
 --@include fence,
 --@include batch_guard_off,
@@ -25,34 +19,23 @@
 --@include claim_result
 
 -- name: job_ack_and_claim (PostgreSQL only)
--- Finishes completed jobs and claims ready ones in a single statement and commit. Some jobs are left to job_finish,
--- because handling them here would slow every call: jobs with stored attempts or logs, jobs with dependencies, replays,
--- and all jobs if the feed is enabled.
+-- Finishes completed jobs and claims ready ones in a single statement and commit. To stay fast, it finishes only plain
+-- jobs, and none while job events are published (`feed`). The caller passes the others to `job_finish`.
 --! arrays
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint
+--@include claim_parameters
 --! rows: id text, token text, keep_ms bigint, duration_ms float, output value, keep_output_ms bigint
---@include precise_clock,
---@include fence,
---@include feed,
---@include batch_guard_off,
+--@include ack_setup,
 finished AS (
   DELETE FROM holdfast.job AS job
-  USING clock, unnest(:rows) WITH ORDINALITY AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
+  USING clock, :input_rows
   WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-ack-checks-token
     AND job.token = input.token
-    AND NOT job.has_history
-    AND job.has_dependencies IS NULL
-    AND job.replay_of IS NULL
+    AND @is_plain_job
     AND NOT EXISTS (SELECT FROM feed)
     AND @job_by_id
   -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
-  RETURNING
-    input.keep_ms, input.i, job.*, clock.now, 'completed'::text AS "to", NULL::text AS outcome,
-    NULL::text AS attempt_failure, input.duration_ms, NULL::text AS failure, NULL::text AS failure_if_none,
-    NULL::integer AS new_crashes, NULL::text AS dlq_code, input.output, input.keep_output_ms, 1 AS keeps_token,
-    NULL::json AS steps
+  RETURNING input.keep_ms, input.i, job.*, clock.now, @completed_outcome
 ),
 --@include archive_finished,
 --@include claim
@@ -98,6 +81,29 @@ selected AS (SELECT :seqs AS seqs),
 --@include lease_selected
 --@include claimed_jobs
 
+-- fragment: claim_parameters
+-- - `queues`: the queues to claim from, in order of preference.
+-- - `limit` and `bytes`: the most jobs and payload bytes to claim.
+-- - `types`: the job types that the worker can handle, or NULL for all.
+-- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
+--   the number of jobs that its earlier statements have leased.
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
+--! args: types text[], bytes bigint
+
+-- fragment: ack_setup
+-- Starts a statement with the CTEs `clock`, `fence`, `feed` (which has a row if job events are published) and
+-- `batch_guard_off` (which skips the trigger that protects batch members, because the statement checks them itself).
+--@include precise_clock,
+--@include fence,
+--@include feed,
+--@include batch_guard_off
+
+-- fragment: completed_outcome
+-- The columns that `archive_finished` needs in addition to those of a completed job.
+'completed'::text AS "to", NULL::text AS outcome, NULL::text AS attempt_failure, input.duration_ms,
+NULL::text AS failure, NULL::text AS failure_if_none, NULL::integer AS new_crashes, NULL::text AS dlq_code,
+input.output, input.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
+
 -- fragment: precise_clock
 -- Reads the store's time once, in milliseconds (`now`) and in microseconds (`now_us`).
 WITH clock AS MATERIALIZED (
@@ -116,15 +122,15 @@ fence AS MATERIALIZED (
 )
 
 -- fragment: claim
--- The body of a claim. It selects and locks ready jobs, and leases them in their own rows. `picked` is materialized so
--- that the limit holds under any plan. `bytes_before` is the payload size of the preceding jobs, which is compared with
--- the byte limit.
+-- Step 1: find the queues to claim from (`claimable_queue`), and whether the claim may proceed (`status`).
 --@include claimable_queues,
--- This claim takes no claim lock, adds no batch and reports no position. The shared includes need these placeholders.
+-- The result is shared with batch-lease/claim.sql, and reads three CTEs that only a batch claim fills.
 claim_lock AS NOT MATERIALIZED (SELECT 'free' AS result, 0 AS waited_ms),
 new_batch AS (SELECT NULL::text AS token, NULL::text AS member_list),
 last_taken AS NOT MATERIALIZED (SELECT NULL::text AS scan_position),
---@include batch_open,
+open_batch AS MATERIALIZED (@open_batches),
+-- Step 2: lock ready jobs. Materializing makes the limit hold under any plan. `bytes_before` is the payload size of the
+-- preceding jobs.
 picked AS MATERIALIZED (
   SELECT
     ready.seq, ready.type, claimable_queue.queue,
@@ -134,43 +140,25 @@ picked AS MATERIALIZED (
     SELECT job.seq, job.type, @payload_size AS bytes
     FROM holdfast.job AS job
     WHERE @is_ready_in(claimable_queue.queue) AND @is_not_batch_member
-    ORDER BY job.priority DESC, job.run_at, job.seq
+    ORDER BY @claim_order
     LIMIT :limit
     FOR UPDATE SKIP LOCKED
   ) AS ready
   WHERE NOT (SELECT is_blocked FROM status)
   LIMIT :limit
 ),
+-- Step 3: keep the jobs that this worker may have (`taken`), and lease them (`claimed`).
 --@include take_picked,
 selected AS (SELECT ARRAY(SELECT seq FROM taken) AS seqs),
 --@include lease_selected
 
 -- fragment: claimable_queues
--- The start of a claim, included after `clock` and `fence`. It finds the queues to claim from (`claimable_queue`), and
--- checks whether due or expired jobs must be handled first (`status`).
---
--- `policy` has the requested queues that are paused or limited. `is_separate` marks those that need a separate claim.
+-- `policy` has the requested queues that are paused, or `limited`: they have limits or parked jobs. A limited queue
+-- needs a separate claim (limited-claim.ts), unless it has limits and is empty.
 policy AS MATERIALIZED (
   SELECT
     policy.queue, policy.paused, policy.pause_until, policy.by_key, limits.are_set AS has_limits,
-    NOT policy.paused
-      AND (
-        NOT limits.are_set
-        OR (
-          SELECT job.seq
-          FROM holdfast.job AS job
-          WHERE @is_ready_in(policy.queue)
-          ORDER BY job.priority DESC, job.run_at, job.seq
-          LIMIT 1
-        ) IS NOT NULL
-        OR (
-          SELECT job.concurrency_key
-          FROM holdfast.job AS job
-          WHERE @is_parked_in(policy.queue)
-          ORDER BY job.concurrency_key
-          LIMIT 1
-        ) IS NOT NULL
-      ) AS is_separate
+    NOT policy.paused AND (NOT limits.are_set OR @has_queued_jobs(policy.queue)) AS is_separate
   FROM holdfast.queue_policy AS policy, LATERAL (
     SELECT num_nonnulls(policy.max_in_flight, policy.rate_limit, policy.max_per_key) > 0 AS are_set
   ) AS limits
@@ -184,52 +172,21 @@ unpaused AS MATERIALIZED (
   FROM unnest(:queues) WITH ORDINALITY AS input (queue, i)
   WHERE input.queue NOT IN (SELECT policy.queue FROM policy WHERE policy.paused)
 ),
--- A queue with parked jobs, or with ready jobs under a limit, needs a separate claim (`claimLimited`). To preserve the
--- queue order, this statement skips the first such queue and all queues after it.
+-- To preserve the queue order, the statement stops at the first queue that needs a separate claim.
 claimable_queue AS MATERIALIZED (
   SELECT unpaused.queue
   FROM unpaused
   WHERE unpaused.queue NOT IN (SELECT policy.queue FROM policy)
-    AND (
-      unpaused.i > (
-        SELECT unpaused.i
-        FROM unpaused
-        WHERE unpaused.queue IN (SELECT policy.queue FROM policy WHERE policy.is_separate) IS TRUE
-        LIMIT 1
-      )
-    ) IS NOT TRUE
+    AND (unpaused.i > (@first_separate_position)) IS NOT TRUE
 ),
 -- The end of a timed pause counts as a due time. The caller then resumes the queue and claims again.
 next_times AS MATERIALIZED (
   SELECT
     least(
       (SELECT min(policy.pause_until) FROM policy WHERE policy.paused),
-      (
-        SELECT min(earliest.run_at)
-        FROM unpaused
-        CROSS JOIN LATERAL (
-          SELECT job.run_at
-          FROM holdfast.job AS job
-          WHERE job.namespace_id = :ns AND job.queue = unpaused.queue AND job.state IN ('scheduled', 'retry_wait')
-          ORDER BY job.run_at
-          LIMIT 1
-        ) AS earliest
-      )
+      (@earliest_time(run_at, job.state IN ('scheduled', 'retry_wait')))
     ) AS due_at,
-    (
-      SELECT min(earliest.deadline_at)
-      FROM unpaused
-      CROSS JOIN LATERAL (
-        SELECT job.deadline_at
-        FROM holdfast.job AS job
-        WHERE job.namespace_id = :ns
-          AND job.queue = unpaused.queue
-          AND job.deadline_at IS NOT NULL
-          AND job.state <> 'running'
-        ORDER BY job.deadline_at
-        LIMIT 1
-      ) AS earliest
-    ) AS next_deadline_at
+    (@earliest_time(deadline_at, job.deadline_at IS NOT NULL AND job.state <> 'running')) AS next_deadline_at
 ),
 status AS MATERIALIZED (
   SELECT
@@ -239,38 +196,63 @@ status AS MATERIALIZED (
   FROM clock, next_times
 )
 
+-- fragment: has_queued_jobs(queue)
+-- Unlike EXISTS, ORDER BY with LIMIT makes the planner read the intended index.
+(
+  (SELECT job.seq FROM holdfast.job AS job WHERE @is_ready_in({queue}) ORDER BY @claim_order LIMIT 1) IS NOT NULL
+  OR (SELECT job.concurrency_key FROM holdfast.job AS job WHERE @is_parked_in({queue}) ORDER BY 1 LIMIT 1) IS NOT NULL
+)
+
+-- fragment: first_separate_position
+-- `IS TRUE` prevents a join, which could change the order of the queues.
+SELECT unpaused.i
+FROM unpaused
+WHERE unpaused.queue IN (SELECT policy.queue FROM policy WHERE policy.is_separate) IS TRUE
+LIMIT 1
+
+-- fragment: earliest_time(column, condition)
+-- The lowest value of a column among the matching jobs of the unpaused queues, with one index lookup per queue.
+SELECT min(earliest.{column})
+FROM unpaused
+CROSS JOIN LATERAL (
+  SELECT job.{column}
+  FROM holdfast.job AS job
+  WHERE job.namespace_id = :ns AND job.queue = unpaused.queue AND {condition}
+  ORDER BY job.{column}
+  LIMIT 1
+) AS earliest
+
 -- fragment: take_picked
 -- Selects the jobs in `picked` that the claim may lease.
 -- `other_types_queue` is the first queue with job types that this worker cannot handle.
--- An element of `types` is a type, or a queue and a type with a newline between them.
 picked_total AS MATERIALIZED (
   SELECT
     count(*) AS jobs, max(bytes_before) AS bytes_before_last,
-    (array_agg(queue) FILTER (WHERE type <> ALL (:types) AND queue || chr(10) || type <> ALL (:types)))[1]
-    AS other_types_queue,
+    (array_agg(queue) FILTER (WHERE NOT @has_handler))[1] AS other_types_queue,
     @dead_rows_read AS dead_rows_after
   FROM picked
 ),
---@include batch_late_members,
+late_member AS MATERIALIZED (@members_of_concurrent_batches),
 taken AS NOT MATERIALIZED (
   SELECT *
   FROM picked
-  WHERE (:types IS NULL OR type = ANY (:types) OR queue || chr(10) || type = ANY (:types))
+  WHERE (:types IS NULL OR @has_handler)
     AND (:bytes IS NULL OR bytes_before < :bytes)
     -- @guard postgres-claim-rechecks-batches
     AND seq NOT IN (SELECT seq FROM late_member)
 )
 
+-- fragment: has_handler
+-- An element of `types` is a type, or a queue and a type with a newline between them.
+(type = ANY (:types) OR queue || chr(10) || type = ANY (:types))
+
 -- fragment: lease_selected
--- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic. The lease token
--- is `epoch:worker:nonce.ordinal`.
+-- Leases the jobs in `selected.seqs`, in that order. The lease token is `epoch:worker:nonce.ordinal`.
 claimed AS (
   UPDATE holdfast.job AS job
   SET
     state = 'running',
-    parked = job.partition_queue IS NOT NULL,
-    own_key = CASE WHEN job.partition_queue IS NOT NULL THEN job.own_key END,
-    concurrency_key = @key_without_label,
+    @unpark_job,
     attempts = job.attempts + 1,
     worker_id = :worker_id,
     started_at = clock.now,

@@ -8,19 +8,15 @@
 
 -- fragment: ack_and_claim_result
 -- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
--- claim: the delete may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
+-- claim: the delete may wait for a lock, and must not hold the claim's locks by then (see `lock-order.ts`).
 SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/'), NULL, @claim_padding
 FROM finished
 UNION ALL
 --@include claim_result
 
 -- fragment: claim_result
--- The claimed jobs, followed by the summary. It reads the CTEs of claim.sql. These fields name queues:
--- - `limited`: the queues that have limits.
--- - `separate`: the queues that need a claim of their own, because of limits or jobs that were set aside.
--- - `shared`: the queues in `separate` that have no limits and are not served by concurrency key.
--- - `mixed`: the first queue with job types that this worker cannot handle.
--- `Summary` in claim-result.ts describes the other fields.
+-- The claimed jobs, followed by the summary. It reads the CTEs of the fragment `claim` in claim.sql. `Summary` and
+-- `ClaimStatement` in claim-result.ts describe the fields.
 --@include claimed_jobs
 UNION ALL
 SELECT
@@ -48,11 +44,14 @@ SELECT 1 AS kind, claimed.ordinal AS i, @claim_columns(run_at)
 FROM clock, claimed
 
 -- fragment: has_more_ready_jobs
--- Whether the worker should claim again at once: the claim reached its byte limit, did not get the claim lock, lost
--- jobs to a concurrent batch, or was full while other jobs were ready.
+-- Whether the worker should claim again at once.
+-- The claim reached its byte limit.
 (picked_total.bytes_before_last >= :bytes) IS TRUE
+-- It gave up waiting for another claim.
 OR claim_lock.result = 'timeout'
+-- A concurrent claim leased some of the picked jobs.
 OR EXISTS (SELECT FROM late_member) AND (SELECT bool_or(seq IN (SELECT seq FROM late_member)) FROM picked) IS TRUE
+-- It is full, and other jobs are ready.
 OR picked_total.jobs >= :limit
   AND EXISTS (
     SELECT 1

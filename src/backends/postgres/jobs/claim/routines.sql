@@ -1,19 +1,28 @@
--- Picks the jobs of a claim from a shared queue: one that has no limits, but has job types that some workers cannot
--- handle. `in_types` are this worker's types, and `in_limit` and `in_bytes` limit the jobs and their payload size.
+-- The functions that claims call. Most serve shared queues: queues without limits whose workers handle different job
+-- types. A function sees fresh data after it has waited for a lock, so such a claim needs only one round trip.
 --
--- Jobs of other types are parked: they stay queued, but leave the index of ready jobs, so that later claims do not read
--- them again. Their `concurrency_key` becomes a label, which is `chr(1)` followed by the type. Real keys have no
--- control characters, so a value below `chr(2)` is a label. A worker finds its parked jobs by the labels of its types.
---
--- Outputs:
+-- A worker parks the jobs that it cannot handle: they stay queued, but move from the index of ready jobs to an index by
+-- `concurrency_key`. That column then has a label for the job's type, by which the other workers find the job.
+
+-- Real concurrency keys have no control characters, so all labels sort before all keys.
+CREATE OR REPLACE FUNCTION holdfast.type_label(job_type text) RETURNS text LANGUAGE sql IMMUTABLE AS $body$
+  SELECT chr(1) || job_type
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.type_label TO PUBLIC;
+
+CREATE OR REPLACE FUNCTION holdfast.is_label(key text) RETURNS boolean LANGUAGE sql IMMUTABLE AS $body$
+  SELECT key COLLATE "C" < chr(2)
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.is_label TO PUBLIC;
+
+-- Picks up to `in_limit` jobs of the types `in_types`, with about `in_bytes` of payload. It returns:
 -- - `seqs`: the picked jobs in claim order. The caller leases them in the same statement.
 -- - `has_more`: the scan stopped early, so the worker should claim again.
 -- - `has_parked`: this call parked jobs for other workers.
 -- - `is_refused`: nothing was picked, and the caller must use the slower claim in `limited-claim.ts`.
 --
--- A function takes a new snapshot after it has waited for a lock, so the whole claim needs one round trip. The SET
--- clauses make every query read an index in order, whatever the table statistics say, and avoid planning or compiling
--- the queries on each call.
+-- The SET clauses also apply to the functions that it calls. They make every query read an index in order, whatever the
+-- table statistics are, and avoid planning or compiling the queries on each call.
 CREATE OR REPLACE FUNCTION holdfast.shared_queue_pick(
   in_ns integer, in_queue text, in_types text[], in_limit bigint, in_bytes bigint,
   OUT seqs bigint[], OUT has_more boolean, OUT has_parked boolean, OUT is_refused boolean
@@ -21,48 +30,78 @@ CREATE OR REPLACE FUNCTION holdfast.shared_queue_pick(
 SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off SET jit = off
 SET plan_cache_mode = force_generic_plan AS $body$
 DECLARE
-  -- The most jobs that one call parks, which bounds how long it holds the lock.
-  parked_max CONSTANT integer := 1000;
-  is_shared boolean;
-  last_label text COLLATE "C";
-  candidate record;
-  picked_bytes bigint := 0;
-  skipped bigint[] := '{}';
+  greatest_parked_key text;
+  scan record;
 BEGIN
   seqs := '{}';
   has_more := false;
   has_parked := false;
   is_refused := true;
   IF in_types IS NULL THEN RETURN; END IF;
-  -- Lock the queue's policy row, which serializes its claims. If there is none, insert it and try again: another claim
-  -- may insert or delete it meanwhile. `limited` tells all claims to check for parked jobs. `by_key` marks a queue that
-  -- is served by concurrency key, which this function does not support.
+  IF NOT holdfast.shared_queue_lock(in_ns, in_queue) THEN RETURN; END IF;
+
+  -- Refuse if any job is parked under a real key, as happens after a per-key limit is removed.
+  SELECT concurrency_key INTO greatest_parked_key
+  FROM holdfast.job
+  WHERE namespace_id = in_ns AND queue = in_queue AND state = 'queued' AND parked AND concurrency_key > ''
+  ORDER BY concurrency_key DESC
+  LIMIT 1;
+  IF NOT holdfast.is_label(greatest_parked_key) THEN RETURN; END IF;
+  is_refused := false;
+
+  scan := holdfast.shared_queue_scan(in_ns, in_queue, in_types, in_limit, in_bytes);
+  seqs := scan.picked;
+  has_more := scan.has_more;
+  has_parked := cardinality(scan.skipped) > 0;
+  IF has_parked THEN
+    PERFORM holdfast.shared_queue_park(scan.skipped);
+  ELSIF greatest_parked_key IS NULL THEN
+    PERFORM holdfast.shared_queue_reset(in_ns, in_queue);
+  END IF;
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.shared_queue_pick TO PUBLIC;
+
+-- Locks the queue's policy row, so that its claims run one at a time. The row's `limited` makes all claims check for
+-- parked jobs. Returns false if the queue is paused, has limits or is served one concurrency key at a time (`by_key`).
+CREATE OR REPLACE FUNCTION holdfast.shared_queue_lock(in_ns integer, in_queue text) RETURNS boolean
+LANGUAGE plpgsql AS $body$
+DECLARE
+  is_shared boolean;
+BEGIN
+  -- Another claim can insert or delete the row between the two statements.
   LOOP
     SELECT limited AND NOT (paused OR by_key) AND num_nonnulls(max_in_flight, rate_limit, max_per_key) = 0
     INTO is_shared
     FROM holdfast.queue_policy
     WHERE namespace_id = in_ns AND queue = in_queue
     FOR NO KEY UPDATE;
-    EXIT WHEN FOUND;
-    INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited) VALUES (in_ns, in_queue, false,
-    true) ON CONFLICT DO NOTHING;
+    IF FOUND THEN RETURN is_shared; END IF;
+    INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited) VALUES (in_ns, in_queue, false, true)
+    ON CONFLICT DO NOTHING;
   END LOOP;
-  IF NOT is_shared THEN RETURN; END IF;
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.shared_queue_lock TO PUBLIC;
 
-  -- Refuse if any job is parked under a real key, as happens after a per-key limit is removed. Keys sort after labels,
-  -- so it is enough to read the greatest value.
-  SELECT concurrency_key INTO last_label
-  FROM holdfast.job
-  WHERE namespace_id = in_ns AND queue = in_queue AND state = 'queued' AND parked AND concurrency_key > ''
-  ORDER BY concurrency_key DESC
-  LIMIT 1;
-  IF last_label >= chr(2) THEN RETURN; END IF;
-  is_refused := false;
-
-  -- Merge the ready jobs with the jobs parked under this worker's types. Both branches are in claim order, so the ready
-  -- index is read only as far as the loop goes. `job_try_lock` skips a debounced job that an open transaction is
-  -- replacing.
+-- Reads jobs in claim order until the claim is full. Jobs of the worker's types are `picked`, and the others `skipped`.
+-- `job_try_lock` leaves out a debounced job that an open transaction is replacing.
+CREATE OR REPLACE FUNCTION holdfast.shared_queue_scan(
+  in_ns integer, in_queue text, in_types text[], in_limit bigint, in_bytes bigint,
+  OUT picked bigint[], OUT skipped bigint[], OUT has_more boolean
+) LANGUAGE plpgsql AS $body$
+DECLARE
+  -- Bounds how long one claim holds the queue's lock.
+  skipped_max CONSTANT integer := 1000;
+  candidate record;
+  picked_bytes bigint := 0;
+BEGIN
+  picked := '{}';
+  skipped := '{}';
+  has_more := false;
+  -- Both lists are sorted, so they are merged only as far as the loop goes. Their extra row reveals `has_more`.
   FOR candidate IN
+    -- The ready jobs of all types.
     (
       SELECT
         seq, priority, run_at, type = ANY (in_types) AS is_handled,
@@ -71,60 +110,69 @@ BEGIN
       WHERE namespace_id = in_ns AND queue = in_queue AND state = 'queued' AND NOT parked
         AND (deduplication IS NULL OR holdfast.job_try_lock(seq, xmin))
       ORDER BY priority DESC, run_at, seq
-      LIMIT in_limit + parked_max + 1
+      LIMIT in_limit + skipped_max + 1
     )
     UNION ALL
+    -- The jobs of this worker's types that other workers have parked.
     (
-      SELECT deferred.*
+      SELECT parked_job.*
       FROM unnest(in_types) AS handled (type)
       CROSS JOIN LATERAL (
         SELECT seq, priority, run_at, true, coalesce(pg_column_size(payload), pg_column_size(payload_bytes))
         FROM holdfast.job
         WHERE namespace_id = in_ns AND queue = in_queue AND state = 'queued' AND parked
-          AND concurrency_key = chr(1) || handled.type
+          AND concurrency_key = holdfast.type_label(handled.type)
           AND (deduplication IS NULL OR holdfast.job_try_lock(seq, xmin))
         ORDER BY priority DESC, run_at, seq
         LIMIT in_limit + 1
-      ) AS deferred
+      ) AS parked_job
       ORDER BY priority DESC, run_at, seq
       LIMIT in_limit + 1
     )
     ORDER BY priority DESC, run_at, seq
   LOOP
-    has_more := cardinality(seqs) >= in_limit OR cardinality(skipped) >= parked_max
+    has_more := cardinality(picked) >= in_limit OR cardinality(skipped) >= skipped_max
       OR (picked_bytes >= in_bytes) IS TRUE;
     EXIT WHEN has_more;
     IF candidate.is_handled THEN
-      seqs := seqs || candidate.seq;
+      picked := picked || candidate.seq;
       picked_bytes := picked_bytes + coalesce(candidate.bytes, 0);
     ELSE
       skipped := skipped || candidate.seq;
     END IF;
   END LOOP;
-
-  has_parked := cardinality(skipped) > 0;
-  IF has_parked THEN
-    -- The label replaces the concurrency key, which moves to `own_key`. The one-element array and the concatenation on
-    -- `state` leave the planner no choice but a lookup by `seq`.
-    UPDATE holdfast.job AS job
-    SET
-      parked = true,
-      concurrency_key = chr(1) || job.type,
-      own_key = CASE WHEN job.concurrency_key < chr(2) THEN job.own_key ELSE job.concurrency_key END
-    FROM unnest(skipped) AS input (seq)
-    WHERE job.seq = ANY (ARRAY[input.seq]) AND job.state || '' = 'queued';
-  ELSIF last_label IS NULL THEN
-    -- No job is parked, so the queue is an ordinary queue again.
-    DELETE FROM holdfast.queue_policy WHERE namespace_id = in_ns AND queue = in_queue;
-    DELETE FROM holdfast.throttle
-    WHERE namespace_id = in_ns AND queue = in_queue
-      AND NOT EXISTS (
-        SELECT FROM holdfast.enqueue_limiter WHERE namespace_id = in_ns AND queue = in_queue AND rate_limit > 0
-      );
-  END IF;
 END
 $body$;
-GRANT EXECUTE ON FUNCTION holdfast.shared_queue_pick TO PUBLIC;
+GRANT EXECUTE ON FUNCTION holdfast.shared_queue_scan TO PUBLIC;
+
+-- Parks jobs under the labels of their types. `own_key` saves the real concurrency key.
+CREATE OR REPLACE FUNCTION holdfast.shared_queue_park(seqs bigint[]) RETURNS void LANGUAGE plpgsql AS $body$
+BEGIN
+  UPDATE holdfast.job AS job
+  SET
+    parked = true,
+    concurrency_key = holdfast.type_label(job.type),
+    own_key = CASE WHEN holdfast.is_label(job.concurrency_key) THEN job.own_key ELSE job.concurrency_key END
+  FROM unnest(seqs) AS input (seq)
+  -- `= ANY` rules out a hash or merge join, and `|| ''` an index on the state. That leaves one lookup per `seq`.
+  WHERE job.seq = ANY (ARRAY[input.seq]) AND job.state || '' = 'queued';
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.shared_queue_park TO PUBLIC;
+
+-- Makes a queue without parked jobs an ordinary queue again. Its throttle counts remain if it limits its enqueue rate.
+CREATE OR REPLACE FUNCTION holdfast.shared_queue_reset(in_ns integer, in_queue text) RETURNS void
+LANGUAGE plpgsql AS $body$
+BEGIN
+  DELETE FROM holdfast.queue_policy WHERE namespace_id = in_ns AND queue = in_queue;
+  DELETE FROM holdfast.throttle
+  WHERE namespace_id = in_ns AND queue = in_queue
+    AND NOT EXISTS (
+      SELECT FROM holdfast.enqueue_limiter WHERE namespace_id = in_ns AND queue = in_queue AND rate_limit > 0
+    );
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.shared_queue_reset TO PUBLIC;
 
 -- Waits for an advisory lock. Returns false after `wait_ms`, without failing the transaction, so that the acks in the
 -- same statement still commit. The SET clause restores the caller's `lock_timeout`.

@@ -38,9 +38,11 @@ DECLARE
   owner_id text;
   job_seq bigint;
 BEGIN
+  -- Step 1: validate and convert the arguments.
   PERFORM holdfast.enqueue_check_text('type', type, 128), holdfast.enqueue_check_name('queue', queue),
     holdfast.enqueue_check_name('namespace', namespace);
-  -- The dashboard runs the jobs of this queue as bulk operations.
+  -- The dashboard runs the jobs of this queue as bulk operations. The name is split, because the installer replaces the
+  -- schema name wherever a dot follows it.
   IF queue = 'holdfast' || '.operations' THEN
     PERFORM holdfast.enqueue_reject('queue', queue || ' is reserved by Holdfast; use another queue');
   END IF;
@@ -83,6 +85,7 @@ BEGIN
     END IF;
   END IF;
 
+  -- Step 2: reject the queues that need a client.
   space := holdfast.enqueue_namespace(namespace);
   SELECT limiter.topic, limiter.rate_limit, limiter.fair INTO settings
   FROM holdfast.enqueue_limiter AS limiter
@@ -96,6 +99,7 @@ BEGIN
       'Remove the limit, or enqueue over HTTP or with a client', '0A000');
   END IF;
 
+  -- Step 3: insert the job, unless another job has its idempotency key.
   job_id := queue || '/' || holdfast.enqueue_ulid(now_us);
   IF idempotency_key IS NOT NULL THEN
     owner_id := holdfast.enqueue_take_key(space, queue, idempotency_key, job_id);

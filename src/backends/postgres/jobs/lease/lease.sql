@@ -1,5 +1,7 @@
 -- The leases of running jobs. A worker renews a lease while the job runs, and the reaper recovers the job if the lease
 -- expires. Each claim writes a new fencing `token`, which every later write of that worker must match.
+--
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: lease_renew
@@ -8,7 +10,7 @@
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET lease_expires_at = clock.now + input.lease_ms
-FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, lease_ms, i)
+FROM clock, :input_rows
 WHERE @unindexed(job.state) = 'running'
   -- @guard postgres-renew-checks-token
   AND job.token = input.token
@@ -39,13 +41,12 @@ LIMIT :limit
 
 -- name: lease_clear_token
 -- Clears the token of a reaped lease, so that a late ack is not mistaken for one that was already applied.
--- Returns the 1-based position of each changed input row (`i`). The caller needs no time, so `now` is 0.
 --! rows: id text, token text
 UPDATE holdfast.job AS job
 SET token = NULL
-FROM unnest(:rows) WITH ORDINALITY AS input (id, token, i)
+FROM :input_rows
 WHERE job.state <> 'running'
   -- @guard postgres-token-reset-checks-token
   AND job.token = input.token
   AND @job_by_id
-RETURNING input.i, 0 AS now
+RETURNING input.i

@@ -49,7 +49,7 @@ WHERE seq = :seq
 -- Returns the time at which a queue's next delayed job or retry is due.
 SELECT run_at
 FROM holdfast_job INDEXED BY holdfast_job_due
-WHERE namespace_id = :ns AND queue = :queue AND state IN ('scheduled', 'retry_wait')
+WHERE @is_delayed_in(:queue)
 ORDER BY run_at
 LIMIT 1
 
