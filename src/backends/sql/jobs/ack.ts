@@ -3,7 +3,7 @@
  * did not apply are then read to find the reason. Two acks for the same job are applied in the order given.
  */
 
-import type { Ack, AckResult, FinishedParent, UnreadSignal } from '../../protocol/index.ts'
+import type { Ack, AckResult, ClaimResult, FinishedParent, Reply, UnreadSignal } from '../../protocol/index.ts'
 import { statesAfter } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
@@ -31,6 +31,17 @@ export interface AppliedAcks {
   readonly unreadSignals: readonly UnreadSignal[]
   readonly finishedParents: readonly FinishedParent[]
 }
+
+/** Builds the reply to `job.ackAndClaim`, which omits empty lists. */
+export const ackAndClaimReply = <Result extends ClaimResult>(
+  { ackResults, finishedParents, unreadSignals }: AppliedAcks,
+  claimResults: readonly Result[],
+): Omit<Reply<'job.ackAndClaim'>, 'claimResults'> & { readonly claimResults: readonly Result[] } => ({
+  ackResults,
+  claimResults,
+  ...(finishedParents.length > 0 && { finishedParents }),
+  ...(unreadSignals.length > 0 && { unreadSignals }),
+})
 
 /** The result of writing a group of acks. */
 interface GroupResult {

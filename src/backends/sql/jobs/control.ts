@@ -16,7 +16,6 @@ export function* cancel({ ids, force, retentionMs, dead }: Request<'job.cancel'>
   const outcomes = new Map<JobId, CancelOutcome>()
   const parents: FinishedParent[] = []
   let pendingIds: readonly JobId[] = [...new Set(ids)]
-  const hasDuplicates = pendingIds.length < ids.length
   for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
     for (const [id, outcome] of yield* cancelOnce(pendingIds, { force, retentionMs, dead, parents }))
       outcomes.set(id, outcome)
@@ -28,8 +27,7 @@ export function* cancel({ ids, force, retentionMs, dead }: Request<'job.cancel'>
     outcomes: ids.map((id) => {
       const outcome = outcomes.get(id) ?? 'not_found'
       // A duplicate id gets the outcome that a second call would get.
-      if (hasDuplicates && outcome === 'cancelled' && reportedIds.has(id))
-        return retentionMs === 0 ? 'not_found' : 'already_terminal'
+      if (outcome === 'cancelled' && reportedIds.has(id)) return retentionMs === 0 ? 'not_found' : 'already_terminal'
       reportedIds.add(id)
       return outcome
     }),

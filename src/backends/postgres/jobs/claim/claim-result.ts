@@ -1,7 +1,7 @@
 /** Decodes the rows that the claim statements return. */
 import { isHoldfastError } from '../../../../core/errors.ts'
 import type { ClaimedJob } from '../../../protocol/index.ts'
-import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
+import { deadLetterCorrupt } from '../../../sql/jobs/claim.ts'
 import { CLAIM_COLUMN, type ClaimRow, readLeased } from '../../../sql/jobs/row.ts'
 import type { Plan } from '../../../sql/plan.ts'
 import { readMembers } from '../batch-lease/member-list.ts'
@@ -74,8 +74,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimSta
       jobs.push(readLeased(row))
     } catch (error) {
       if (!isHoldfastError(error)) throw error
-      const token = row[CLAIM_COLUMN.token] ?? ''
-      yield* deadLetterCorrupt({ id: row[CLAIM_COLUMN.id], from: 'running', token, problem: error.message })
+      yield* deadLetterCorrupt(row, 'running', error.message)
     }
   }
   return {

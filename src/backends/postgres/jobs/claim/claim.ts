@@ -1,13 +1,14 @@
 /**
  * Ack-and-claim for ordinary queues. One statement finishes the completed jobs and claims ready ones. Other acks are
  * applied before it. If a scheduled job is due or a deadline has passed, the statement claims nothing. Due jobs are
- * then promoted, expired jobs are dead-lettered, and the claim is repeated on the queues without a due backlog.
+ * then promoted, expired jobs are dead-lettered, and the claim is repeated on the queues without a *due backlog*:
+ * more due jobs than one claim promotes.
  */
 
-import type { JobId } from '../../../../core/job.ts'
-import type { Claim, ClaimedJob, Reply, Request, Throttle } from '../../../protocol/index.ts'
-import { ByteLimit, typesIn } from '../../../shared/claim-limits.ts'
-import { finishedParentsField } from '../../../sql/dependencies/child.ts'
+import type { Claim, ClaimedJob, Reply, Request } from '../../../protocol/index.ts'
+import { typesIn } from '../../../shared/claim-limits.ts'
+import { ackAndClaimReply } from '../../../sql/jobs/ack.ts'
+import { ClaimProgress } from '../../../sql/jobs/claim.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX } from '../../../sql/jobs/due.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
@@ -39,13 +40,7 @@ export function* ackAndClaimQueues({ acks, claims, resend }: Request<'job.ackAnd
   else
     for (const eachClaim of claims)
       claimResults.push(yield* claimQueues(eachClaim, resend ? yield* recoverClaim(eachClaim) : []))
-  const { ackResults, finishedParents, unreadSignals } = acked
-  return {
-    ackResults,
-    claimResults,
-    ...finishedParentsField(finishedParents),
-    ...(unreadSignals.length > 0 && { unreadSignals }),
-  }
+  return ackAndClaimReply(acked, claimResults)
 }
 
 /** Continues a claim whose first statement also finished jobs. */
@@ -76,37 +71,24 @@ function typesArg(types: Claim['types'], queueTypes: Claim['queueTypes']): reado
 }
 
 /** `ordinal` is the position within the claim of the first job that this statement claims. */
-export const claimArgs = (
-  {
+export function claimArgs(claim: BatchingClaim & PositionedClaim, limit: number, isForced: boolean, ordinal = 0): Row {
+  const { queues, workerId, nonce, leaseMs, types, queueTypes, bytes, batchMin, lockWaitMs, positions } = claim
+  return {
     queues,
-    workerId,
+    limit,
+    worker_id: workerId,
     nonce,
-    leaseMs,
-    types,
-    queueTypes,
-    bytes,
-    batchMin,
-    lockWaitMs,
-    positions,
-  }: BatchingClaim & PositionedClaim,
-  limit: number,
-  isForced: boolean,
-  ordinal = 0,
-): Row => ({
-  queues,
-  limit,
-  worker_id: workerId,
-  nonce,
-  lease_ms: leaseMs,
-  force: isForced ? 1 : 0,
-  ordinal,
-  types: typesArg(types, queueTypes),
-  bytes: bytes ?? null,
-  batch_min: batchMin !== undefined && limit >= batchMin ? batchMin : null,
-  // Only the first statement of a claim can add a batch.
-  lock_wait_ms: ordinal === 0 && limit >= (batchMin ?? 0) ? (lockWaitMs ?? null) : null,
-  positions: positions ?? null,
-})
+    lease_ms: leaseMs,
+    force: isForced ? 1 : 0,
+    ordinal,
+    types: typesArg(types, queueTypes),
+    bytes: bytes ?? null,
+    batch_min: batchMin !== undefined && limit >= batchMin ? batchMin : null,
+    // Only the first statement of a claim can add a batch.
+    lock_wait_ms: ordinal === 0 && limit >= (batchMin ?? 0) ? (lockWaitMs ?? null) : null,
+    positions: positions ?? null,
+  }
+}
 
 /**
  * Runs one claim. `leased` lists the jobs that an earlier send of the same claim leased. If there are any, no more are
@@ -115,10 +97,13 @@ export const claimArgs = (
 export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<QueueClaimOutcome> {
   const limit = leased.length > 0 ? 0 : claim.limit
   const first = yield* claimOnce(claimArgs(claim, limit, false))
-  if (!first.isBlocked) {
-    const claimed = yield* claimRemainingQueues({ ...claim, limit }, first)
-    return { ...claimed, jobs: [...leased, ...claimed.jobs] }
-  }
+  const proceed = first.isBlocked ? claimAfterDueJobs : claimRemainingQueues
+  const claimed = yield* proceed({ ...claim, limit }, first)
+  return { ...claimed, jobs: [...leased, ...claimed.jobs] }
+}
+
+/** Handles the due and expired jobs that blocked the claim's first statement, and claims again. */
+function* claimAfterDueJobs(claim: Claim, first: ClaimStatement): Plan<QueueClaimOutcome> {
   // Paused queues are skipped: nothing in them is promoted or expired.
   const rows = yield* read<QueueRow>('queue_list', [{}])
   yield* endPauses(rows)
@@ -129,17 +114,16 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
   const dueBacklogs = [...groupBy(promoted, ({ queue }) => queue)].flatMap(([queue, { length }]) =>
     length >= MOVED_PER_CLAIM_MAX && requestedPartitions(claim, queue) === null ? queue : [],
   )
-  const expiry = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
-  const deadlined: JobId[] = [...(yield* deadLetterExpired(expiry))]
+  const deadlined = yield* deadLetterExpired({ queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim })
   const isOmitted = (queue: string): boolean => claim.ignoresDueBacklogs !== true && dueBacklogs.includes(queue)
-  const rest = { ...claim, limit, queues: claim.queues.filter((queue) => !isOmitted(queue)) }
+  const rest = { ...claim, queues: claim.queues.filter((queue) => !isOmitted(queue)) }
   // Force the claim, because other sessions may have locked due jobs, and more may have become due since.
-  const forcedClaim = yield* claimRemainingQueues(rest, yield* claimOnce(claimArgs(rest, limit, true)))
+  const forcedClaim = yield* claimRemainingQueues(rest, yield* claimOnce(claimArgs(rest, claim.limit, true)))
   // A due job that could not be promoted is locked, perhaps by the application's transaction. Reporting it as due now
   // would make the worker claim in a tight loop.
   const isLocked = promoted.length === 0 && forcedClaim.dueInMs !== null && forcedClaim.dueInMs <= 0
   const dueInMs = isLocked ? LOCKED_RECHECK_MS : forcedClaim.dueInMs
-  const result = { ...forcedClaim, dueInMs, jobs: [...leased, ...forcedClaim.jobs], deadlined }
+  const result = { ...forcedClaim, dueInMs, deadlined }
   if (dueBacklogs.length === 0) return result
   // The forced claim may have omitted these queues, so it reports neither their limits nor their due jobs.
   const limited = [...new Set([...first.limited, ...first.separate.filter(isOmitted), ...(result.limited ?? [])])]
@@ -161,15 +145,13 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
 function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<QueueClaimOutcome> {
   if (first.mixed === null && first.separate.length + first.limited.length === 0) return first.result
   const { queues } = claim
-  const jobs: ClaimedJob[] = []
-  const throttled: Throttle[] = []
+  const progress = new ClaimProgress(claim)
+  const { jobs, load, limited } = progress
+  for (const queue of first.limited) limited.add(queue)
   const queuesToWake: string[] = []
-  const dueBacklogs: string[] = []
+  // `ClaimStatement` describes separate, shared and mixed queues.
   const separate = new Set<string>()
   const shared = new Set<string>()
-  const limited = new Set(first.limited)
-  const load = new ByteLimit(claim.bytes)
-  let more = false
   let hasLockTimedOut = false
   let mixed: string | null = null
   let queueIndex = 0
@@ -184,28 +166,24 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<QueueC
     for (const queue of statement.separate) separate.add(queue)
     for (const queue of statement.shared) shared.add(queue)
     mixed = statement.mixed
-    more ||= mixed === null && statement.result.more
+    progress.more ||= mixed === null && statement.result.more
     hasLockTimedOut = statement.result.hasLockTimedOut === true
     queueIndex = hasLockTimedOut ? queues.length : nextSeparate()
   }
   addStatement(first)
   for (let queue = queues[queueIndex]; queue !== undefined && !load.isFull; queue = queues[queueIndex]) {
-    const requested = claim.limit - jobs.length
+    const requested = progress.remaining
     // With no capacity left, skip the queue if more work is already known to exist. A queue that has parked jobs but no
     // longer has a limit is still visited, so that those jobs are unparked.
-    if (requested === 0 && more && (limited.has(queue) || !separate.has(queue))) queueIndex += 1
+    if (requested === 0 && progress.more && (limited.has(queue) || !separate.has(queue))) queueIndex += 1
     else if (queue === mixed || separate.has(queue)) {
-      const queueClaim = { claim, queue, requested, ordinal: jobs.length, load }
+      const queueClaim = progress.claimFor(queue)
       const claimQueue = queue === mixed ? claimMixed : claimLimited
       const claimed =
         (queue === mixed || shared.has(queue) ? yield* claimShared(queueClaim) : null) ??
         (yield* atomically(() => claimQueue(queueClaim, leasePicked), true))
-      jobs.push(...claimed.jobs)
-      more ||= claimed.more
-      if (claimed.throttle !== null) throttled.push(claimed.throttle)
-      if (claimed.isLimited) limited.add(queue)
+      progress.add(queue, claimed)
       if (claimed.isForOthers) queuesToWake.push(queue)
-      if (claimed.hasDueBacklog === true) dueBacklogs.push(queue)
       queueIndex += 1
     } else {
       const ordinaryClaim = { ...claim, queues: queues.slice(queueIndex, nextSeparate()), ...load.rest }
@@ -215,12 +193,10 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<QueueC
   return {
     ...first.result,
     jobs,
-    more: more || queueIndex < queues.length,
+    more: progress.more || queueIndex < queues.length,
     ...(hasLockTimedOut ? { hasLockTimedOut } : {}),
-    ...(throttled.length > 0 && { throttled }),
-    ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
+    ...progress.queueReports(),
     ...(queuesToWake.length > 0 && { queuesToWake }),
-    ...(dueBacklogs.length > 0 && { dueBacklogs }),
   }
 }
 
