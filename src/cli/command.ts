@@ -30,7 +30,8 @@ export interface Command extends ArgumentRule {
   readonly runsHandlers?: boolean
   /** Hides the command from the help text. It is not part of the package and only prints where to find it. */
   readonly isHidden?: boolean
-  run(context: CommandContext): Promise<ExitCode>
+  /** The exit code is 0 unless the command returns another one or throws. */
+  run(context: CommandContext): Promise<ExitCode | undefined> | Promise<void>
 }
 
 /** Wraps an error thrown while opening the store. The URL or the file is at fault, not the command. */
@@ -83,7 +84,7 @@ export async function withStore<T>(
   options: { readonly mayCreate?: boolean } = {},
 ): Promise<T> {
   const url = storeUrl(context)
-  const store = await openExisting(context, url).catch((error: unknown) => {
+  const store = await openStore(context, requireExistingFile(url)).catch((error: unknown) => {
     if (options.mayCreate !== true || !isMissingFile(error)) throw error
     return createStore(context, url)
   })
@@ -95,9 +96,6 @@ export async function withStore<T>(
     await store.close()
   }
 }
-
-const openExisting = (context: CommandContext, url: string): Promise<Holdfast> =>
-  openStore(context, requireExistingFile(url))
 
 const isMissingFile = (error: unknown): boolean =>
   error instanceof OpenError &&
@@ -119,6 +117,25 @@ const withStoreUrl = (cause: HoldfastError, url: string): HoldfastError =>
 /** Like `withStore`, for a command whose first argument is a job ID. */
 export const withJob = <T>(context: CommandContext, work: (store: Holdfast, id: JobId) => Promise<T>): Promise<T> =>
   withStore(context, async (store) => work(store, await findJob(store, context.words[0] ?? '')))
+
+interface Listing<Item> extends Pick<Command, 'name' | 'summary'> {
+  readonly load: (store: Holdfast) => Promise<readonly Item[]>
+  readonly show: (output: Output, items: readonly Item[]) => void
+  /** Tells the user how to create the first item. */
+  readonly emptyHint: string
+}
+
+/** A command without arguments that prints a list. With `--json`, the list is under the command's name. */
+export const listCommand = <Item>({ name, summary, load, show, emptyHint }: Listing<Item>): Command => ({
+  name,
+  usage: name,
+  summary,
+  async run(context) {
+    const { output } = context
+    const items = await withStore(context, load)
+    output.result({ [name]: items }, items.length === 0 ? `No ${name}. ${emptyHint}` : () => show(output, items))
+  },
+})
 
 /**
  * The name of the user who runs the command. It is recorded with actions such as pausing a queue. Returns undefined if

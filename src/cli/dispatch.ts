@@ -117,7 +117,7 @@ async function run(argv: readonly string[], io: ProcessIo, warn: (line: string) 
   const { name, rest: commandArgs, wantsHelp, wantsVersion } = findCommand(argv)
   const output = createOutput(argv.includes('--json'), io)
   if (name === 'version' || (name === null && wantsVersion)) {
-    output.result({ version: VERSION }, () => output.line(VERSION))
+    output.result({ version: VERSION }, VERSION)
     return 0
   }
   if (name === 'help' || (name === null && wantsHelp)) {
@@ -138,7 +138,7 @@ async function run(argv: readonly string[], io: ProcessIo, warn: (line: string) 
   const isInteractive = stderr.isTTY === true && !env.HOLDFAST_LOG && command.runsHandlers !== true
   const logger = isInteractive ? lineLogger(warn) : null
   const context: CommandContext = { ...parsed, output, bar, env, warn, logger }
-  return command.run(context)
+  return (await command.run(context)) ?? 0
 }
 
 /** Command names from other tools, mapped to the Holdfast command to suggest. */

@@ -1,4 +1,6 @@
 /** Serves the metrics of a running command to Prometheus. */
+
+import { once } from 'node:events'
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Holdfast } from '../index.ts'
@@ -46,7 +48,8 @@ export async function withMetrics<T>({ context, store, address }: MetricsOptions
     if (isScrape) void respond(response, store)
     else response.writeHead(404, { 'content-type': 'text/plain' }).end('metrics are at /metrics\n')
   })
-  await listen(server, address)
+  const error = await tryListen(server, address)
+  if (error !== null) throw new UsageError(`--metrics-port or --metrics-host: ${error.message}`)
   const host = address.host.includes(':') ? `[${address.host}]` : address.host
   context.warn(`metrics: http://${host}:${(server.address() as AddressInfo).port}/metrics`)
   try {
@@ -57,14 +60,12 @@ export async function withMetrics<T>({ context, store, address }: MetricsOptions
   }
 }
 
-const listen = (server: Server, { host, port }: MetricsAddress): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const onError = (error: Error): void => reject(new UsageError(`--metrics-port or --metrics-host: ${error.message}`))
-    server.once('error', onError).listen(port, host, () => {
-      server.off('error', onError)
-      resolve()
-    })
-  })
+/** Resolves with null once the server listens, or with the reason why it cannot. */
+export const tryListen = (server: Server, { host, port }: MetricsAddress): Promise<NodeJS.ErrnoException | null> =>
+  once(server.listen(port, host), 'listening').then(
+    () => null,
+    (error: Error) => error,
+  )
 
 async function respond(response: ServerResponse, store: Holdfast): Promise<void> {
   try {

@@ -3,6 +3,7 @@
  * immediately with code 1.
  */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
@@ -21,37 +22,28 @@ export function ensureExit(): void {
     .unref()
 }
 
+/** Both fields report the first signal. */
 export interface CaughtSignals {
-  /** Resolves at the first signal. */
-  readonly first: Promise<void>
-  readonly isStopping: boolean
-  /** Removes the signal listeners, unless a signal has arrived. In that case the next one must still force the exit. */
-  release(): void
+  readonly first: Promise<unknown>
+  readonly stop: AbortSignal
 }
 
-export function catchSignals(): CaughtSignals {
-  let isStopping = false
-  let stop = (): void => {}
-  const first = new Promise<void>((resolve) => {
-    stop = resolve
-  })
+/** Catches the signals while `work` runs. */
+export async function withSignals<T>(work: (signals: CaughtSignals) => Promise<T>): Promise<T> {
+  const controller = new AbortController()
+  const stop = controller.signal
   const listener = (): void => {
-    if (isStopping) {
+    if (stop.aborted) {
       ensureExit()
       process.exit(1)
     }
-    isStopping = true
-    stop()
+    controller.abort()
   }
   for (const signal of SIGNALS) process.on(signal, listener)
-  return {
-    first,
-    get isStopping() {
-      return isStopping
-    },
-    release: () => {
-      if (isStopping) return
-      for (const signal of SIGNALS) process.off(signal, listener)
-    },
+  try {
+    return await work({ first: once(stop, 'abort'), stop })
+  } finally {
+    // After a signal, the next one must still force the exit.
+    if (!stop.aborted) for (const signal of SIGNALS) process.off(signal, listener)
   }
 }

@@ -1,4 +1,5 @@
-/** Formats sizes and numbers for the dashboard and the command line. */
+/** Formats sizes, numbers and durations for the dashboard and the command line. */
+import { formatDuration as formatLongDuration } from '../explain/wording.ts'
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const
 
@@ -19,3 +20,6 @@ export function showBytes(bytes: number): string {
  */
 export const formatNumber = (value: number): string =>
   Number.isSafeInteger(value) ? String(value).replace(/\B(?=(\d{3})+$)/g, ',') : value.toLocaleString('en-US')
+
+/** A duration in the style of `explain`, plus milliseconds: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
+export const formatDuration = (ms: number): string => (ms < 999.5 ? `${Math.round(ms)} ms` : formatLongDuration(ms))

@@ -21,13 +21,11 @@ export const cancelCommand: Command = {
   options: {
     force: { type: 'boolean', meaning: 'cancel a running job immediately, even if its handler does not stop' },
   },
-  words: [1, 1],
   wordFlag: 'id',
   async run(context) {
     const force = context.flags.force === true
     const result = await withJob(context, async (store, id) => ({ id, outcome: await store.cancel(id, { force }) }))
-    context.output.result(result, () => context.output.line(CANCEL_LINES[result.outcome]))
-    return 0
+    context.output.result(result, CANCEL_LINES[result.outcome])
   },
 }
 
@@ -51,7 +49,6 @@ export const replayCommand: Command = {
       meaning: 'replay it even if its parents or their outputs have expired',
     },
   },
-  words: [1, 1],
   wordFlag: 'id',
   async run(context) {
     const { flags, output } = context
@@ -82,7 +79,6 @@ export const replayCommand: Command = {
       return { id, replayOf, ...(deduplicated && { deduplicated }) }
     })
     output.result(result, () => output.line({ text: result.id, style: 'id' }))
-    return 0
   },
 }
 
@@ -90,7 +86,6 @@ export const retryCommand: Command = {
   name: 'retry',
   usage: 'retry ID',
   summary: 'make a scheduled or retrying job ready now, or end its sleep or wait',
-  words: [1, 1],
   wordFlag: 'id',
   async run(context) {
     const { id, wait } = await withJob(context, async (store, jobId) => {
@@ -100,8 +95,7 @@ export const retryCommand: Command = {
     })
     const outcomeText = wait?.signal === null ? 'was cut short' : 'timed out without its signal'
     const line = wait === undefined ? 'ready now' : `ready now: '${wait.name}' ${outcomeText}`
-    context.output.result({ id, ready: true, ...(wait && { ended: wait.name }) }, () => context.output.line(line))
-    return 0
+    context.output.result({ id, ready: true, ...(wait && { ended: wait.name }) }, line)
   },
 }
 
@@ -130,7 +124,7 @@ export const signalCommand: Command = {
         warn(`the job is waiting for '${nextAction.signals.join("' or '")}', not for '${name}'`)
       return { id, name, outcome }
     })
-    output.result(result, () => output.line(SIGNAL_LINES[result.outcome]))
+    output.result(result, SIGNAL_LINES[result.outcome])
     return result.outcome === 'already_terminal' ? 1 : 0
   },
 }
@@ -139,16 +133,12 @@ export const removeCommand: Command = {
   name: 'remove',
   usage: 'remove ID',
   summary: 'delete a job that is not running, with all its data',
-  words: [1, 1],
   wordFlag: 'id',
-  async run(context) {
-    const id = await withJob(context, async (store, jobId) => {
-      await store.remove(jobId)
-      return jobId
-    })
-    context.output.result({ id, removed: true }, () => context.output.line('removed'))
-    return 0
-  },
+  run: (context) =>
+    withJob(context, async (store, id) => {
+      await store.remove(id)
+      context.output.result({ id, removed: true }, 'removed')
+    }),
 }
 
 export const purgeCommand: Command = {
@@ -166,7 +156,6 @@ export const purgeCommand: Command = {
       meaning: 'only jobs that have been finished or waiting for at least this long: 30d',
     },
   },
-  words: [1, 1],
   wordFlag: 'queue',
   async run(context) {
     const { flags, output, words } = context
@@ -180,7 +169,6 @@ export const purgeCommand: Command = {
       const queue = await findQueue(context, store, words[0] ?? '')
       return { queue, removed: await store.purge(queue, { state, olderThan }) }
     })
-    output.result(result, () => output.line(`${showNumber(result.removed)} removed`))
-    return 0
+    output.result(result, `${showNumber(result.removed)} removed`)
   },
 }

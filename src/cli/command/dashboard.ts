@@ -8,10 +8,10 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { toNodeHandler } from '../../adapters/node.ts'
 import type { DashboardHandler, Holdfast } from '../../index.ts'
-import { type Command, type CommandContext, type ExitCode, userName, withStore } from '../command.ts'
+import { type Command, type CommandContext, userName, withStore } from '../command.ts'
 import { textFlag, UsageError } from '../input/arguments.ts'
-import { portFlag } from '../metrics-server.ts'
-import { catchSignals } from '../signals.ts'
+import { portFlag, tryListen } from '../metrics-server.ts'
+import { withSignals } from '../signals.ts'
 
 const DEFAULT_PORT = 3_003
 /** How many consecutive ports are tried when `--port` is not set. */
@@ -35,13 +35,17 @@ export const dashboardCommand: Command = {
   },
   async run(context) {
     const port = portFlag(context.flags, 'port')
-    return withStore(context, (store) => serveDashboard(context, store, port))
+    return withStore(context, (store) => withSignals(({ first }) => serve(context, store, port, first)))
   },
 }
 
-async function serveDashboard(context: CommandContext, store: Holdfast, port: number | undefined): Promise<ExitCode> {
+async function serve(
+  context: CommandContext,
+  store: Holdfast,
+  port: number | undefined,
+  stopped: Promise<unknown>,
+): Promise<void> {
   const token = enqueueToken(context)
-  const signals = catchSignals()
   const host = textFlag(context.flags, 'host') ?? '127.0.0.1'
   const key = randomBytes(24).toString('base64url')
   const server = createServer()
@@ -68,12 +72,10 @@ async function serveDashboard(context: CommandContext, store: Holdfast, port: nu
       if (printedToken !== null) context.output.line(`Bearer token for POST /api/jobs: ${printedToken}`)
       context.output.line({ text: 'Anyone with this link has full access. Press Ctrl-C to stop.', style: 'dim' })
     })
-    await signals.first
-    return 0
+    await stopped
   } finally {
     server.close()
     server.closeAllConnections()
-    signals.release()
   }
 }
 
@@ -99,12 +101,7 @@ const isProducer = ({ method, url, headers }: Request, token: string): boolean =
 
 /** Listens on the first free port of the list and returns it. */
 async function listen(server: Server, host: string, [port = 0, ...fallbackPorts]: readonly number[]): Promise<number> {
-  const listenError = await new Promise<NodeJS.ErrnoException | null>((resolve) => {
-    server.once('error', resolve).listen(port, host, () => {
-      server.off('error', resolve)
-      resolve(null)
-    })
-  })
+  const listenError = await tryListen(server, { host, port })
   if (listenError === null) return (server.address() as AddressInfo).port
   if (listenError.code === 'EADDRINUSE' && fallbackPorts.length > 0) return listen(server, host, fallbackPorts)
   if (listenError.code === 'EADDRINUSE')

@@ -18,7 +18,7 @@ import { findOrStartRun, RETENTION_DAYS, type Run } from '../demo/run.ts'
 import { NO_PERSISTENCE_ADVICE } from '../doctor/store.ts'
 import { nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { shellWord } from '../output/text.ts'
-import { type CaughtSignals, catchSignals } from '../signals.ts'
+import { type CaughtSignals, withSignals } from '../signals.ts'
 
 const DEFAULT_URL = 'sqlite:./holdfast-demo.db'
 /** The lease is short so that a killed run resumes within two seconds of the next start. */
@@ -45,14 +45,12 @@ export const demoCommand: Command = {
     const input = toScanInput(context.words[0], url)
     const store = await openStore(context, url, { keepCompleted: `${RETENTION_DAYS}d` })
     if (store.capabilities.durability === 'none' && /^redis/.test(url)) context.warn(NO_PERSISTENCE_ADVICE)
-    const signals = catchSignals()
-    try {
-      return await runDemo({ context, store, input, url, signals })
-    } finally {
-      context.bar.clear()
-      await store.close()
-      signals.release()
-    }
+    return withSignals((signals) =>
+      runDemo({ context, store, input, url, signals }).finally(() => {
+        context.bar.clear()
+        return store.close()
+      }),
+    )
   },
 }
 
@@ -148,7 +146,7 @@ async function waitForRun({ context, store, signals }: Demo, run: Run): Promise<
     context.bar.update({ done: finished, total: stats.total, note })
     if (finished === stats.total && stats.total > 0) return stats
     await Promise.race([pause(PROGRESS_POLL_MS), signals.first])
-    if (signals.isStopping) return null
+    if (signals.stop.aborted) return null
   }
 }
 

@@ -92,7 +92,6 @@ export const enqueueCommand: Command = {
     output.result({ id, deduplicated, state }, () => {
       output.line({ text: id, style: 'id' }, deduplicated ? `  ${duplicateText(options)}` : '')
     })
-    return 0
   },
 }
 

@@ -53,7 +53,6 @@ export const importCommand: Command = {
     if (hasPassword(textFlag(flags, 'from') ?? ''))
       context.warn('a password in --from is visible to other users of this machine; prefer HOLDFAST_IMPORT_FROM')
     output.result({ isDryRun, ...result }, () => showResult(output, result, isDryRun))
-    return 0
   },
 }
 

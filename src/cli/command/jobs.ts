@@ -57,10 +57,7 @@ export const jobsCommand: Command = {
     state: { type: 'string', multiple: true, meaning: 'only jobs in these states: queued, running, dlq, …' },
     ...FILTER_FLAGS,
   },
-  async run(context) {
-    showPage(context, await readPage(context, statesFlag(context.flags, 'state')))
-    return 0
-  },
+  run: (context) => listJobs(context, statesFlag(context.flags, 'state')),
 }
 
 export const dlqCommand: Command = {
@@ -80,7 +77,7 @@ export const dlqCommand: Command = {
     if (context.flags.replay === true) return replayDeadLetters(context)
     if (context.flags.over !== undefined) throw new UsageError('--over requires --replay')
     if (context.flags.children === true) throw new UsageError('--children requires --replay')
-    showPage(context, await readPage(context, ['dlq']))
+    await listJobs(context, ['dlq'])
     return 0
   },
 }
@@ -110,7 +107,7 @@ async function replayDeadLetters(context: CommandContext): Promise<ExitCode> {
   return failed > 0 ? 1 : 0
 }
 
-async function readPage(context: CommandContext, state: readonly JobState[] | undefined): Promise<JobPage> {
+async function listJobs(context: CommandContext, state: readonly JobState[] | undefined): Promise<void> {
   const { flags } = context
   const filter = parseFilter(flags)
   const { queue } = filter
@@ -125,7 +122,7 @@ async function readPage(context: CommandContext, state: readonly JobState[] | un
   return withStore(context, async (store) => {
     const page = await store.list(options)
     if (page.jobs.length === 0 && page.cursor === null && queue !== undefined) await findQueue(context, store, queue)
-    return page
+    showPage(context, page)
   })
 }
 
@@ -209,10 +206,7 @@ async function replayAll(
 ): Promise<ReplaySummary> {
   const callApi = apiClient(store)
   const { nowMs } = await callApi<{ nowMs: number }>('session')
-  const times = {
-    ...(since !== undefined && { since: toEpochMs(since) }),
-    ...(until !== undefined && { until: toEpochMs(until) }),
-  }
+  const times = { since: since && toEpochMs(since), until: until && toEpochMs(until) }
   const operation = {
     action: 'replay',
     filter: { ...filter, ...times, states: ['dlq'], ...(meta && { meta }) },

@@ -17,7 +17,6 @@ export const keysCommand: Command = {
     limit: { type: 'string', meaning: 'maximum number of keys; default 100' },
     cursor: { type: 'string', meaning: 'cursor from the previous page' },
   },
-  words: [1, 1],
   wordFlag: 'queue',
   async run(context) {
     const { flags, output } = context
@@ -27,7 +26,6 @@ export const keysCommand: Command = {
       return { queue, ...(await store.keys(queue, options)) }
     })
     output.result(page, () => showKeys(output, page))
-    return 0
   },
 }
 

@@ -30,7 +30,6 @@ export const limitCommand: Command = {
     'enqueue-rate': { type: 'string', meaning: 'rate limit for enqueues: 1000/1h' },
     create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
-  words: [1, 1],
   wordFlag: 'queue',
   async run(context) {
     const { flags, output } = context
@@ -51,13 +50,12 @@ export const limitCommand: Command = {
       return store.policy(queue)
     })
     output.result(report, () => showPolicy(output, report))
-    return 0
   },
 }
 
 const QUEUE_ONLY_FLAGS = ['per-key', 'rate-per-key', 'fair', 'enqueue-rate']
 
-async function limitKey(context: CommandContext, key: string): Promise<0> {
+async function limitKey(context: CommandContext, key: string): Promise<void> {
   const { flags, output } = context
   const queueOnlyFlag = QUEUE_ONLY_FLAGS.find((name) => flags[name] !== undefined)
   if (queueOnlyFlag !== undefined)
@@ -81,7 +79,6 @@ async function limitKey(context: CommandContext, key: string): Promise<0> {
       output.line(`${showNumber(info.running)} in flight, ${waiting}; ${keyStatus(info)}`)
     })
   }
-  return 0
 }
 
 const NONE = 'none'

@@ -114,7 +114,6 @@ export const machineCommand: Command = {
     output.result({ format, text, way: transitions }, () => {
       for (const line of text.split('\n')) output.line(line)
     })
-    return 0
   },
 }
 

@@ -25,7 +25,6 @@ export const maintainCommand: Command = {
         Object.entries(counts).map(([name, count]) => [MAINTENANCE_LABELS[name] ?? name, String(count)]),
       )
     })
-    return 0
   },
 }
 
@@ -52,7 +51,6 @@ export const migrateCommand: Command = {
       } else if (sql === '') output.line(`-- the ${store} store has no migrations to run`)
       else for (const line of sql.trimEnd().split('\n')) output.line(line)
     })
-    return 0
   },
 }
 
@@ -61,8 +59,7 @@ export const benchCommand: Command = {
   isHidden: true,
   usage: 'bench',
   summary: 'run the benchmarks (only in a checkout of the repository: npm run bench)',
-  run: () =>
-    Promise.reject(
-      new UsageError('benchmarks are not part of the package; run npm run bench in a checkout of the repository'),
-    ),
+  run() {
+    throw new UsageError('benchmarks are not part of the package; run npm run bench in a checkout of the repository')
+  },
 }

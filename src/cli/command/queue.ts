@@ -7,7 +7,7 @@ import {
   type QueuePolicy,
   type QueueStats,
 } from '../../index.ts'
-import { type Command, type CommandContext, type ExitCode, userName, withStore } from '../command.ts'
+import { type Command, type CommandContext, userName, withStore } from '../command.ts'
 import { defined, durationFlag, nameFlag, textFlag } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
 import { stateCell } from '../output/explanation.ts'
@@ -25,7 +25,6 @@ export const queuesCommand: Command = {
   async run(context) {
     const [queues, policies] = await withStore(context, (store) => Promise.all([store.queues(), store.policies()]))
     context.output.result({ queues, policies }, () => showQueues(context.output, queues, policies))
-    return 0
   },
 }
 
@@ -77,7 +76,6 @@ export const statsCommand: Command = {
       output.line(`${showNumber(stats.total)} total${age}`)
       if (policy !== null && limitsLine(policy) !== '') showPolicy(output, policy)
     })
-    return 0
   },
 }
 
@@ -87,7 +85,7 @@ const findTarget = (context: CommandContext, store: Holdfast): Promise<string> =
 const subjectOf = (queue: string, key: string | undefined): string =>
   key === undefined ? `queue ${queue}` : `key ${key} of queue ${queue}`
 
-async function pause(context: CommandContext): Promise<ExitCode> {
+async function pause(context: CommandContext): Promise<void> {
   const { flags, output } = context
   const [key, forMs] = [textFlag(flags, 'key'), durationFlag(flags, 'for')]
   const queue = await withStore(context, async (store) => {
@@ -97,13 +95,10 @@ async function pause(context: CommandContext): Promise<ExitCode> {
     return queueName
   })
   const period = forMs === undefined ? '' : ` for ${showExactSpan(forMs)}`
-  output.result({ queue, paused: true, ...defined({ key, forMs }) }, () =>
-    output.line(`${subjectOf(queue, key)} is paused${period}`),
-  )
-  return 0
+  output.result({ queue, paused: true, ...defined({ key, forMs }) }, `${subjectOf(queue, key)} is paused${period}`)
 }
 
-async function resume(context: CommandContext): Promise<ExitCode> {
+async function resume(context: CommandContext): Promise<void> {
   const { flags, output } = context
   const key = textFlag(flags, 'key')
   const { queue, pausedKeys } = await withStore(context, async (store) => {
@@ -120,7 +115,6 @@ async function resume(context: CommandContext): Promise<ExitCode> {
     const count = pausedKeys === 1 ? '1 key is' : `${showNumber(pausedKeys)} keys are`
     output.line(`${count} still paused. List the keys with: holdfast keys ${queue}`)
   })
-  return 0
 }
 
 async function countPausedKeys(store: Holdfast, queue: string, options: KeyListOptions): Promise<number> {
@@ -150,7 +144,6 @@ export const pauseCommand: Command = {
     by: { type: 'string', meaning: 'who paused the queue; default: your user name' },
     create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
-  words: [1, 1],
   wordFlag: 'queue',
   run: pause,
 }
@@ -163,7 +156,6 @@ export const resumeCommand: Command = {
     key: { type: 'string', meaning: 'resume this concurrency key instead of the queue' },
     create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
-  words: [1, 1],
   wordFlag: 'queue',
   run: resume,
 }

@@ -14,16 +14,18 @@ const VALUE_CHARS = 2_000
 /** How many of the most recent steps `job` shows. */
 const STEPS_SHOWN = 30
 
-/** Builds the same error that the library throws from methods that do not return null for a missing job. */
-function notFound({ namespace }: Holdfast, id: string): HoldfastError {
+/** Throws the same error as the library's methods that do not return null for a missing job. */
+function notFound({ namespace }: Holdfast, id: string): never {
   const problem = `no job has the id ${JSON.stringify(shorten(id, 80))} in the namespace ${namespace}`
-  return new HoldfastError('JOB_NOT_FOUND', problem, { details: { jobId: id } })
+  throw new HoldfastError('JOB_NOT_FOUND', problem, { details: { jobId: id } })
 }
 
-async function requireJob(store: Holdfast, id: string): Promise<JobDetail> {
-  const job = await store.get(id)
-  if (job === null) throw notFound(store, id)
-  return job
+const requireJob = async (store: Holdfast, id: string): Promise<JobDetail> =>
+  (await store.get(id)) ?? notFound(store, id)
+
+async function loadJob(store: Holdfast, id: string) {
+  const job = await requireJob(store, id)
+  return { job, steps: await loadSteps(store, job) }
 }
 
 export const jobCommand: Command = {
@@ -31,15 +33,13 @@ export const jobCommand: Command = {
   usage: 'job ID [--graph]',
   summary: 'show one job with its input, output, attempts and steps',
   options: { graph: { type: 'boolean', meaning: "show the job's caller, parents, sub-jobs and children as a tree" } },
-  words: [1, 1],
   wordFlag: 'id',
   async run(context) {
     if (context.flags.graph === true) return showGraph(context)
-    const { job, history, steps } = await withJob(context, async (store, id) => {
-      const found = await requireJob(store, id)
-      const steps = await loadSteps(store, found)
-      return { job: found, history: await store.attempts(id), steps }
-    })
+    const { job, history, steps } = await withJob(context, async (store, id) => ({
+      ...(await loadJob(store, id)),
+      history: await store.attempts(id),
+    }))
     const dates = datePaths(jsonable(job))
     const record = { ...job, history, ...steps, ...(dates.length === 0 ? {} : { dates }) }
     context.output.result(record, () => {
@@ -48,14 +48,12 @@ export const jobCommand: Command = {
       context.output.line()
       showSteps(context.output, job, steps, STEPS_SHOWN)
     })
-    return 0
   },
 }
 
-async function showGraph(context: CommandContext): Promise<0> {
+async function showGraph(context: CommandContext): Promise<void> {
   const tree = await withJob(context, async (store, id) => loadTree(store, await requireJob(store, id)))
   context.output.result(tree, () => showTree(context.output, tree))
-  return 0
 }
 
 const instantCell = (ms: number | null): Cell => (ms === null ? '-' : new Date(ms).toISOString())
@@ -101,18 +99,12 @@ export const stepsCommand: Command = {
   name: 'steps',
   usage: 'steps ID',
   summary: 'show all steps of a job, and what it is waiting for',
-  words: [1, 1],
   wordFlag: 'id',
   async run(context) {
     const { output } = context
-    const { job, steps } = await withJob(context, async (store, id) => {
-      const found = await requireJob(store, id)
-      return { job: found, steps: await loadSteps(store, found) }
-    })
-    if (steps === null)
-      output.result({ steps: [], waits: [], running: [], unawaited: [] }, () => output.line('No steps.'))
+    const { job, steps } = await withJob(context, loadJob)
+    if (steps === null) output.result({ steps: [], waits: [], running: [], unawaited: [] }, 'No steps.')
     else output.result(steps, () => showSteps(output, job, steps))
-    return 0
   },
 }
 
@@ -124,21 +116,19 @@ export const logsCommand: Command = {
     after: { type: 'string', meaning: 'start after the line with this cursor' },
     limit: { type: 'string', meaning: 'maximum number of lines; default 100' },
   },
-  words: [1, 1],
   wordFlag: 'id',
   async run(context) {
     const { flags, output } = context
     const options = defined({ after: textFlag(flags, 'after'), limit: numberFlag(flags, 'limit') })
     const lines = await withJob(context, async (store, id) => {
       const logLines = await store.logs(id, options)
-      if (logLines.length === 0 && (await store.get(id)) === null) throw notFound(store, id)
+      if (logLines.length === 0) await requireJob(store, id)
       return logLines
     })
     output.result({ lines }, () => {
       if (lines.length === 0) output.line('No logs.')
       for (const line of lines) showLine(context, line)
     })
-    return 0
   },
 }
 
@@ -154,15 +144,9 @@ export const explainCommand: Command = {
   name: 'explain',
   usage: 'explain ID',
   summary: 'explain what happened to a job, why, and what happens next',
-  words: [1, 1],
   wordFlag: 'id',
   async run(context) {
-    const explanation = await withJob(context, async (store, id) => {
-      const found = await store.explain(id)
-      if (found === null) throw notFound(store, id)
-      return found
-    })
+    const explanation = await withJob(context, async (store, id) => (await store.explain(id)) ?? notFound(store, id))
     context.output.result(explanation, () => showExplanation(context.output, explanation))
-    return 0
   },
 }

@@ -3,7 +3,7 @@
  */
 
 import type { Holdfast, JobDetail, JobRecord, ScheduleInfo } from '../../index.ts'
-import { type Command, withStore } from '../command.ts'
+import { type Command, listCommand, withStore } from '../command.ts'
 import { missingArgument, UsageError } from '../input/arguments.ts'
 import { didYouMean, unknownAction } from '../input/suggestions.ts'
 import { stateCell } from '../output/explanation.ts'
@@ -29,27 +29,20 @@ function lastRun(job: JobDetail | null | undefined): LastRun | null {
 
 type ScheduleRow = ScheduleInfo & { readonly last: LastRun | null }
 
-export const schedulesCommand: Command = {
+export const schedulesCommand: Command = listCommand({
   name: 'schedules',
-  usage: 'schedules',
   summary: `list schedules with their next ${UPCOMING_RUNS} runs, in their time zone and in yours`,
-  async run(context) {
-    const schedules = await withStore(context, async (store) => {
-      const allSchedules = await store.schedules({ next: UPCOMING_RUNS })
-      const ids = allSchedules.slice(0, LAST_RUN_LOOKUPS_MAX).map(({ lastJobId }) => lastJobId)
-      const last = await Promise.all(ids.map((id) => (id === null ? null : store.get(id))))
-      return allSchedules.map((schedule, index) => ({ ...schedule, last: lastRun(last[index]) }))
-    })
-    context.output.result({ schedules }, () => showSchedules(context.output, schedules))
-    return 0
+  load: async (store) => {
+    const allSchedules = await store.schedules({ next: UPCOMING_RUNS })
+    const ids = allSchedules.slice(0, LAST_RUN_LOOKUPS_MAX).map(({ lastJobId }) => lastJobId)
+    const last = await Promise.all(ids.map((id) => (id === null ? null : store.get(id))))
+    return allSchedules.map((schedule, index) => ({ ...schedule, last: lastRun(last[index]) }))
   },
-}
+  show: showSchedules,
+  emptyHint: 'Create one with hf.schedule().',
+})
 
 function showSchedules(output: Output, schedules: readonly ScheduleRow[]): void {
-  if (schedules.length === 0) {
-    output.line('No schedules. Create one with hf.schedule().')
-    return
-  }
   const titles = ['ID', 'JOB', 'WHEN', 'LAST RUN', 'NEXT', 'IN YOUR TIME ZONE', 'SKIPPED', 'MISSED']
   output.table(titles, schedules.flatMap(toRows))
   for (const { id, last } of schedules)
@@ -96,60 +89,38 @@ function showInstant(at: number, timeZone?: string): string {
   return new Intl.DateTimeFormat('sv-SE', { ...date, ...time, ...(timeZone !== undefined && { timeZone }) }).format(at)
 }
 
-type Action = (store: Holdfast, id: string) => Promise<{ readonly result: object; readonly line: readonly Cell[] }>
+const ACTIONS = ['run', 'pause', 'resume', 'remove'] as const
 
-const ACTIONS: ReadonlyMap<string, Action> = new Map<string, Action>([
-  [
-    'run',
-    async (store, id) => {
+async function act(output: Output, store: Holdfast, action: (typeof ACTIONS)[number], id: string): Promise<void> {
+  switch (action) {
+    case 'run': {
       const { id: jobId } = await store.runSchedule(id)
-      return { result: { id, jobId }, line: [{ text: jobId, style: 'id' }, ' was enqueued'] }
-    },
-  ],
-  [
-    'pause',
-    async (store, id) => {
+      return output.result({ id, jobId }, () => output.line({ text: jobId, style: 'id' }, ' was enqueued'))
+    }
+    case 'pause':
       await store.pauseSchedule(id)
-      return {
-        result: { id, paused: true },
-        line: [`${id} is paused; runs that fall due during the pause are skipped`],
-      }
-    },
-  ],
-  [
-    'resume',
-    async (store, id) => {
+      return output.result({ id, paused: true }, `${id} is paused; runs that fall due during the pause are skipped`)
+    case 'resume':
       await store.resumeSchedule(id)
-      return { result: { id, paused: false }, line: [`${id} resumes at its next scheduled time`] }
-    },
-  ],
-  [
-    'remove',
-    async (store, id) => {
-      const removed = await store.unschedule(id)
-      return {
-        result: { id, removed },
-        line: [`${id} was removed; an application that still declares it recreates it at its next start`],
-      }
-    },
-  ],
-])
+      return output.result({ id, paused: false }, `${id} resumes at its next scheduled time`)
+    case 'remove': {
+      const line = `${id} was removed; an application that still declares it recreates it at its next start`
+      return output.result({ id, removed: await store.unschedule(id) }, line)
+    }
+  }
+}
 
 export const scheduleCommand: Command = {
   name: 'schedule',
-  usage: `schedule ${[...ACTIONS.keys()].join('|')} ID`,
+  usage: `schedule ${ACTIONS.join('|')} ID`,
   summary: 'run a schedule now, or pause, resume or remove it',
   words: [1, 2],
   async run(context) {
     const [name = '', scheduleId] = context.words
-    const action = ACTIONS.get(name)
-    if (action === undefined) throw unknownAction(name, ACTIONS.keys(), scheduleCommand)
+    const action = ACTIONS.find((each) => each === name)
+    if (action === undefined) throw unknownAction(name, ACTIONS, scheduleCommand)
     if (scheduleId === undefined) throw missingArgument(scheduleCommand)
-    const { result, line } = await withStore(context, async (store) =>
-      action(store, await findSchedule(store, scheduleId)),
-    )
-    context.output.result(result, () => context.output.line(...line))
-    return 0
+    await withStore(context, async (store) => act(context.output, store, action, await findSchedule(store, scheduleId)))
   },
 }
 

@@ -5,7 +5,7 @@
 
 import { toJson } from '../../core/values/json-value.ts'
 import type { EventStream, GroupInfo, Holdfast, StreamEvent, StreamInfo } from '../../index.ts'
-import { type Command, type CommandContext, withStore } from '../command.ts'
+import { type Command, type CommandContext, listCommand, withStore } from '../command.ts'
 import {
   defined,
   durationFlag,
@@ -21,22 +21,15 @@ import { shorten, showExactSpan, showNumber } from '../output/text.ts'
 
 const VALUE_CHARS = 2_000
 
-export const streamsCommand: Command = {
+export const streamsCommand: Command = listCommand({
   name: 'streams',
-  usage: 'streams',
   summary: 'list streams with their event counts and the lag of each consumer group',
-  async run(context) {
-    const streams = await withStore(context, (store) => store.streams())
-    context.output.result({ streams }, () => showStreams(context.output, streams))
-    return 0
-  },
-}
+  load: (store) => store.streams(),
+  show: showStreams,
+  emptyHint: 'Create one with hf.stream().',
+})
 
 function showStreams(output: Output, streams: readonly StreamInfo[]): void {
-  if (streams.length === 0) {
-    output.line('No streams. Create one with hf.stream().')
-    return
-  }
   const rows = streams.flatMap(({ stream, partitions, keep, groups }) => {
     const events = partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)
     const streamCells = [
@@ -134,7 +127,6 @@ export const streamCommand: Command = {
       const info = await findStream(store, streamName)
       await action.run({ context, store, info, stream: store.stream(info.stream), words })
     })
-    return 0
   },
 }
 
@@ -200,8 +192,9 @@ async function reset({ context: { flags, output }, info, stream, words: [groupNa
   if (!isEndpoint && !/^\d+$/.test(to)) throw new UsageError(`--to: expected start, end or an offset; got '${to}'`)
   await stream.seek(group, isEndpoint ? to : { partition: partitionFlag(flags, info), offset: Number(to) })
   const newLag = await stream.lag(group)
-  output.result({ stream: info.stream, group, lag: newLag }, () =>
-    output.line(`the lag of ${group} on ${info.stream} is now ${showNumber(newLag)} events`),
+  output.result(
+    { stream: info.stream, group, lag: newLag },
+    `the lag of ${group} on ${info.stream} is now ${showNumber(newLag)} events`,
   )
 }
 
@@ -222,5 +215,5 @@ async function prune({ context: { flags, output }, info, stream }: ActionInput):
 async function deleteStream({ context: { flags, output }, store, info, words }: ActionInput): Promise<void> {
   if (words.length > 0) throw new UsageError('stream delete takes one stream name, and deletes all of its groups')
   const deleted = await store.deleteStream(info.stream, { force: flags.force === true })
-  output.result({ stream: info.stream, deleted }, () => output.line(`deleted the stream ${info.stream}`))
+  output.result({ stream: info.stream, deleted }, `deleted the stream ${info.stream}`)
 }

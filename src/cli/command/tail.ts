@@ -1,9 +1,9 @@
 /** `holdfast tail STREAM` prints events as they are published, until it receives a signal. */
 import { setTimeout as pause } from 'node:timers/promises'
-import type { EventStream, StreamEvent, StreamInfo } from '../../index.ts'
+import type { Holdfast, StreamEvent } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
 import { numberFlag } from '../input/arguments.ts'
-import { catchSignals } from '../signals.ts'
+import { withSignals } from '../signals.ts'
 import { findStream, showEvent } from './stream.ts'
 
 const DEFAULT_LAST = 10
@@ -19,24 +19,17 @@ export const tailCommand: Command = {
     last: { type: 'string', meaning: `number of past events to show per partition; default ${DEFAULT_LAST}` },
   },
   words: [1, 1],
-  async run(context) {
-    await withStore(context, async (store) => {
-      const info = await findStream(store, context.words[0] ?? '')
-      await follow(context, store.stream(info.stream), info)
-    })
-    return 0
-  },
+  run: (context) => withStore(context, (store) => follow(context, store)),
 }
 
 /** Polls all partitions. The events of each poll are printed in order of publication time. */
-async function follow(context: CommandContext, stream: EventStream, { partitions }: StreamInfo): Promise<void> {
+async function follow(context: CommandContext, store: Holdfast): Promise<void> {
+  const { stream: name, partitions } = await findStream(store, context.words[0] ?? '')
+  const stream = store.stream(name)
   const last = numberFlag(context.flags, 'last') ?? DEFAULT_LAST
   const positions = partitions.map(({ partition, end }) => ({ partition, after: Math.max(0, end - last) }))
-  const signals = catchSignals()
-  const stopped = new AbortController()
-  void signals.first.then(() => stopped.abort())
-  try {
-    while (!signals.isStopping) {
+  await withSignals(async ({ stop: signal }) => {
+    while (!signal.aborted) {
       const events = (await Promise.all(positions.map((position) => stream.read({ ...position, limit: 1_000 })))).flat()
       for (const { partition, offset } of events) {
         const position = positions[partition]
@@ -44,12 +37,9 @@ async function follow(context: CommandContext, stream: EventStream, { partitions
       }
       for (const event of events.sort(byTime)) context.output.result(event, () => showEvent(context.output, event))
       if (events.length > 0) continue
-      const { signal } = stopped
       await pause(POLL_MS + POLL_MS_PER_PARTITION * positions.length, undefined, { signal }).catch(() => undefined)
     }
-  } finally {
-    signals.release()
-  }
+  })
 }
 
 const byTime = (a: StreamEvent, b: StreamEvent): number => a.at - b.at

@@ -3,7 +3,7 @@
  */
 
 import type { Holdfast, JobId, PartitionInfo, TopicInfo } from '../../index.ts'
-import { type Command, type CommandContext, withStore } from '../command.ts'
+import { type Command, type CommandContext, listCommand, withStore } from '../command.ts'
 import { defined, missingArgument, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { findJob } from '../input/find-job.ts'
 import { didYouMean, unknownAction } from '../input/suggestions.ts'
@@ -11,22 +11,15 @@ import { stateCell } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { showNumber, showSpan } from '../output/text.ts'
 
-export const topicsCommand: Command = {
+export const topicsCommand: Command = listCommand({
   name: 'topics',
-  usage: 'topics',
   summary: 'list the partitions of each topic with their depth, head job and owner',
-  async run(context) {
-    const topics = await withStore(context, (store) => store.topics())
-    context.output.result({ topics }, () => showTopics(context.output, topics))
-    return 0
-  },
-}
+  load: (store) => store.topics(),
+  show: showTopics,
+  emptyHint: 'Declare them in the topics option of connect().',
+})
 
 function showTopics(output: Output, topics: readonly TopicInfo[]): void {
-  if (topics.length === 0) {
-    output.line('No topics. Declare them in the topics option of connect().')
-    return
-  }
   const rows = topics.flatMap(({ topic, partitions, draining }) => [
     ...draining.map((info) => toRow(topic, `${info.partition} (draining)`, info)),
     ...partitions.map((info) => toRow(topic, String(info.partition), info)),
@@ -67,7 +60,6 @@ export const topicCommand: Command = {
       throw new UsageError(`expected ${expected} after the topic; got '${number}'`)
     }
     await withStore(context, async (store) => run(context, store, await findTopic(store, topicName), Number(number)))
-    return 0
   },
 }
 
@@ -86,7 +78,7 @@ const repartition: Action = async ({ flags, output, warn }, store, topic, partit
   const [flag] = ['id', 'reason'].filter((name) => flags[name] !== undefined)
   if (flag !== undefined) throw new UsageError(`--${flag} only applies to topic ${FAIL_HEAD}`)
   await store.repartition(topic, partitions)
-  output.result({ topic, partitions }, () => output.line(`topic ${topic} has ${showNumber(partitions)} partitions`))
+  output.result({ topic, partitions }, `topic ${topic} has ${showNumber(partitions)} partitions`)
   warn(`now update connect() in every process: topics: { '${topic}': { partitions: ${partitions} } }`)
 }
 

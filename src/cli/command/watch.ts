@@ -4,7 +4,7 @@ import type { Holdfast, JobId } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withJob } from '../command.ts'
 import { textFlag } from '../input/arguments.ts'
 import { shorten } from '../output/text.ts'
-import { catchSignals } from '../signals.ts'
+import { withSignals } from '../signals.ts'
 
 const FAILURE_CHARS = 300
 
@@ -13,19 +13,16 @@ export const watchCommand: Command = {
   usage: 'watch ID [--after CURSOR]',
   summary: 'print the values that a job passes to ctx.emit, until the job finishes',
   options: { after: { type: 'string', meaning: 'start after the value with this cursor' } },
-  words: [1, 1],
   wordFlag: 'id',
-  run: (context) => withJob(context, (store, id) => follow(context, store, id)),
+  run: (context) => withJob(context, (store, id) => withSignals(({ stop }) => follow(context, store, id, stop))),
 }
 
-async function follow({ flags, output, warn }: CommandContext, store: Holdfast, id: JobId): Promise<ExitCode> {
+async function follow(context: CommandContext, store: Holdfast, id: JobId, stop: AbortSignal): Promise<ExitCode> {
+  const { flags, output, warn } = context
   let after = textFlag(flags, 'after')
   let previousAttempt: number | null = null
-  const stopped = new AbortController()
-  const watch = store.watch(id, { after, signal: stopped.signal })
+  const watch = store.watch(id, { after, signal: stop })
   const text = output.textStream()
-  const signals = catchSignals()
-  void signals.first.then(() => stopped.abort())
   try {
     for await (const { value, cursor, attempt } of watch) {
       output.result({ value: value ?? null, cursor, attempt }, () => {
@@ -40,10 +37,9 @@ async function follow({ flags, output, warn }: CommandContext, store: Holdfast, 
       previousAttempt = attempt
     }
   } catch (error) {
-    if (!signals.isStopping) throw error
+    if (!stop.aborted) throw error
   } finally {
     text.close()
-    signals.release()
   }
   if (watch.state === 'completed') return 0
   if (watch.state === null) {

@@ -10,7 +10,7 @@ import { defined, durationFlag, listFlag, numberFlag } from '../input/arguments.
 import { findQueue } from '../input/find-queue.ts'
 import { invalidModule, loadModule } from '../input/user-module.ts'
 import { metricsAddress, withMetrics } from '../metrics-server.ts'
-import { catchSignals, ensureExit } from '../signals.ts'
+import { type CaughtSignals, ensureExit, withSignals } from '../signals.ts'
 
 export const workCommand: Command = {
   name: 'work',
@@ -59,7 +59,9 @@ export const workCommand: Command = {
     let mayBlockExit = Array.isArray(options.handlers) && options.handlers.some(isThread)
     try {
       const run = (store: Holdfast): Promise<WorkResult> =>
-        withMetrics({ context, store, address }, () => work({ context, store, options, deadline }))
+        withMetrics({ context, store, address }, () =>
+          withSignals((signals) => work({ context, store, options, deadline, signals })),
+        )
       const result = await withStore(context, run, { mayCreate: true })
       mayBlockExit = result.mayBlockExit
       return result.code
@@ -74,6 +76,7 @@ interface WorkInput {
   readonly store: Holdfast
   readonly options: ModuleOptions
   readonly deadline: Duration
+  readonly signals: CaughtSignals
 }
 
 interface WorkResult {
@@ -85,25 +88,17 @@ interface WorkResult {
 /** This deadline, the grace period after it and the final acks together fit into the 30 s that orchestrators allow. */
 const STOP_DEADLINE: Duration = '20s'
 
-async function workUntilEmpty({ context, store, options, deadline }: WorkInput): Promise<WorkResult> {
-  const signals = catchSignals()
-  try {
-    const running = store.runUntilEmpty(options)
-    // `runUntilEmpty` rejects if the store is closed while it runs. After a signal, that is not a failure.
-    running.catch(() => undefined)
-    const runCount = await Promise.race([running, signals.first.then(() => null)])
-    if (runCount === null) await store.close({ deadline })
-    if (runCount === 0)
-      for (const queue of listFlag(context.flags, 'queues') ?? []) await findQueue(context, store, queue)
-    context.output.result({ taken: runCount, stopped: runCount === null }, () => {
-      context.output.line(
-        runCount === null ? 'stopped' : `${runCount} ${runCount === 1 ? 'run' : 'runs'}; no more jobs are ready`,
-      )
-    })
-    return { code: 0, mayBlockExit: options.handlers.some(isThread) }
-  } finally {
-    signals.release()
-  }
+async function workUntilEmpty({ context, store, options, deadline, signals }: WorkInput): Promise<WorkResult> {
+  const running = store.runUntilEmpty(options)
+  // `runUntilEmpty` rejects if the store is closed while it runs. After a signal, that is not a failure.
+  running.catch(() => undefined)
+  const runCount = await Promise.race([running, signals.first.then(() => null)])
+  if (runCount === null) await store.close({ deadline })
+  if (runCount === 0)
+    for (const queue of listFlag(context.flags, 'queues') ?? []) await findQueue(context, store, queue)
+  const line = runCount === null ? 'stopped' : `${runCount} ${runCount === 1 ? 'run' : 'runs'}; no more jobs are ready`
+  context.output.result({ taken: runCount, stopped: runCount === null }, line)
+  return { code: 0, mayBlockExit: options.handlers.some(isThread) }
 }
 
 /** Accepts any value, because it is first called before the module's exports are validated. */
@@ -121,8 +116,7 @@ function whenStuck(worker: Worker, store: Holdfast): Promise<string> {
   })
 }
 
-async function workUntilStopped({ context, store, options, deadline }: WorkInput): Promise<WorkResult> {
-  const signals = catchSignals()
+async function workUntilStopped({ context, store, options, deadline, signals }: WorkInput): Promise<WorkResult> {
   try {
     const worker = await store.worker(options)
     const counts = { completed: 0, failed: 0, dead: 0 }
@@ -141,15 +135,11 @@ async function workUntilStopped({ context, store, options, deadline }: WorkInput
       context.warn(
         `${lostSlots} of the handlers cannot be stopped; if they block the exit, the process is killed (code 137)`,
       )
-    context.output.result({ workerId: worker.id, ...counts }, () => {
-      context.output.line(
-        `stopped: ${counts.completed} completed, ${counts.failed} failed attempts, ${counts.dead} dead-lettered`,
-      )
-    })
+    const line = `stopped: ${counts.completed} completed, ${counts.failed} failed attempts, ${counts.dead} dead-lettered`
+    context.output.result({ workerId: worker.id, ...counts }, line)
     return { code: problem === null ? 0 : 1, mayBlockExit: lostSlots > 0 }
   } finally {
     context.bar.clear()
-    signals.release()
   }
 }
 

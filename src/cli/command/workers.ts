@@ -1,27 +1,20 @@
 /** `holdfast workers` lists the workers of the store and their last heartbeats. */
 import type { WorkerInfo } from '../../index.ts'
-import { type Command, withStore } from '../command.ts'
+import { type Command, listCommand } from '../command.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { shorten, showNumber, showSpan } from '../output/text.ts'
 
 const NAMES_CHARS = 60
 
-export const workersCommand: Command = {
+export const workersCommand: Command = listCommand({
   name: 'workers',
-  usage: 'workers',
   summary: 'list workers with their queues, job types and last heartbeat',
-  async run(context) {
-    const workers = await withStore(context, (store) => store.workers())
-    context.output.result({ workers }, () => showWorkers(context.output, workers))
-    return 0
-  },
-}
+  load: (store) => store.workers(),
+  show: showWorkers,
+  emptyHint: 'Start one with: holdfast work MODULE',
+})
 
 function showWorkers(output: Output, workers: readonly WorkerInfo[]): void {
-  if (workers.length === 0) {
-    output.line('No workers. Start one with: holdfast work MODULE')
-    return
-  }
   const headers = ['WORKER', 'STATUS', 'RUNNING', 'HEARTBEAT', 'UPTIME', 'QUEUES', 'TYPES', 'VERSION', 'NODE']
   if (workers.every(({ release }) => release === undefined)) output.table(headers, workers.map(toRow))
   else

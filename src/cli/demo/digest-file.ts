@@ -5,6 +5,7 @@
  */
 import { createHash } from 'node:crypto'
 import { createReadStream, readFileSync, statSync } from 'node:fs'
+import type { Transform } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import { brotliCompressSync, constants, createBrotliCompress, createGzip, gzipSync } from 'node:zlib'
 import type { JobContext } from '../../index.ts'
@@ -63,10 +64,10 @@ async function digestStream(path: string | Buffer, signal: AbortSignal): Promise
 
 /** Counts the output bytes of a compressor and applies backpressure. */
 class CompressedSizeCounter {
-  readonly #stream: ReturnType<typeof createGzip> | ReturnType<typeof createBrotliCompress>
+  readonly #stream: Transform
   #bytes = 0
 
-  constructor(stream: ReturnType<typeof createGzip> | ReturnType<typeof createBrotliCompress>) {
+  constructor(stream: Transform) {
     this.#stream = stream
     stream.on('data', (chunk: Buffer) => {
       this.#bytes += chunk.length

@@ -73,20 +73,16 @@ function toRequest(folder: string, bytes: Buffer, queue: string): EnqueueRequest
   // The path is hashed because it can exceed the key length limit and contain any byte.
   const key = `file:${createHash('sha256').update(bytes).digest('hex')}`
   const input = { folder, ...readablePath(bytes) }
-  return { job: fileJob as EnqueueRequest['job'], input, options: { queue, idempotencyKey: key } }
+  return { job: fileJob, input, options: { queue, idempotencyKey: key } }
 }
 
 function extraJobs(queue: string): readonly EnqueueRequest[] {
   const withKey = (key: string) => ({ queue, idempotencyKey: key, priority: 1 })
   return [
-    { job: flakyJob as EnqueueRequest['job'], input: { failures: 2 }, options: withKey('flaky') },
-    { job: poisonJob as EnqueueRequest['job'], input: null, options: withKey('poison') },
-    {
-      job: lateJob as EnqueueRequest['job'],
-      input: null,
-      options: { ...withKey('late'), deadline: Date.now() - 1 },
-    },
-    { job: delayedJob as EnqueueRequest['job'], input: null, options: { ...withKey('delayed'), delay: DELAY_MS } },
+    { job: flakyJob, input: { failures: 2 }, options: withKey('flaky') },
+    { job: poisonJob, input: null, options: withKey('poison') },
+    { job: lateJob, input: null, options: { ...withKey('late'), deadline: Date.now() - 1 } },
+    { job: delayedJob, input: null, options: { ...withKey('delayed'), delay: DELAY_MS } },
   ]
 }
 

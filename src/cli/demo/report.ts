@@ -5,7 +5,6 @@
 import type { Holdfast, JobRecord } from '../../index.ts'
 import {
   ACCEPTED_TYPES,
-  EXTRA_TYPES,
   type ExtraJob,
   type FileDigest,
   type FileInput,
@@ -60,8 +59,7 @@ class Tally {
     if (job.type === fileJob.type) {
       if (job.startedAt !== null) this.startedAt = Math.min(this.startedAt, job.startedAt)
       this.finishedAt = Math.max(this.finishedAt, job.finishedAt ?? 0)
-    } else if ((EXTRA_TYPES as readonly string[]).includes(job.type))
-      this.extras[shortTypeName(job.type)] = toExtra(job)
+    } else this.extras[shortTypeName(job.type)] = toExtra(job)
   }
 
   file({ path }: FileInput, digest: FileDigest): void {

@@ -61,7 +61,7 @@ export function findCommand(argv: readonly string[]): FoundCommand {
 export interface ArgumentRule {
   readonly usage: string
   readonly options?: Readonly<Record<string, FlagRule>>
-  /** The allowed number of positional arguments. The default is none. */
+  /** The allowed number of positional arguments. Default: one if `wordFlag` is set, otherwise none. */
   readonly words?: readonly [min: number, max: number]
   /** A flag that can replace the single positional argument, for consistency with other commands. */
   readonly wordFlag?: 'queue' | 'id'
@@ -88,12 +88,10 @@ export function parseArguments(args: readonly string[], rule: ArgumentRule): Par
   const positionalFromFlag = wordFlag === undefined ? undefined : flags[wordFlag]
   if (typeof positionalFromFlag === 'string') positionals.push(positionalFromFlag)
   if (flags.help === true) return { flags, words: positionals }
-  const [min, max] = rule.words ?? [0, 0]
+  const [min, max] = rule.words ?? (wordFlag === undefined ? [0, 0] : [1, 1])
   if (positionals.length < min) throw missingArgument(rule)
   if (positionals.length > max) {
-    const advice = positionals.some((positionalOption) => /^[{[]/.test(positionalOption))
-      ? "; put JSON in quotes: '{…}'"
-      : ''
+    const advice = positionals.some((word) => /^[{[]/.test(word)) ? "; put JSON in quotes: '{…}'" : ''
     throw new UsageError(`unexpected argument '${positionals[max] ?? ''}'${advice}; usage: holdfast ${rule.usage}`)
   }
   return { flags, words: positionals }

@@ -36,31 +36,26 @@ export interface OutputOptions {
 }
 
 export class Output {
-  readonly isJson: boolean
-  readonly #hasColour: boolean
-  readonly #isTerminal: boolean
-  readonly #write: (text: string) => void
+  readonly #options: OutputOptions
 
   constructor(options: OutputOptions) {
-    this.isJson = options.isJson
-    this.#hasColour = options.hasColour
-    this.#isTerminal = options.isTerminal ?? false
-    this.#write = options.write
+    this.#options = options
   }
 
-  /** Prints `value` as one JSON object with `--json`. Otherwise calls `show`. */
-  result(value: object, show: () => void): void {
-    if (this.isJson) this.#write(`${maskUrls(toJson(withLaneKeys(value)))}\n`)
+  /** Prints `value` as one JSON object with `--json`. Otherwise calls `show`, or prints it as one line. */
+  result(value: object, show: string | (() => void)): void {
+    if (this.#options.isJson) this.#options.write(`${maskUrls(toJson(withLaneKeys(value)))}\n`)
+    else if (typeof show === 'string') this.line(show)
     else show()
   }
 
   /** Prints one line. Control characters in the cells are removed. */
   line(...cells: readonly Cell[]): void {
-    this.#write(`${cells.map((cell) => this.#paint(cell, safeText(cell))).join('')}\n`)
+    this.#options.write(`${cells.map((cell) => this.#paint(cell, safeText(cell))).join('')}\n`)
   }
 
   textStream(): TextStream {
-    return new TextStream(this.#write, { isTerminal: this.#isTerminal })
+    return new TextStream(this.#options)
   }
 
   /** Prints a table. Each column is as wide as its widest cell, and numeric columns are right-aligned. */
@@ -82,8 +77,8 @@ export class Output {
         })
         .join('  ')
         .trimEnd()
-    this.#write(`${layout(headers.map((text) => ({ text, style: 'dim' })))}\n`)
-    for (const row of rows) this.#write(`${layout(row)}\n`)
+    this.#options.write(`${layout(headers.map((text) => ({ text, style: 'dim' })))}\n`)
+    for (const row of rows) this.#options.write(`${layout(row)}\n`)
   }
 
   /** Prints one name and value per line. */
@@ -93,7 +88,7 @@ export class Output {
   }
 
   #paint(cell: Cell, text: string): string {
-    if (typeof cell === 'string' || !this.#hasColour) return text
+    if (typeof cell === 'string' || !this.#options.hasColour) return text
     if (cell.style !== 'id') return colour(text, cell.style)
     return text.slice(0, -ID_SUFFIX_CHARS) + colour(text.slice(-ID_SUFFIX_CHARS), 'cyan')
   }
@@ -113,25 +108,23 @@ export function mayColour(stream: { readonly isTTY?: boolean }, env: NodeJS.Proc
  * control characters other than line breaks and tabs.
  */
 class TextStream {
-  readonly #write: (text: string) => void
-  readonly #isTerminal: boolean
+  readonly #options: OutputOptions
   /** The first half of a character whose second half may be in the next piece. */
   #incomplete = ''
   #isAtLineStart = true
 
-  constructor(write: (text: string) => void, { isTerminal }: { readonly isTerminal: boolean }) {
-    this.#write = write
-    this.#isTerminal = isTerminal
+  constructor(options: OutputOptions) {
+    this.#options = options
   }
 
   write(piece: string): void {
     const text = this.#incomplete + piece
     this.#incomplete = TRAILING_HIGH_SURROGATE.test(text) ? text.slice(-1) : ''
     const complete = text.slice(0, text.length - this.#incomplete.length)
-    const printed = this.#isTerminal ? plainLines(complete) : complete
+    const printed = this.#options.isTerminal ? plainLines(complete) : complete
     if (printed === '') return
     this.#isAtLineStart = printed.endsWith('\n')
-    this.#write(printed)
+    this.#options.write(printed)
   }
 
   /** Prints the text on a line of its own. */
@@ -146,7 +139,7 @@ class TextStream {
 
   /** Leaves a terminal's cursor at the start of a line, for the shell's prompt. */
   close(): void {
-    if (this.#isTerminal) this.endLine()
+    if (this.#options.isTerminal) this.endLine()
   }
 }
 

@@ -3,6 +3,7 @@
  * passwords in URLs are redacted. All CLI output passes through these functions.
  */
 import { stripVTControlCharacters } from 'node:util'
+import { formatDuration } from '../../dashboard/format.ts'
 
 export { shellWord } from '../../core/options/shell-word.ts'
 
@@ -52,16 +53,11 @@ export function shorten(text: string, limit: number): string {
   return text.length > limit ? `${text.slice(0, limit - 1)}…` : text
 }
 
-export { showBytes } from '../../dashboard/format.ts'
+export { formatNumber as showNumber, showBytes } from '../../dashboard/format.ts'
 
-/** Formats a duration in the most readable unit: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
-export function showSpan(ms: number): string {
-  // The limits are where rounding would print 1000 ms, 100 s and 100 min. Days start at 48 h.
-  if (ms < 999.5) return `${Math.round(ms)} ms`
-  if (ms < 99_950) return `${(ms / 1000).toFixed(1)} s`
-  if (ms < 5_970_000) return `${Math.round(ms / 60_000)} min`
-  return ms < 172_800_000 ? `${Math.round(ms / 3_600_000)} h` : `${Math.round(ms / 86_400_000)} d`
-}
+/** Like `formatDuration`, but seconds always have one decimal, so that they line up in tables. */
+export const showSpan = (ms: number): string =>
+  ms >= 999.5 && ms < 99_950 ? `${(ms / 1000).toFixed(1)} s` : formatDuration(ms)
 
 const EXACT_UNITS = [
   ['d', 86_400_000],
@@ -81,5 +77,3 @@ export function showExactSpan(ms: number): string {
   })
   return parts.join(' ') || '0 ms'
 }
-
-export const showNumber = (value: number): string => value.toLocaleString('en-US')
