@@ -10,6 +10,7 @@ import { Freshness } from './frame/freshness.tsx'
 import { Header } from './frame/header.tsx'
 import { useGlobalShortcuts } from './frame/help.tsx'
 import { BottomBar, Sidebar } from './frame/navigation.tsx'
+import { ViewButton } from './parts/button.tsx'
 import { Dialog } from './parts/dialog.tsx'
 import { Empty, Loaded } from './parts/notice.tsx'
 import { showError, Toasts } from './parts/toast.tsx'
@@ -58,9 +59,7 @@ const focusMain = (): void => document.querySelector('main')?.focus({ preventScr
 
 const NotFound = () => (
   <Empty title="Page not found">
-    <button type="button" class="button is-plain" onClick={() => navigate('/')}>
-      Go to the overview
-    </button>
+    <ViewButton label="Go to the overview" run={() => navigate('/')} />
   </Empty>
 )
 

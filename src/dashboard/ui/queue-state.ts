@@ -2,7 +2,8 @@
  * The status of a queue. Only the server's findings make a queue a warning or an error, so the queue screens report
  * the same problems as the overview.
  */
-import type { Finding, QueueRow } from '../api.ts'
+import type { Counts, Finding, QueueRow } from '../api.ts'
+import type { Count } from '../job-api.ts'
 import { count, formatAge, formatDuration, joinNames, plural, rate } from './parts/format.ts'
 
 export interface QueueState {
@@ -85,3 +86,9 @@ export function queuesHeadline(queues: readonly QueueRow[], findings: readonly F
   const others = names.length > 3 ? [plural(names.length - 3, 'more queue')] : []
   return `${joinNames([...names.slice(0, 3), ...others])} ${names.length === 1 ? 'needs' : 'need'} attention`
 }
+
+/** `ready` includes delayed jobs and retries that are due, so they are not counted as delayed too. */
+export const countDelayed = ({ queued, scheduled, retry_wait, waiting }: Counts, ready: number): Count => ({
+  count: Math.max(0, scheduled.count + retry_wait.count - (ready - queued.count)) + waiting.count,
+  isMore: scheduled.isMore || retry_wait.isMore || waiting.isMore,
+})

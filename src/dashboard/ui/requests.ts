@@ -39,7 +39,8 @@ const UNREACHABLE = new ApiError({
 const isProblem = (value: unknown): value is Problem =>
   typeof value === 'object' && value !== null && typeof (value as Partial<Problem>).error?.message === 'string'
 
-async function request<T extends ApiResponse>(path: string, init: RequestInit = {}): Promise<T> {
+/** Fetches a path once, without caching or polling. */
+export async function fetchOnce<T extends ApiResponse>(path: string, init: RequestInit = {}): Promise<T> {
   const options = { ...init, signal: AbortSignal.timeout(TIMEOUT_MS) }
   const response = await fetch(`${BASE}/api/${path}`, options).catch(() => {
     throw UNREACHABLE
@@ -66,6 +67,7 @@ export interface Resource<T> {
 
 /** Whether resources are polled. When false, the displayed data is frozen. */
 export const isLive = signal(true)
+export const toggleLive = (): boolean => (isLive.value = !isLive.value)
 
 type Interval<T> = number | ((data: T | null) => number)
 
@@ -111,7 +113,7 @@ class PolledResource<T extends ApiResponse> {
     clearTimeout(this.#timer)
     this.#isFetching = true
     try {
-      this.state.value = { data: await request<T>(this.#path), error: null }
+      this.state.value = { data: await fetchOnce<T>(this.#path), error: null }
     } catch (error) {
       this.state.value = { data: this.state.peek().data, error: error instanceof ApiError ? error : UNREACHABLE }
     }
@@ -209,16 +211,13 @@ export async function mutate<T extends ApiResponse>(path: string, body: object =
     headers: { 'content-type': 'application/json', 'x-holdfast': '1' },
     body: JSON.stringify({ requestId: newRequestId(), ...body }),
   }
-  const result = await request<T>(path, init).catch((error) => {
-    if (error === UNREACHABLE) return request<T>(path, init)
+  const result = await fetchOnce<T>(path, init).catch((error) => {
+    if (error === UNREACHABLE) return fetchOnce<T>(path, init)
     throw error
   })
   refetchAll()
   return result
 }
-
-/** Fetches a path once, without caching or polling. */
-export const fetchOnce = <T extends ApiResponse>(path: string): Promise<T> => request<T>(path)
 
 /** The current user and their permissions. Null until the session has loaded. */
 export const session = signal<Session | null>(null)

@@ -7,7 +7,7 @@ export interface ScreenProps {
   readonly query: Readonly<Record<string, string>>
 }
 
-type Navigate = (url: string, replace?: boolean) => void
+type Navigate = (url: string) => void
 
 let routerNavigate: Navigate = (url) => location.assign(url)
 
@@ -33,5 +33,5 @@ export const apiPath = (...names: readonly string[]): string => buildPath(...nam
 
 export const jobApiPath = (id: string): string => jobPath(id).slice(1)
 
-/** Navigates to a dashboard path. `replace` replaces the current history entry. */
-export const navigate = (target: string, { replace = false } = {}): void => routerNavigate(href(target), replace)
+/** Navigates to a dashboard path. */
+export const navigate = (target: string): void => routerNavigate(href(target))

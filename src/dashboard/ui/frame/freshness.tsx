@@ -6,7 +6,7 @@ import type { Overview } from '../../api.ts'
 import { storeTime } from '../clock.ts'
 import { isBeforeFirstPaint } from '../first-paint.ts'
 import { formatAge } from '../parts/format.ts'
-import { Icon } from '../parts/icon.tsx'
+import { Banner } from '../parts/notice.tsx'
 import { Clock } from '../parts/time.tsx'
 import { isLive, useResource } from '../requests.ts'
 
@@ -24,20 +24,14 @@ export function Freshness() {
   const agoMs = storeTime.value - summary.lookedAt
   if (!isLive.value)
     return (
-      <p class="bar is-quiet" role="status">
-        <Icon name="pause" />
-        <span>
-          Live updates are off. Showing data from <Clock at={summary.lookedAt} />. Press <kbd>.</kbd> to turn them on.
-        </span>
-      </p>
+      <Banner class="bar is-quiet" role="status" icon="pause">
+        Live updates are off. Showing data from <Clock at={summary.lookedAt} />. Press <kbd>.</kbd> to turn them on.
+      </Banner>
     )
   if (agoMs < STALE_AFTER_MS) return null
   return (
-    <p class="bar is-bad" role="alert">
-      <Icon name="warn" />
-      <span>
-        No response from the store for {formatAge(agoMs)}. Showing data from <Clock at={summary.lookedAt} />.
-      </span>
-    </p>
+    <Banner class="bar is-bad" role="alert">
+      No response from the store for {formatAge(agoMs)}. Showing data from <Clock at={summary.lookedAt} />.
+    </Banner>
   )
 }

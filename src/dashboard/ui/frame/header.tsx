@@ -6,7 +6,7 @@ import { storeTime } from '../clock.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { Clock } from '../parts/time.tsx'
-import { fetchOnce, isLive, session } from '../requests.ts'
+import { fetchOnce, isLive, session, toggleLive } from '../requests.ts'
 import { href, jobPath, navigate } from '../routes.ts'
 import { theme, zone } from '../settings.ts'
 import { showShortcuts } from './help.tsx'
@@ -34,9 +34,7 @@ export function Header() {
           type="button"
           class="button is-plain live"
           title={isLive.value ? 'Turn off live updates' : 'Turn on live updates'}
-          onClick={() => {
-            isLive.value = !isLive.value
-          }}
+          onClick={toggleLive}
         >
           <i class={isLive.value ? 'dot is-live' : 'dot'} />
           {isLive.value ? 'Live' : 'Frozen'}

@@ -3,12 +3,12 @@
 import { activeShortcuts, focusAdjacentRow, type Shortcuts, selectRow, useShortcuts } from '../keys.ts'
 import { openDialog } from '../parts/dialog.tsx'
 import { Checkbox } from '../parts/form.tsx'
-import { BASE, isLive } from '../requests.ts'
+import { BASE, toggleLive } from '../requests.ts'
 import { navigate } from '../routes.ts'
 import { SCREENS } from '../screens.ts'
 import { shortcuts } from '../settings.ts'
 
-/** Goes back in the history. If the page was opened directly, goes to the parent screen instead. */
+/** Opens the previous page. If the page was opened directly, goes to the parent screen instead. */
 function goBack(): void {
   const parent = location.pathname.slice(BASE.length).split('/').slice(0, 2).join('/')
   if (history.length > 1) history.back()
@@ -18,12 +18,7 @@ function goBack(): void {
 const GLOBAL_SHORTCUTS: Shortcuts = {
   '/': { description: 'Search', run: () => document.querySelector<HTMLElement>('.search input')?.focus() },
   '?': { description: 'Show keyboard shortcuts', run: showShortcuts },
-  '.': {
-    description: 'Turn live updates on or off',
-    run: () => {
-      isLive.value = !isLive.value
-    },
-  },
+  '.': { description: 'Turn live updates on or off', run: toggleLive },
   j: { description: 'Next row', run: () => focusAdjacentRow(1) },
   k: { description: 'Previous row', run: () => focusAdjacentRow(-1) },
   x: { description: 'Select row', run: selectRow },

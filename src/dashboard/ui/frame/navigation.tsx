@@ -1,5 +1,6 @@
 /** The main navigation: a sidebar on wide screens, and a bottom bar with a "More" menu on phones. */
 import { useLocation } from 'preact-iso/router'
+import type { Overview } from '../../api.ts'
 import { count } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'
@@ -20,40 +21,33 @@ function useIsCurrent(): (path: string) => boolean {
   return (path) => current === path || (path !== '/' && current.startsWith(`${path}/`))
 }
 
-/** Returns a function that gives the badge for a navigation entry, or null if the entry has none. */
-function useBadge(): (path: string) => { text: string; label: string } | null {
-  const summary = useSummary()
-  return (path) => {
-    const deadLetters = summary?.counts.dlq
-    if (path === '/dead' && deadLetters !== undefined && deadLetters.count > 0)
-      return { text: count(deadLetters), label: 'dead letters' }
-    const findingCount = summary?.verdicts.length ?? 0
-    return path === '/' && findingCount > 0 ? { text: String(findingCount), label: 'to review' } : null
-  }
+/** Returns the badge of a navigation entry, or null if the entry has none. */
+function badgeOf(path: string, summary: Overview | null): { text: string; label: string } | null {
+  const deadLetters = summary?.counts.dlq
+  if (path === '/dead' && deadLetters !== undefined && deadLetters.count > 0)
+    return { text: count(deadLetters), label: 'dead letters' }
+  const findingCount = summary?.verdicts.length ?? 0
+  return path === '/' && findingCount > 0 ? { text: String(findingCount), label: 'to review' } : null
 }
 
 function Entries({ entries, isShort = false }: { entries: readonly Entry[]; isShort?: boolean }) {
   const isCurrent = useIsCurrent()
-  const badgeOf = useBadge()
-  return (
-    <>
-      {entries.map(({ path, nav }) => {
-        const badge = badgeOf(path)
-        return (
-          <a key={path} href={href(path)} aria-current={isCurrent(path) ? 'page' : undefined}>
-            <Icon name={nav.icon} />
-            <span>{isShort ? nav.name.split(' ')[0] : nav.name}</span>
-            {badge && (
-              <b class="badge">
-                {badge.text}
-                <span class="visually-hidden"> {badge.label}</span>
-              </b>
-            )}
-          </a>
-        )
-      })}
-    </>
-  )
+  const summary = useSummary()
+  return entries.map(({ path, nav }) => {
+    const badge = badgeOf(path, summary)
+    return (
+      <a key={path} href={href(path)} aria-current={isCurrent(path) ? 'page' : undefined}>
+        <Icon name={nav.icon} />
+        <span>{isShort ? nav.name.split(' ')[0] : nav.name}</span>
+        {badge && (
+          <b class="badge">
+            {badge.text}
+            <span class="visually-hidden"> {badge.label}</span>
+          </b>
+        )}
+      </a>
+    )
+  })
 }
 
 export const Sidebar = () => (

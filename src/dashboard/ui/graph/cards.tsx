@@ -41,9 +41,9 @@ export function JobCard({ node, caption, isCurrent }: JobCardProps) {
     <>
       <Caption caption={caption} />
       <span class="card-line">
-        <b class="label">
-          <Text>{type ?? (status === 'hidden' ? 'Hidden job' : 'Job')}</Text>
-        </b>{' '}
+        <Text as="b" class="label">
+          {type ?? (status === 'hidden' ? 'Hidden job' : 'Job')}
+        </Text>{' '}
         {isCurrent && <span class="card-tag">this job</span>}
         {!isCurrent && id !== null && <code class="muted">{shortId(id)}</code>}
       </span>{' '}
@@ -54,9 +54,9 @@ export function JobCard({ node, caption, isCurrent }: JobCardProps) {
         {startedAt !== null && status === 'running' && <Since at={startedAt} />}
       </span>{' '}
       {failure !== null && (
-        <span class="label card-failure" title={failure}>
-          <Text>{failure}</Text>
-        </span>
+        <Text as="span" class="label card-failure" title={failure}>
+          {failure}
+        </Text>
       )}
       {hasMore && <span class="label muted">+ more related jobs</span>}
     </>
@@ -90,9 +90,9 @@ export function GroupCard({ node, caption, isOpen, onToggle }: GroupCardProps) {
     <button type="button" class="card is-group" aria-expanded={isOpen} onClick={onToggle}>
       <Caption caption={caption} />
       <span class="card-line">
-        <b class="label">
-          <Text>{groupTitle(node)}</Text>
-        </b>{' '}
+        <Text as="b" class="label">
+          {groupTitle(node)}
+        </Text>{' '}
         <i class="card-chevron" />
       </span>
       <span class="card-bar" aria-hidden="true">

@@ -6,6 +6,7 @@ import { signal, useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 import type { GraphEdge, GraphNode, JobGraph, NodeStatus } from '../../graph-api.ts'
 import type { Job } from '../../job-api.ts'
+import { ViewButton } from '../parts/button.tsx'
 import { ErrorNotice, Loaded, Loading } from '../parts/notice.tsx'
 import { Text } from '../parts/text.tsx'
 import { showError } from '../parts/toast.tsx'
@@ -39,14 +40,11 @@ export function RelatedJobs({ job: { job, explanation, children } }: { job: Job 
   const path = `${jobApiPath(job.id)}/graph?seen=${seen}`
   const resource = useResource<JobGraph>(path, { everyMs: pollInterval, keepPrevious: true })
   const viewButton = (label: string, showsDiagram: boolean) => (
-    <button
-      type="button"
-      class="button is-plain"
-      aria-pressed={isDiagram.value === showsDiagram}
-      onClick={() => (isDiagram.value = showsDiagram)}
-    >
-      {label}
-    </button>
+    <ViewButton
+      label={label}
+      isPressed={isDiagram.value === showsDiagram}
+      run={() => (isDiagram.value = showsDiagram)}
+    />
   )
   return (
     <section class="graph" aria-label="Related jobs">

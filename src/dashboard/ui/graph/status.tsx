@@ -13,7 +13,7 @@ const LABELS: Readonly<Record<NodeStatus, string>> = {
 }
 
 /** The statuses that need attention come first. */
-const ORDER: readonly NodeStatus[] = [
+export const STATUS_ORDER: readonly NodeStatus[] = [
   'dlq',
   'retry_wait',
   'running',
@@ -32,13 +32,13 @@ export const statusLabel = (status: NodeStatus): string => LABELS[status]
 export const isStored = (status: NodeStatus): status is JobState => status in STATE_LABELS
 
 export const sortedCounts = (counts: StatusCounts): readonly (readonly [status: NodeStatus, count: number])[] =>
-  ORDER.map((status) => [status, counts[status] ?? 0] as const).filter(([, count]) => count > 0)
+  STATUS_ORDER.map((status) => [status, counts[status] ?? 0] as const).filter(([, count]) => count > 0)
 
-export const StatusIcon = ({ status, size = 14 }: { status: NodeStatus; size?: number }) =>
+export const StatusIcon = ({ status }: { status: NodeStatus }) =>
   isStored(status) ? (
-    <StateIcon state={status} size={size} />
+    <StateIcon state={status} size={14} />
   ) : (
-    <svg class="icon muted" width={size} height={size} viewBox="0 0 16 16" aria-hidden="true">
+    <svg class="icon muted" width={14} height={14} viewBox="0 0 16 16" aria-hidden="true">
       <circle cx="8" cy="8" r="5.3" stroke-dasharray="1 3.2" />
     </svg>
   )

@@ -7,6 +7,7 @@ import type { AttemptRecord } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
 import { storeNow, storeTime } from '../clock.ts'
 import { useShortcuts } from '../keys.ts'
+import { ViewButton } from '../parts/button.tsx'
 import { formatDuration } from '../parts/format.ts'
 import { StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
@@ -51,9 +52,7 @@ export function Attempts({ job: { job, attempts, explanation } }: { job: Job }) 
           {formatDuration(ranMs + suspendedRunMs)} running
         </p>
         {(isShortened || isToScale.value) && (
-          <button type="button" class="button is-plain" aria-pressed={isToScale.value} onClick={toggleScale}>
-            Show waits to scale
-          </button>
+          <ViewButton label="Show waits to scale" isPressed={isToScale.value} run={toggleScale} />
         )}
       </header>
       {rows.length > SHOWN_MAX && <p class="muted">{rows.length - SHOWN_MAX} earlier attempts are not shown</p>}

@@ -50,9 +50,7 @@ export function JobStatus({ job: { job, explanation, parents, cause } }: { job: 
           <ul>
             {blockers.map((blocker, index) => (
               <li key={`${blocker.kind} ${index}`}>
-                <span>
-                  <Text>{blockerText(blocker)}</Text>
-                </span>
+                <Text as="span">{blockerText(blocker)}</Text>
                 <span class="blocker-actions">{actionFor(blocker, job)}</span>
               </li>
             ))}

@@ -20,38 +20,33 @@ export function Failures({ job: { job, attempts } }: { job: Job }) {
     ) : (
       <FailureText failure={job.lastFailure} />
     )
-  return (
-    <>
-      {failedAttempts.map(({ attempt, leaseEpoch, finishedAt, workerId, failure }, index) => (
-        <details key={leaseEpoch} class="failure" open={index === 0}>
-          <summary>
-            Attempt {attempt} on <Text>{workerId}</Text>
-            {finishedAt !== null && (
-              <>
-                , <Time at={finishedAt} />
-              </>
-            )}
-          </summary>
-          <FailureText failure={failure} />
-        </details>
-      ))}
-    </>
-  )
+  return failedAttempts.map(({ attempt, leaseEpoch, finishedAt, workerId, failure }, index) => (
+    <details key={leaseEpoch} class="failure" open={index === 0}>
+      <summary>
+        Attempt {attempt} on <Text>{workerId}</Text>
+        {finishedAt !== null && (
+          <>
+            , <Time at={finishedAt} />
+          </>
+        )}
+      </summary>
+      <FailureText failure={failure} />
+    </details>
+  ))
 }
 
 export function FailureText({ failure }: { failure: Failure }) {
   const { code, name, message, stack, cause, errors = [], permanent, policyError } = failure
-  const frames = parseFrames(stack)
+  // The leading lines of a stack trace repeat the error message.
+  const frames = stack?.split('\n').filter((line) => FRAME.test(line)) ?? []
   return (
     <div class="failure-text">
       <p class="message">
-        <span class="muted">
-          <Text>{name === undefined || name === 'Error' || name === code ? code : `${code} · ${name}`}</Text>
-        </span>
+        <Text as="span" class="muted">
+          {name === undefined || name === 'Error' || name === code ? code : `${code} · ${name}`}
+        </Text>
         <Copy subject="the error" text={stack === undefined ? message : `${message}\n${stack}`} />
-        <strong>
-          <Text>{message}</Text>
-        </strong>
+        <Text as="strong">{message}</Text>
       </p>
       {permanent && <p class="muted">The handler marked this error as permanent, so the job is not retried.</p>}
       {policyError !== undefined && (
@@ -61,9 +56,9 @@ export function FailureText({ failure }: { failure: Failure }) {
       )}
       {frames.length > 0 && (
         <ol class="frames code">
-          {frames.map(({ text, isApplicationFrame }, index) => (
-            <li key={index} class={isApplicationFrame ? 'is-own' : undefined}>
-              <Text>{text}</Text>
+          {frames.map((frame, index) => (
+            <li key={index} class={LIBRARY_FRAME.test(frame) ? undefined : 'is-own'}>
+              <Text>{frame.trim()}</Text>
             </li>
           ))}
         </ol>
@@ -82,17 +77,3 @@ const NestedFailure = ({ title, failure }: { title: string; failure: Failure }) 
     <FailureText failure={failure} />
   </div>
 )
-
-interface Frame {
-  readonly text: string
-  readonly isApplicationFrame: boolean
-}
-
-/** Splits a stack trace into frames. Skips the leading lines, which repeat the error message. */
-function parseFrames(stack: string | undefined): readonly Frame[] {
-  if (stack === undefined) return []
-  return stack
-    .split('\n')
-    .filter((line) => FRAME.test(line))
-    .map((line) => ({ text: line.trim(), isApplicationFrame: !LIBRARY_FRAME.test(line) }))
-}

@@ -83,9 +83,7 @@ function traceUrl(traceId: string): string | null {
 
 const Row = ({ name, text, children }: { name: string; text?: string; children: ComponentChildren }) => (
   <div>
-    <dt>
-      <Text>{name}</Text>
-    </dt>
+    <Text as="dt">{name}</Text>
     <dd>
       {children}
       {text !== undefined && <Copy subject={name} text={text} />}
@@ -113,18 +111,10 @@ export function Values({ job: { job, hasOutput } }: { job: Job }) {
       </div>
     )
   const parts: readonly Part[] = hasOutput ? ['input', 'output'] : ['input']
-  return (
-    <>
-      {parts.map((part) => (
-        <ValueSection
-          key={part}
-          part={part}
-          values={values.value as JobValues}
-          file={`/api/${valuesPath}?part=${part}&as=file`}
-        />
-      ))}
-    </>
-  )
+  const loaded = values.value
+  return parts.map((part) => (
+    <ValueSection key={part} part={part} values={loaded} file={`/api/${valuesPath}?part=${part}&as=file`} />
+  ))
 }
 
 function ValueSection({ part, values, file }: { part: Part; values: JobValues; file: string }) {

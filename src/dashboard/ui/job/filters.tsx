@@ -8,25 +8,14 @@ import { JOB_STATES, type JobState } from '../../../core/job.ts'
 import type { Counts, QueueDetail } from '../../api.ts'
 import { activeFilters, selectedStates, withParam } from '../../server/jobs/job-query.ts'
 import { useSummary } from '../frame/freshness.tsx'
-import { Select } from '../parts/form.tsx'
+import { isStored, STATUS_ORDER } from '../graph/status.tsx'
+import { SignalSelect } from '../parts/form.tsx'
 import { count } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { useResource } from '../requests.ts'
 import { apiPath, navigate } from '../routes.ts'
-
-/** The states in the order in which operators look for them, which differs from lifecycle order. */
-const STATE_ORDER: readonly JobState[] = [
-  'dlq',
-  'retry_wait',
-  'running',
-  'queued',
-  'scheduled',
-  'waiting',
-  'completed',
-  'cancelled',
-]
 
 const FIELDS = {
   type: { name: 'Type', hint: 'mail.send' },
@@ -101,7 +90,7 @@ function States({ query, counts, showCounts }: StatesProps & { counts: Counts | 
   return (
     <fieldset class="chips">
       <legend class="visually-hidden">States</legend>
-      {STATE_ORDER.map((state) => (
+      {STATUS_ORDER.filter(isStored).map((state) => (
         <button
           key={state}
           type="button"
@@ -140,7 +129,7 @@ function AddFilter({ query }: { query: URLSearchParams }) {
   }
   return (
     <form class="add-filter" onSubmit={add} onKeyDown={closeOnEscape}>
-      <Select label="Filter by" value={field.value} options={FIELD_OPTIONS} onChange={(name) => (field.value = name)} />
+      <SignalSelect label="Filter by" choice={field} options={FIELD_OPTIONS} />
       <input
         ref={(input) => input?.focus()}
         aria-label={FIELDS[field.value].name}

@@ -3,7 +3,7 @@
  * actions also have a shortcut.
  */
 
-import { type Signal, signal, useSignal } from '@preact/signals'
+import { type Signal, signal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import { DUPLICATE_KEY, describeChange, scanJson } from '../../../core/values/json-text.ts'
 import type { OpenWait } from '../../../explain/step-status.ts'
@@ -12,8 +12,8 @@ import { type Shortcuts, useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { TextField } from '../parts/form.tsx'
-import { Icon } from '../parts/icon.tsx'
 import { type Choice, Menu } from '../parts/menu.tsx'
+import { Banner } from '../parts/notice.tsx'
 import { Text } from '../parts/text.tsx'
 import { showError, showToast } from '../parts/toast.tsx'
 import { fetchOnce, isAllowed, mutate, session } from '../requests.ts'
@@ -81,11 +81,11 @@ const confirmRemove = (id: JobId): void =>
   })
 
 /** Fetches the input first, because the page loads inputs only on demand. */
-async function editInput(id: JobId, text: Signal<string>): Promise<void> {
+async function editInput(id: JobId): Promise<void> {
   const { input, tooLong } = await fetchOnce<JobValues>(`${jobApiPath(id)}/values?part=input`)
   if (tooLong.includes('input'))
     throw new Error('The input is too large to edit here. Use hf.replay() with a new input instead.')
-  text.value = JSON.stringify(input, null, 2) ?? ''
+  const text = signal(JSON.stringify(input, null, 2) ?? '')
   openDialog({
     title: 'Edit the input and replay',
     body: (
@@ -130,13 +130,10 @@ function parseJson(text: string): unknown {
 }
 
 const HookWarning = () => (
-  <p class="bar is-bad" role="alert">
-    <Icon name="warn" />
-    <span>
-      This job triggered a failure hook. If the hook undoes completed steps, such as a booking or a payment, the new job
-      will not repeat them. In that case, replay all steps instead.
-    </span>
-  </p>
+  <Banner class="bar is-bad" role="alert">
+    This job triggered a failure hook. If the hook undoes completed steps, such as a booking or a payment, the new job
+    will not repeat them. In that case, replay all steps instead.
+  </Banner>
 )
 
 const confirmResume = (id: JobId): void =>
@@ -154,11 +151,8 @@ export const confirmReplayFrom = ({ job: { id }, hasTriggeredHook }: Job, fromSt
     body: (
       <>
         <p>
-          This creates a new job that reuses the results of the steps before{' '}
-          <b>
-            <Text>{fromStep}</Text>
-          </b>
-          . That step and all later steps run again, including their side effects. The original job is unchanged.
+          This creates a new job that reuses the results of the steps before <Text as="b">{fromStep}</Text>. That step
+          and all later steps run again, including their side effects. The original job is unchanged.
         </p>
         {hasTriggeredHook && <HookWarning />}
       </>
@@ -199,10 +193,8 @@ const confirmWake = (id: JobId, wait: OpenWait): void =>
     title: 'Wake this job?',
     body: (
       <p>
-        <b>
-          <Text>{wait.name}</Text>
-        </b>{' '}
-        ends now. The handler resumes as if {wait.signal === null ? 'the sleep had elapsed' : 'the wait had timed out'}.
+        <Text as="b">{wait.name}</Text> ends now. The handler resumes as if{' '}
+        {wait.signal === null ? 'the sleep had elapsed' : 'the wait had timed out'}.
       </p>
     ),
     label: 'Wake job',
@@ -250,7 +242,6 @@ export function JobActions({ job: detail }: { job: Job }) {
   const { waits = [], invoking = [] } = explanation.steps ?? {}
   const isSuspended = waits.length + invoking.length > 0
   const hasResults = hasReusableResults(explanation)
-  const text = useSignal('')
   const isFinished = isTerminal(state)
   const can = {
     replay: isFinished && isAllowed('replay'),
@@ -259,7 +250,7 @@ export function JobActions({ job: detail }: { job: Job }) {
     cancel: !isFinished && isAllowed('cancel'),
     remove: isFinished && isAllowed('remove'),
   }
-  const edit = (): Promise<void> => editInput(id, text)
+  const edit = (): Promise<void> => editInput(id)
   const shortcuts: Shortcuts = {
     ...(can.replay && { r: { description: 'Replay job', run: () => void replay(id).catch(showError) } }),
     ...(can.retry && { r: { description: 'Run job now', run: () => void retryNow(id).catch(showError) } }),

@@ -5,6 +5,7 @@ import type { Jobs } from '../../job-api.ts'
 import { toApiParams } from '../../server/jobs/job-query.ts'
 import { JOB_PAGE_SIZE, jobsApiPath } from '../../server/preload.ts'
 import { ActionButton } from '../parts/action-button.tsx'
+import { ViewButton } from '../parts/button.tsx'
 import { number } from '../parts/format.ts'
 import { ErrorNotice, Loading } from '../parts/notice.tsx'
 import { useResource } from '../requests.ts'
@@ -42,11 +43,13 @@ export interface JobRowsProps extends ReturnType<typeof useJobList> {
 
 export function JobRows({ list, resource, query, emptyState }: JobRowsProps) {
   const isLoaded = list.latest.value !== null
+  const hasRows = list.rows.value.length > 0
   return (
     <>
-      {resource.error !== null && <ErrorNotice resource={resource} />}
+      <ErrorNotice resource={resource} />
       {!isLoaded && resource.error === null && <Loading lines={12} />}
-      {isLoaded && <Rows list={list} emptyState={emptyState} />}
+      {hasRows && <JobTable list={list} />}
+      {isLoaded && (hasRows || list.cursor.value !== null ? <ScanStatus list={list} /> : emptyState)}
       <Selection list={list} query={query} />
     </>
   )
@@ -58,29 +61,7 @@ export function RefreshButton({ list }: { list: JobList }) {
   if (newer === 0 && stale === 0) return null
   const text =
     newer === 0 ? `Refresh (${stale} changed)` : `${newer >= JOB_PAGE_SIZE ? `${JOB_PAGE_SIZE}+` : newer} newer ↑`
-  return (
-    <button type="button" class="button is-plain" onClick={() => list.refresh()}>
-      {text}
-    </button>
-  )
-}
-
-function Rows({ list, emptyState }: { list: JobList; emptyState: ComponentChildren }) {
-  const rows = list.rows.value
-  if (rows.length === 0 && list.cursor.value === null) return <>{emptyState}</>
-  return (
-    <>
-      {rows.length > 0 && (
-        <JobTable
-          rows={rows}
-          stale={list.stale.value}
-          selected={list.selected.value}
-          onSelect={(id, isSelected) => list.select([id], isSelected)}
-        />
-      )}
-      <ScanStatus list={list} />
-    </>
-  )
+  return <ViewButton label={text} run={() => list.refresh()} />
 }
 
 /** Reports the progress of the scan. It never claims that no job matches before the scan is complete. */

@@ -1,7 +1,6 @@
 /** The table of jobs: state, type and queue, a short detail, last update, attempts and ID. */
 
 import type { ComponentChildren } from 'preact'
-import type { JobId } from '../../../core/job.ts'
 import type { JobRow } from '../../job-api.ts'
 import { formatDuration } from '../parts/format.ts'
 import { shortId } from '../parts/job-link.tsx'
@@ -10,17 +9,11 @@ import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Since, Time } from '../parts/time.tsx'
 import { jobPath } from '../routes.ts'
+import type { JobList } from './job-list.ts'
 import { isFraction } from './progress.tsx'
 
-export interface JobTableProps {
-  readonly rows: readonly JobRow[]
-  readonly selected: ReadonlySet<JobId>
-  readonly onSelect: (id: JobId, isSelected: boolean) => void
-  /** Jobs that no longer match the filter. */
-  readonly stale: ReadonlySet<JobId>
-}
-
-export function JobTable({ rows, selected, onSelect, stale }: JobTableProps) {
+export function JobTable({ list }: { list: JobList }) {
+  const [rows, selected, stale] = [list.rows.value, list.selected.value, list.stale.value]
   const checkbox: Column<JobRow> = {
     head: 'Select',
     isHeaderHidden: true,
@@ -30,7 +23,7 @@ export function JobTable({ rows, selected, onSelect, stale }: JobTableProps) {
         type="checkbox"
         aria-label={`Select ${type} ${id.slice(-6)}`}
         checked={selected.has(id)}
-        onChange={(event) => onSelect(id, event.currentTarget.checked)}
+        onChange={(event) => list.select([id], event.currentTarget.checked)}
       />
     ),
   }
@@ -61,9 +54,9 @@ const COLUMNS: readonly Column<JobRow>[] = [
           <Text>{type}</Text>
           <span class="visually-hidden"> {id.slice(-6)}</span>
         </RowLink>{' '}
-        <span class="muted">
-          <Text>{queue}</Text>
-        </span>
+        <Text as="span" class="muted">
+          {queue}
+        </Text>
       </span>
     ),
   },

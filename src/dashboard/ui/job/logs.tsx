@@ -4,7 +4,7 @@ import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import type { Job, JobLogs } from '../../job-api.ts'
-import { Select } from '../parts/form.tsx'
+import { SignalSelect } from '../parts/form.tsx'
 import { plural } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
 import { Clock } from '../parts/time.tsx'
@@ -49,15 +49,8 @@ export function Logs({ job: { job } }: { job: Job }) {
   return (
     <div class="logs">
       <div class="choices">
-        <Select label="Level" value={level.value} options={levelOptions} onChange={(value) => (level.value = value)} />
-        {attempts.length > 1 && (
-          <Select
-            label="Attempt"
-            value={attempt.value}
-            options={attemptOptions}
-            onChange={(value) => (attempt.value = value)}
-          />
-        )}
+        <SignalSelect label="Level" choice={level} options={levelOptions} />
+        {attempts.length > 1 && <SignalSelect label="Attempt" choice={attempt} options={attemptOptions} />}
         <span class="muted">
           {visibleLines.length === lines.length
             ? plural(lines.length, 'line')

@@ -13,8 +13,7 @@ export function Neighbours({ id }: { id: JobId }) {
   const previous = listedJobIds.value[index - 1]
   const next = index === -1 ? undefined : listedJobIds.value[index + 1]
   useShortcuts({
-    ...(previous !== undefined &&
-      index > 0 && { '[': { description: 'Previous job', run: () => navigate(jobPath(previous)) } }),
+    ...(previous !== undefined && { '[': { description: 'Previous job', run: () => navigate(jobPath(previous)) } }),
     ...(next !== undefined && { ']': { description: 'Next job', run: () => navigate(jobPath(next)) } }),
   })
   if (index === -1 || listedJobIds.value.length < 2) return null

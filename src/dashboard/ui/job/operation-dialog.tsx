@@ -85,15 +85,15 @@ export function confirmOperation({ action, filter, ids, total, asOf, noun = 'job
           {DESCRIPTIONS[action]}
         </p>
         {action === 'replay' && <p class="muted">{REPLAY_NOTE}</p>}
-        {action === 'replay' && <SpreadField />}
+        {action === 'replay' && <SelectField label="Start the new jobs" choice={overMs} options={SPREAD_OPTIONS} />}
         {action === 'replay' && filter.states?.join() === 'dlq' && <ChildrenField />}
       </>
     ),
     label: `${verb} ${total === null ? 'all' : count(total)}`,
     isDestructive,
     ...(isDestructive && isLarge && { confirmationText: String(total.count) }),
-    run: async () => {
-      const request: Omit<OperationRequest, 'requestId'> = {
+    run: () =>
+      startOperation({
         action,
         filter,
         asOf,
@@ -101,21 +101,14 @@ export function confirmOperation({ action, filter, ids, total, asOf, noun = 'job
         ...(ids !== undefined && { ids }),
         ...(withChildren.value && { children: true }),
         expect: total === null || total.isMore ? null : total.count,
-      }
-      const { id } = await mutate<Operation>('operations', request)
-      navigate(jobPath(id, 'operations'))
-    },
+      }),
   })
 }
 
-const SpreadField = () => (
-  <SelectField
-    label="Start the new jobs"
-    value={overMs.value}
-    options={SPREAD_OPTIONS}
-    onChange={(ms) => (overMs.value = ms)}
-  />
-)
+export async function startOperation(request: Omit<OperationRequest, 'requestId'>): Promise<void> {
+  const { id } = await mutate<Operation>('operations', request)
+  navigate(jobPath(id, 'operations'))
+}
 
 const ChildrenField = () => (
   <Checkbox

@@ -19,11 +19,7 @@ export function Progress({ job: { state, progress } }: { job: Job['job'] }) {
           <progress value={progress} max={1} aria-label="Progress" /> {Math.round(progress * 100)} %
         </p>
       )}
-      {typeof progress === 'string' && (
-        <p>
-          <Text>{progress}</Text>
-        </p>
-      )}
+      {typeof progress === 'string' && <Text as="p">{progress}</Text>}
       {!isFraction(progress) && typeof progress !== 'string' && (
         <div class="tree code">
           <Value value={progress} />

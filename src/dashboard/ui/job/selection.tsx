@@ -3,6 +3,7 @@ import type { JobId, JobState } from '../../../core/job.ts'
 import { selectedStates, toJobFilter } from '../../server/jobs/job-query.ts'
 import { useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'
+import { ViewButton } from '../parts/button.tsx'
 import { count, plural } from '../parts/format.ts'
 import { Menu } from '../parts/menu.tsx'
 import { Clock } from '../parts/time.tsx'
@@ -45,9 +46,7 @@ export function Selection({ list, query }: { list: JobList; query: URLSearchPara
         />
       ))}
       <AllMatchingMenu list={list} query={query} />
-      <button type="button" class="button is-plain" onClick={() => list.select([...selected.peek()], false)}>
-        Clear selection
-      </button>
+      <ViewButton label="Clear selection" run={() => list.select([...selected.peek()], false)} />
     </section>
   )
 }

@@ -80,11 +80,8 @@ function StepDetails({ job: detail, step }: { job: Job; step: StepRow }) {
   return (
     <div class="step-more">
       <p class="muted">
-        The {KIND_NOUNS[kind] ?? kind}{' '}
-        <b>
-          <Text>{name}</Text>
-        </b>{' '}
-        {outcome === 'open' ? 'started' : 'was recorded'} <Time at={at} />
+        The {KIND_NOUNS[kind] ?? kind} <Text as="b">{name}</Text> {outcome === 'open' ? 'started' : 'was recorded'}{' '}
+        <Time at={at} />
         {wait && (
           <>
             , and ends <Time at={wait.until} /> at the latest

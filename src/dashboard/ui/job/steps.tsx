@@ -7,6 +7,7 @@ import { stepWaterfall } from '../../../steps/waterfall.ts'
 import type { Job, JobSteps, StepRow } from '../../job-api.ts'
 import { storeNow, storeTime } from '../clock.ts'
 import { ActionButton } from '../parts/action-button.tsx'
+import { ViewButton } from '../parts/button.tsx'
 import { number } from '../parts/format.ts'
 import { ErrorNotice, Loaded } from '../parts/notice.tsx'
 import { Time } from '../parts/time.tsx'
@@ -69,14 +70,7 @@ function StepSearch({ page: { from, matching, failed, steps }, view }: { page: J
           onInput={(event) => setView({ name: event.currentTarget.value })}
         />
         {failed > 0 && (
-          <button
-            type="button"
-            class="button is-plain"
-            aria-pressed={onlyFailed}
-            onClick={() => setView({ onlyFailed: !onlyFailed })}
-          >
-            Failed only
-          </button>
+          <ViewButton label="Failed only" isPressed={onlyFailed} run={() => setView({ onlyFailed: !onlyFailed })} />
         )}
       </div>
       {matching > PAGE_SIZE && (

@@ -15,8 +15,7 @@ export interface WaterfallRow {
   /** Null for the next attempt, which has not started. */
   readonly attempt: AttemptRecord | null
   readonly wait: Span & { readonly isShortened: boolean }
-  /** Null for the next attempt, which has not started. */
-  // `isKnown` is false if the attempt ended without reporting a duration, so `ms` is only an upper bound.
+  /** Null for the next attempt. Unless `isKnown`, the attempt reported no duration and `ms` is an upper bound. */
   readonly run: (Span & { readonly isKnown: boolean }) | null
 }
 

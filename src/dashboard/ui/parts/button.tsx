@@ -1,5 +1,6 @@
-/** A button for asynchronous actions. It ignores clicks while its action runs, so that a double click acts once. */
+/** The dashboard's buttons. */
 import { useSignal } from '@preact/signals'
+import type { ComponentChildren } from 'preact'
 import { Icon, type IconName } from './icon.tsx'
 
 export interface ButtonProps {
@@ -15,6 +16,7 @@ export interface ButtonProps {
   readonly about?: string | undefined
 }
 
+/** A button for asynchronous actions. It ignores clicks while its action runs, so that a double click acts once. */
 export function Button({ label, run, onError, kind = 'plain', icon, isDisabled = false, about }: ButtonProps) {
   const isBusy = useSignal(false)
   const onClick = async (): Promise<void> => {
@@ -41,3 +43,10 @@ export function Button({ label, run, onError, kind = 'plain', icon, isDisabled =
     </button>
   )
 }
+
+/** A button that only changes the view. `isPressed` makes it a toggle. */
+export const ViewButton = (props: { label: ComponentChildren; run: () => void; isPressed?: boolean }) => (
+  <button type="button" class="button is-plain" aria-pressed={props.isPressed} onClick={props.run}>
+    {props.label}
+  </button>
+)

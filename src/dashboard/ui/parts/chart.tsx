@@ -1,11 +1,12 @@
 /**
  * A time-series line chart, drawn by uPlot. The y-axis starts at zero, each line is labelled at its end, and missing
- * data leaves a gap. All charts on a screen share one cursor. Dragging over a time range calls `onSpan`.
+ * data leaves a gap. All charts on a screen share one cursor. Dragging over a time range lists the jobs enqueued in it.
  */
-import { useSignal } from '@preact/signals'
+import { signal, useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type uPlot from 'uplot'
 import type { Chart as ChartData } from '../../api.ts'
+import { navigate } from '../routes.ts'
 import { isSystemDark, theme, zone } from '../settings.ts'
 import { clockTime, dayTime } from './format.ts'
 
@@ -17,7 +18,6 @@ export interface ChartProps {
   readonly unit?: string
   /** Events drawn as vertical markers, such as the first appearance of a release. */
   readonly marks?: readonly { readonly name: string; readonly at: number }[]
-  readonly onSpan?: (from: number, until: number) => void
 }
 
 /** uPlot's format: the timestamps in seconds, followed by the values of each line. */
@@ -137,13 +137,42 @@ function plotOptions(names: readonly string[], format: ChartProps['format'], hoo
   }
 }
 
-/** `Plot` is the uPlot class, which `LazyChart` loads on demand. */
-export function Chart({ Plot, title, data, format, unit = '', marks, onSpan }: ChartProps & { Plot: typeof uPlot }) {
+function showSelectedJobs(plot: uPlot): void {
+  const { left, width } = plot.select
+  if (width < MIN_DRAG_PX) return
+  plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false)
+  const timeAt = (x: number): number => plot.posToVal(x, 'x') * 1000
+  navigate(`/jobs?since=${Math.floor(timeAt(left))}&until=${Math.ceil(timeAt(left + width))}`)
+}
+
+const plotClass = signal<typeof uPlot | null>(null)
+
+/** Loads uPlot on first use, and reserves the chart's space until it arrives. */
+export function LazyChart(props: ChartProps) {
+  useEffect(() => {
+    void import('uplot').then((module) => {
+      plotClass.value = module.default
+    })
+  }, [])
+  const Plot = plotClass.value
+  if (props.data.lines.every(({ values }) => values.every((value) => value === null)))
+    return (
+      <figure class="chart is-unknown">
+        <figcaption>
+          <h2>{props.title}</h2>
+        </figcaption>
+        <p class="muted">No data for this period.</p>
+      </figure>
+    )
+  return Plot !== null ? <Chart {...props} Plot={Plot} /> : <div class="chart is-empty" />
+}
+
+function Chart({ Plot, title, data, format, unit = '', marks }: ChartProps & { Plot: typeof uPlot }) {
   const container = useRef<HTMLDivElement>(null)
   const labels = useRef<(HTMLElement | null)[]>([])
   const plot = useRef<uPlot | null>(null)
-  const latestProps = useRef({ marks, onSpan })
-  latestProps.current = { marks, onSpan }
+  const latestMarks = useRef(marks)
+  latestMarks.current = marks
   const cursorIndex = useSignal<number | null>(null)
   const lines = data.lines.slice(0, LINES_MAX)
   const key = lines.map(({ name }) => name).join('\n')
@@ -152,16 +181,9 @@ export function Chart({ Plot, title, data, format, unit = '', marks, onSpan }: C
     const target = container.current
     if (target === null) return
     const hooks: uPlot.Hooks.Arrays = {
-      draw: [(chart) => positionLabels(chart, labels.current), (chart) => drawMarks(chart, latestProps.current.marks)],
+      draw: [(chart) => positionLabels(chart, labels.current), (chart) => drawMarks(chart, latestMarks.current)],
       setCursor: [({ cursor }) => (cursorIndex.value = cursor.idx ?? null)],
-      setSelect: [
-        (chart) => {
-          const { left, width } = chart.select
-          if (width < MIN_DRAG_PX) return
-          chart.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false)
-          latestProps.current.onSpan?.(chart.posToVal(left, 'x') * 1000, chart.posToVal(left + width, 'x') * 1000)
-        },
-      ],
+      setSelect: [showSelectedJobs],
     }
     const chart = new Plot(plotOptions(key.split('\n'), format, hooks), toPlotData(data), target)
     plot.current = chart

@@ -3,7 +3,7 @@
 import { signal, useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useId, useRef } from 'preact/hooks'
-import { Button } from './button.tsx'
+import { Button, ViewButton } from './button.tsx'
 import { TextField } from './form.tsx'
 
 export interface DialogOptions {
@@ -64,9 +64,7 @@ function OpenDialog({ title, body, label, isDestructive = false, confirmationTex
         </p>
       )}
       <footer>
-        <button type="button" class="button is-plain" onClick={() => dialog.current?.close()}>
-          {label === undefined ? 'Close' : 'Go back'}
-        </button>
+        <ViewButton label={label === undefined ? 'Close' : 'Go back'} run={() => dialog.current?.close()} />
         {label !== undefined && (
           <Button
             label={label}

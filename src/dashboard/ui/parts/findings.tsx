@@ -4,6 +4,7 @@ import type { Finding, FindingAction, Overview } from '../../api.ts'
 import { isAllowed } from '../requests.ts'
 import { href } from '../routes.ts'
 import { ActionButton } from './action-button.tsx'
+import { ViewButton } from './button.tsx'
 import { Icon } from './icon.tsx'
 import { resumeQueue } from './pause.tsx'
 import { Text } from './text.tsx'
@@ -36,9 +37,10 @@ export function Findings({ overview }: { overview: Overview }) {
         ))}
         {findings.length > COLLAPSED_COUNT && (
           <li>
-            <button type="button" class="button is-plain" onClick={() => (isExpanded.value = !isExpanded.value)}>
-              {isExpanded.value ? 'Show fewer' : `Show ${findings.length - COLLAPSED_COUNT} more`}
-            </button>
+            <ViewButton
+              label={isExpanded.value ? 'Show fewer' : `Show ${findings.length - COLLAPSED_COUNT} more`}
+              run={() => (isExpanded.value = !isExpanded.value)}
+            />
           </li>
         )}
       </ul>

@@ -46,10 +46,17 @@ export const Select = <Value extends string>({ label, value, options, onChange }
   </select>
 )
 
-export const SelectField = <Value extends string>({ label, ...select }: SelectProps<Value>) => (
+type ChoiceProps = Pick<SelectProps<string>, 'label' | 'options'> & { readonly choice: Signal<string> }
+
+/** A `Select` that reads and writes the signal `choice`. */
+export const SignalSelect = ({ choice, ...select }: ChoiceProps) => (
+  <Select {...select} value={choice.value} onChange={(value) => (choice.value = value)} />
+)
+
+export const SelectField = ({ label, ...select }: ChoiceProps) => (
   // biome-ignore lint/a11y/noLabelWithoutControl: `Select` renders the control
   <label class="field">
     <span>{label}</span>
-    <Select {...select} />
+    <SignalSelect {...select} />
   </label>
 )

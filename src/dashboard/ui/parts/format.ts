@@ -1,5 +1,5 @@
 /** Formats numbers, durations and times for display. */
-import { formatNumber } from '../../format.ts'
+import { formatDuration, formatNumber } from '../../format.ts'
 import type { Count } from '../../job-api.ts'
 
 /** `9,104` */
@@ -29,14 +29,7 @@ export const joinNames = (names: readonly string[]): string =>
 export const namesWithVerb = (names: readonly string[], noun: string): string =>
   `${names.length > 3 ? plural(names.length, noun) : joinNames(names)} ${names.length === 1 ? 'is' : 'are'}`
 
-/** A duration in the style of `explain`, plus milliseconds: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
-export function formatDuration(ms: number): string {
-  // The limits are where rounding would print 1000 ms, 100 s and 100 min. Days start at 48 h.
-  if (ms < 999.5) return `${Math.round(ms)} ms`
-  if (ms < 99_950) return `${Math.round(ms / 100) / 10} s`
-  if (ms < 5_970_000) return `${Math.round(ms / 60_000)} min`
-  return ms < 172_800_000 ? `${Math.round(ms / 3_600_000)} h` : `${Math.round(ms / 86_400_000)} d`
-}
+export { formatDuration }
 
 /** A duration in whole seconds, for ages that update while the user reads them. */
 export const formatAge = (ms: number): string =>

@@ -17,7 +17,6 @@ const PATHS = {
   close: 'M4 4l8 8m0-8-8 8',
   copy: 'M5.5 5.500h8v8h-8zM3 10.500h-.500v-8h8V3',
   right: 'm6 3 5 5-5 5',
-  down: 'm3 6 5 5 5-5',
   pause: 'M5.5 3v10M10.5 3v10',
   play: 'M5 3l8 5-8 5z',
   check: 'm3 8.5 3.5 3.500L13 4.5',

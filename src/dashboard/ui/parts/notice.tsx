@@ -1,14 +1,17 @@
-/** Placeholders for the empty, loading and error states. */
-import type { ComponentChildren } from 'preact'
-import type { Resource } from '../requests.ts'
+/** Banners, and placeholders for the empty, loading and error states. */
+import type { ComponentChildren, ComponentProps, FunctionComponent } from 'preact'
+import type { ApiResponse } from '../../job-api.ts'
+import { type Resource, useResource } from '../requests.ts'
 import { ActionButton } from './action-button.tsx'
+import { Icon, type IconName } from './icon.tsx'
 
-/** An empty state. `children` suggests a next step, such as the code that creates the first item. */
-export function Empty({ title, children }: { title: string; children?: ComponentChildren }) {
+/** An empty state. `children` suggests a next step, and `code` creates the first item. */
+export function Empty({ title, code, children }: { title: string; code?: string; children?: ComponentChildren }) {
   return (
     <div class="empty">
       <h2>{title}</h2>
       {children}
+      {code !== undefined && <pre>{code}</pre>}
     </div>
   )
 }
@@ -45,6 +48,18 @@ interface LoadedProps<T> {
 
 /** Renders a resource's data once it has loaded. Until then, renders a skeleton or the error. */
 export function Loaded<T>({ resource, children, ...skeleton }: LoadedProps<T>) {
-  if (resource.data !== null) return <>{children(resource.data)}</>
+  if (resource.data !== null) return children(resource.data)
   return resource.error === null ? <Loading {...skeleton} /> : <ErrorNotice resource={resource} />
 }
+
+/** Returns a screen that polls one API path and passes the response to `View`. */
+export const polledScreen =
+  <T extends ApiResponse>(path: string, everyMs: number, View: FunctionComponent<T>) =>
+  () => <Loaded resource={useResource<T>(path, { everyMs })}>{(data) => <View {...data} />}</Loaded>
+
+export const Banner = ({ icon = 'warn', children, ...attributes }: ComponentProps<'p'> & { icon?: IconName }) => (
+  <p {...attributes}>
+    <Icon name={icon} />
+    <span>{children}</span>
+  </p>
+)

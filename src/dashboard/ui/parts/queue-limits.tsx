@@ -75,9 +75,9 @@ export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail
         <p>
           {plural(usage.fullKeys.length, 'key')} at the concurrency limit:{' '}
           {usage.fullKeys.slice(0, FULL_KEYS_SHOWN).map((key, index) => (
-            <code key={index} class="chip">
-              <Text>{key}</Text>
-            </code>
+            <Text as="code" key={index} class="chip">
+              {key}
+            </Text>
           ))}
           {usage.fullKeys.length > FULL_KEYS_SHOWN && ' …'}
         </p>

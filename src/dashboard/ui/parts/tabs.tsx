@@ -1,23 +1,20 @@
 /** An accessible tab list. The left and right arrow keys switch tabs. */
+
+import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
 
-export interface Tab<Name extends string> {
-  readonly name: Name
-  readonly label: ComponentChildren
-}
-
-export interface TabsProps<Name extends string> {
+export interface Tab {
+  readonly name: string
   readonly label: string
-  readonly tabs: readonly Tab<Name>[]
-  readonly open: Name
-  readonly onOpen: (name: Name) => void
-  readonly children: ComponentChildren
+  readonly panel: ComponentChildren
 }
 
 const ARROW_DIRECTIONS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 }
 
-export function Tabs<Name extends string>({ label, tabs, open, onOpen, children }: TabsProps<Name>) {
+export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
+  const selected = useSignal<string | null>(null)
+  const { name: open, panel } = tabs.find(({ name }) => name === selected.value) ?? tabs[0] ?? {}
   const id = useId()
   const onKeyDown = (event: KeyboardEvent): void => {
     const direction = ARROW_DIRECTIONS[event.key]
@@ -26,7 +23,7 @@ export function Tabs<Name extends string>({ label, tabs, open, onOpen, children 
     const openIndex = tabs.findIndex(({ name }) => name === open)
     const next = tabs[(openIndex + direction + tabs.length) % tabs.length]
     if (next === undefined) return
-    onOpen(next.name)
+    selected.value = next.name
     document.getElementById(`${id}-${next.name}`)?.focus()
   }
   return (
@@ -41,14 +38,14 @@ export function Tabs<Name extends string>({ label, tabs, open, onOpen, children 
             aria-selected={name === open}
             aria-controls={`${id}-panel`}
             tabIndex={name === open ? 0 : -1}
-            onClick={() => onOpen(name)}
+            onClick={() => (selected.value = name)}
           >
             {text}
           </button>
         ))}
       </div>
       <div id={`${id}-panel`} role="tabpanel" aria-labelledby={`${id}-${open}`}>
-        {children}
+        {panel}
       </div>
     </section>
   )

@@ -17,7 +17,9 @@ const PAGE_SIZE = 100
 function leafText(value: unknown): string | null {
   if (typeof value === 'string') return JSON.stringify(value)
   if (typeof value !== 'object' || value === null) return String(value)
-  const [[key, inner] = ['', null], ...others] = Object.entries(value)
+  const [first, ...others] = Object.entries(value)
+  if (first === undefined) return Array.isArray(value) ? '[]' : '{}'
+  const [key, inner] = first
   if (others.length > 0 || !key.startsWith('$') || typeof inner !== 'string') return null
   return `${inner} (${key.slice(1)})`
 }
@@ -43,13 +45,6 @@ function Branch({ value, label, depth }: { value: object; label: ComponentChildr
   const isOpen = useSignal(depth < AUTO_EXPAND_DEPTH && entries.length <= AUTO_EXPAND_ENTRIES)
   const visibleCount = useSignal(PAGE_SIZE)
   const size = Array.isArray(value) ? `[${entries.length}]` : `{${entries.length}}`
-  if (entries.length === 0)
-    return (
-      <div class="leaf">
-        {label}
-        {Array.isArray(value) ? '[]' : '{}'}
-      </div>
-    )
   return (
     <details open={isOpen.value} onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
       <summary>

@@ -21,6 +21,7 @@ export const Slots = ({ worker }: { worker: Pick<WorkerInfo, 'running' | 'concur
 
 export const WorkerRows = ({ workers }: { workers: readonly WorkerInfo[] }) => (
   <Table
+    empty="No worker for this queue has sent a heartbeat in the last 5 minutes."
     isNarrow
     name="Workers"
     rows={workers}

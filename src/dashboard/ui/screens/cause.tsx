@@ -7,7 +7,7 @@ import { actOnCause, Cause, causesPollInterval } from '../job/cause-parts.tsx'
 import { FailureText } from '../job/failure.tsx'
 import { JobRows, RefreshButton, useJobList } from '../job/job-rows.tsx'
 import { ActionButton } from '../parts/action-button.tsx'
-import { LazyChart } from '../parts/charts.tsx'
+import { LazyChart } from '../parts/chart.tsx'
 import { number, plural } from '../parts/format.ts'
 import { Empty, ErrorNotice, Loaded, Loading } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
@@ -27,7 +27,7 @@ export function CauseScreen({ params: { cause: id = '' } }: ScreenProps) {
   return (
     <>
       <ScreenHeader parent={PARENT} title="Error group" />
-      {resource.error !== null && <ErrorNotice resource={resource} />}
+      <ErrorNotice resource={resource} />
       {resource.error === null && resource.data?.isOver !== true && <Loading />}
       {resource.data?.isOver === true && (
         <Empty title="No dead letters with this error">

@@ -1,5 +1,3 @@
-/** The job page: the job's status and next step, then its live output, related jobs, steps, attempts and details. */
-import { useSignal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
 import { RelatedJobs } from '../graph/graph.tsx'
@@ -69,33 +67,21 @@ function Screen({ job: detail }: { job: Job }) {
         }
         subtitle={
           <>
-            <span class="id">
-              <Text>{id}</Text>
-            </span>
+            <Text as="span" class="id">
+              {id}
+            </Text>
             <Copy subject="the job ID" text={id} /> enqueued <Time at={createdAt} />
             {deduplication !== undefined && hookOf === undefined && (
               <>
                 , {deduplication.kind === 'debounce' ? 'debounce' : 'unique'} key{' '}
-                <span class="id">
-                  <Text>{deduplication.key}</Text>
-                </span>
+                <Text as="span" class="id">
+                  {deduplication.key}
+                </Text>
               </>
             )}
-            {invokedBy !== undefined && (
-              <>
-                , invoked by <JobLink id={invokedBy} />
-              </>
-            )}
-            {hookOf !== undefined && (
-              <>
-                , {hookOf.hook} hook of <JobLink id={hookOf.id} />
-              </>
-            )}
-            {followUpOf !== undefined && (
-              <>
-                , follow-up of <JobLink id={followUpOf} />
-              </>
-            )}
+            <Relation label="invoked by" id={invokedBy} />
+            <Relation label={`${hookOf?.hook} hook of`} id={hookOf?.id} />
+            <Relation label="follow-up of" id={followUpOf} />
           </>
         }
       >
@@ -116,30 +102,20 @@ function Screen({ job: detail }: { job: Job }) {
   )
 }
 
-type TabName = 'failure' | 'logs' | 'values' | 'fields'
-
-const PANELS = {
-  failure: Failures,
-  logs: Logs,
-  values: Values,
-  fields: Fields,
-}
+const Relation = ({ label, id }: { label: string; id: JobId | undefined }) =>
+  id !== undefined && (
+    <>
+      , {label} <JobLink id={id} />
+    </>
+  )
 
 function Details({ job }: { job: Job }) {
-  const { attempts } = job
-  const failures = attempts.filter(({ failure }) => failure !== null).length
-  const tabs: Tab<TabName>[] = [
-    ...(failures > 0 || job.job.lastFailure !== null ? [{ name: 'failure', label: 'Errors' } as const] : []),
-    { name: 'logs', label: 'Logs' },
-    { name: 'values', label: job.hasOutput ? 'Input and output' : 'Input' },
-    { name: 'fields', label: 'Fields' },
+  const hasFailed = job.job.lastFailure !== null || job.attempts.some(({ failure }) => failure !== null)
+  const tabs: Tab[] = [
+    ...(hasFailed ? [{ name: 'failure', label: 'Errors', panel: <Failures job={job} /> }] : []),
+    { name: 'logs', label: 'Logs', panel: <Logs job={job} /> },
+    { name: 'values', label: job.hasOutput ? 'Input and output' : 'Input', panel: <Values job={job} /> },
+    { name: 'fields', label: 'Fields', panel: <Fields job={job} /> },
   ]
-  const selectedTab = useSignal<TabName | null>(null)
-  const open = tabs.find(({ name }) => name === selectedTab.value)?.name ?? tabs[0]?.name ?? 'logs'
-  const Body = PANELS[open]
-  return (
-    <Tabs label="Details" tabs={tabs} open={open} onOpen={(name) => (selectedTab.value = name)}>
-      <Body job={job} />
-    </Tabs>
-  )
+  return <Tabs label="Details" tabs={tabs} />
 }

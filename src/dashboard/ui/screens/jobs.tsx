@@ -35,8 +35,7 @@ const NoneMatch = () => (
 )
 
 const NoJobsYet = () => (
-  <Empty title="No jobs yet">
+  <Empty title="No jobs yet" code="await hf.enqueue(greet, { name: 'Ada' })">
     <p>Enqueue your first job:</p>
-    <pre>{"await hf.enqueue(greet, { name: 'Ada' })"}</pre>
   </Empty>
 )

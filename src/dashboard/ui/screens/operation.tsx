@@ -71,9 +71,9 @@ function Progress({ operation, apiUrl }: { operation: Operation; apiUrl: string 
         {total !== null && isActive(operation) && <Figure name="remaining" value={Math.max(0, total - processed)} />}
       </dl>
       {message !== null && (
-        <p class="error-text">
-          <Text>{message}</Text>
-        </p>
+        <Text as="p" class="error-text">
+          {message}
+        </Text>
       )}
       <p class="muted">
         {isActive(operation)

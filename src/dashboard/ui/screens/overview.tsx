@@ -2,13 +2,14 @@
 import type { Overview } from '../../api.ts'
 import { showBytes } from '../../format.ts'
 import type { JobRow } from '../../job-api.ts'
-import { LazyChart } from '../parts/charts.tsx'
+import { LazyChart } from '../parts/chart.tsx'
 import { Findings } from '../parts/findings.tsx'
 import { compactNumber, count, formatDuration, number, rate } from '../parts/format.ts'
 import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
+import { countDelayed } from '../queue-state.ts'
 import { useResource } from '../requests.ts'
 import { buildPath, href, type ScreenProps } from '../routes.ts'
 
@@ -54,20 +55,15 @@ const isUnused = ({ counts, verdicts }: Overview): boolean =>
 const EmptyOverview = () => (
   <>
     <ScreenHeader title="No jobs yet" />
-    <Empty title="Enqueue a job and it appears here within seconds">
-      <pre>
-        <code>{"const greet = defineJob('greet')\nawait hf.enqueue(greet, { name: 'Ada' })"}</code>
-      </pre>
-    </Empty>
+    <Empty
+      title="Enqueue a job and it appears here within seconds"
+      code={"const greet = defineJob('greet')\nawait hf.enqueue(greet, { name: 'Ada' })"}
+    />
   </>
 )
 
 function Tiles({ overview }: { overview: Overview }) {
   const { perSecond, waitP95Ms, ready, slots, counts } = overview
-  // `ready` includes delayed jobs and retries that are due, so they are not counted as delayed too.
-  const dueCount = ready - counts.queued.count
-  const delayedCount = Math.max(0, counts.scheduled.count + counts.retry_wait.count - dueCount) + counts.waiting.count
-  const isDelayedCapped = [counts.scheduled, counts.retry_wait, counts.waiting].some(({ isMore }) => isMore)
   return (
     <dl class="tiles">
       <div>
@@ -90,7 +86,7 @@ function Tiles({ overview }: { overview: Overview }) {
             {counts.queued.isMore && '+'}
           </a>
         </dd>
-        <dd>{count({ count: delayedCount, isMore: isDelayedCapped })} delayed or waiting</dd>
+        <dd>{count(countDelayed(counts, ready))} delayed or waiting</dd>
       </div>
       <div>
         <dt>Slots in use</dt>
@@ -177,7 +173,6 @@ const SlowestTypes = ({ types }: { types: Overview['slowest'] }) => (
         {
           head: 'Type',
           isWide: true,
-
           cell: ({ type }) => <RowLink target={`/jobs?type=${encodeURIComponent(type)}`}>{type}</RowLink>,
         },
         { head: 'Runs', isNumber: true, cell: ({ count: runs }) => compactNumber(runs) },

@@ -116,13 +116,6 @@ async function resume(queue: string, key: string): Promise<void> {
 const reason = signal('')
 const duration = signal('')
 
-const PauseFields = () => (
-  <>
-    <SelectField label="Duration" value={duration.value} options={DURATIONS} onChange={(ms) => (duration.value = ms)} />
-    <TextField label="Reason (optional, visible to other users)" text={reason} maxLength={200} />
-  </>
-)
-
 function confirmPause(queue: string, key: string): void {
   reason.value = ''
   duration.value = ''
@@ -132,12 +125,13 @@ function confirmPause(queue: string, key: string): void {
       <>
         <p>
           No new jobs with the key{' '}
-          <code class="id">
-            <Text>{key}</Text>
-          </code>{' '}
+          <Text as="code" class="id">
+            {key}
+          </Text>{' '}
           will start. Its running jobs finish normally, and other keys are not affected.
         </p>
-        <PauseFields />
+        <SelectField label="Duration" choice={duration} options={DURATIONS} />
+        <TextField label="Reason (optional, visible to other users)" text={reason} maxLength={200} />
       </>
     ),
     label: 'Pause key',

@@ -1,14 +1,15 @@
 /** The screen for one queue: its status, actions, job counts, throughput, limits and workers. */
 import type { QueueDetail, QueueRow } from '../../api.ts'
-import type { Jobs, Operation, OperationRequest } from '../../job-api.ts'
+import type { Count, Jobs } from '../../job-api.ts'
+import { startOperation } from '../job/operation-dialog.tsx'
 import { ActionButton } from '../parts/action-button.tsx'
-import { LazyChart } from '../parts/charts.tsx'
+import { LazyChart } from '../parts/chart.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { count, formatDuration, number, rate } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { JobLink } from '../parts/job-link.tsx'
 import { Menu } from '../parts/menu.tsx'
-import { Loaded } from '../parts/notice.tsx'
+import { Banner, Loaded } from '../parts/notice.tsx'
 import { confirmPause, resumeQueue } from '../parts/pause.tsx'
 import { QueueLimits } from '../parts/queue-limits.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
@@ -18,8 +19,8 @@ import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { WorkerRows } from '../parts/worker-rows.tsx'
 import { queueState } from '../queue-state.ts'
-import { isAllowed, mutate, useResource } from '../requests.ts'
-import { apiPath, href, jobPath, navigate, type ScreenProps } from '../routes.ts'
+import { isAllowed, useResource } from '../requests.ts'
+import { apiPath, href, jobPath, type ScreenProps } from '../routes.ts'
 import { Keys } from './queue-keys.tsx'
 
 const EVERY_MS = 2_000
@@ -50,11 +51,7 @@ export function QueueScreen({ params }: ScreenProps) {
               <QueueLimits detail={detail} />
               <section>
                 <h2>Workers</h2>
-                {detail.workers.length === 0 ? (
-                  <p class="muted">No worker for this queue has sent a heartbeat in the last 5 minutes.</p>
-                ) : (
-                  <WorkerRows workers={detail.workers} />
-                )}
+                <WorkerRows workers={detail.workers} />
               </section>
               <JobTypes detail={detail} />
               <NewestJobs queue={name} />
@@ -70,12 +67,9 @@ function Status({ detail: { queue, verdicts, nowMs } }: { detail: QueueDetail })
   const { level, description } = queueState(queue, verdicts, nowMs)
   const normalIcon = queue.policy.paused ? 'pause' : 'check'
   return (
-    <p class={`status-banner is-${level}`}>
-      <Icon name={level === 'bad' || level === 'warn' ? 'warn' : normalIcon} />
-      <span>
-        <Text>{description}</Text>
-      </span>
-    </p>
+    <Banner class={`status-banner is-${level}`} icon={level === 'bad' || level === 'warn' ? 'warn' : normalIcon}>
+      <Text>{description}</Text>
+    </Banner>
   )
 }
 
@@ -98,7 +92,7 @@ function Actions({ queue, nowMs }: { queue: QueueRow; nowMs: number }) {
             {
               label: `Cancel pending jobs (${count({ count: pending, isMore })})…`,
               isDestructive: true,
-              run: () => confirmCancel(queue.queue, { pending, isMore, nowMs }),
+              run: () => confirmCancel(queue.queue, { count: pending, isMore }, nowMs),
             },
           ]}
         />
@@ -107,27 +101,16 @@ function Actions({ queue, nowMs }: { queue: QueueRow; nowMs: number }) {
   )
 }
 
-function confirmCancel(
-  queue: string,
-  { pending, isMore, nowMs }: { pending: number; isMore: boolean; nowMs: number },
-): void {
-  const request: Omit<OperationRequest, 'requestId'> = {
-    action: 'cancel',
-    filter: { queue, states: PENDING_STATES },
-    asOf: nowMs,
-    expect: isMore ? null : pending,
-    overMs: 0,
-  }
+function confirmCancel(queue: string, pending: Count, asOf: number): void {
+  const filter = { queue, states: PENDING_STATES }
+  const expect = pending.isMore ? null : pending.count
   openDialog({
-    title: `Cancel ${count({ count: pending, isMore })} pending jobs in ${queue}?`,
+    title: `Cancel ${count(pending)} pending jobs in ${queue}?`,
     body: <p>These jobs will not run. Running jobs and jobs that are enqueued from now on are not affected.</p>,
     label: 'Cancel jobs',
     isDestructive: true,
-    confirmationText: String(pending),
-    run: async () => {
-      const { id } = await mutate<Operation>('operations', request)
-      navigate(jobPath(id, 'operations'))
-    },
+    confirmationText: String(pending.count),
+    run: () => startOperation({ action: 'cancel', filter, asOf, expect, overMs: 0 }),
   })
 }
 

@@ -3,12 +3,11 @@ import { useSignal } from '@preact/signals'
 import type { QueueRow, Queues } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
 import { count, formatDuration, number, plural } from '../parts/format.ts'
-import { Empty, Loaded } from '../parts/notice.tsx'
+import { Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Spark } from '../parts/spark.tsx'
 import { type Column, None, RowLink, Table } from '../parts/table.tsx'
-import { type QueueState, queueState, queuesHeadline, timeToDrain } from '../queue-state.ts'
-import { useResource } from '../requests.ts'
+import { countDelayed, type QueueState, queueState, queuesHeadline, timeToDrain } from '../queue-state.ts'
 import { buildPath } from '../routes.ts'
 
 const EVERY_MS = 2_000
@@ -20,60 +19,50 @@ const SEVERITY = { bad: 2, warn: 1, good: 0, quiet: 0 } as const
 
 type Row = QueueRow & { readonly state: QueueState }
 
-export function QueuesScreen() {
-  const resource = useResource<Queues>('queues', { everyMs: EVERY_MS })
+export const QueuesScreen = polledScreen('queues', EVERY_MS, ({ queues, verdicts, nowMs }: Queues) => {
   const filter = useSignal('')
+  const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, verdicts, nowMs) }))
+  rows.sort((a, b) => SEVERITY[b.state.level] - SEVERITY[a.state.level])
+  const matchingRows = rows.filter(({ queue }) => queue.toLowerCase().includes(filter.value.trim().toLowerCase()))
   return (
-    <Loaded resource={resource}>
-      {({ queues, verdicts, nowMs }) => {
-        const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, verdicts, nowMs) }))
-        rows.sort((a, b) => SEVERITY[b.state.level] - SEVERITY[a.state.level])
-        const matchingRows = rows.filter(({ queue }) => queue.toLowerCase().includes(filter.value.trim().toLowerCase()))
-        return (
-          <>
-            <ScreenHeader
-              title={queuesHeadline(queues, verdicts)}
-              subtitle={rows.length === 0 ? null : plural(rows.length, 'queue')}
-            >
-              {rows.length > SHOW_FILTER_ABOVE && (
-                <input
-                  type="search"
-                  aria-label="Filter queues by name"
-                  placeholder="Filter by name"
-                  value={filter.value}
-                  onInput={(event) => (filter.value = event.currentTarget.value)}
-                />
-              )}
-            </ScreenHeader>
-            {rows.length === 0 && <NoQueues />}
-            {rows.length > 0 && matchingRows.length === 0 && <Empty title="No matching queues" />}
-            {matchingRows.length > 0 && (
-              <Table
-                name="Queues"
-                columns={COLUMNS}
-                rows={matchingRows.slice(0, SHOWN_MAX)}
-                keyOf={({ queue }) => queue}
-                opens={({ queue }) => buildPath('queues', queue)}
-              />
-            )}
-            {matchingRows.length > SHOWN_MAX && (
-              <p class="muted">{plural(matchingRows.length - SHOWN_MAX, 'more queue')}. Use the filter to find them.</p>
-            )}
-          </>
-        )
-      }}
-    </Loaded>
+    <>
+      <ScreenHeader
+        title={queuesHeadline(queues, verdicts)}
+        subtitle={rows.length === 0 ? null : plural(rows.length, 'queue')}
+      >
+        {rows.length > SHOW_FILTER_ABOVE && (
+          <input
+            type="search"
+            aria-label="Filter queues by name"
+            placeholder="Filter by name"
+            value={filter.value}
+            onInput={(event) => (filter.value = event.currentTarget.value)}
+          />
+        )}
+      </ScreenHeader>
+      {rows.length === 0 && <NoQueues />}
+      {rows.length > 0 && matchingRows.length === 0 && <Empty title="No matching queues" />}
+      {matchingRows.length > 0 && (
+        <Table
+          name="Queues"
+          columns={COLUMNS}
+          rows={matchingRows.slice(0, SHOWN_MAX)}
+          keyOf={({ queue }) => queue}
+          opens={({ queue }) => buildPath('queues', queue)}
+        />
+      )}
+      {matchingRows.length > SHOWN_MAX && (
+        <p class="muted">{plural(matchingRows.length - SHOWN_MAX, 'more queue')}. Use the filter to find them.</p>
+      )}
+    </>
   )
-}
+})
 
 const NoQueues = () => (
-  <Empty title="No queues yet">
+  <Empty title="No queues yet" code="await hf.enqueue(greet, { name: 'Ada' })">
     <p>
       A queue is created with its first job. Jobs that do not set <code>queue</code> go to <code>default</code>:
     </p>
-    <pre>
-      <code>await hf.enqueue(greet, {"{ name: 'Ada' }"})</code>
-    </pre>
   </Empty>
 )
 
@@ -109,11 +98,7 @@ const COLUMNS: readonly Column<Row>[] = [
     head: 'Delayed',
     isNumber: true,
     phone: 'none',
-    cell: ({ ready, counts: { queued, scheduled, retry_wait, waiting } }) =>
-      countCell({
-        count: Math.max(0, scheduled.count + retry_wait.count - (ready.count - queued.count)) + waiting.count,
-        isMore: scheduled.isMore || retry_wait.isMore || waiting.isMore,
-      }),
+    cell: (row) => countCell(countDelayed(row.counts, row.ready.count)),
   },
   { head: 'Dead letters', isNumber: true, cell: ({ counts }) => countCell(counts.dlq) },
   {

@@ -5,13 +5,13 @@ import type { JobActionResult } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { Fact } from '../parts/fact.tsx'
 import { dayTime, formatDuration, fullTime, joinNames, namesWithVerb, number, plural } from '../parts/format.ts'
-import { Empty, Loaded } from '../parts/notice.tsx'
+import { Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { State } from '../parts/state.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
 import { Time } from '../parts/time.tsx'
 import { showToast } from '../parts/toast.tsx'
-import { isAllowed, mutate, useResource } from '../requests.ts'
+import { isAllowed, mutate } from '../requests.ts'
 import { apiPath, buildPath, href, jobPath } from '../routes.ts'
 import { zone } from '../settings.ts'
 
@@ -32,39 +32,30 @@ const CATCH_UP_LABELS: Readonly<Record<string, string>> = {
   all: 'Run all',
 }
 
-export function SchedulesScreen() {
-  const resource = useResource<Schedules>('schedules', { everyMs: EVERY_MS })
-  return (
-    <Loaded resource={resource}>
-      {({ schedules, nowMs }) => (
-        <>
-          <ScreenHeader
-            title={headline(schedules, nowMs)}
-            subtitle={schedules.length > 0 && plural(schedules.length, 'schedule')}
-          />
-          {schedules.length === 0 ? (
-            <Empty title="No schedules yet">
-              <p>A schedule enqueues one job each time it is due, no matter how many processes are running:</p>
-              <pre>
-                <code>
-                  {"await hf.schedule('nightly', report, {}, { cron: '0 3 * * *', timeZone: 'Europe/Berlin' })"}
-                </code>
-              </pre>
-            </Empty>
-          ) : (
-            <Table
-              name="Schedules"
-              columns={COLUMNS}
-              rows={schedules}
-              keyOf={({ id }) => id}
-              details={(schedule) => <Details schedule={schedule} />}
-            />
-          )}
-        </>
-      )}
-    </Loaded>
-  )
-}
+export const SchedulesScreen = polledScreen('schedules', EVERY_MS, ({ schedules, nowMs }: Schedules) => (
+  <>
+    <ScreenHeader
+      title={headline(schedules, nowMs)}
+      subtitle={schedules.length > 0 && plural(schedules.length, 'schedule')}
+    />
+    {schedules.length === 0 ? (
+      <Empty
+        title="No schedules yet"
+        code="await hf.schedule('nightly', report, {}, { cron: '0 3 * * *', timeZone: 'Europe/Berlin' })"
+      >
+        <p>A schedule enqueues one job each time it is due, no matter how many processes are running:</p>
+      </Empty>
+    ) : (
+      <Table
+        name="Schedules"
+        columns={COLUMNS}
+        rows={schedules}
+        keyOf={({ id }) => id}
+        details={(schedule) => <Details schedule={schedule} />}
+      />
+    )}
+  </>
+))
 
 const isFailed = ({ last }: Row): boolean => last?.state === 'dlq' || last?.state === 'retry_wait'
 

@@ -1,10 +1,9 @@
 /** The streams screen: the lag of each consumer group, the consumer of each partition, and the retained events. */
 import type { StreamGroupRow, Streams } from '../../api.ts'
 import { formatAge, formatDuration, joinNames, number, plural } from '../parts/format.ts'
-import { Empty, Loaded } from '../parts/notice.tsx'
+import { Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
-import { useResource } from '../requests.ts'
 
 const EVERY_MS = 5_000
 /** A group is highlighted once its next event has waited this long. */
@@ -15,32 +14,21 @@ type Stream = Streams['streams'][number]
 type Position = StreamGroupRow['partitions'][number]
 type Row = StreamGroupRow & { readonly lagMs: number | null }
 
-export function StreamsScreen() {
-  const resource = useResource<Streams>('streams', { everyMs: EVERY_MS })
-  return (
-    <Loaded resource={resource}>
-      {({ streams, nowMs }) => (
-        <>
-          <ScreenHeader title={headline(streams)} subtitle={streams.length > 0 && plural(streams.length, 'stream')} />
-          {streams.length === 0 && (
-            <Empty title="No streams yet">
-              <p>
-                A stream retains events, and any number of consumer groups read them in order. Publish an event to
-                create one:
-              </p>
-              <pre>
-                <code>{"await hf.stream('orders').publish('order_created', { orderId: 17 })"}</code>
-              </pre>
-            </Empty>
-          )}
-          {streams.map((stream) => (
-            <StreamSection key={stream.stream} stream={stream} nowMs={nowMs} />
-          ))}
-        </>
-      )}
-    </Loaded>
-  )
-}
+export const StreamsScreen = polledScreen('streams', EVERY_MS, ({ streams, nowMs }: Streams) => (
+  <>
+    <ScreenHeader title={headline(streams)} subtitle={streams.length > 0 && plural(streams.length, 'stream')} />
+    {streams.length === 0 && (
+      <Empty title="No streams yet" code="await hf.stream('orders').publish('order_created', { orderId: 17 })">
+        <p>
+          A stream retains events, and any number of consumer groups read them in order. Publish an event to create one:
+        </p>
+      </Empty>
+    )}
+    {streams.map((stream) => (
+      <StreamSection key={stream.stream} stream={stream} nowMs={nowMs} />
+    ))}
+  </>
+))
 
 const hasStopped = ({ partitions }: StreamGroupRow): boolean => partitions.some(({ isStopped }) => isStopped)
 

@@ -10,49 +10,36 @@ import { openDialog } from '../parts/dialog.tsx'
 import { TextField } from '../parts/form.tsx'
 import { formatAge, number, plural } from '../parts/format.ts'
 import { JobLink, shortId } from '../parts/job-link.tsx'
-import { Empty, Loaded } from '../parts/notice.tsx'
+import { Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { State } from '../parts/state.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
 import { showToast } from '../parts/toast.tsx'
-import { isAllowed, mutate, useResource } from '../requests.ts'
+import { isAllowed, mutate } from '../requests.ts'
 import { apiPath, href } from '../routes.ts'
 import { topicSummary, topicsHeadline } from '../topic-state.ts'
 
 const EVERY_MS = 3_000
 const PARTITIONS_SHOWN = 20
+const EXAMPLE = `const hf = await connect(url, { topics: { orders: { partitions: 8 } } })
+await hf.enqueue(ship, order, { topic: 'orders', key: order.customer })`
 
 type Topic = Topics['topics'][number]
 type Row = Partition & { readonly topic: string }
 
-export function TopicsScreen() {
-  const resource = useResource<Topics>('topics', { everyMs: EVERY_MS })
-  return (
-    <Loaded resource={resource}>
-      {({ topics }) => (
-        <>
-          <ScreenHeader title={topicsHeadline(topics)} subtitle={topics.length > 0 && plural(topics.length, 'topic')} />
-          {topics.length === 0 && (
-            <Empty title="No topics yet">
-              <p>In a topic, jobs with the same key run one at a time, in the order in which they were enqueued:</p>
-              <pre>
-                <code>
-                  {[
-                    'const hf = await connect(url, { topics: { orders: { partitions: 8 } } })',
-                    "await hf.enqueue(ship, order, { topic: 'orders', key: order.customer })",
-                  ].join('\n')}
-                </code>
-              </pre>
-            </Empty>
-          )}
-          {topics.map((topic) => (
-            <TopicSection key={topic.topic} {...topic} />
-          ))}
-        </>
-      )}
-    </Loaded>
-  )
-}
+export const TopicsScreen = polledScreen('topics', EVERY_MS, ({ topics }: Topics) => (
+  <>
+    <ScreenHeader title={topicsHeadline(topics)} subtitle={topics.length > 0 && plural(topics.length, 'topic')} />
+    {topics.length === 0 && (
+      <Empty title="No topics yet" code={EXAMPLE}>
+        <p>In a topic, jobs with the same key run one at a time, in the order in which they were enqueued:</p>
+      </Empty>
+    )}
+    {topics.map((topic) => (
+      <TopicSection key={topic.topic} {...topic} />
+    ))}
+  </>
+))
 
 const LEVELS = {
   empty: 'quiet',

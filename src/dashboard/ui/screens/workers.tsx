@@ -2,52 +2,43 @@
 import type { Workers } from '../../api.ts'
 import { Fact } from '../parts/fact.tsx'
 import { formatAge, joinNames, number, plural } from '../parts/format.ts'
-import { Icon } from '../parts/icon.tsx'
 import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
-import { Empty, Loaded } from '../parts/notice.tsx'
+import { Banner, Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, Table } from '../parts/table.tsx'
 import { Since } from '../parts/time.tsx'
 import { Slots, WorkerState } from '../parts/worker-rows.tsx'
-import { useResource } from '../requests.ts'
 import { jobPath } from '../routes.ts'
 
 const EVERY_MS = 3_000
 const TYPES_SHOWN = 40
 
-export function WorkersScreen() {
-  const resource = useResource<Workers>('workers', { everyMs: EVERY_MS })
+export const WorkersScreen = polledScreen('workers', EVERY_MS, ({ workers }: Workers) => {
+  const alive = workers.filter(({ isAlive }) => isAlive)
+  const sum = (field: 'running' | 'concurrency'): string =>
+    number(alive.reduce((total, worker) => total + worker[field], 0))
   return (
-    <Loaded resource={resource}>
-      {({ workers }) => {
-        const alive = workers.filter(({ isAlive }) => isAlive)
-        const sum = (field: 'running' | 'concurrency'): string =>
-          number(alive.reduce((total, worker) => total + worker[field], 0))
-        return (
-          <>
-            <ScreenHeader
-              title={workersHeadline(workers)}
-              subtitle={alive.length > 0 && `${sum('running')} of ${sum('concurrency')} slots in use`}
-            />
-            {workers.length === 0 && <NoWorkers />}
-            <UnresponsiveNotice workers={workers.filter(({ isAlive }) => !isAlive)} />
-            <HandlerLossNotice types={typesLosingHandlers(workers)} />
-            {byRelease(workers).map((group) => (
-              <Release key={group.release} {...group} />
-            ))}
-          </>
-        )
-      }}
-    </Loaded>
+    <>
+      <ScreenHeader
+        title={workersHeadline(workers)}
+        subtitle={alive.length > 0 && `${sum('running')} of ${sum('concurrency')} slots in use`}
+      />
+      {workers.length === 0 && <NoWorkers />}
+      <UnresponsiveNotice workers={workers.filter(({ isAlive }) => !isAlive)} />
+      <HandlerLossNotice types={typesLosingHandlers(workers)} />
+      {byRelease(workers).map((group) => (
+        <Release key={group.release} {...group} />
+      ))}
+    </>
   )
-}
+})
 
 const NoWorkers = () => (
-  <Empty title="Jobs will not run until a worker is started">
+  <Empty
+    title="Jobs will not run until a worker is started"
+    code="await hf.worker({ handlers: [handle(greet, async ({ name }) => ({ hello: name }))] })"
+  >
     <p>Workers appear within 5 s of starting, and disappear 5 min after their last heartbeat. To start a worker:</p>
-    <pre>
-      <code>{'await hf.worker({ handlers: [handle(greet, async ({ name }) => ({ hello: name }))] })'}</code>
-    </pre>
   </Empty>
 )
 
@@ -55,29 +46,23 @@ function UnresponsiveNotice({ workers }: { workers: readonly WorkerRow[] }) {
   const runningJobs = workers.reduce((sum, { jobs }) => sum + jobs.length, 0)
   if (workers.length === 0) return null
   return (
-    <p class="status-banner is-bad">
-      <Icon name="warn" />
-      <span>
-        {workers.length === 1 ? 'The worker' : 'These workers'} may have crashed, hung or lost the connection to the
-        store.{' '}
-        {runningJobs === 0
-          ? 'No jobs are affected.'
-          : `${plural(runningJobs, 'running job')} will be recovered after lease expiry and run again on another worker.`}
-      </span>
-    </p>
+    <Banner class="status-banner is-bad">
+      {workers.length === 1 ? 'The worker' : 'These workers'} may have crashed, hung or lost the connection to the
+      store.{' '}
+      {runningJobs === 0
+        ? 'No jobs are affected.'
+        : `${plural(runningJobs, 'running job')} will be recovered after lease expiry and run again on another worker.`}
+    </Banner>
   )
 }
 
 const HandlerLossNotice = ({ types }: { types: readonly string[] }) =>
   types.length === 0 ? null : (
-    <p class="status-banner is-warn">
-      <Icon name="warn" />
-      <span>
-        Only stopping workers have a handler for {joinNames(types.slice(0, 5))}
-        {types.length > 5 && ` and ${plural(types.length - 5, 'more type')}`}. Jobs of{' '}
-        {types.length === 1 ? 'this type' : 'these types'} will wait until a new worker with a handler starts.
-      </span>
-    </p>
+    <Banner class="status-banner is-warn">
+      Only stopping workers have a handler for {joinNames(types.slice(0, 5))}
+      {types.length > 5 && ` and ${plural(types.length - 5, 'more type')}`}. Jobs of{' '}
+      {types.length === 1 ? 'this type' : 'these types'} will wait until a new worker with a handler starts.
+    </Banner>
   )
 
 const Release = ({ release, workers }: ReleaseGroup) => (
