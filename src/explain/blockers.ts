@@ -84,17 +84,7 @@ interface Described {
 export type Blocker = Described &
   /** `by`, `reason` and `since` are absent if the queue was paused by a release that did not store them. */
   (
-    | {
-        readonly kind: 'paused'
-        readonly queue: string
-        /** @deprecated Use `queue`. */
-        readonly lane: string
-        readonly by?: string | null
-        readonly reason?: string | null
-        readonly since?: number
-        /** When the pause ends by itself. Absent if it lasts until the queue is resumed. */
-        readonly until?: number
-      }
+    | ({ readonly kind: 'paused'; readonly queue: string } & Partial<Pause> & LaneAlias)
     /** The job's concurrency key is paused. `until` is absent if the pause lasts until the key is resumed. */
     | ({ readonly kind: 'key_paused'; readonly concurrencyKey: string } & Pause)
     | { readonly kind: 'key_rate'; readonly concurrencyKey: string; readonly throttledInMs: number }

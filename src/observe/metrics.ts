@@ -4,7 +4,7 @@ import { closedError } from '../actors/kernel/store-call.ts'
 import type { SeriesPoint } from '../backends/protocol/index.ts'
 import type { Samples } from './metric-list.ts'
 import type { QueueAndType } from './process-metrics.ts'
-import { type Collector, collectorOf, type MetricsRegistry, type Reader } from './registry.ts'
+import { collectorOf, type MetricsRegistry } from './registry.ts'
 import { Counts } from './series.ts'
 import { StoreMetrics, type StoreSource } from './store-metrics.ts'
 
@@ -23,8 +23,7 @@ export interface MetricsSource extends StoreSource {
 export class Metrics {
   readonly #source: MetricsSource
   readonly #meter: MeterSwitch
-  #registered: { readonly registry: MetricsRegistry; readonly collector: Collector; readonly reader: Reader } | null =
-    null
+  #unregister = (): void => {}
   #opening: Promise<MetricsRegistry> | null = null
   #isClosed = false
 
@@ -32,20 +31,14 @@ export class Metrics {
   constructor(source: MetricsSource, meter: MeterSwitch, registry: MetricsRegistry | null) {
     this.#source = source
     this.#meter = meter
-    if (registry !== null) this.#register(registry)
+    if (registry !== null) this.#opening = Promise.resolve(this.#register(registry))
   }
 
   /** Returns the whole registry in the Prometheus text format. */
   async text(): Promise<string> {
     if (this.#isClosed) throw closedError()
-    this.#opening ??= this.#open()
+    this.#opening ??= import('prom-client').then(({ Registry }) => this.#register(new Registry()))
     return (await this.#opening).metrics()
-  }
-
-  async #open(): Promise<MetricsRegistry> {
-    if (this.#registered !== null) return this.#registered.registry
-    const { Registry } = await import('prom-client')
-    return this.#register(new Registry())
   }
 
   #register(registry: MetricsRegistry): MetricsRegistry {
@@ -57,18 +50,18 @@ export class Metrics {
       // The tally has no such method if version 0.2.0 of this package used the registry first.
       tally.declare?.(this.#source.handled())
       // The collector of version 0.2.0 throws on metrics that it has not registered, such as `holdfast_queue_jobs`.
-      const samples = [...(await storeMetrics.read()), ...this.#slots(), ...this.#viewers()]
+      const samples = [...(await storeMetrics.read()), ...this.#gauges()]
       return new Map(samples.filter(([name]) => registry.getSingleMetric(name) !== undefined))
     }
     const reader = { namespace, read }
     collector.add(reader)
     tally.begin(this.#source.ended())
     addMeter(this.#meter, tally)
-    this.#registered = { registry, collector, reader }
+    this.#unregister = () => collector.delete(reader)
     return registry
   }
 
-  #slots(): Samples {
+  #gauges(): Samples {
     const slots = new Counts(['state'])
     for (const state of ['busy', 'free', 'lost']) slots.at(state)
     for (const { running, concurrency, lostSlots } of this.#source.slots()) {
@@ -76,16 +69,15 @@ export class Metrics {
       slots.at('free').value += Math.max(0, concurrency - running)
       slots.at('lost').value += lostSlots
     }
-    return new Map([['holdfast_slots', slots.all()]])
-  }
-
-  #viewers(): Samples {
-    return new Map([['holdfast_live_output_viewers', [{ labels: {}, value: this.#source.viewers() }]]])
+    return new Map([
+      ['holdfast_slots', slots.all()],
+      ['holdfast_live_output_viewers', [{ labels: {}, value: this.#source.viewers() }]],
+    ])
   }
 
   /** Counters remain in an application's registry after the client closes. */
   close(): void {
     this.#isClosed = true
-    if (this.#registered !== null) this.#registered.collector.delete(this.#registered.reader)
+    this.#unregister()
   }
 }

@@ -65,13 +65,22 @@ class OpenTelemetry implements Tracing {
     return this.#api.trace.getTracer('holdfast', VERSION)
   }
 
-  openBackend(open: () => Promise<Backend>): Promise<Backend> {
+  /** Without this, an instrumented driver such as `pg` starts a root trace for every poll of an idle worker. */
+  async openBackend(open: () => Promise<Backend>): Promise<Backend> {
     const { context, trace } = this.#api
-    const control: TraceControl = {
-      untraced: (run) => context.with(context.active().setValue(SUPPRESS_TRACING, true), run),
-      isInOpenSpan: () => trace.getSpan(context.active())?.isRecording() === true,
-    }
-    return openUntraced(control, open)
+    const untraced = <T>(run: () => T): T => context.with(context.active().setValue(SUPPRESS_TRACING, true), run)
+    // A worker that was started inside a span keeps that context after the span ends, so check that it is still open.
+    const isInOpenSpan = (): boolean => trace.getSpan(context.active())?.isRecording() === true
+    // Timers and sockets inherit the context in which they are created, so opening the backend is untraced as well.
+    const backend = await untraced(open)
+    return wrapMethods(backend, untraced, {
+      call: (type, request) =>
+        isInOpenSpan() ? backend.call(type, request) : untraced(() => backend.call(type, request)),
+      subscribe: (...args) => {
+        const subscription = untraced(() => backend.subscribe(...args))
+        return wrapMethods(subscription, untraced)
+      },
+    })
   }
 
   enqueue<T>(jobs: readonly JobDefinition[], store: (jobs: readonly JobDefinition[]) => T): T {
@@ -263,32 +272,6 @@ const jobAttributes = (job: QueueAndType, operationName: string, operationType: 
   ...messagingAttributes(job.queue, operationName, operationType),
   'holdfast.job.type': job.type,
 })
-
-interface TraceControl {
-  /** Calls `run` with tracing suppressed. */
-  untraced<T>(run: () => T): T
-  /** True if the caller is inside a span that has not ended. */
-  isInOpenSpan(): boolean
-}
-
-/**
- * Keeps background calls to the store out of an application's traces. Without this, an instrumented driver such as `pg`
- * starts a root trace for every poll and heartbeat of an idle worker.
- * Timers and sockets inherit the context in which they are created, so opening the backend is untraced as well.
- */
-async function openUntraced({ untraced, isInOpenSpan }: TraceControl, open: () => Promise<Backend>): Promise<Backend> {
-  const backend = await untraced(open)
-  const overrides: Partial<Backend> = {
-    // A worker that was started inside a span keeps that context after the span ends, so check that it is still open.
-    call: (type, request) =>
-      isInOpenSpan() ? backend.call(type, request) : untraced(() => backend.call(type, request)),
-    subscribe: (...args) => {
-      const subscription = untraced(() => backend.subscribe(...args))
-      return wrapMethods(subscription, untraced)
-    },
-  }
-  return wrapMethods(backend, untraced, overrides)
-}
 
 /** Returns a view of `target` in which every method that has no override runs inside `around`. */
 function wrapMethods<T extends object>(target: T, around: <R>(run: () => R) => R, overrides: Partial<T> = {}): T {

@@ -30,13 +30,9 @@ export function dashboards(source: DataSource, logger: Logger): DashboardClient[
     return async (request, from) => {
       server ??= import('./server.ts').then((module) => new module.DashboardServer(source, logger))
       // Some frameworks, such as Next.js, drop the Content-Encoding header of a response and keep its bytes.
-      const compress = typeof from === 'object' && from !== null && 'compress' in from && from.compress === true
-      return (await server).handle(request, { settings, address: clientAddress(from), compress })
+      const { address, compress }: { address?: unknown; compress?: unknown } = from ?? {}
+      const client = { address: typeof address === 'string' ? address : null, compress: compress === true }
+      return (await server).handle(request, { settings, ...client })
     }
   }
-}
-
-function clientAddress(from: unknown): string | null {
-  const address = typeof from === 'object' && from !== null && 'address' in from ? from.address : null
-  return typeof address === 'string' ? address : null
 }

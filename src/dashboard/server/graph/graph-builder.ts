@@ -32,11 +32,7 @@ interface Approach extends Pick<JobGroup, 'kind' | 'label' | 'isUpstream'> {
 
 type Reader = GroupReader & Pick<RouteContext, 'redact'>
 
-export async function buildGraph(reader: Reader, job: LinkedJob) {
-  return new GraphBuilder(reader).build(job)
-}
-
-class GraphBuilder {
+export class GraphBuilder {
   readonly #reader: Reader
   readonly #nodes = new Map<string, GraphNode>()
   readonly #edges = new Map<string, GraphEdge>()

@@ -3,22 +3,14 @@ import { invalidArgument } from '../../../core/errors.ts'
 import { JOB_STATES } from '../../../core/job.ts'
 import type { GraphEdge, GraphNode, GroupMembers, JobGraph, NodeStatus } from '../../graph-api.ts'
 import type { RouteContext, Routes } from '../context.ts'
-import type { LinkedJob } from '../data-source.ts'
-import { intParam, jobNotFound, requireVisibleJobId } from '../jobs/job-access.ts'
-import { buildGraph } from './graph-builder.ts'
+import { intParam, requireLinkedJob } from '../jobs/job-access.ts'
+import { GraphBuilder } from './graph-builder.ts'
 import { COUNTED_MAX, downstreamGroups, readMembers, upstreamGroups } from './job-groups.ts'
 
 const STATUSES: readonly NodeStatus[] = [...JOB_STATES, 'removed', 'pending', 'hidden']
 
-async function requireLinkedJob(ctx: RouteContext): Promise<LinkedJob> {
-  const id = requireVisibleJobId(ctx)
-  const job = (await ctx.source.linkedJobs([id])).get(id)
-  if (job === undefined) throw jobNotFound(id)
-  return job
-}
-
 async function showGraph(ctx: RouteContext): Promise<JobGraph> {
-  const { nodes, edges } = await buildGraph(ctx, await requireLinkedJob(ctx))
+  const { nodes, edges } = await new GraphBuilder(ctx).build(await requireLinkedJob(ctx))
   return { nowMs: ctx.source.now(), nodes, edges: markFailedPath(nodes, edges) }
 }
 

@@ -24,7 +24,7 @@ export interface JobGroup extends Pick<GraphEdge, 'kind' | 'label'> {
   readonly total: number
   /** True if members that do not exist may still be enqueued. */
   readonly isPending: boolean
-  /** The known members. Of a job's children, only the first ones are known without further reads. */
+  /** The known members. Only the first children of a job are known without further reads. */
   readonly ids: readonly JobId[]
 }
 
@@ -59,24 +59,20 @@ export async function downstreamGroups({ source }: GroupReader, job: LinkedJob):
   const earlierType = earlier.every(({ type }) => type === earlier[0]?.type) ? (earlier[0]?.type ?? null) : null
   // A running caller stores a call before it enqueues the sub-jobs.
   const isPending = job.state === 'running'
-  const { hookJob } = job
   return [
     { ...toGroup(job, 'earlier-calls', 'invoke', earlierIds), type: earlierType },
     ...calls
       .slice(earlier.length)
       .map(({ step, type, ids }) => ({ ...toGroup(job, `call:${step}`, 'invoke', ids), label: step, type, isPending })),
     { ...toGroup(job, 'children', 'dependency', job.children.ids), total: job.children.count },
-    ...(hookJob === null
-      ? []
-      : [
-          {
-            ...toGroup(job, 'hook', 'hook', [hookJob.id]),
-            label: hookJob.hook,
-            type: hookJob.type,
-            isPending: hookJob.state === 'pending',
-          },
-        ]),
+    ...hookGroups(job),
   ].filter(hasMembers)
+}
+
+function hookGroups(job: LinkedJob): readonly JobGroup[] {
+  if (job.hookJob === null) return []
+  const { id, hook, type, state } = job.hookJob
+  return [{ ...toGroup(job, 'hook', 'hook', [id]), label: hook, type, isPending: state === 'pending' }]
 }
 
 export const isVisible = ({ access }: GroupReader, id: JobId): boolean =>

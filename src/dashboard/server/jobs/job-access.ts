@@ -3,6 +3,7 @@ import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
 import type { Ability } from '../../api.ts'
 import type { Access, RouteContext } from '../context.ts'
+import type { LinkedJob } from '../data-source.ts'
 
 /** The internal queue in which bulk operations run as jobs. */
 export const OPERATIONS_QUEUE = 'holdfast.operations'
@@ -21,6 +22,13 @@ export function requireVisibleJobId({ params, access }: RouteContext): JobId {
   const { queue = '', id = '' } = params
   if (!canView(access, queue)) throw jobNotFound(`${queue}/${id}`)
   return `${queue}/${id}`
+}
+
+export async function requireLinkedJob(ctx: RouteContext): Promise<LinkedJob> {
+  const id = requireVisibleJobId(ctx)
+  const job = (await ctx.source.linkedJobs([id])).get(id)
+  if (job === undefined) throw jobNotFound(id)
+  return job
 }
 
 export const jobNotFound = (id: string): HoldfastError =>

@@ -9,7 +9,7 @@ import type { Job, JobLogs, JobOutput, JobSteps, JobValues, StepValue } from '..
 import type { RouteContext } from '../context.ts'
 import { jsonResponse } from '../reply.ts'
 import { hideRelatives, restrictSubJobs } from './hidden-relatives.ts'
-import { intParam, jobNotFound, requireVisibleJobId } from './job-access.ts'
+import { intParam, jobNotFound, requireLinkedJob, requireVisibleJobId } from './job-access.ts'
 import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactFailure, redactRecord } from './job-view.ts'
 
@@ -156,11 +156,9 @@ export async function showStepValue(ctx: RouteContext): Promise<StepValue | Resp
 export async function showOutput(ctx: RouteContext): Promise<JobOutput> {
   const { source, query, redact } = ctx
   requireInputs(ctx)
-  const id = requireVisibleJobId(ctx)
   const after = query.get('after') || null
-  const job = (await source.linkedJobs([id])).get(id)
-  if (job === undefined) throw jobNotFound(id)
-  const { entries, more, isFinished } = await source.liveOutput(id, { after, limit: OUTPUT_PAGE_SIZE })
+  const job = await requireLinkedJob(ctx)
+  const { entries, more, isFinished } = await source.liveOutput(job.id, { after, limit: OUTPUT_PAGE_SIZE })
   return {
     nowMs: source.now(),
     entries: entries.map(({ value, attempt }) => {

@@ -49,26 +49,10 @@ function parseTimeParam(query: URLSearchParams, name: 'since' | 'until', nowMs: 
 }
 
 /** Returns the part of the filter that `hf.list` can apply: everything except `cause` and `text`. */
-export const toListOptions = ({
-  states,
-  queue,
-  partition,
-  type,
-  key,
-  worker,
-  meta,
-  since,
-  until,
-}: JobFilter): ListOptions => ({
+export const toListOptions = ({ states, meta, cause: _cause, text: _text, ...sameNames }: JobFilter): ListOptions => ({
+  ...sameNames,
   ...(states !== undefined && { state: states }),
-  ...(queue !== undefined && { queue }),
-  ...(partition !== undefined && { partition }),
-  ...(type !== undefined && { type }),
-  ...(key !== undefined && { key }),
-  ...(worker !== undefined && { worker }),
   ...(meta !== undefined && { metadata: meta }),
-  ...(since !== undefined && { since }),
-  ...(until !== undefined && { until }),
 })
 
 type Predicate = (job: JobRecord) => boolean

@@ -6,7 +6,7 @@
 import type { Pause, SeriesBucket } from '../../../backends/protocol/index.ts'
 import { outcomeIn } from '../../../core/series.ts'
 import { mayRun } from '../../../core/worker-handlers.ts'
-import { formatDuration } from '../../../explain/wording.ts'
+import { formatDuration, listNames } from '../../../explain/wording.ts'
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
 import type { Finding, QueueRow } from '../../api.ts'
 import { formatNumber } from '../../format.ts'
@@ -66,8 +66,7 @@ export function deriveFindings(inputs: FindingInputs): readonly Finding[] {
 
 const jobCount = ({ count, isMore }: Count): string =>
   `${formatNumber(count)}${isMore ? '+' : ''} ${count === 1 ? 'job' : 'jobs'}`
-const nameList = (names: readonly string[]): string =>
-  names.slice(0, NAMES_SHOWN).join(', ') + (names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '')
+const nameList = (names: readonly string[]): string => listNames(names, ', ', NAMES_SHOWN)
 const backlogText = ({ ready, oldestReadyMs }: Pick<QueueRow, 'ready' | 'oldestReadyMs'>): string =>
   `${jobCount(ready)} ready, oldest ${formatDuration(oldestReadyMs ?? 0)}`
 const linkAction = (label: string, to: string) => ({ kind: 'open', label, to }) as const

@@ -27,9 +27,7 @@ interface Sample {
 }
 
 export class ReadyHistory {
-  readonly #samplesByResolution = new Map(
-    RESOLUTIONS.map(({ everyMs }) => [everyMs as number, new Map<number, ReadyCounts>()]),
-  )
+  readonly #histories = RESOLUTIONS.map((each) => ({ ...each, samplesByTime: new Map<number, ReadyCounts>() }))
   #recentSamples: readonly Sample[] = []
 
   add(at: number, ready: ReadyCounts): void {
@@ -37,18 +35,17 @@ export class ReadyHistory {
       ...this.#recentSamples.filter((sample) => at - sample.at <= GROWTH_WINDOW_MS && sample.at < at),
       { at, ready },
     ]
-    for (const { everyMs, maxSamples } of RESOLUTIONS) {
-      const samplesByTime = this.#samplesByResolution.get(everyMs)
+    for (const { everyMs, maxSamples, samplesByTime } of this.#histories) {
       const intervalStart = Math.floor(at / everyMs) * everyMs
-      const previous = samplesByTime?.get(intervalStart)
+      const previous = samplesByTime.get(intervalStart)
       const depths = [...ready].map(
         ([queue, depth]) =>
           [queue, Number.isFinite(depth) ? depth : Math.max(COUNT_MAX, previous?.get(queue) ?? 0)] as const,
       )
       const largestDepths = depths.filter(([, depth]) => depth > 0).sort(byCountDescending)
-      samplesByTime?.set(intervalStart, new Map(largestDepths.slice(0, QUEUES_PER_SAMPLE)))
-      for (const sampleTime of samplesByTime?.keys() ?? [])
-        if (sampleTime <= at - maxSamples * everyMs) samplesByTime?.delete(sampleTime)
+      samplesByTime.set(intervalStart, new Map(largestDepths.slice(0, QUEUES_PER_SAMPLE)))
+      for (const sampleTime of samplesByTime.keys())
+        if (sampleTime <= at - maxSamples * everyMs) samplesByTime.delete(sampleTime)
     }
   }
 
@@ -66,7 +63,7 @@ export class ReadyHistory {
 
   /** Charts the queues with the highest peak in the time range. */
   chart({ from, everyMs, count }: Intervals, isShown: (queue: string) => boolean): Chart {
-    const samplesByTime = this.#samplesByResolution.get(everyMs)
+    const samplesByTime = this.#histories.find((history) => history.everyMs === everyMs)?.samplesByTime
     const samples = Array.from({ length: count }, (_, index) => samplesByTime?.get(from + index * everyMs) ?? null)
     const peaks = new Map<string, number>()
     for (const ready of samples)
