@@ -66,6 +66,8 @@ export interface JobFilter {
 
 /** `GET jobs?FILTER&limit=50&cursor=…`, newest first. */
 export interface Jobs extends ApiResponse {
+  /** The filter with absolute times. A bulk operation that uses it affects the jobs that the user saw. */
+  readonly filter: JobFilter
   readonly jobs: readonly JobRow[]
   /** Null on the last page. */
   readonly cursor: string | null

@@ -2,7 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { TRANSITIONS } from '#dist/src/core/job-machine.js'
-import { toApiParams, toJobFilter, withParam } from '#dist/src/dashboard/server/jobs/job-query.js'
+import { parseJobFilter } from '#dist/src/dashboard/server/jobs/job-filter.js'
+import { toApiParams, withParam } from '#dist/src/dashboard/server/jobs/job-query.js'
 import { layOutGraph, NODE_WIDTH } from '../../src/dashboard/ui/graph/layout.ts'
 import { splitInvisible } from '../../src/dashboard/ui/job/invisible-characters.ts'
 import { type DiagramState, transitionLines } from '../../src/dashboard/ui/job/lifecycle-lines.ts'
@@ -109,7 +110,7 @@ describe('the query string of the job list', () => {
   })
 
   test('converts to an operation filter with absolute times', () => {
-    expect(toJobFilter(query, 3 * HOUR)).toEqual({
+    expect(parseJobFilter(toApiParams(query), 3 * HOUR)).toEqual({
       states: ['running', 'dlq'],
       type: 'mail.send',
       meta: { tenant: '42' },

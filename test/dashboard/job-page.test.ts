@@ -116,6 +116,23 @@ test('a dead letter can be found, inspected and replayed with the keyboard alone
   expect(replay).toMatchObject({ state: 'completed', replayOf: source.replace('/jobs/', '') })
 })
 
+test('a bulk action uses the whole filter of its list', async () => {
+  const confirmedFilter = async (label: RegExp): Promise<Record<string, unknown>> => {
+    const request = page.waitForRequest('**/api/operations')
+    await page.getByRole('dialog').getByRole('button', { name: label }).click()
+    return (await request).postDataJSON().filter
+  }
+  // The other tests still need these jobs.
+  await page.route('**/api/operations', (route) => route.fulfill({ json: { error: { message: 'not started' } } }))
+  await page.goto(`${base}/jobs?state=completed&since=1w`)
+  await page.getByRole('button', { name: 'All matching' }).click()
+  await page.getByRole('button', { name: 'Remove…' }).click()
+  expect(await confirmedFilter(/^Remove/)).toEqual({ states: ['completed'], since: expect.any(Number) })
+  await page.goto(`${base}/dead?queue=odd`)
+  await page.getByRole('button', { name: /^Replay/ }).click()
+  expect(await confirmedFilter(/^Replay/)).toEqual({ states: ['dlq'], queue: 'odd', cause: expect.any(String) })
+})
+
 test('renders user-supplied markup as text on every screen', async () => {
   const shown = async (): Promise<void> => {
     expect(await page.locator('.evil').count()).toBe(0)

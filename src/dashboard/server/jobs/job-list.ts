@@ -30,7 +30,7 @@ export async function listJobs(ctx: RouteContext): Promise<Jobs> {
   const nowMs = source.now()
   const filter = parseJobFilter(query, nowMs)
   if (filter.queue !== undefined && !canView(access, filter.queue))
-    return { nowMs, jobs: [], cursor: null, looked: 0, total: null }
+    return { nowMs, filter, jobs: [], cursor: null, looked: 0, total: null }
   const limit = intParam(query, 'limit', PAGE_SIZE)
   const isMatch = jobMatcher(filter, (job) => redactRecord(job, redact))
   const isVisible = ({ queue }: JobRecord): boolean =>
@@ -39,7 +39,7 @@ export async function listJobs(ctx: RouteContext): Promise<Jobs> {
   const byId = cursor === null ? (await jobsById(ctx, filter)).filter(isMatch) : []
   if (byId.length > 0) {
     const jobs = byId.map((job) => toJobRow(redactRecord(job, redact)))
-    return { nowMs, jobs, cursor: null, looked: byId.length, total: { count: byId.length, isMore: false } }
+    return { nowMs, filter, jobs, cursor: null, looked: byId.length, total: { count: byId.length, isMore: false } }
   }
   const search = () => searchJobs(ctx, { filter, limit, cursor, matches: (job) => isVisible(job) && isMatch(job) })
   // The UI adds `watched` to the list that it polls. Viewers of the same list share one query.
@@ -48,7 +48,7 @@ export async function listJobs(ctx: RouteContext): Promise<Jobs> {
     isShared ? sharedPage(source, JSON.stringify([filter, limit, access.queues]), search) : search(),
     cursor === null ? Promise.race([cachedTotal(ctx, filter), pause(SEARCH_TIMEOUT_MS, null, { ref: false })]) : null,
   ])
-  return { nowMs, ...page, jobs: page.jobs.map((job) => toJobRow(redactRecord(job, redact))), total }
+  return { nowMs, filter, ...page, jobs: page.jobs.map((job) => toJobRow(redactRecord(job, redact))), total }
 }
 
 /**

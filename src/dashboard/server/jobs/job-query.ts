@@ -3,7 +3,6 @@
  * URL shows the same jobs.
  */
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
-import type { JobFilter } from '../../job-api.ts'
 
 /** One active filter. */
 export interface ActiveFilter {
@@ -34,42 +33,6 @@ export function toApiParams(query: URLSearchParams): URLSearchParams {
   if (states.length > 0) params.set('state', states.join(','))
   for (const { param, value } of activeFilters(query)) params.set(param, value)
   return params
-}
-
-const DURATION = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
-
-/**
- * Parses `since` or `until`: a duration before `nowMs`, such as `2h`, or epoch milliseconds. Returns null for any other
- * value.
- */
-function parseTime(value: string | null, nowMs: number): number | null {
-  if (value === null || value === '') return null
-  const [, count, unit] = DURATION.exec(value) ?? []
-  if (count !== undefined && unit !== undefined) return nowMs - Number(count) * (UNIT_MS[unit] ?? 0)
-  return /^\d+$/.test(value) ? Number(value) : null
-}
-
-/**
- * Builds the filter for a bulk operation. Durations become absolute times, so that the operation affects the jobs that
- * the user saw.
- */
-export function toJobFilter(query: URLSearchParams, nowMs: number): JobFilter {
-  const states = selectedStates(query)
-  const meta = activeFilters(query).filter(({ param }) => param.startsWith(META_PREFIX))
-  const partition = query.get('partition')
-  const since = parseTime(query.get('since'), nowMs)
-  const until = parseTime(query.get('until'), nowMs)
-  return {
-    ...(states.length > 0 && { states }),
-    ...Object.fromEntries(TEXT_PARAMS.flatMap((name) => (query.get(name) ? [[name, query.get(name)]] : []))),
-    ...(partition !== null && partition !== '' && { partition: Number(partition) }),
-    ...(meta.length > 0 && {
-      meta: Object.fromEntries(meta.map(({ param, value }) => [param.slice(META_PREFIX.length), value])),
-    }),
-    ...(since !== null && { since }),
-    ...(until !== null && { until }),
-  }
 }
 
 /** Returns the query string with one parameter changed. A null or empty value removes the parameter. */

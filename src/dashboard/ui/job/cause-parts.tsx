@@ -1,5 +1,6 @@
 /** Components and actions that the dead-letter list and the error group screen share. */
 import type { CauseInfo, Causes } from '../../job-api.ts'
+import { causeFilter } from '../../server/preload.ts'
 import { Text } from '../parts/text.tsx'
 import { confirmOperation } from './operation-dialog.tsx'
 
@@ -27,7 +28,7 @@ export const causesPollInterval = (causes: Causes | null): number => {
   return causes.looked < 200 ? 300 : 1_000
 }
 
-/** Starts a bulk operation on the dead letters that were in the group at `asOf`. */
+/** Starts a bulk operation on the dead letters that were in the group at `asOf` and match the page's filter. */
 export const actOnCause = (
   action: 'replay' | 'remove',
   { id, count }: CauseInfo,
@@ -35,7 +36,7 @@ export const actOnCause = (
 ): void =>
   confirmOperation({
     action,
-    filter: { states: ['dlq'], cause: id },
+    filter: { ...Object.fromEntries(causeFilter(new URLSearchParams(location.search))), states: ['dlq'], cause: id },
     total: { count, isMore: !isOver },
     asOf,
     noun: 'dead letters with this error',

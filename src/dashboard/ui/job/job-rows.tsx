@@ -36,12 +36,11 @@ export function useJobList(query: URLSearchParams) {
 }
 
 export interface JobRowsProps extends ReturnType<typeof useJobList> {
-  readonly query: URLSearchParams
   /** Shown when the scan is complete and no job matches. */
   readonly emptyState: ComponentChildren
 }
 
-export function JobRows({ list, resource, query, emptyState }: JobRowsProps) {
+export function JobRows({ list, resource, emptyState }: JobRowsProps) {
   const isLoaded = list.latest.value !== null
   const hasRows = list.rows.value.length > 0
   return (
@@ -50,7 +49,7 @@ export function JobRows({ list, resource, query, emptyState }: JobRowsProps) {
       {!isLoaded && resource.error === null && <Loading lines={12} />}
       {hasRows && <JobTable list={list} />}
       {isLoaded && (hasRows || list.cursor.value !== null ? <ScanStatus list={list} /> : emptyState)}
-      <Selection list={list} query={query} />
+      <Selection list={list} />
     </>
   )
 }

@@ -1,6 +1,5 @@
 /** Bulk actions for the selected rows, or for all jobs that match the filter. */
 import type { JobId, JobState } from '../../../core/job.ts'
-import { selectedStates, toJobFilter } from '../../server/jobs/job-query.ts'
 import { useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { ViewButton } from '../parts/button.tsx'
@@ -11,7 +10,7 @@ import { isAllowed } from '../requests.ts'
 import type { JobList } from './job-list.ts'
 import { ACTION_LABELS, ACTIONS, type Action, actionsFor, appliesTo, confirmOperation } from './operation-dialog.tsx'
 
-export function Selection({ list, query }: { list: JobList; query: URLSearchParams }) {
+export function Selection({ list }: { list: JobList }) {
   const { latest, rows, selected } = list
   const selectedJobs = rows.value.filter(({ id }) => selected.value.has(id))
   const confirmAction = (action: Action): void => {
@@ -45,7 +44,7 @@ export function Selection({ list, query }: { list: JobList; query: URLSearchPara
           run={() => confirmAction(action)}
         />
       ))}
-      <AllMatchingMenu list={list} query={query} />
+      <AllMatchingMenu list={list} />
       <ViewButton label="Clear selection" run={() => list.select([...selected.peek()], false)} />
     </section>
   )
@@ -57,11 +56,11 @@ const eligibleIds = (jobs: readonly { id: JobId; state: JobState }[], action: Ac
 /**
  * Offered only if the user has filtered by state, so that an unfiltered list cannot replay completed jobs by accident.
  */
-export function AllMatchingMenu({ list, query }: { list: JobList; query: URLSearchParams }) {
+export function AllMatchingMenu({ list }: { list: JobList }) {
   const response = list.latest.value
-  const actions = actionsFor(selectedStates(query))
+  const actions = actionsFor(response?.filter.states ?? [])
   if (response === null || actions.length === 0 || (response.jobs.length === 0 && response.cursor === null)) return null
-  const { nowMs: asOf, total } = response
+  const { nowMs: asOf, total, filter } = response
   return (
     <Menu
       label={
@@ -75,7 +74,7 @@ export function AllMatchingMenu({ list, query }: { list: JobList; query: URLSear
       choices={actions.map((action) => ({
         label: `${ACTION_LABELS[action].verb}…`,
         isDestructive: action === 'cancel' || action === 'remove',
-        run: () => confirmOperation({ action, filter: toJobFilter(query, asOf), total, asOf }),
+        run: () => confirmOperation({ action, filter, total, asOf }),
       }))}
     />
   )

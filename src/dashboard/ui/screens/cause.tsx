@@ -81,7 +81,7 @@ function CauseDetails({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; 
           <h2>Affected jobs</h2>
           <RefreshButton list={jobList.list} />
         </header>
-        <JobRows {...jobList} query={query} emptyState={<p class="muted">No jobs remain in this group.</p>} />
+        <JobRows {...jobList} emptyState={<p class="muted">No jobs remain in this group.</p>} />
       </section>
     </div>
   )

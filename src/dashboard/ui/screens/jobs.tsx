@@ -17,10 +17,10 @@ export function JobsScreen() {
     <div class="jobs">
       <ScreenHeader title="Jobs">
         <RefreshButton list={jobList.list} />
-        <AllMatchingMenu list={jobList.list} query={query} />
+        <AllMatchingMenu list={jobList.list} />
       </ScreenHeader>
       <Filters query={query} />
-      <JobRows {...jobList} query={query} emptyState={isFiltered ? <NoneMatch /> : <NoJobsYet />} />
+      <JobRows {...jobList} emptyState={isFiltered ? <NoneMatch /> : <NoJobsYet />} />
     </div>
   )
 }
