@@ -6,6 +6,8 @@ import { claimOne, complete, put, retryIn, sendAck } from '../support/protocol.t
 
 export interface OutputStore {
   backend(): Backend
+  /** Only PostgreSQL has the table `job_emitter`. */
+  readonly hasEmitters: boolean
   /** Returns the number of rows in `job_chunk` or `job_emitter`. */
   count(table: 'job_chunk' | 'job_emitter'): Promise<number>
 }
@@ -93,7 +95,7 @@ export function liveOutputTests(store: OutputStore, advance: (ms: number) => voi
       await deleteJob(backend, job)
       expect([await readOutput(backend, job.id), await store.count('job_chunk')]).toEqual([null, 2])
       await maintain(backend)
-      expect(await store.count('job_emitter')).toBe(1)
+      if (store.hasEmitters) expect(await store.count('job_emitter')).toBe(1)
       expect((await readOutput(backend, other.id))?.chunks).toHaveLength(2)
     },
   )

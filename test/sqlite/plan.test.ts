@@ -67,7 +67,6 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
     'SEARCH chunk USING COVERING INDEX holdfast_job_chunk_number (job_seq=? AND job_created_at=? AND last_number>?)',
   chunk_list:
     'SEARCH holdfast_job_chunk USING INDEX holdfast_job_chunk_number (job_seq=? AND job_created_at=? AND last_number>?)',
-  chunk_prune: 'SEARCH holdfast_job_emitter USING PRIMARY KEY (namespace_id=? AND job_seq=? AND job_created_at=?)',
   due_next: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (namespace_id=? AND queue=?)',
   due_promote: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (namespace_id=? AND queue=? AND run_at<?)',
   deadline_passed:

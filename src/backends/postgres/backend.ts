@@ -19,6 +19,7 @@ import { LimitedQueues } from '../shared/freed-queues.ts'
 import { isDeduplicated } from '../sql/deduplication/deduplicate.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { queuesToWake } from '../sql/jobs/wake-hints.ts'
+import { pruneChunks } from '../sql/live-output/chunks.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
 import { openDatabase, openedInTime, wiringOf } from './connection/connect.ts'
 import type { PostgresDatabase } from './connection/database.ts'
@@ -103,6 +104,11 @@ export class PostgresBackend implements Backend {
         // @guard postgres-reaps-batch-leases
         yield* spillExpired()
         return yield* plans['lease.reap'](request)
+      },
+      *'store.maintain'(request) {
+        const reply = yield* plans['store.maintain'](request)
+        const hasMoreChunks = yield* pruneChunks()
+        return { ...reply, more: reply.more || hasMoreChunks }
       },
     }
     this.transactional = parts.transactional

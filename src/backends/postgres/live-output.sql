@@ -69,7 +69,7 @@ LEFT JOIN LATERAL (
   LIMIT input."limit"
 ) AS page ON page.bytes_before < input.bytes
 
--- name: chunk_prune
+-- name: chunk_prune (PostgreSQL only)
 -- Checks the jobs in `job_emitter` that are due, and deletes the chunks of those that no longer exist. A job that still
 -- exists is checked again when its archive partition can be dropped, but at least daily and at most once a minute.
 -- Returns one row per checked job, or at least `limit` rows if chunks may remain.

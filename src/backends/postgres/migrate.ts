@@ -19,12 +19,12 @@ import {
   scriptsFor,
 } from '../sql/migration.ts'
 import { type OpenOptions, openDatabase, wiringOf } from './connection/connect.ts'
-import type { Database, PostgresDatabase, Prepared } from './connection/database.ts'
+import type { Database, PostgresDatabase } from './connection/database.ts'
 import { sqlStateOf } from './connection/errors.ts'
 import type { PostgresLocation } from './connection/location.ts'
 import { completeArchiveKey, listUnkeyedPartitions } from './maintenance/archive-key.ts'
 import { lockTimeout, SchemaChange, type SchemaChangeOptions, TABLE_LOCK_MS } from './maintenance/schema-change.ts'
-import { NO_TRANSACTION_TIMEOUT } from './maintenance/statements.ts'
+import { NO_TRANSACTION_TIMEOUT, unprepared } from './maintenance/statements.ts'
 import { HISTORY } from './migration/history.ts'
 import { calledFunctions, installSql } from './routines.ts'
 import { inSchema, quoted } from './statement.ts'
@@ -55,8 +55,8 @@ const CLIENT_GRACE_MS = 1000
 const INSUFFICIENT_PRIVILEGE = '42501'
 const UNDEFINED_OBJECT = '42704'
 
-/** Migration statements run rarely, so they are not prepared. */
-const unprepared = (name: string, text: string): Prepared => ({ name, text, isOnce: true })
+/** The database, or one of its transactions. */
+type Queryable = Pick<Database, 'query'>
 
 /** The schema to migrate. */
 interface Target extends SchemaFiles {
@@ -73,7 +73,7 @@ interface Target extends SchemaFiles {
 export async function migrate(db: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
   const { location } = options
   const target = toTarget(db, options)
-  const ledger = await readLedger((statement, values) => db.query(statement, values), target)
+  const ledger = await readLedger(db, target)
   const missing = missingMigrations(target.migrations, ledger, target.label)
   const version = lastVersion(target.migrations, ledger)
   if (missing.length === 0 && target.role === undefined) return { version, applied: [] }
@@ -83,7 +83,7 @@ export async function migrate(db: PostgresDatabase, options: MigrateOptions): Pr
       await checkEarlierWorkers(db, target, options)
     const applied = await withLongTimeouts(options, 1, (changeOptions) => {
       const change = new SchemaChange(changeOptions)
-      return change.run((query) => apply(query, target, change))
+      return change.run((query) => apply({ query }, target, change))
     })
     return { version, applied }
   } catch (error) {
@@ -94,21 +94,18 @@ export async function migrate(db: PostgresDatabase, options: MigrateOptions): Pr
   }
 }
 
-const WORKER_TABLE = "SELECT WHERE to_regclass('holdfast.worker') IS NOT NULL"
 const HEARTBEATS = 'SELECT *, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now FROM holdfast.worker'
 
 async function checkEarlierWorkers(db: PostgresDatabase, target: Target, options: MigrateOptions): Promise<void> {
-  const query: Database['query'] = (statement, values) => db.query(statement, values)
-  const read = async <Row>(text: string): Promise<readonly Row[]> =>
-    (await query(unprepared('workers', inSchema(text, target.schema)), [])).rows as readonly Row[]
-  if ((await read(WORKER_TABLE)).length === 0) return
-  const before = await read<HeartbeatRow>(HEARTBEATS)
+  const readHeartbeats = async (): Promise<readonly HeartbeatRow[]> =>
+    (await db.query(unprepared(HEARTBEATS, target.schema), [])).rows as readonly HeartbeatRow[]
+  const before = await readHeartbeats()
   const waitMs = heartbeatWaitMs(before)
   if (waitMs === 0) return
   await delay(waitMs, wiringOf(options).timers)
-  const after = await read<HeartbeatRow>(HEARTBEATS)
-  // If another process has migrated the store meanwhile, the heartbeats come from workers of this release.
-  const missing = missingMigrations(target.migrations, await readLedger(query, target), target.label)
+  const after = await readHeartbeats()
+  // If another process has migrated the store during the wait, the heartbeats come from workers of this release.
+  const missing = missingMigrations(target.migrations, await readLedger(db, target), target.label)
   if (missing.length > 0) rejectRunningWorkers(before, after, target.label)
 }
 
@@ -140,7 +137,7 @@ async function withLongTimeouts<T>(
 /** Throws STORE_SCHEMA_TOO_NEW if a newer release has applied a breaking migration. */
 export async function checkLedger(db: PostgresDatabase, options: MigrateOptions): Promise<void> {
   const target = toTarget(db, options)
-  const ledger = await readLedger((statement, values) => db.query(statement, values), target)
+  const ledger = await readLedger(db, target)
   missingMigrations(target.migrations, ledger, target.label)
 }
 
@@ -153,11 +150,10 @@ export async function planMigration(
   options: MigrateOptions,
 ): Promise<Migrated & { sql: string }> {
   const target = toTarget(db, options)
-  const query: Database['query'] = (statement, values) => db.query(statement, values)
-  const ledger = await readLedger(query, target)
+  const ledger = await readLedger(db, target)
   const applied = missingMigrations(target.migrations, ledger, target.label)
   const { schema } = target
-  const { hasSchema, hasLedger } = await inspectSchema(query, target)
+  const { hasSchema, hasLedger } = await inspectSchema(db, target)
   const steps = [
     ...(hasSchema ? [] : [createSchema(target.schema)]),
     ...(hasLedger ? [] : [createLedger(target.schema)]),
@@ -199,19 +195,19 @@ function notMigrated(
   })
 }
 
-async function apply(query: Database['query'], target: Target, change: SchemaChange): Promise<readonly Migration[]> {
+async function apply(db: Queryable, target: Target, change: SchemaChange): Promise<readonly Migration[]> {
   const { schema, migrations, role, label } = target
-  const run = (name: string, text: string) => query(unprepared(name, text), [])
-  await run('lock', lockSql(target))
-  const { hasSchema, hasLedger } = await inspectSchema(query, target)
+  const run = (text: string) => db.query(unprepared(text), [])
+  await run(lockSql(target))
+  const { hasSchema, hasLedger } = await inspectSchema(db, target)
   // `IF NOT EXISTS` would require the CREATE privilege even if the object exists.
-  if (!hasSchema) await run('schema', createSchema(schema))
-  if (!hasLedger) await run('ledger', createLedger(schema))
+  if (!hasSchema) await run(createSchema(schema))
+  if (!hasLedger) await run(createLedger(schema))
   // Another process may have migrated while this one waited for the lock.
-  const missing = missingMigrations(migrations, await readLedger(query, target), label)
-  await change.lock(query, scriptsFor(target, missing).flatMap(tablesChangedBy))
-  for (const text of changesSql(target, missing)) await run('migration', text)
-  if (role !== undefined) await run('grants', grantsFor(schema, role, target.routines))
+  const missing = missingMigrations(migrations, await readLedger(db, target), label)
+  await change.lock(db.query, scriptsFor(target, missing).flatMap(tablesChangedBy))
+  for (const text of changesSql(target, missing)) await run(text)
+  if (role !== undefined) await run(grantsFor(schema, role, target.routines))
   return missing
 }
 
@@ -231,11 +227,11 @@ interface SchemaState {
 }
 
 /** Checks whether the schema and ledger exist, using only public catalogs. */
-async function inspectSchema(query: Database['query'], { schema }: Target): Promise<SchemaState> {
+async function inspectSchema(db: Queryable, { schema }: Target): Promise<SchemaState> {
   const text = `SELECT EXISTS (SELECT FROM pg_catalog.pg_namespace WHERE nspname = $1) AS "hasSchema",
   EXISTS (SELECT FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
     WHERE n.nspname = $1 AND c.relname = 'migration') AS "hasLedger"`
-  return (await query(unprepared('inspect', text), [schema])).rows[0] as SchemaState
+  return (await db.query(unprepared(text), [schema])).rows[0] as SchemaState
 }
 
 /** Returns the location, switched to `earlierSchema` if the tables already exist there. */
@@ -244,14 +240,14 @@ export async function resolveSchema<T extends PostgresLocation>(db: PostgresData
   if (earlierSchema === undefined) return location
   const text = `SELECT count(*) = 3 AS "areThere" FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
   WHERE n.nspname = $1 AND c.relname IN ('migration', 'job', 'archive_rest')`
-  const [row] = (await db.query(unprepared('earlier', text), [earlierSchema])).rows as { areThere: boolean }[]
+  const [row] = (await db.query(unprepared(text), [earlierSchema])).rows as { areThere: boolean }[]
   return row?.areThere === true ? { ...location, schema: earlierSchema } : location
 }
 
-async function readLedger(query: Database['query'], target: Target): Promise<readonly LedgerRow[]> {
-  const { hasLedger } = await inspectSchema(query, target)
+async function readLedger(db: Queryable, target: Target): Promise<readonly LedgerRow[]> {
+  const { hasLedger } = await inspectSchema(db, target)
   if (!hasLedger) return []
-  return (await query(unprepared('ledger', selectLedgerSql(target.schema)), [])).rows as readonly LedgerRow[]
+  return (await db.query(unprepared(selectLedgerSql(target.schema)), [])).rows as readonly LedgerRow[]
 }
 
 // Builds the SQL that surrounds migrations: creating the schema and ledger, recording a migration, and granting

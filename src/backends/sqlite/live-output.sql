@@ -1,18 +1,12 @@
 -- Live output: the values that running jobs emit.
 --
 -- The values of a job are numbered, and stored in chunks. `last_number` is the number of a chunk's last value.
--- `job_emitter` lists jobs with chunks, so that maintenance can find the chunks of deleted jobs. A read returns its
--- `query` parameter, which tells the caller which request a row answers.
+-- Chunks are deleted together with their job: by `job_finish`, or by a trigger on the archive.
 --
 -- A later job can reuse the `seq` of a deleted job, so `job_seq` and `job_created_at` together identify a job.
 
 -- name: chunk_add
 -- Appends a chunk of live output to a running job, unless the chunk is not after the job's last one.
-INSERT OR IGNORE INTO holdfast_job_emitter (namespace_id, job_seq, job_created_at)
-SELECT namespace_id, seq, created_at
-FROM holdfast_job
-WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token;
-
 INSERT INTO holdfast_job_chunk (job_seq, job_created_at, last_number, is_text, data)
 SELECT job.seq, job.created_at, :last_number, :is_text, :data
 FROM holdfast_job AS job
@@ -29,6 +23,7 @@ WHERE job.namespace_id = :ns
 -- name: chunk_list
 -- Lists one page of an unfinished or archived job's chunks, limited by count and size, with the job's state and the
 -- number of its `last` value. `length` does not read a blob, so only the chunks of the page are fetched.
+-- Each row repeats `query`, which tells the caller which request the row answers.
 WITH target_job AS MATERIALIZED (
   SELECT seq, created_at, state
   FROM holdfast_job
@@ -62,38 +57,3 @@ SELECT
 FROM target_job
 LEFT JOIN page ON page.bytes_before < :bytes
 LEFT JOIN holdfast_job_chunk AS chunk ON chunk.rowid = page.chunk_id
-
--- name: chunk_prune
--- Deletes the chunks of jobs that an earlier release deleted without archiving them. Archived jobs need no further
--- checks, because a trigger deletes their chunks.
-DELETE FROM holdfast_job_chunk
-WHERE (job_seq, job_created_at) IN (
-  SELECT finished.job_seq, finished.job_created_at
-  FROM (
-    --@include finished_emitters
-  ) AS finished
-  WHERE NOT EXISTS (
-    SELECT 1
-    FROM holdfast_archive AS archived
-    WHERE archived.seq = finished.job_seq AND archived.created_at = finished.job_created_at
-  )
-);
-
-DELETE FROM holdfast_job_emitter
-WHERE namespace_id = :ns
-  AND (job_seq, job_created_at) IN (
-    --@include finished_emitters
-  )
-
--- fragment: finished_emitters
--- Selects the first rows of `holdfast_job_emitter` whose job has finished or was deleted.
-SELECT emitter.job_seq, emitter.job_created_at
-FROM holdfast_job_emitter AS emitter
-WHERE emitter.namespace_id = :ns
-  AND NOT EXISTS (
-    SELECT 1
-    FROM holdfast_job AS job
-    WHERE job.seq = emitter.job_seq AND job.created_at = emitter.job_created_at
-  )
-ORDER BY emitter.job_seq, emitter.job_created_at
-LIMIT :limit

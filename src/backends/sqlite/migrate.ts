@@ -33,11 +33,11 @@ export const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
   applied_at INTEGER NOT NULL
 ) STRICT`
 
-const hasTable = (database: Database.Database, name: string): boolean =>
-  database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(name) !== undefined
-
 function readLedger(database: Database.Database): readonly LedgerRow[] {
-  if (!hasTable(database, 'holdfast_migration')) return []
+  const findLedger = database.prepare(
+    "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = 'holdfast_migration'",
+  )
+  if (findLedger.get() === undefined) return []
   return database
     .prepare<[], LedgerRecord>('SELECT version, name, checksum, breaking FROM holdfast_migration ORDER BY version')
     .all()
@@ -84,7 +84,6 @@ export function pendingMigrations(
 }
 
 function checkEarlierWorkers({ database, path, nowMs, pause }: MigrationTarget, { migrations }: SchemaFiles): void {
-  if (!hasTable(database, 'holdfast_worker')) return
   const read = (): readonly HeartbeatRow[] =>
     database.prepare<[number], HeartbeatRow>('SELECT *, ? AS now FROM holdfast_worker').all(nowMs)
   const before = read()
@@ -92,7 +91,7 @@ function checkEarlierWorkers({ database, path, nowMs, pause }: MigrationTarget, 
   if (waitMs === 0) return
   pause(waitMs)
   const after = read()
-  // If another process has migrated the file meanwhile, the heartbeats come from workers of this release.
+  // If another process has migrated the file during the wait, the heartbeats come from workers of this release.
   if (pendingMigrations(database, path, migrations).length > 0) rejectRunningWorkers(before, after, storeLabel(path))
 }
 

@@ -241,15 +241,6 @@ CREATE TABLE holdfast_job_chunk (
 ) STRICT;
 CREATE UNIQUE INDEX holdfast_job_chunk_number ON holdfast_job_chunk (job_seq, job_created_at, last_number);
 
--- Jobs that have chunks and were unfinished at the last maintenance. Maintenance uses this table to find the chunks of
--- jobs that were deleted without being archived.
-CREATE TABLE holdfast_job_emitter (
-  namespace_id INTEGER NOT NULL,
-  job_seq INTEGER NOT NULL,
-  job_created_at INTEGER NOT NULL,
-  PRIMARY KEY (namespace_id, job_seq, job_created_at)
-) STRICT, WITHOUT ROWID;
-
 -- Queues and limits
 -- =================
 -- `rate_debt` and `rate_at` are always the state of a token bucket.

@@ -46,7 +46,7 @@ function advance(ms: number): void {
   clock.freeze(nowMs)
 }
 
-liveOutputTests({ backend: () => backend, count }, advance)
+liveOutputTests({ backend: () => backend, count, hasEmitters: true }, advance)
 
 it('deletes the output of a job whose archive partition is dropped', async () => {
   const job = await emittingJob(backend, 3)

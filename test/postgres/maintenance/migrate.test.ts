@@ -46,7 +46,7 @@ async function run(
 ): Promise<Migrated> {
   const location = typeof where === 'string' ? parsePostgresUrl(where) : where
   const db = await open(location)
-  return migrate(db, { ...optionsOf(), ...options, location, ...(migrations && { migrations }) })
+  return migrate(db, { ...optionsOf(), ...options, isExplicit: true, location, ...(migrations && { migrations }) })
 }
 
 const urlOf = (parameters = {}, user?: string): string =>

@@ -68,7 +68,7 @@ function toChunks({ last_number: end, is_text, data }: ChunkRow): readonly Outpu
   return [{ end, data: is_text === 1 ? data.toString() : new Uint8Array(data) }]
 }
 
-/** Deletes the chunks that have outlived their job. Returns true if there may be more to check. */
+/** Deletes the chunks that have outlived their job on PostgreSQL. Returns true if there may be more to check. */
 export function* pruneChunks(): Plan<boolean> {
   return (yield* change('chunk_prune', [{ limit: PRUNE_BATCH }])) >= PRUNE_BATCH
 }

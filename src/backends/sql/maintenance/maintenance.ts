@@ -13,7 +13,6 @@ import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
 import { endPauses, type Fence } from '../limits/policy.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
-import { pruneChunks } from '../live-output/chunks.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
 import type { TopicLayout } from '../topics/partition-queue.ts'
@@ -44,6 +43,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   yield* endPauses(queues)
   const hasMoreKeys = yield* maintainKeys(queues, limit, fence)
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
+  // A policy change that raced with a topic's registration, or release 0.1.0, may have overwritten the topic's limiter.
   yield* change('topic_close', byQueue(topics.map(({ queue }) => queue)))
   for (const topic of topics) yield* moveLate(topic)
   const waitingTypes = [...(yield* deferredTypes(queues)), ...(yield* typesOfWaitingHeads(topics))]
@@ -53,9 +53,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const unknownTypeIds = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
   const hasMoreFeedEvents = yield* pruneFeed()
   const expiredKeys = yield* change('deduplication_prune', [{ limit }])
-  const hasMoreChunks = yield* pruneChunks()
   const more =
-    hasMoreChunks ||
     hasMoreFeedEvents ||
     hasMoreKeys ||
     [pruned + outputsDropped, promoted, deadlined, unknownTypeIds.length, expiredKeys].some((count) => count >= limit)

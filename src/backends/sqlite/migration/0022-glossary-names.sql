@@ -1,6 +1,6 @@
 --! breaking
--- Renames tables, columns and indexes to the terms of the glossary. No row changes. SQLite also updates the triggers and
--- views that use these names.
+-- Renames tables, columns and indexes to the terms of the glossary. SQLite also updates the triggers and views that use
+-- these names.
 ALTER TABLE holdfast_job RENAME COLUMN lane TO queue;
 ALTER TABLE holdfast_job RENAME COLUMN line TO partition_queue;
 ALTER TABLE holdfast_job RENAME COLUMN place TO position;
@@ -47,7 +47,6 @@ ALTER TABLE holdfast_namespace RENAME COLUMN ns TO namespace_id;
 ALTER TABLE holdfast_job RENAME COLUMN ns TO namespace_id;
 ALTER TABLE holdfast_archive RENAME COLUMN ns TO namespace_id;
 ALTER TABLE holdfast_deduplication RENAME COLUMN ns TO namespace_id;
-ALTER TABLE holdfast_job_emitter RENAME COLUMN ns TO namespace_id;
 ALTER TABLE holdfast_lane RENAME COLUMN ns TO namespace_id;
 ALTER TABLE holdfast_gate RENAME COLUMN ns TO namespace_id;
 ALTER TABLE holdfast_throttle RENAME COLUMN ns TO namespace_id;
@@ -68,6 +67,17 @@ ALTER TABLE holdfast_gate RENAME TO holdfast_enqueue_limiter;
 ALTER TABLE holdfast_link RENAME TO holdfast_dependency;
 ALTER TABLE holdfast_part RENAME TO holdfast_stream_partition;
 ALTER TABLE holdfast_sent RENAME TO holdfast_publish_receipt;
+
+-- A 0.2.0 worker that ran beside 0.6.1 could delete a job and leave its live output behind. The table that tracked such
+-- jobs is needed one last time.
+DELETE FROM holdfast_job_chunk
+WHERE (job_seq, job_created_at) IN (
+  SELECT job_seq, job_created_at
+  FROM holdfast_job_emitter
+  WHERE NOT EXISTS (SELECT 1 FROM holdfast_job WHERE seq = job_seq AND created_at = job_created_at)
+    AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE seq = job_seq AND created_at = job_created_at)
+);
+DROP TABLE holdfast_job_emitter;
 
 -- SQLite cannot rename an index.
 DROP INDEX holdfast_archive_lane;
