@@ -1,15 +1,25 @@
 -- Live output: the values that running jobs emit.
 --
 -- The values of a job are numbered, and stored in chunks. `last_number` is the number of a chunk's last value.
--- `job_emitter` lists jobs with chunks, so that maintenance can find the chunks of deleted jobs. A read returns its
--- `query` parameter, which tells the caller which request a row answers.
+-- Chunks can outlive their job, because retention drops a whole day of archived jobs at once. The table `job_emitter`
+-- therefore lists the jobs that have chunks, each with the time at which maintenance next checks that it still exists.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+
+-- fragment: first_emitter_check_ms
+3600000
+
+-- fragment: max_deleted_chunks
+-- The limit per statement, so that a long output cannot cause a timeout.
+10000
+
+-- fragment: last_emitted_number(job)
+SELECT coalesce(max(chunk.last_number), 0) AS last FROM holdfast.job_chunk AS chunk WHERE chunk.job_seq = {job}.seq
 
 -- name: chunk_add
 -- Appends chunks of live output, and skips those that are not after the job's last chunk. The lock on the job's row
--- makes the chunks commit before the job finishes or gets another lease. Maintenance first checks the job after an
--- hour.
--- `data` arrives as `\x` followed by the bytes in hex.
+-- makes the chunks commit before the job finishes or gets another lease. `data` arrives as `\x` followed by hex digits.
 --! rows: id text, token text, last_number bigint, is_text integer, data value
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
@@ -22,27 +32,25 @@ leased AS MATERIALIZED (
 ),
 added_emitters AS (
   INSERT INTO holdfast.job_emitter (job_seq, check_at, namespace_id, id)
-  SELECT leased.seq, clock.now + 3600000, :ns, leased.id
+  SELECT leased.seq, clock.now + @first_emitter_check_ms, :ns, leased.id
   FROM clock, leased
   ON CONFLICT DO NOTHING
 )
 INSERT INTO holdfast.job_chunk (job_seq, last_number, is_text, data)
 SELECT leased.seq, leased.last_number, leased.is_text <> 0, decode(substr(leased.data, 3), 'hex')
 FROM leased
-WHERE leased.last_number > (
-  SELECT coalesce(max(chunk.last_number), 0)
-  FROM holdfast.job_chunk AS chunk
-  WHERE chunk.job_seq = leased.seq
-)
+WHERE leased.last_number > (@last_emitted_number(leased))
 ON CONFLICT DO NOTHING
 
 -- name: chunk_list
 -- Lists one page of an unfinished or archived job's chunks, limited by count and size, with the job's state and the
 -- number of its `last` value. `octet_length` does not read large values, so only the chunks of the page are fetched.
+-- Each row repeats `query`, which tells the caller which request the row answers.
 --! rows: query integer, id text, after bigint, bytes bigint, limit bigint
 SELECT input.query, target_job.state, newest.last, page.last_number, page.is_text::integer AS is_text, page.data
 FROM unnest(:rows) WITH ORDINALITY AS input (query, id, after, bytes, "limit", i)
 CROSS JOIN LATERAL (
+  -- A job that was claimed in a large batch is running, although its own row still says `queued`.
   SELECT job.seq, coalesce(batch_state, job.state) AS state
   FROM holdfast.job AS job
   --@include batch_lease_of_job
@@ -53,11 +61,7 @@ CROSS JOIN LATERAL (
   WHERE @archive_by_id
   LIMIT 1
 ) AS target_job
-CROSS JOIN LATERAL (
-  SELECT coalesce(max(chunk.last_number), 0) AS last
-  FROM holdfast.job_chunk AS chunk
-  WHERE chunk.job_seq = target_job.seq
-) AS newest
+CROSS JOIN LATERAL (@last_emitted_number(target_job)) AS newest
 LEFT JOIN LATERAL (
   SELECT
     chunk.last_number, chunk.is_text, chunk.data,
@@ -69,10 +73,25 @@ LEFT JOIN LATERAL (
   LIMIT input."limit"
 ) AS page ON page.bytes_before < input.bytes
 
+-- fragment: job_of_emitter
+-- Finds the unfinished or archived job of the emitter `input`. Ids can be reused, so `seq` must match too. `+ 0` keeps
+-- the planner on the id index. `dropped_at` is the end of the day on which the archived job expires, if it has one.
+SELECT job.seq, NULL::bigint AS dropped_at
+FROM holdfast.job AS job
+WHERE job.seq + 0 = input.job_seq AND @job_by_id
+UNION ALL
+SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * 86400000::bigint END
+FROM holdfast.archive AS archive
+WHERE archive.seq + 0 = input.job_seq AND @archive_by_id
+LIMIT 1
+
+-- fragment: next_emitter_check(dropped_at)
+-- The time at which the job is dropped, but at least a minute and at most a day from now.
+greatest(clock.now + 60000, least({dropped_at}, clock.now + 86400000))
+
 -- name: chunk_prune (PostgreSQL only)
--- Checks the jobs in `job_emitter` that are due, and deletes the chunks of those that no longer exist. A job that still
--- exists is checked again when its archive partition can be dropped, but at least daily and at most once a minute.
--- Returns one row per checked job, or at least `limit` rows if chunks may remain.
+-- Checks up to `limit` emitters that are due. It deletes the chunks of the jobs that no longer exist, and schedules the
+-- next check of the others. The caller repeats the statement while it returns `limit` rows or more.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 due AS MATERIALIZED (
@@ -85,56 +104,41 @@ due AS MATERIALIZED (
 ),
 checked AS MATERIALIZED (
   SELECT input.job_seq, target_job.seq IS NULL AS is_gone, target_job.dropped_at
-  -- The fragment `job_by_id` needs a small integer `i` that depends on the row. Its value does not matter.
-  FROM (SELECT job_seq, id, job_seq % 2 AS i FROM due) AS input
-  LEFT JOIN LATERAL (
-    SELECT job.seq, NULL::bigint AS dropped_at
-    FROM holdfast.job AS job
-    WHERE job.seq + 0 = input.job_seq AND @job_by_id
-    UNION ALL
-    SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * 86400000::bigint END
-    FROM holdfast.archive AS archive
-    WHERE archive.seq + 0 = input.job_seq AND @archive_by_id
-    LIMIT 1
-  ) AS target_job ON true
+  FROM (SELECT job_seq, id, row_number() OVER () AS i FROM due) AS input
+  LEFT JOIN LATERAL (@job_of_emitter) AS target_job ON true
 ),
-deferred AS (
+rescheduled AS (
   UPDATE holdfast.job_emitter AS emitter
-  SET check_at = greatest(clock.now + 60000, least(checked.dropped_at, clock.now + 86400000))
+  SET check_at = @next_emitter_check(checked.dropped_at)
   FROM clock, checked
-  WHERE NOT checked.is_gone AND emitter.job_seq = ANY (ARRAY[checked.job_seq])
+  WHERE NOT checked.is_gone AND @lookup(emitter.job_seq, checked.job_seq)
 ),
-orphaned AS (
-  SELECT job_seq
-  FROM checked
-  WHERE is_gone
-),
+orphaned AS (SELECT job_seq FROM checked WHERE is_gone),
 --@include delete_chunks,
+deletion AS (SELECT count(*) < @max_deleted_chunks AS is_complete FROM deleted_chunks),
 deleted_emitters AS (
   DELETE FROM holdfast.job_emitter AS emitter
   USING orphaned
-  WHERE emitter.job_seq = ANY (ARRAY[orphaned.job_seq]) AND (SELECT count(*) FROM deleted_chunks) < 10000
+  WHERE @lookup(emitter.job_seq, orphaned.job_seq) AND (SELECT is_complete FROM deletion)
 )
-SELECT 1
-FROM checked
+SELECT 1 FROM checked
 UNION ALL
-SELECT 1
-FROM generate_series(1, :limit)
-WHERE (SELECT count(*) FROM deleted_chunks) = 10000
+-- If chunks remain, these extra rows make the caller repeat the statement.
+SELECT 1 FROM generate_series(1, :limit) WHERE NOT (SELECT is_complete FROM deletion)
 
 -- fragment: orphan_chunks
--- Marks the live output of the jobs in `deleted` as due for `chunk_prune`. `delete_chunks` follows.
+-- For statements that delete jobs and list them in the CTE `deleted`. Makes their emitters due for `chunk_prune`.
 orphaned AS (
   UPDATE holdfast.job_emitter AS emitter
   SET check_at = 0
   FROM deleted
-  WHERE emitter.job_seq = ANY (ARRAY[deleted.seq])
+  WHERE @lookup(emitter.job_seq, deleted.seq)
   RETURNING emitter.job_seq
 )
 
 -- fragment: delete_chunks
--- Deletes at most 10,000 chunks of the jobs in `orphaned`, so that long outputs cannot make the statement time out.
--- `chunk_prune` deletes the rest, and compares its count with the same limit.
+-- Deletes the first chunks of the jobs in the CTE `orphaned`. DELETE has no LIMIT, so a subquery selects the rows by
+-- their address (`ctid`).
 deleted_chunks AS (
   DELETE FROM holdfast.job_chunk
   WHERE ctid = ANY (ARRAY(
@@ -145,9 +149,9 @@ deleted_chunks AS (
       FROM holdfast.job_chunk AS stored
       WHERE stored.job_seq = orphaned.job_seq
       ORDER BY stored.last_number
-      LIMIT 10000
+      LIMIT @max_deleted_chunks
     ) AS chunk
-    LIMIT 10000
+    LIMIT @max_deleted_chunks
   ))
   RETURNING 1
 )

@@ -5,6 +5,20 @@
 -- The find, list and due statements always return a row, with the store's time and the earliest `check_at` (`next_at`).
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: schedule_by_id
+-- Forces one index lookup per schedule id (see job_by_id).
+@lookup_namespace(schedule) AND schedule.id = input.id
+
+-- fragment: next_schedule_check
+-- The earliest time at which any schedule must be checked, or NULL if there is none.
+(
+  SELECT earliest.check_at
+  FROM holdfast.schedule AS earliest
+  WHERE earliest.namespace_id = :ns AND earliest.check_at IS NOT NULL
+  ORDER BY earliest.check_at
+  LIMIT 1
+)
+
 -- name: schedule_add
 -- Inserts the schedules whose ids are new. The id order prevents deadlocks between concurrent calls.
 -- Returns the 1-based position of each inserted input row (`i`). The caller needs no time, so `now` is 0.
@@ -91,17 +105,3 @@ WHERE @schedule_by_id
 DELETE FROM holdfast.schedule AS schedule
 USING unnest(:id) WITH ORDINALITY AS input (id, i)
 WHERE @schedule_by_id
-
--- fragment: schedule_by_id
--- Forces one index lookup per schedule id (see job_by_id).
-schedule.namespace_id = ANY (ARRAY[:ns + 0 * input.i::integer]) AND schedule.id = input.id
-
--- fragment: next_schedule_check
--- The earliest time at which any schedule must be checked, or NULL if there is none.
-(
-  SELECT earliest.check_at
-  FROM holdfast.schedule AS earliest
-  WHERE earliest.namespace_id = :ns AND earliest.check_at IS NOT NULL
-  ORDER BY earliest.check_at
-  LIMIT 1
-)

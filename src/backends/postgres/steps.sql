@@ -4,8 +4,12 @@
 -- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
 -- caller which request a row answers.
 --
--- A replay is a new job that reruns a finished one. `has_history` marks a job that has rows in other tables. `i` is the
--- 1-based position of an input row. Some writes return it for each row they changed.
+-- When a job finishes, its rows move into the JSON array `archive.steps`, which has three kinds of entry:
+-- - A checkpoint has a `number`.
+-- - A signal has its number in `signal`.
+-- - A replay, which is a new job that reruns the finished one, has only a `key`: `>` followed by the replay's id.
+--
+-- `has_history` marks a job that has rows in other tables. `i` is the 1-based position of an input row.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: step_add
@@ -100,9 +104,19 @@ CROSS JOIN LATERAL (
   LIMIT 1
 ) AS target_job
 
+-- fragment: checkpoints_of_job
+-- The checkpoints of the job `input`, whether it is unfinished or archived.
+SELECT live.number, live.at, live.head, live.value
+FROM holdfast.job_step AS live
+WHERE live.job_seq = input.seq
+UNION ALL
+SELECT archived.number, archived.at, archived.head, archived.value
+FROM holdfast.archive AS archive
+CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (number integer, at bigint, head text, value text)
+WHERE archive.steps IS NOT NULL AND @archive_by_id
+
 -- name: step_list
--- Lists one page of a job's checkpoints, limited by count and size, with the number of its `last` one. A finished job's
--- checkpoints are in the `steps` column of the archive.
+-- Lists one page of a job's checkpoints, limited by count and size, with the number of its `last` one.
 --! rows: query integer, seq bigint, id text, after integer, bytes bigint, limit bigint
 SELECT input.query, page.number, page.at, page.head, page.value, page.last
 FROM unnest(:rows) AS input (query, seq, id, after, bytes, "limit")
@@ -112,18 +126,7 @@ CROSS JOIN LATERAL (
     SELECT
       step.number, step.at, step.head, step.value, max(step.number) OVER () AS last,
       sum(length(step.value)) OVER (ORDER BY step.number) - length(step.value) AS bytes_before
-    FROM (
-      SELECT live.number, live.at, live.head, live.value
-      FROM holdfast.job_step AS live
-      WHERE live.job_seq = input.seq
-      UNION ALL
-      SELECT archived.number, archived.at, archived.head, archived.value
-      FROM holdfast.archive AS archive
-      CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (
-        number integer, at bigint, head text, value text
-      )
-      WHERE archive.steps IS NOT NULL AND @archive_by_id
-    ) AS step
+    FROM (@checkpoints_of_job) AS step
     WHERE step.number > input.after
   ) AS remaining
   WHERE bytes_before < input.bytes
@@ -172,7 +175,7 @@ WHERE job_seq = :seq AND name IS NOT NULL
 
 -- name: signal_finished
 -- Lists the replays that continue a finished job, oldest first. It also returns the given signal key if the job has
--- already received it. Replays are stored in `steps` under keys that start with `>`.
+-- already received it.
 --! rows: id text, key text
 SELECT entry.key
 FROM unnest(:rows) AS input (id, key)
@@ -185,7 +188,7 @@ CROSS JOIN LATERAL (
 
 -- name: signal_forward
 -- Records a replay under the finished job that it continues, so that a signal for that job can be forwarded to the
--- replay. The entry is appended to the archived `steps`, and `key` is `>` followed by the replay's id.
+-- replay.
 --! rows: id text, key text
 UPDATE holdfast.archive AS archive
 SET steps = (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
@@ -194,7 +197,7 @@ WHERE @archive_by_id
 RETURNING 1
 
 -- name: signal_list
--- Lists a job's unconsumed signals in arrival order. A finished job's signals are in the `steps` column of the archive.
+-- Lists a job's unconsumed signals in arrival order.
 --! rows: query integer, seq bigint, id text
 SELECT input.query, unconsumed.*
 FROM unnest(:rows) AS input (query, seq, id)

@@ -1,13 +1,24 @@
 -- Topics, which are queues whose jobs run in order within each partition.
 --
--- A job's `key_hash` selects its partition. The jobs of partition N form the partition queue with the number
--- `first_partition_queue` + N. They are ordered by `position`, and only the first one, the head, can run. A repartition
--- starts a new range of 256 partition queues, and `partitions_before` has the old count until the old range is empty.
+-- A job's `key_hash` selects its partition. The jobs of a partition form a partition queue, ordered by `position`. Only
+-- the first job, the head, can run. Topic jobs always have `parked` set, which hides them from ordinary claims.
 --
--- Topic jobs always have `parked` set, which hides them from ordinary claims, and their concurrency key is in
--- `own_key`. `admitted` is 1 if a job has passed the enqueue rate limit. A replay is a new job that reruns a finished
--- one, its source.
+-- Partition N uses the partition queue `first_partition_queue` + N. Changing the partition count starts a new range of
+-- partition queues, and `partitions_before` holds the old count until the old range is empty. A new partition waits for
+-- the old partitions that can hold the same keys.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+
+-- fragment: partition_range_size
+256
+
+-- fragment: end_of_time
+-- The largest JavaScript date.
+8640000000000000
+
+-- fragment: head_first
+-- The order of a partition queue. False sorts first, so a job that was claimed before (epoch above 0) stays the head.
+(job.lease_epoch = 0), (coalesce(job.position, job.seq)), job.seq
 
 -- name: topic_add
 -- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
@@ -24,19 +35,18 @@ LEFT JOIN holdfast.enqueue_limiter AS limiter ON limiter.namespace_id = :ns AND 
 ON CONFLICT DO NOTHING
 
 -- name: topic_close
--- Closes a topic to ordinary enqueues with a rate limiter that never refills. 0.1.0 may have overwritten the row, so an
--- existing one is reset. This one allows one job per hour, has used that job, and starts refilling at the largest
--- possible date (8640000000000000).
+-- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that has
+-- used its one job per hour and never refills. The topic's real rate limit is in its own row.
 --! rows: queue text
 INSERT INTO holdfast.enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
-SELECT :ns, input.queue, 1, 3600000, 3600000, 8640000000000000, true
+SELECT :ns, input.queue, 1, 3600000, 3600000, @end_of_time, true
 FROM unnest(:queue) AS input (queue)
 WHERE NOT EXISTS (
   SELECT FROM holdfast.enqueue_limiter AS limiter
   WHERE limiter.namespace_id = :ns
     AND limiter.queue = input.queue
     AND limiter.topic
-    AND limiter.rate_at = 8640000000000000
+    AND limiter.rate_at = @end_of_time
 )
 ORDER BY input.queue
 ON CONFLICT (namespace_id, queue) DO UPDATE SET
@@ -46,11 +56,25 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_at = excluded.rate_at,
   topic = excluded.topic
 
+-- fragment: old_partition_has_later_job
+-- Whether an old partition that can hold the new job's key has a job with a greater position. An old and a new
+-- partition share keys if their numbers are equal modulo the greatest common divisor of the two partition counts.
+EXISTS (
+  SELECT
+  FROM holdfast.job AS other
+  WHERE other.namespace_id = :ns AND other.queue = input.queue
+    AND other.partition_queue >= first_partition_queue - @partition_range_size
+    AND other.partition_queue < first_partition_queue
+    AND (other.partition_queue % @partition_range_size - input.key_hash) % gcd(partitions, partitions_before) = 0
+    AND coalesce(other.position, other.seq) > input.position
+)
+
 -- name: topic_enqueue
--- Inserts topic jobs (see job_enqueue). A replay passes the position of its source. After a repartition, a current
--- partition waits for the old partitions with the same number modulo the greatest common divisor of the two counts. If
--- one of those has a job with a greater position, that job may wait for the replay, so the replay joins the old
--- partitions.
+-- Inserts topic jobs, unless their id or idempotency key (`key`) is taken. `admitted` is 1 for a job that has passed
+-- the enqueue rate limit.
+--
+-- `position` is set only for a replay, which reruns a finished job in that job's place. If a later job is still in the
+-- old range, the replay joins that range too. Otherwise the two jobs could wait for each other.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
 --! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
 --! rows: key_hash bigint, position bigint, deduplication json, is_parent integer
@@ -73,7 +97,7 @@ inserted_keys AS (
   SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE job.state <> '' AND @job_by_id)
+    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id)
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
@@ -92,16 +116,8 @@ inserted_jobs AS (
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     concurrency_key, true, key_hash, input.position,
     CASE
-      WHEN input.position IS NOT NULL
-        AND EXISTS (
-          SELECT
-          FROM holdfast.job AS other
-          WHERE other.namespace_id = :ns AND other.queue = input.queue
-            AND other.partition_queue >= first_partition_queue - 256 AND other.partition_queue < first_partition_queue
-            AND (other.partition_queue % 256 - input.key_hash) % gcd(partitions, partitions_before) = 0
-            AND coalesce(other.position, other.seq) > input.position
-        )
-        THEN first_partition_queue - 256 + (key_hash % partitions_before)::integer
+      WHEN input.position IS NOT NULL AND @old_partition_has_later_job
+        THEN first_partition_queue - @partition_range_size + (key_hash % partitions_before)::integer
       ELSE first_partition_queue + (key_hash % partitions)::integer
     END
   FROM input
@@ -140,13 +156,14 @@ WHERE topic.namespace_id = :ns AND topic.queue = input.queue
 
 -- name: partition_head_claim (PostgreSQL only)
 -- Claims the head (the first job) of each of a topic's partitions. If the topic has limits or is being repartitioned,
--- it claims nothing and reports that, and `heads.ts` claims under a lock instead. The columns match `job_claim` and are
--- read by position.
+-- it claims nothing and reports that, and `heads.ts` claims under a lock instead. Like `job_claim`, it returns one row
+-- per claimed job and one summary row.
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint
 --! args: types text[], bytes bigint
 --@include precise_clock,
 --@include fence,
+-- Has a row if the topic is paused or has limits. Reading `fence` makes a concurrent policy change wait.
 policy AS MATERIALIZED (
   SELECT policy.paused
   FROM holdfast.queue_policy AS policy
@@ -162,6 +179,7 @@ topic AS MATERIALIZED (
   FROM holdfast.topic AS topic
   WHERE topic.namespace_id = :ns AND topic.queue = :queue
 ),
+-- The heads that this worker can run, oldest first.
 ready AS MATERIALIZED (
   SELECT head.seq, row_number() OVER claim_order AS rank, sum(head.bytes) OVER claim_order - head.bytes AS bytes_before
   FROM topic
@@ -171,8 +189,7 @@ ready AS MATERIALIZED (
     FROM holdfast.job AS job
     WHERE job.namespace_id = :ns AND job.queue = :queue
       AND job.partition_queue = topic.first_partition_queue + requested.partition
-    -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
-    ORDER BY (job.lease_epoch = 0), (coalesce(job.position, job.seq)), job.seq
+    ORDER BY @head_first
     LIMIT 1
   ) AS head
   WHERE NOT topic.needs_lock
@@ -181,6 +198,7 @@ ready AS MATERIALIZED (
     AND (:types IS NULL OR head.type = ANY (:types))
   WINDOW claim_order AS (ORDER BY head.run_at, head.seq)
 ),
+-- Leases the heads that fit into the limits on jobs and bytes.
 claimed AS (
   UPDATE holdfast.job AS job
   SET
@@ -225,8 +243,7 @@ CROSS JOIN LATERAL (
     job.state, job.token, job.created_at, job.updated_at, job.worker_id, job.lease_epoch
   FROM holdfast.job AS job
   WHERE job.namespace_id = :ns AND job.queue = input.queue AND job.partition_queue = input.partition_queue
-  -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
-  ORDER BY (job.lease_epoch = 0), (coalesce(job.position, job.seq)), job.seq
+  ORDER BY @head_first
   LIMIT 1
 ) AS head
 
@@ -242,7 +259,7 @@ ORDER BY partition_queue
 -- name: partition_queue_list
 -- Lists a topic's non-empty partition queues with one index lookup each, however many jobs they have.
 --! args: queue text
-WITH RECURSIVE lines (partition_queue) AS (
+WITH RECURSIVE visited (partition_queue) AS (
   (
     SELECT partition_queue
     FROM holdfast.job
@@ -254,15 +271,15 @@ WITH RECURSIVE lines (partition_queue) AS (
   SELECT (
     SELECT job.partition_queue
     FROM holdfast.job AS job
-    WHERE job.namespace_id = :ns AND job.queue = :queue AND job.partition_queue > lines.partition_queue
+    WHERE job.namespace_id = :ns AND job.queue = :queue AND job.partition_queue > visited.partition_queue
     ORDER BY job.partition_queue
     LIMIT 1
   )
-  FROM lines
-  WHERE lines.partition_queue IS NOT NULL
+  FROM visited
+  WHERE visited.partition_queue IS NOT NULL
 )
 SELECT partition_queue
-FROM lines
+FROM visited
 WHERE partition_queue IS NOT NULL
 
 -- name: partition_queue_move (PostgreSQL only)

@@ -5,6 +5,10 @@
 -- The find, list and due statements always return a row, with the store's time and the earliest `check_at` (`next_at`).
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: next_schedule_check
+-- The earliest time at which any schedule must be checked, or NULL if there is none.
+(SELECT check_at FROM holdfast_schedule WHERE namespace_id = :ns AND check_at IS NOT NULL ORDER BY check_at LIMIT 1)
+
 -- name: schedule_add
 -- Inserts a schedule unless its id exists.
 INSERT INTO holdfast_schedule (namespace_id, id, revision, check_at, body)
@@ -61,7 +65,3 @@ WHERE namespace_id = :ns AND id = :id
 -- Deletes a schedule.
 DELETE FROM holdfast_schedule
 WHERE namespace_id = :ns AND id = :id
-
--- fragment: next_schedule_check
--- The earliest time at which any schedule must be checked, or NULL if there is none.
-(SELECT check_at FROM holdfast_schedule WHERE namespace_id = :ns AND check_at IS NOT NULL ORDER BY check_at LIMIT 1)

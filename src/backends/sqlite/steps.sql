@@ -3,10 +3,21 @@
 -- A checkpoint stores which step ran (`head`) and its result (`value`), so that a resumed job does not run the step
 -- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
 -- caller which request a row answers.
--- The key of a checkpoint is the job's `seq << 14` plus the checkpoint's number, which keeps a job's rows together.
--- A replay is a new job that reruns a finished one.
+-- A replay is a new job that reruns a finished one. `has_history` marks a job that has rows in other tables.
 --
 -- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
+-- `@name` inserts a fragment (see sql/sql-texts.ts).
+
+-- fragment: step_key(job_seq, number)
+-- The primary key (`seq`) of a checkpoint. The number is in the low 14 bits, which keeps a job's rows together.
+((({job_seq}) << 14) | {number})
+
+-- fragment: step_number(key)
+{key} & 16383
+
+-- fragment: step_belongs_to(job)
+-- Matches the checkpoints of a job, which form one range of keys.
+step.seq > @step_key({job}.seq, 0) AND step.seq < @step_key({job}.seq + 1, 0)
 
 -- name: step_add
 -- Stores a step checkpoint, and consumes the signal numbered `takes` if there is one. `job_update` has already verified
@@ -22,7 +33,7 @@ WHERE job_seq = (
   AND number = :takes;
 
 INSERT OR IGNORE INTO holdfast_job_step (seq, at, head, value)
-SELECT seq << 14 | :number, :now, :head, :value
+SELECT @step_key(seq, :number), :now, :head, :value
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 
@@ -37,7 +48,7 @@ WHERE namespace_id = (SELECT namespace_id FROM holdfast_namespace WHERE name = :
 RETURNING 1 AS written;
 
 INSERT INTO holdfast_job_step (seq, at, head, value)
-SELECT seq << 14 | :number, :now + :duration_ms, :head, :value
+SELECT @step_key(seq, :number), :now + :duration_ms, :head, :value
 FROM holdfast_job
 WHERE namespace_id = (SELECT namespace_id FROM holdfast_namespace WHERE name = :namespace)
   AND id = :id
@@ -51,7 +62,7 @@ SET has_history = 1
 WHERE namespace_id = :ns AND id = :id AND has_history = 0;
 
 INSERT OR IGNORE INTO holdfast_job_step (seq, at, head, value)
-SELECT seq << 14 | :number, :now, :head, :value
+SELECT @step_key(seq, :number), :now, :head, :value
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
 
@@ -74,17 +85,17 @@ WHERE namespace_id = :ns AND id = :id
 LIMIT 1
 
 -- name: step_list
--- Lists one page of a job's checkpoints, with the number of its `last` one. `& 16383` extracts the number from the key.
+-- Lists one page of a job's checkpoints, with the number of its `last` one.
 -- Pages are not limited by size here, because the rows do not cross a network.
 SELECT
-  :query AS query, seq & 16383 AS number, at, head, value,
+  :query AS query, @step_number(seq) AS number, at, head, value,
   (
-    SELECT max(seq) & 16383
+    SELECT @step_number(max(seq))
     FROM holdfast_job_step
-    WHERE seq > :seq << 14 AND seq < (:seq + 1) << 14
+    WHERE seq > @step_key(:seq, 0) AND seq < @step_key(:seq + 1, 0)
   ) AS last
 FROM holdfast_job_step
-WHERE seq > (:seq << 14 | :after) AND seq < (:seq + 1) << 14
+WHERE seq > @step_key(:seq, :after) AND seq < @step_key(:seq + 1, 0)
 ORDER BY seq
 LIMIT :limit
 
@@ -122,7 +133,8 @@ WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND i
 ORDER BY number DESC
 
 -- name: signal_forward
--- Records a replay under the finished job that it continues. Negative numbers keep these rows apart from real signals.
+-- Records a replay under the finished job that it continues, so that a signal for that job can be forwarded to the
+-- replay. These rows are numbered -1, -2 and so on, which keeps them apart from real signals.
 UPDATE holdfast_archive
 SET has_history = 1
 WHERE namespace_id = :ns AND id = :id AND has_history = 0;
@@ -145,7 +157,3 @@ SELECT :query AS query, number, at, name, value
 FROM holdfast_job_signal
 WHERE job_seq = :seq AND name IS NOT NULL
 ORDER BY number
-
--- fragment: step_belongs_to(job)
--- Matches the checkpoints of a job, which form one range of keys.
-step.seq > {job}.seq << 14 AND step.seq < ({job}.seq + 1) << 14

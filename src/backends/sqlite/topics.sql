@@ -1,13 +1,20 @@
 -- Topics, which are queues whose jobs run in order within each partition.
 --
--- A job's `key_hash` selects its partition. The jobs of partition N form the partition queue with the number
--- `first_partition_queue` + N. They are ordered by `position`, and only the first one, the head, can run. A repartition
--- starts a new range of 256 partition queues, and `partitions_before` has the old count until the old range is empty.
+-- A job's `key_hash` selects its partition. The jobs of a partition form a partition queue, ordered by `position`. Only
+-- the first job, the head, can run. Topic jobs always have `parked` set, which hides them from ordinary claims.
 --
--- Topic jobs always have `parked` set, which hides them from ordinary claims, and their concurrency key is in
--- `own_key`. `admitted` is 1 if a job has passed the enqueue rate limit. A replay is a new job that reruns a finished
--- one, its source.
+-- Partition N uses the partition queue `first_partition_queue` + N. Changing the partition count starts a new range of
+-- partition queues, and `partitions_before` holds the old count until the old range is empty. A new partition waits for
+-- the old partitions that can hold the same keys.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+
+-- fragment: partition_range_size
+256
+
+-- fragment: end_of_time
+-- The largest JavaScript date.
+8640000000000000
 
 -- name: topic_add
 -- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
@@ -25,18 +32,17 @@ WHERE true
 ON CONFLICT DO NOTHING
 
 -- name: topic_close
--- Gives the topic an enqueue rate limiter whose bucket never refills, which keeps plain jobs out. Its one token per
--- hour is spent at `rate_at` 8640000000000000, the largest possible date. Release 0.1.0 may have changed or deleted
--- this row, so maintenance restores it.
+-- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that has
+-- used its one job per hour and never refills. The topic's real rate limit is in its own row.
 INSERT INTO holdfast_enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
-SELECT :ns, :queue, 1, 3600000, 3600000, 8640000000000000, 1
+SELECT :ns, :queue, 1, 3600000, 3600000, @end_of_time, 1
 WHERE NOT EXISTS (
   SELECT 1
   FROM holdfast_enqueue_limiter
   WHERE namespace_id = :ns
     AND queue = :queue
     AND topic = 1
-    AND rate_at = 8640000000000000
+    AND rate_at = @end_of_time
 )
 ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_limit = excluded.rate_limit,
@@ -45,10 +51,33 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_at = excluded.rate_at,
   topic = excluded.topic
 
+-- fragment: old_partition_has_later_job
+-- Whether an old partition that can hold the new job's key has a job with a greater position. An old and a new
+-- partition share keys if their numbers are equal modulo the greatest common divisor of the two partition counts.
+EXISTS (
+  -- SQLite has no gcd(). The row with b = 0 has the greatest common divisor in `a`.
+  WITH RECURSIVE euclid (a, b) AS (
+    SELECT topic.partitions, topic.partitions_before
+    UNION ALL
+    SELECT b, a % b FROM euclid WHERE b > 0
+  )
+  SELECT 1
+  FROM euclid
+  CROSS JOIN holdfast_job AS other
+  WHERE euclid.b = 0
+    AND other.namespace_id = :ns AND other.queue = :queue
+    AND other.partition_queue >= topic.first_partition_queue - @partition_range_size
+    AND other.partition_queue < topic.first_partition_queue
+    AND (other.partition_queue % @partition_range_size - :key_hash) % euclid.a = 0
+    AND other.position > :position
+)
+
 -- name: topic_enqueue
--- Like `job_enqueue`, for a topic. A replay passes the position of its source. After a repartition, a current partition
--- waits for the old partitions with the same number modulo the greatest common divisor of the two counts. If one of
--- those has a job with a greater position, that job may wait for the replay, so the replay joins the old partitions.
+-- Inserts topic jobs, unless their id or idempotency key (`key`) is taken. `admitted` is 1 for a job that has passed
+-- the enqueue rate limit.
+--
+-- `position` is set only for a replay, which reruns a finished job in that job's place. If a later job is still in the
+-- old range, the replay joins that range too. Otherwise the two jobs could wait for each other.
 INSERT INTO holdfast_job (
   seq, namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
   @each_option({column}), replay_of, own_key, payload, attempts, crashes, lease_epoch, cancel_requested, has_history,
@@ -62,25 +91,8 @@ SELECT
   1, :key_hash,
   coalesce(:position, new_job.seq),
   CASE
-    WHEN :position IS NOT NULL
-      AND EXISTS (
-        -- SQLite has no gcd(). The row with b = 0 has the greatest common divisor in `a`.
-        WITH RECURSIVE euclid (a, b) AS (
-          SELECT topic.partitions, topic.partitions_before
-          UNION ALL
-          SELECT b, a % b FROM euclid WHERE b > 0
-        )
-        SELECT 1
-        FROM euclid
-        CROSS JOIN holdfast_job AS other
-        WHERE euclid.b = 0
-          AND other.namespace_id = :ns AND other.queue = :queue
-          AND other.partition_queue >= topic.first_partition_queue - 256
-          AND other.partition_queue < topic.first_partition_queue
-          AND (other.partition_queue % 256 - :key_hash) % euclid.a = 0
-          AND other.position > :position
-      )
-      THEN topic.first_partition_queue - 256 + :key_hash % topic.partitions_before
+    WHEN :position IS NOT NULL AND @old_partition_has_later_job
+      THEN topic.first_partition_queue - @partition_range_size + :key_hash % topic.partitions_before
     ELSE topic.first_partition_queue + :key_hash % topic.partitions
   END
 FROM (
@@ -89,7 +101,7 @@ FROM (
     max(
       coalesce((SELECT max(seq) FROM holdfast_job), 0),
       coalesce((SELECT max(seq) FROM holdfast_archive), 0),
-      -- The number of a deleted source could be used again, which would put later jobs ahead of its replay.
+      -- The `seq` of a deleted job could be used again, which would put later jobs ahead of its replay.
       coalesce(:position, 0)
     ) + 1 AS seq
 ) AS new_job
@@ -125,8 +137,7 @@ WHERE namespace_id = :ns AND queue = :queue
 --! positional
 SELECT
   partition_queue, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token,
-  created_at,
-  updated_at, worker_id, lease_epoch, :now AS now
+  created_at, updated_at, worker_id, lease_epoch, :now AS now
 FROM holdfast_job
 WHERE namespace_id = :ns
   AND seq = coalesce(

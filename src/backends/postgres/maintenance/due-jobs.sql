@@ -7,8 +7,8 @@
 --@include scan_queues(holdfast.job, state IN ('scheduled', 'retry_wait'))
 
 -- name: due_promote
--- Promotes due jobs to `queued`, and returns the queue of each. `+ 0` and `unindexed` hide their columns from the
--- planner, so that the update goes by primary key.
+-- Promotes due jobs to `queued`, and returns the queue of each. `in_namespace` and `unindexed` hide their columns from
+-- the planner, so that the update goes by primary key.
 --! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 due AS MATERIALIZED (
@@ -30,7 +30,7 @@ UPDATE holdfast.job AS job
 SET state = 'queued', updated_at = clock.now
 FROM clock
 WHERE job.seq = ANY (ARRAY(SELECT seq FROM due))
-  AND job.namespace_id + 0 = :ns
+  AND @in_namespace(job)
   AND @unindexed(job.state) IN ('scheduled', 'retry_wait')
 RETURNING job.queue
 

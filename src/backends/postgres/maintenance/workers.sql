@@ -10,6 +10,7 @@
 --! rows: id text, info text, forget_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (SELECT * FROM unnest(:rows) AS row (id, info, forget_ms)),
+-- `abs` also expires heartbeats from the far future, which remain after the clock was set back.
 deleted_workers AS (
   DELETE FROM holdfast.worker AS worker
   WHERE worker.ctid = ANY (ARRAY(
@@ -55,14 +56,14 @@ DELETE FROM holdfast.worker AS worker
 WHERE worker.namespace_id = :ns AND worker.id = ANY (:id)
 
 -- name: series_add
--- Adds metrics to their time buckets. The first row of each bucket size sets `keep_ms` and deletes expired buckets. It
--- can delete more rows than a heartbeat adds, so no backlog forms. Rows locked by another heartbeat are skipped.
+-- Adds metrics to their time buckets. `numbers` is a JSON array, which is added to the stored one element by element.
 --! rows: every_ms bigint, keep_ms bigint, queue text, type text, numbers text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT *
   FROM unnest(:rows) AS row (every_ms, keep_ms, queue, type, numbers)
 ),
+-- The caller sets `keep_ms` on one row per bucket size. The limit is more than a heartbeat adds, so no backlog forms.
 deleted_buckets AS (
   DELETE FROM holdfast.series AS series
   WHERE series.ctid = ANY (ARRAY(

@@ -25,6 +25,7 @@ REVOKE ALL ON FUNCTION holdfast.enqueue_notify FROM PUBLIC;
 
 -- SHA-1 (FIPS 180-4) as hexadecimal text, which PostgreSQL has only in an extension. Workers expect the channel to be a
 -- hash of the schema and namespace, and the payload to be a hash of the queue name.
+-- The constants and the variables `a` to `e` are those of the standard. `#` is XOR, and `mask` keeps the low 32 bits.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_sha1(message bytea) RETURNS text
 LANGUAGE plpgsql IMMUTABLE AS $body$
 DECLARE
@@ -38,6 +39,7 @@ BEGIN
   FOR block IN 0 .. length(padded) - 1 BY 64 LOOP
     a := hash[1]; b := hash[2]; c := hash[3]; d := hash[4]; e := hash[5];
     FOR i IN 0 .. 79 LOOP
+      -- The message schedule: 16 words from the block, then 64 words derived from them.
       IF i < 16 THEN
         word := ('x' || encode(substr(padded, block + 4 * i + 1, 4), 'hex'))::bit(32)::bigint;
       ELSE
@@ -45,6 +47,7 @@ BEGIN
         word := ((word << 1) | (word >> 31)) & mask;
       END IF;
       words[i] := word;
+      -- One round. The function and the constant change every 20 rounds.
       word := word + ((a << 5) | (a >> 27)) + e + CASE i / 20
         WHEN 0 THEN (d # (b & (c # d))) + 1518500249
         WHEN 1 THEN (b # c # d) + 1859775393

@@ -2,27 +2,33 @@
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
+--
+-- Assigning an offset locks the partition until commit. An event from an application's transaction therefore goes to
+-- `event_waiting` without an offset, and the next reader or publisher moves it to `event`.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+
+-- fragment: has_waiting_events(partition)
+EXISTS (SELECT FROM holdfast.event_waiting AS waiting WHERE waiting.partition_id = {partition}.partition_id)
+
+-- fragment: max_moved_events
+5000
 
 -- name: event_publish (PostgreSQL only)
--- Publishes events and returns each partition's previous last offset. `nth` numbers the events of each partition from
--- 1. It writes nothing if a partition does not exist. Unless `force` is set, it also writes nothing if earlier
--- committed events still need offsets. Partitions are locked in a fixed order, and the time is read afterwards.
--- `nonce` identifies the call, and is the key of its receipt.
+-- Publishes events, and returns the last offset that each partition had `before`. `nth` numbers the events of each
+-- partition from 1. `nonce` identifies the call, and is the key of its receipt.
 --! args: stream text, nonce text, force integer
 --! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (
   SELECT *
   FROM unnest(:rows) AS input (partition, nth, type, key, payload, trace)
 ),
+-- The partitions to write to, each with its number of new events. Empty if any of them does not exist.
 target AS MATERIALIZED (
   SELECT
     stream_partition.partition_id, stream_partition.partition, stream_partition.stream_id, batch.events,
-    :force = 0
-      AND EXISTS (
-        SELECT FROM holdfast.event_waiting AS waiting
-        WHERE waiting.partition_id = stream_partition.partition_id
-      ) AS is_waiting
+    :force = 0 AND @has_waiting_events(stream_partition) AS is_waiting
   FROM holdfast.stream AS stream
   CROSS JOIN (
     SELECT partition, max(nth) AS events
@@ -30,16 +36,12 @@ target AS MATERIALIZED (
     GROUP BY partition
     ORDER BY partition
   ) AS batch
-  CROSS JOIN LATERAL (
-    SELECT stored.*
-    FROM holdfast.stream_partition AS stored
-    WHERE stored.stream_id = stream.stream_id AND stored.partition = batch.partition
-    LIMIT 1
-  ) AS stream_partition
+  --@include join_partition(stream, batch.partition)
   WHERE stream.namespace_id = :ns
     AND stream.stream = :stream
     AND stream.partitions > (SELECT max(partition) FROM input)
 ),
+-- Locks in id order, which prevents deadlocks. Waiting events come first, so they stop the write unless `force` is set.
 locked AS MATERIALIZED (
   SELECT stream_partition.partition_id, target.events
   FROM (SELECT * FROM target ORDER BY partition_id) AS target
@@ -51,11 +53,12 @@ locked AS MATERIALIZED (
   ) AS stream_partition
   WHERE NOT EXISTS (SELECT FROM target WHERE is_waiting)
 ),
+-- Reserves the offsets. The time is read under the lock, so that it rises with the offsets.
 reserved AS (
   UPDATE holdfast.stream_partition AS stream_partition
   SET last = stream_partition.last + locked.events
   FROM locked
-  WHERE stream_partition.partition_id = ANY (ARRAY[locked.partition_id])
+  WHERE @lookup(stream_partition.partition_id, locked.partition_id)
   RETURNING
     stream_partition.partition_id, stream_partition.partition, stream_partition.stream_id,
     stream_partition.last - locked.events AS before,
@@ -83,8 +86,7 @@ FROM target
 LEFT JOIN reserved ON reserved.partition_id = target.partition_id
 
 -- name: event_assign_offsets (PostgreSQL only)
--- Assigns offsets to events published in application transactions, and returns the partitions that may have more.
--- Such events wait in `event_waiting`. Each call moves up to 5,000 per partition to `event`, with their offset.
+-- Moves the oldest waiting events of each partition to `event`, and returns the partitions that may have more.
 -- Concurrent calls wait for the partition lock, and then see only the remaining events and the updated counter.
 --! rows: partition_id integer
 WITH locked AS MATERIALIZED (
@@ -105,7 +107,7 @@ waiting AS MATERIALIZED (
     FROM holdfast.event_waiting AS waiting
     WHERE waiting.partition_id = locked.partition_id
     ORDER BY waiting.seq
-    LIMIT 5000
+    LIMIT @max_moved_events
     FOR UPDATE
   ) AS pending
 ),
@@ -117,7 +119,7 @@ counts AS MATERIALIZED (SELECT partition_id, max(nth) AS events FROM numbered GR
 deleted AS (
   DELETE FROM holdfast.event_waiting AS waiting
   USING numbered
-  WHERE waiting.partition_id = ANY (ARRAY[numbered.partition_id]) AND waiting.seq = numbered.seq
+  WHERE @lookup(waiting.partition_id, numbered.partition_id) AND waiting.seq = numbered.seq
 ),
 added AS (
   INSERT INTO holdfast.event (event_offset, at, partition_id, type, key, payload, payload_bytes, trace)
@@ -128,11 +130,11 @@ advanced_counters AS (
   UPDATE holdfast.stream_partition AS stream_partition
   SET last = stream_partition.last + counts.events
   FROM counts
-  WHERE stream_partition.partition_id = ANY (ARRAY[counts.partition_id])
+  WHERE @lookup(stream_partition.partition_id, counts.partition_id)
 )
 SELECT partition_id
 FROM counts
-WHERE events = 5000
+WHERE events = @max_moved_events
 
 -- name: event_write
 -- Publishes inside the application's transaction without locking the stream. The events get their offsets later.
@@ -142,8 +144,8 @@ WHERE events = 5000
 SELECT holdfast.event_publish_tx(:ns, :stream, :hash, :type, :key, :payload, :trace) AS placed
 
 -- name: event_list
--- Reads events. Each read starts with a header row that has the partition's first and last offsets, and its id if any
--- events still need offsets. With a byte limit, the event that reaches the limit is the last one returned.
+-- Reads up to `limit` events after the offset `after`, for each request `i`. If `bytes` is set, the event that reaches
+-- that total is the last one.
 --! arrays
 --! rows: i integer, stream text, partition integer, after bigint, limit bigint, bytes bigint
 WITH stream_partition AS MATERIALIZED (
@@ -151,26 +153,21 @@ WITH stream_partition AS MATERIALIZED (
     input.i, input.max_events, input.bytes, stream_partition.partition_id, stream_partition.first,
     stream_partition.last,
     greatest(input.after, stream_partition.first - 1) AS after,
-    CASE
-      WHEN EXISTS (
-        SELECT FROM holdfast.event_waiting AS waiting
-        WHERE waiting.partition_id = stream_partition.partition_id
-      )
-        THEN stream_partition.partition_id
-      ELSE 0
-    END AS waiting
+    CASE WHEN @has_waiting_events(stream_partition) THEN stream_partition.partition_id ELSE 0 END AS waiting
   FROM unnest(:rows) AS input (i, stream, partition, after, max_events, bytes)
-  --@include stream_by_name
-  --@include partition_of_stream
+  --@include join_stream(input.stream)
+  --@include join_partition(stream, input.partition)
 )
+-- One header row per request. `waiting` is the partition's id if it has waiting events, or else 0.
 SELECT
   i, NULL::bigint AS event_offset, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload,
   first, last, waiting, NULL::text AS trace
 FROM stream_partition
 UNION ALL
+-- One row per event.
 SELECT
   stream_partition.i, event.event_offset, event.at, event.type, event.key,
-  CASE WHEN event.payload_bytes IS NULL THEN event.payload ELSE E'\\x' || encode(event.payload_bytes, 'hex') END,
+  @value_as_text(event.payload),
   NULL::bigint, NULL::bigint, NULL::integer, event.trace
 FROM stream_partition
 CROSS JOIN LATERAL (
@@ -193,7 +190,7 @@ WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT stream_partition.partition_id, first_recent.event_offset
 FROM clock
 CROSS JOIN unnest(:rows) AS input (partition_id, first, max_events, older_ms)
---@include partition_by_id
+--@include join_partition_by_id(input.partition_id)
 CROSS JOIN LATERAL (
   SELECT scanned.event_offset
   FROM (
@@ -213,8 +210,8 @@ CROSS JOIN LATERAL (
 --! rows: partition_id integer, first bigint, until bigint
 DELETE FROM holdfast.event AS event
 USING unnest(:rows) AS input (partition_id, first, until)
---@include partition_by_id
-WHERE event.partition_id = ANY (ARRAY[input.partition_id]) AND event.event_offset >= input.first
+--@include join_partition_by_id(input.partition_id)
+WHERE @lookup(event.partition_id, input.partition_id) AND event.event_offset >= input.first
   AND event.event_offset < input.until
 
 -- name: publish_receipt_drop

@@ -2,6 +2,10 @@
 -- consumer at a time (`holder`) leases the partition, and `epoch` is the fencing token of that lease.
 -- Consumers count their crashes in `crash_record`, which the store does not interpret.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+
+-- fragment: group_columns
+consumer_group.stream_id, consumer_group.name, partition, acked_offset, epoch, holder, lease_expires_at, crash_record
 
 -- name: group_ack_and_renew
 -- Acknowledges a consumer group's offset, renews its partition lease, or both. A request without an epoch applies only
@@ -13,8 +17,8 @@ request AS MATERIALIZED (
     input.i, input.name, input.partition, input.epoch, input.acked_offset, input.holder, input.lease_ms,
     stream_partition.stream_id
   FROM unnest(:rows) WITH ORDINALITY AS input (stream, name, partition, epoch, acked_offset, holder, lease_ms, i)
-  --@include stream_by_name
-  --@include partition_of_stream
+  --@include join_stream(input.stream)
+  --@include join_partition(stream, input.partition)
   WHERE coalesce(input.acked_offset, 0) <= stream_partition.last
 )
 UPDATE holdfast.stream_group AS stored
@@ -22,7 +26,7 @@ SET
   acked_offset = greatest(stored.acked_offset, request.acked_offset),
   lease_expires_at = coalesce(clock.now + request.lease_ms, stored.lease_expires_at)
 FROM clock, request
-WHERE stored.stream_id = ANY (ARRAY[request.stream_id])
+WHERE @lookup(stored.stream_id, request.stream_id)
   AND stored.name = request.name
   AND stored.partition = request.partition
   AND CASE
@@ -37,18 +41,16 @@ RETURNING request.i, clock.now
 --! rows: stream_id integer, name text
 DELETE FROM holdfast.stream_group AS consumer_group
 USING unnest(:rows) AS input (stream_id, name)
-WHERE consumer_group.stream_id = ANY (ARRAY[input.stream_id])
+WHERE @lookup(consumer_group.stream_id, input.stream_id)
   AND consumer_group.name = input.name
   AND consumer_group.namespace_id = :ns
 
 -- name: group_find
 -- Reads a consumer group by stream name, with one row per partition.
 --! rows: stream text, name text
-SELECT
-  consumer_group.stream_id, consumer_group.name, partition, acked_offset, epoch, holder, lease_expires_at, crash_record,
-  @now_ms AS now
+SELECT @group_columns, @now_ms AS now
 FROM unnest(:rows) AS input (stream, name)
---@include stream_by_name
+--@include join_stream(input.stream)
 CROSS JOIN LATERAL (
   SELECT stored.*
   FROM holdfast.stream_group AS stored
@@ -59,8 +61,7 @@ CROSS JOIN LATERAL (
 -- name: group_list
 -- Lists all consumer groups of a stream, with one row per partition.
 --! rows: stream_id integer
-SELECT
-  consumer_group.stream_id, consumer_group.name, partition, acked_offset, epoch, holder, lease_expires_at, crash_record
+SELECT @group_columns
 FROM unnest(:stream_id) AS input (stream_id)
 CROSS JOIN LATERAL (
   SELECT stored.*
@@ -72,8 +73,7 @@ CROSS JOIN LATERAL (
 -- name: group_lock
 -- Locks a consumer group, which blocks its acknowledgements until the transaction ends.
 --! rows: stream_id integer, name text
-SELECT
-  consumer_group.stream_id, consumer_group.name, partition, acked_offset, epoch, holder, lease_expires_at, crash_record
+SELECT @group_columns
 FROM unnest(:rows) AS input (stream_id, name)
 CROSS JOIN LATERAL (
   SELECT stored.*

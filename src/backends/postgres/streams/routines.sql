@@ -1,6 +1,10 @@
+-- Functions and triggers that publish stream events inside another transaction: the application's own events, and those
+-- of the job event feed, a stream that reports state changes of jobs.
+
 -- Stores the events of `publishTx`. Returns a row per event, or no row if the stream does not exist. Statements cannot
 -- be prepared on the application's connection, but a session caches the plans of a function.
 -- The events wait in `event_waiting` without an offset, because assigning one would lock the partition until commit.
+-- Each array has one element per event. An event's hash selects its partition.
 CREATE OR REPLACE FUNCTION holdfast.event_publish_tx(
   in_ns integer, in_stream text, hashes bigint[], types text[], keys text[], payloads text[], traces text[]
 ) RETURNS SETOF text LANGUAGE plpgsql AS $body$
@@ -46,6 +50,7 @@ BEGIN
   END IF;
   INSERT INTO holdfast.event_waiting (at, partition_id, type, key, payload) VALUES (
     NEW.updated_at, target_id, NEW.state, NEW.id,
+    -- Stored feed events name the queue `lane`.
     json_strip_nulls(json_build_object(
       'id', NEW.id, 'lane', NEW.queue, 'type', NEW.type, 'state', NEW.state, 'attempt', NEW.attempts,
       'at', NEW.updated_at

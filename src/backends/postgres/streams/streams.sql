@@ -4,6 +4,38 @@
 -- the offsets of its oldest retained event and its newest event.
 -- Feed events and events from application transactions are in `event_waiting` until they get their offsets.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+
+-- fragment: join_stream(name)
+-- Joins a stream as `stream`. A lateral subquery with LIMIT forces one index lookup per row, here and below.
+CROSS JOIN LATERAL (
+  SELECT stored.*
+  FROM holdfast.stream AS stored
+  WHERE stored.namespace_id = :ns AND stored.stream = {name}
+  LIMIT 1
+) AS stream
+
+-- fragment: join_partition(stream, number)
+-- Joins a stream's partition as `stream_partition`.
+CROSS JOIN LATERAL (
+  SELECT stream_partition.*
+  FROM holdfast.stream_partition AS stream_partition
+  WHERE stream_partition.stream_id = {stream}.stream_id AND stream_partition.partition = {number}
+  LIMIT 1
+) AS stream_partition
+
+-- fragment: join_partition_by_id(id)
+-- Joins a partition as `stream_partition`.
+CROSS JOIN LATERAL (
+  SELECT stream_partition.*
+  FROM holdfast.stream_partition AS stream_partition
+  WHERE stream_partition.partition_id = {id} AND stream_partition.namespace_id = :ns
+  LIMIT 1
+) AS stream_partition
+
+-- fragment: feed_queue_field
+-- The stored name of the queue field in feed events.
+'lane'
 
 -- name: stream_add
 -- Creates streams. It checks for an existing stream first, because a conflicting insert would use up a sequence value.
@@ -88,10 +120,7 @@ WHERE namespace_id = :ns AND stream_id = ANY (:stream_id)
 SELECT
   stream_partition.stream_id, stream_partition.partition_id, stream_partition.partition, stream_partition.first,
   stream_partition.last,
-  EXISTS (
-    SELECT FROM holdfast.event_waiting AS waiting
-    WHERE waiting.partition_id = stream_partition.partition_id
-  )::integer AS waiting
+  @has_waiting_events(stream_partition)::integer AS waiting
 FROM unnest(:stream_id) AS input (stream_id)
 CROSS JOIN LATERAL (
   SELECT stored.*
@@ -126,7 +155,7 @@ WHERE stream.namespace_id = :ns AND stream.stream = :stream
 UPDATE holdfast.stream_partition AS stream_partition
 SET first = input.first
 FROM unnest(:rows) AS input (partition_id, first)
-WHERE stream_partition.partition_id = ANY (ARRAY[input.partition_id]) AND stream_partition.namespace_id + 0 = :ns
+WHERE @lookup(stream_partition.partition_id, input.partition_id) AND @in_namespace(stream_partition)
 
 -- name: feed_find
 -- Returns a row if the job event feed is enabled. `has_all_changes` is 1 if the feed reports every state change, and
@@ -164,25 +193,20 @@ WHERE waiting.key = ANY (:id)
   ))
 
 -- fragment: feed_events
--- Writes a feed event for each finished job. No partition counter is locked: the next reader assigns the offsets.
+-- Writes a feed event for each job in the CTE `finished`, whose column `to` is the job's final state.
 feed_events AS (
   INSERT INTO holdfast.event_waiting (at, partition_id, type, key, payload)
   SELECT
     finished.now, stream_partition.partition_id, finished."to", finished.id,
     json_strip_nulls(
       json_build_object(
-        'id', finished.id, 'lane', finished.queue, 'type', finished.type, 'state', finished."to", 'attempt',
-        finished.attempts, 'code', finished.dlq_code, 'at', finished.now
+        'id', finished.id, @feed_queue_field, finished.queue, 'type', finished.type, 'state', finished."to",
+        'attempt', finished.attempts, 'code', finished.dlq_code, 'at', finished.now
       )
     )::text
   FROM feed
   CROSS JOIN finished
-  CROSS JOIN LATERAL (
-    SELECT stored.partition_id
-    FROM holdfast.stream_partition AS stored
-    WHERE stored.stream_id = feed.stream_id AND stored.partition = finished.seq % feed.partitions
-    LIMIT 1
-  ) AS stream_partition
+  --@include join_partition(feed, finished.seq % feed.partitions)
 )
 
 -- fragment: feed
@@ -196,30 +220,3 @@ feed AS MATERIALIZED (
     AND stream.is_feed_enabled
     AND NOT EXISTS (SELECT FROM fence)
 )
-
--- fragment: stream_by_name
--- Forces one index lookup per stream name (see partition_by_id).
-CROSS JOIN LATERAL (
-  SELECT stored.*
-  FROM holdfast.stream AS stored
-  WHERE stored.namespace_id = :ns AND stored.stream = input.stream
-  LIMIT 1
-) AS stream
-
--- fragment: partition_by_id
--- Forces one index lookup per partition. The planner can join a lateral subquery with LIMIT only by nested loop.
-CROSS JOIN LATERAL (
-  SELECT stream_partition.*
-  FROM holdfast.stream_partition AS stream_partition
-  WHERE stream_partition.partition_id = input.partition_id AND stream_partition.namespace_id = :ns
-  LIMIT 1
-) AS stream_partition
-
--- fragment: partition_of_stream
--- Forces one index lookup per partition of a stream (see partition_by_id).
-CROSS JOIN LATERAL (
-  SELECT stream_partition.*
-  FROM holdfast.stream_partition AS stream_partition
-  WHERE stream_partition.stream_id = stream.stream_id AND stream_partition.partition = input.partition
-  LIMIT 1
-) AS stream_partition

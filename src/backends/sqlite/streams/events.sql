@@ -1,9 +1,19 @@
 -- The events of streams, and the receipts that make a resent publish idempotent.
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
--- the offsets of its oldest retained event and its newest event. The key of an event (`seq`) is `partition_id << 40`
--- plus its offset, so a partition is one range of keys.
+-- the offsets of its oldest retained event and its newest event.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+
+-- fragment: event_key(partition_id, offset)
+-- The primary key (`seq`) of an event. Each partition is one range of keys, in offset order.
+((({partition_id}) << 40) | {offset})
+
+-- fragment: event_partition_id
+seq >> 40
+
+-- fragment: event_offset
+-- The offset of an event, which is the low 40 bits of its key.
+seq & 1099511627775
 
 -- name: event_reserve_offsets (SQLite only)
 -- Reserves the next `events` offsets of a partition. Returns the partition's id and its last offset before the
@@ -17,7 +27,7 @@ RETURNING partition_id, last - :events AS before
 -- Inserts an event at an offset that `event_reserve_offsets` has reserved.
 --! positional
 INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
-VALUES ((:partition_id << 40) | :event_offset, :now, :type, :key, :payload, :trace)
+VALUES (@event_key(:partition_id, :event_offset), :now, :type, :key, :payload, :trace)
 
 -- name: event_write
 -- Publishes an event. Runs in a caller's transaction, which holds the write lock from here on. Each statement returns
@@ -33,69 +43,52 @@ WHERE (stream_id, partition) = (
 RETURNING 1 AS written;
 
 INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
-SELECT (stream_partition.partition_id << 40) | stream_partition.last, :now, :type, :key, :payload, :trace
+SELECT @event_key(stream_partition.partition_id, stream_partition.last), :now, :type, :key, :payload, :trace
 FROM holdfast_stream AS stream
 JOIN holdfast_stream_partition AS stream_partition
   ON stream_partition.stream_id = stream.stream_id AND stream_partition.partition = :hash % stream.partitions
 WHERE stream.namespace_id = :ns AND stream.stream = :stream
 RETURNING json_array(
-  (SELECT partition FROM holdfast_stream_partition WHERE partition_id = seq >> 40), @event_offset
+  (SELECT partition FROM holdfast_stream_partition WHERE partition_id = @event_partition_id), @event_offset
 ) AS placed
 
+-- fragment: is_requested_event
+-- Matches the events between the two keys in the CTE `bounds` of `event_list`.
+seq > (SELECT after_key FROM bounds) AND seq <= (SELECT last_key FROM bounds)
+
 -- name: event_list
--- Reads up to `limit` events of a partition, after the offset `after`. The first row has no event and carries the
--- partition's bounds. `i` is the index of the request.
--- `waiting` is always 0, because only PostgreSQL has events that still need an offset.
--- If `bytes` is set, the last event returned is the one that reaches that total. Finding it takes half the time of a
--- read, so this is done only if the page is too large.
+-- Reads up to `limit` events of a partition after the offset `after`, for the request `i`. If `bytes` is set, the event
+-- that reaches that total is the last one.
 --! arrays
-WITH stream_partition AS MATERIALIZED (
-  SELECT
-    stream_partition.partition_id << 40 AS base, stream_partition.first, stream_partition.last,
-    (stream_partition.partition_id << 40) | min(max(:after, stream_partition.first - 1), stream_partition.last) AS seq
-  FROM holdfast_stream AS stream
-  JOIN holdfast_stream_partition AS stream_partition ON stream_partition.stream_id = stream.stream_id
-  WHERE stream.namespace_id = :ns AND stream.stream = :stream AND stream_partition.partition = :partition
-)
+WITH bounds AS MATERIALIZED (
+  SELECT first, last, @event_key(partition_id, after) AS after_key, @event_key(partition_id, last) AS last_key
+  FROM (
+    SELECT partition_id, first, last, min(max(:after, first - 1), last) AS after
+    FROM holdfast_stream AS stream
+    JOIN holdfast_stream_partition AS stream_partition ON stream_partition.stream_id = stream.stream_id
+    WHERE stream.namespace_id = :ns AND stream.stream = :stream AND stream_partition.partition = :partition
+  )
+),
+page AS NOT MATERIALIZED (
+  SELECT seq, payload FROM holdfast_event WHERE @is_requested_event ORDER BY seq LIMIT :limit
+),
+running_totals AS (SELECT seq, sum(octet_length(payload)) OVER (ORDER BY seq) AS total_bytes FROM page)
+-- The header row. `waiting` is always 0, because only PostgreSQL has events that still need an offset.
 SELECT
   :i AS i, NULL AS event_offset, NULL AS at, NULL AS type, NULL AS key, NULL AS payload, first, last, 0 AS waiting,
   NULL AS trace
-FROM stream_partition
+FROM bounds
 UNION ALL
+-- One row per event. Running totals double the time of a read, so they are computed only if the page is too large.
 SELECT *
 FROM (
   SELECT :i, @event_offset, at, type, key, payload, NULL, NULL, NULL, trace
   FROM holdfast_event
-  WHERE seq > (SELECT seq FROM stream_partition)
-    AND seq <= (SELECT base | last FROM stream_partition)
+  WHERE @is_requested_event
     AND (
       :bytes IS NULL
-      OR (
-        SELECT total(octet_length(payload))
-        FROM (
-          SELECT payload
-          FROM holdfast_event
-          WHERE seq > (SELECT seq FROM stream_partition)
-            AND seq <= (SELECT base | last FROM stream_partition)
-          ORDER BY seq
-          LIMIT :limit
-        )
-      ) < :bytes
-      OR seq <= (
-        SELECT min(seq)
-        FROM (
-          SELECT seq, sum(octet_length(payload)) OVER (ORDER BY seq) AS total_bytes
-          FROM (
-            SELECT seq, payload
-            FROM holdfast_event
-            WHERE seq > (SELECT seq FROM stream_partition)
-              AND seq <= (SELECT base | last FROM stream_partition)
-            ORDER BY seq
-            LIMIT :limit
-          )
-        )
-        WHERE total_bytes >= :bytes
-      )
+      OR (SELECT total(octet_length(payload)) FROM page) < :bytes
+      OR seq <= (SELECT min(seq) FROM running_totals WHERE total_bytes >= :bytes)
     )
   ORDER BY seq
   LIMIT :limit
@@ -107,7 +100,7 @@ SELECT :partition_id AS partition_id, @event_offset AS event_offset
 FROM (
   SELECT seq, at
   FROM holdfast_event
-  WHERE seq >= ((:partition_id << 40) | :first) AND seq < ((:partition_id + 1) << 40)
+  WHERE seq >= @event_key(:partition_id, :first) AND seq < @event_key(:partition_id + 1, 0)
   ORDER BY seq
   LIMIT :limit
 )
@@ -118,7 +111,7 @@ LIMIT 1
 -- name: event_drop
 -- Deletes a partition's events from offset `first` up to, but not including, `until`.
 DELETE FROM holdfast_event
-WHERE seq >= ((:partition_id << 40) | :first) AND seq < ((:partition_id << 40) | :until)
+WHERE seq >= @event_key(:partition_id, :first) AND seq < @event_key(:partition_id, :until)
 
 -- name: publish_receipt_add (SQLite only)
 -- Stores the receipt of a publish, with its first offset in each partition. Each new receipt deletes up to three
@@ -154,7 +147,3 @@ WHERE stream_id = :stream_id
 SELECT first_offsets
 FROM holdfast_publish_receipt
 WHERE stream_id = :stream_id AND nonce = :nonce
-
--- fragment: event_offset
--- The offset of an event, which is the low 40 bits of its key.
-seq & 1099511627775

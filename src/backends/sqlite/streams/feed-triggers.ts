@@ -8,6 +8,7 @@ const FEED_PARTITION = `(
   WHERE stream.namespace_id = NEW.namespace_id AND stream.stream = '$jobs' AND stream.is_feed_enabled = 1
   AND part.partition = NEW.seq % stream.partitions
 )`
+/** Stored feed events name the queue `lane`. */
 const EVENT_JSON = `json_object(
   'id', NEW.id, 'lane', NEW.queue, 'type', NEW.type, 'state', NEW.state, 'attempt', NEW.attempts, 'at', NEW.updated_at
 )`

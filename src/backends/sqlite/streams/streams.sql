@@ -2,6 +2,7 @@
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
+-- `@name` inserts a fragment (see sql/sql-texts.ts). `@event_key` is the primary key of an event, from events.sql.
 
 -- name: stream_add
 -- Creates a stream and its partitions, unless the stream already exists.
@@ -55,14 +56,15 @@ SET keep_ms = :keep_ms, keep_events = :keep_events
 WHERE namespace_id = :ns AND stream = :stream
 
 -- name: stream_drop
--- Deletes a stream with its partitions, groups and remaining events. events.sql describes the key of an event.
+-- Deletes a stream with its partitions, groups and remaining events.
 DELETE FROM holdfast_event
 WHERE seq IN (
   SELECT event.seq
   FROM holdfast_stream_partition AS stream_partition
   CROSS JOIN holdfast_event AS event
-  WHERE stream_partition.stream_id = :stream_id AND event.seq >= (stream_partition.partition_id << 40)
-    AND event.seq < ((stream_partition.partition_id + 1) << 40)
+  WHERE stream_partition.stream_id = :stream_id
+    AND event.seq >= @event_key(stream_partition.partition_id, 0)
+    AND event.seq < @event_key(stream_partition.partition_id + 1, 0)
 );
 
 DELETE FROM holdfast_stream_group
@@ -88,49 +90,40 @@ UPDATE holdfast_stream_partition
 SET first = :first
 WHERE partition_id = :partition_id
 
+-- fragment: feed_queue_field
+-- The stored name of the queue field in feed events.
+'lane'
+
+-- fragment: finishing_job
+-- The job that `job_finish` is about to finish. Empty if that statement will skip the job.
+(SELECT * FROM holdfast_job WHERE @may_finish)
+
 -- name: feed_add_finished (SQLite only)
--- Appends a job's outcome to the feed. It runs just before `job_finish`, with the same parameters and conditions.
+-- Appends a job's outcome to the feed. It runs just before `job_finish`, with the same parameters. `to` is the job's
+-- final state. The first statement reserves the offset.
 UPDATE holdfast_stream_partition
 SET last = last + 1
 WHERE (stream_id, partition) = (
   SELECT stream.stream_id, job.seq % stream.partitions
-  FROM holdfast_job AS job
+  FROM @finishing_job AS job
   JOIN holdfast_stream AS stream ON stream.namespace_id = job.namespace_id AND stream.stream = '$jobs'
-  WHERE job.namespace_id = :ns
-    AND job.id = :id
-    AND job.state = :from
-    AND job.token IS :token
-    AND (:if_expired = 0 OR job.lease_expires_at <= :now)
-    AND (
-      :has_dependencies = 1
-      OR (job.has_dependencies IS NULL AND (job.replay_of IS NULL AND job.signals IS NULL OR :to <> 'completed'))
-    )
 );
 
--- The key of an event is its partition id, followed by 40 bits of offset. `json_patch` omits `code` if it is null.
+-- `json_patch` omits `code` if it is null.
 INSERT INTO holdfast_event (seq, at, type, key, payload)
 SELECT
-  (stream_partition.partition_id << 40) | stream_partition.last, :now, :to, job.id,
+  @event_key(stream_partition.partition_id, stream_partition.last), :now, :to, job.id,
   json_patch(
     json_object(
-      'id', job.id, 'lane', job.queue, 'type', job.type, 'state', :to, 'attempt', job.attempts, 'at',
-      CAST(:now AS INTEGER)
+      'id', job.id, @feed_queue_field, job.queue, 'type', job.type, 'state', :to, 'attempt', job.attempts,
+      'at', CAST(:now AS INTEGER)
     ),
     json_object('code', :dlq_code)
   )
-FROM holdfast_job AS job
+FROM @finishing_job AS job
 JOIN holdfast_stream AS stream ON stream.namespace_id = job.namespace_id AND stream.stream = '$jobs'
 JOIN holdfast_stream_partition AS stream_partition
   ON stream_partition.stream_id = stream.stream_id AND stream_partition.partition = job.seq % stream.partitions
-WHERE job.namespace_id = :ns
-  AND job.id = :id
-  AND job.state = :from
-  AND job.token IS :token
-  AND (:if_expired = 0 OR job.lease_expires_at <= :now)
-  AND (
-    :has_dependencies = 1
-    OR (job.has_dependencies IS NULL AND (job.replay_of IS NULL AND job.signals IS NULL OR :to <> 'completed'))
-  )
 
 -- name: feed_find
 -- Returns a row if the job event feed is enabled. `has_all_changes` is 1 if the feed reports every state change, and
