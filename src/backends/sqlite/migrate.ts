@@ -28,10 +28,10 @@ interface LedgerRecord {
 
 export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS, HISTORY)
 
-export const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
+const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
   version INTEGER PRIMARY KEY, name TEXT NOT NULL, checksum TEXT NOT NULL, breaking INTEGER NOT NULL,
   applied_at INTEGER NOT NULL
-) STRICT`
+) STRICT;`
 
 function readLedger(database: Database.Database): readonly LedgerRow[] {
   const findLedger = database.prepare(
@@ -96,11 +96,16 @@ function checkEarlierWorkers({ database, path, nowMs, pause }: MigrationTarget, 
 }
 
 function apply({ database, path, nowMs }: MigrationTarget, files: SchemaFiles): void {
-  database.exec(LEDGER)
   // Check again: another process may have migrated the file while this one waited for the lock.
   const missing = pendingMigrations(database, path, files.migrations)
-  for (const script of scriptsFor(files, missing)) database.exec(script)
-  const insertLedgerRow = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
-  for (const { version, name, checksum, isBreaking } of missing)
-    insertLedgerRow.run(version, name, checksum, isBreaking ? 1 : 0, nowMs)
+  for (const script of changesSql(files, missing, String(Math.floor(nowMs)))) database.exec(script)
+}
+
+/** Returns the SQL that applies the missing migrations and records them. `appliedAt` is a SQL expression. */
+export function changesSql(files: SchemaFiles, missing: readonly Migration[], appliedAt: string): readonly string[] {
+  const ledgerEntries = missing.map(
+    ({ version, name, checksum, isBreaking }) =>
+      `INSERT INTO holdfast_migration VALUES (${version}, '${name}', '${checksum}', ${isBreaking ? 1 : 0}, ${appliedAt});`,
+  )
+  return [LEDGER, ...scriptsFor(files, missing).map((script) => script.trim()), ledgerEntries.join('\n')]
 }

@@ -1,10 +1,10 @@
 /** The SQLite side of `migrate()`: a dry run that returns the SQL, and an upgrade that the user has asked for. */
 import { existsSync } from 'node:fs'
-import { isBreakingUpgrade, lastVersion, type Migration, scriptsFor } from '../sql/migration.ts'
+import { isBreakingUpgrade, lastVersion, type Migration } from '../sql/migration.ts'
 import { Connection, type Environment, MEMORY_PATH } from './connection/connection.ts'
 import { loadDriver } from './connection/driver.ts'
 import { storeError } from './connection/errors.ts'
-import { LEDGER, pendingMigrations, readSchemaFiles } from './migrate.ts'
+import { changesSql, pendingMigrations, readSchemaFiles } from './migrate.ts'
 
 export interface MigrationPlan {
   /** The schema version before the migrations. */
@@ -18,8 +18,7 @@ export function planMigration(path: string): MigrationPlan {
   const files = readSchemaFiles()
   const missing = path === MEMORY_PATH || !existsSync(path) ? files.migrations : missingInFile(path)
   const isMissing = (version: number): boolean => missing.some((each) => each.version === version)
-  const scripts = scriptsFor(files, missing).map((script) => script.trim())
-  const steps = ['BEGIN IMMEDIATE;', `${LEDGER};`, ...scripts, missing.map(ledgerEntrySql).join('\n'), 'COMMIT;\n']
+  const steps = ['BEGIN IMMEDIATE;', ...changesSql(files, missing, 'unixepoch() * 1000'), 'COMMIT;\n']
   return {
     version: lastVersion(files.migrations.filter(({ version }) => !isMissing(version))),
     missing,
@@ -51,9 +50,4 @@ function missingInFile(path: string): readonly Migration[] {
   } catch (error) {
     throw storeError(error, path, 'open')
   }
-}
-
-function ledgerEntrySql({ version, name, checksum, isBreaking }: Migration): string {
-  const values = `${version}, '${name}', '${checksum}', ${isBreaking ? 1 : 0}, unixepoch() * 1000`
-  return `INSERT INTO holdfast_migration VALUES (${values});`
 }

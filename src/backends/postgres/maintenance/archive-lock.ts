@@ -6,14 +6,9 @@
 import { delay, type Timers } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
 import type { Database } from '../connection/database.ts'
+import { quoted } from '../statement.ts'
+import { listLockHolders } from './schema-change.ts'
 import { SHORT_LOCK_MS, unprepared } from './statements.ts'
-
-/** The transactions that have locked the archive or a partition, except for vacuums. Any role can see them. */
-const HOLDERS = `SELECT virtualtransaction AS transaction, pid FROM pg_catalog.pg_locks
-WHERE database = (SELECT oid FROM pg_catalog.pg_database WHERE datname = current_database())
-  AND (relation = 'holdfast.archive'::regclass
-    OR relation IN (SELECT inhrelid FROM pg_catalog.pg_inherits WHERE inhparent = 'holdfast.archive'::regclass))
-  AND granted AND mode <> 'ShareUpdateExclusiveLock'`
 
 /** `pg_dump` reads `pg_extension` before it lists the tables. That lock identifies a dump with any application name. */
 const DUMPS = `SELECT pid FROM pg_catalog.pg_stat_activity
@@ -21,12 +16,6 @@ WHERE datname = current_database() AND pid <> pg_backend_pid() AND usesysid IS N
   application_name = 'pg_dump'
   OR pid IN (SELECT pid FROM pg_catalog.pg_locks WHERE relation = 'pg_catalog.pg_extension'::regclass)
 )`
-
-interface Holder {
-  readonly transaction: string
-  /** Null for a prepared transaction. */
-  readonly pid: number | null
-}
 
 export class ArchiveLock {
   constructor(
@@ -37,10 +26,11 @@ export class ArchiveLock {
 
   /** Rejects with STORE_BUSY if a transaction keeps its lock for longer than maintenance would wait for it. */
   async checkAvailable(): Promise<void> {
-    const earlier = new Set((await this.listHolders()).map(({ transaction }) => transaction))
+    const tables = [`${quoted(this.schema)}.archive`]
+    const earlier = new Set((await listLockHolders(this.db, tables)).map(({ transaction }) => transaction))
     if (earlier.size === 0) return
     await delay(SHORT_LOCK_MS, this.timers)
-    const holder = (await this.listHolders()).find(({ transaction }) => earlier.has(transaction))
+    const holder = (await listLockHolders(this.db, tables)).find(({ transaction }) => earlier.has(transaction))
     if (holder === undefined) return
     const subject = holder.pid === null ? 'a prepared transaction' : `the session with pid ${holder.pid}`
     // @guard postgres-partition-change-waits-for-readers
@@ -55,10 +45,6 @@ export class ArchiveLock {
     const [dump] = (await query(unprepared(DUMPS), [])).rows as readonly { readonly pid: number }[]
     // @guard postgres-partition-drop-waits-for-dump
     if (dump !== undefined) throw this.busy(`the session with pid ${dump.pid} is dumping the database`)
-  }
-
-  private async listHolders(): Promise<readonly Holder[]> {
-    return (await this.db.query(unprepared(HOLDERS, this.schema), [])).rows as readonly Holder[]
   }
 
   private busy(message: string): HoldfastError {

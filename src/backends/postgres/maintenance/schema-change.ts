@@ -35,7 +35,7 @@ ORDER BY class.oid`
 /** The other transactions that have locked the tables or their partitions, except for vacuums. */
 const HOLDERS = `SELECT virtualtransaction AS transaction, pid, relation::regclass::text AS table FROM pg_catalog.pg_locks
 WHERE database = (SELECT oid FROM pg_catalog.pg_database WHERE datname = current_database())
-  AND (relation = ANY ($1::oid[]) OR relation IN (SELECT inhrelid FROM pg_catalog.pg_inherits WHERE inhparent = ANY ($1::oid[])))
+  AND (relation = ANY ($1::regclass[]) OR relation IN (SELECT inhrelid FROM pg_catalog.pg_inherits WHERE inhparent = ANY ($1::regclass[])))
   AND granted AND mode <> 'ShareUpdateExclusiveLock' AND pid IS DISTINCT FROM pg_backend_pid()
 ORDER BY relation`
 
@@ -50,6 +50,10 @@ interface Holder {
   readonly pid: number | null
   readonly table: string
 }
+
+/** `tables` are qualified names or OIDs. Any role can see the locks. */
+export const listLockHolders = async (db: Pick<Database, 'query'>, tables: readonly string[]): Promise<readonly Holder[]> =>
+  (await db.query(unprepared(HOLDERS), [tables])).rows as readonly Holder[]
 
 export interface SchemaChangeOptions {
   readonly db: Database
@@ -115,13 +119,12 @@ export class SchemaChange {
   /** Waits, without requesting a lock, until the transactions that use the tables now have finished. */
   private async waitForHolders(query: Query, tables: readonly Table[]): Promise<void> {
     const oids = tables.map(({ oid }) => oid)
-    const list = async (): Promise<readonly Holder[]> => (await query(unprepared(HOLDERS), [oids])).rows as Holder[]
-    let holders = await list()
+    let holders = await listLockHolders({ query }, oids)
     const awaited = new Set(holders.map(({ transaction }) => transaction))
     for (let polls = 0; holders[0] !== undefined; polls += 1) {
       if (this.remainingMs <= 0) throw this.blockedBy(holders[0])
       await this.pause(backOffMs(polls, this.options.wiring.random, POLL_BACK_OFF))
-      holders = (await list()).filter(({ transaction }) => awaited.has(transaction))
+      holders = (await listLockHolders({ query }, oids)).filter(({ transaction }) => awaited.has(transaction))
     }
   }
 
