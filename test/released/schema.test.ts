@@ -38,7 +38,10 @@ describe('SQLite', () => {
   async function migratedSchema(path: string): Promise<unknown> {
     await migrate(`sqlite:${path}`)
     const database = new Database(path)
-    const definitions = database.prepare<[], string>('SELECT coalesce(sql, name) FROM sqlite_schema ORDER BY name')
+    // ANALYZE adds statistics tables to a store that has been in use.
+    const definitions = database.prepare<[], string>(
+      "SELECT coalesce(sql, name) FROM sqlite_schema WHERE name NOT LIKE 'sqlite_stat%' ORDER BY name",
+    )
     const ledger = database.prepare('SELECT version, name, checksum, breaking FROM holdfast_migration')
     const schema = [...definitions.pluck().all().map(normalized), ...ledger.all()]
     database.close()

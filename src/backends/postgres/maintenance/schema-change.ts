@@ -52,8 +52,10 @@ interface Holder {
 }
 
 /** `tables` are qualified names or OIDs. Any role can see the locks. */
-export const listLockHolders = async (db: Pick<Database, 'query'>, tables: readonly string[]): Promise<readonly Holder[]> =>
-  (await db.query(unprepared(HOLDERS), [tables])).rows as readonly Holder[]
+export const listLockHolders = async (
+  db: Pick<Database, 'query'>,
+  tables: readonly string[],
+): Promise<readonly Holder[]> => (await db.query(unprepared(HOLDERS), [tables])).rows as readonly Holder[]
 
 export interface SchemaChangeOptions {
   readonly db: Database
