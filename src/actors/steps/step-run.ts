@@ -1,11 +1,10 @@
 /**
  * The steps, sleeps and signal waits of one run of a handler. Each call first checks for a result from an earlier
- * run, and does its work only if there is none. When the handler is waiting only for sleeps and signals, the job is
- * suspended. The handler's promise then never settles, and a later run resumes from the checkpoints.
+ * run, and does its work only if there is none. If the `Suspender` ends the attempt, the handler's pending calls never
+ * settle, and a later run resumes from the checkpoints.
  */
 
 import type { TimerHandle, Timers } from '../../core/clock.ts'
-import type { HoldfastError } from '../../core/errors.ts'
 import { tagWithStep } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest } from '../../core/steps/awaited.ts'
@@ -17,9 +16,8 @@ import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
 import type { EnqueueKey } from '../../steps/key.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
-import { type CallEvent, type ResumePoint, resumePointOf } from '../../steps/resume-point.ts'
+import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
-import type { Suspension } from '../attempt/attempt.ts'
 import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owner.ts'
 import { type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
@@ -28,19 +26,10 @@ import { ReplayedProgress, type Report, SHUTDOWN_HEAD } from './replayed-progres
 import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
-import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
+import { type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
 import { type Invocation, SubJobCall, type SubJobCallParts, warnIfCallChanged } from './sub-job-call.ts'
+import { Suspender } from './suspender.ts'
 
-/** A wait that ends within this time keeps its worker slot instead of suspending the job. */
-const WAIT_IN_SLOT_MS = 1_000
-/**
- * A wait that was awaited before the last result may have lost a race against a promise that Holdfast cannot see, and
- * the handler may be busy outside any step. Such a wait suspends the job only after the handler has been inactive for
- * this long.
- */
-const QUIET_MS = 10_000
-/** Replaces QUIET_MS while the handler awaits sub-jobs, which may need the slot that it holds. */
-const SUB_JOBS_QUIET_MS = 100
 /**
  * How long a failed handler's steps may keep running when no timeout bounds them. A step may depend on the one that
  * failed and never finish.
@@ -60,29 +49,16 @@ const neverSettles = (): Promise<never> => new Promise(() => undefined)
 export class StepRun implements RunningSteps {
   readonly unawaited = new Unawaited()
   readonly callEvents: CallEvent[] = []
-  resumePoint: ResumePoint | null = null
   /** Called if calls are still in progress after the handler has returned. */
   onOutlivesHandler: () => void = () => undefined
   readonly #owner: AttemptOwner
   readonly #checkpoints: Checkpoints
   readonly #receipts: StepReceipts
   readonly #waits: StepWaits
+  readonly #suspender: Suspender
   readonly #running = new Map<string, StepCall | StepTransaction>()
-  /** The number of calls that have not returned to the handler yet. */
-  #pendingCalls = 0
-  /** Their names. A call after an abort is left out, because the code before it may have been cut short. */
-  readonly #pendingNames = new Set<string>()
   /** Null unless the job has resumed. */
   readonly #progress: ReplayedProgress | null
-  /** True if a shutdown has interrupted a step, or code between steps. The next run then repeats that work. */
-  #wasCutShort = false
-  #hasReturnedSinceAbort = false
-  /** The number of calls that have returned, and the time of the handler's last call or result. */
-  #returnedCalls = 0
-  #activeAt = 0
-  #isChecking = false
-  #hasChanged = false
-  #quietTimer: TimerHandle = null
   /** Callbacks that wait until no step is running. */
   #idleWaiters: (() => void)[] = []
   /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
@@ -96,14 +72,19 @@ export class StepRun implements RunningSteps {
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
     this.#checkpoints = new Checkpoints(owner, defer)
-    this.#waits = new StepWaits(this.#checkpoints, () => this.#checkIdle())
+    this.#waits = new StepWaits(this.#checkpoints, () => this.#suspender.checkIdle())
+    this.#suspender = new Suspender(this.#checkpoints, this.#waits, () => this.failure !== null)
     this.#receipts = new StepReceipts(this.#checkpoints)
     this.#progress = owner.job.resumed === true ? new ReplayedProgress(this.#checkpoints) : null
     owner.updates.steps = this
   }
 
   get resultCount(): number {
-    return this.#returnedCalls
+    return this.#suspender.returnedCalls
+  }
+
+  get resumePoint(): ResumePoint | null {
+    return this.#suspender.resumePoint
   }
 
   whenLoaded(): Promise<void> | null {
@@ -133,7 +114,7 @@ export class StepRun implements RunningSteps {
       const settings = reportAsMisuse('step', name, () => parseStepOptions(name, options))
       const earlier = await this.#lookUpStep(name, 'step', false)
       // `end` is the checkpoint with the result, if an earlier run has finished the step.
-      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
+      if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
       return this.#runStep(new StepCall({ owner: this.#owner, name, run, settings }), name)
     })
     return tagWithStep(name, result)
@@ -143,7 +124,7 @@ export class StepRun implements RunningSteps {
     const result = this.#trackCall(name, async () => {
       const write = reportAsMisuse('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
       const earlier = await this.#lookUpStep(parseStepName(name), 'transaction', false)
-      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
+      if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
       if (this.#waits.size > 0) await this.#yieldToWaits()
       const transaction = new StepTransaction(this.#checkpoints, name)
       this.#running.set(name, transaction)
@@ -210,7 +191,7 @@ export class StepRun implements RunningSteps {
     const { name, method } = invocation
     if (typeof name !== 'string') throw missingInvokeNameError(method)
     const earlier = await this.#lookUpStep(parseStepName(name), 'invoke', true)
-    if (earlier !== null && earlier.end !== null) {
+    if (earlier?.end) {
       warnIfCallChanged(this.#owner, invocation, earlier, null)
       invocation.onEnqueued()
       return this.#checkpoints.deliverStored(earlier.end)
@@ -257,7 +238,7 @@ export class StepRun implements RunningSteps {
     if (loading !== null) await loading
     const earlier = cache.use(name, kind)
     if (earlier !== null) this.#progress?.onStoredCall()
-    if (earlier !== null && earlier.end !== null) return earlier
+    if (earlier?.end) return earlier
     try {
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
@@ -316,7 +297,7 @@ export class StepRun implements RunningSteps {
 
   #onStepThrew(name: string): void {
     this.#checkpoints.cache.free(name)
-    this.#wasCutShort ||= this.#isInterrupted
+    this.#suspender.wasCutShort ||= this.#isInterrupted
   }
 
   #onStepFinished(name: string): void {
@@ -331,7 +312,7 @@ export class StepRun implements RunningSteps {
       const wait = parseWait()
       const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.waitEnd
       const earlier = await this.#lookUpStep(wait.name, wait.kind, isLoadNeeded)
-      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
+      if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
       const history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
       const openWait = { name: wait.name, signal: wait.signal, ...this.#beginWait(wait, earlier), ...history, use }
       onOpen(openWait)
@@ -355,7 +336,7 @@ export class StepRun implements RunningSteps {
       onInterest(interest)
       use.isReused ||= use.interest === 'lost' && interest !== 'lost'
       use.interest = interest
-      if (isNew) use.awaitedAt = this.#returnedCalls
+      if (isNew) use.awaitedAt = this.#suspender.returnedCalls
       if (openWait !== null) this.#waits.changed(openWait)
     })
   }
@@ -392,11 +373,8 @@ export class StepRun implements RunningSteps {
    * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
    */
   async #trackCall(name: string, call: () => Promise<unknown>): Promise<unknown> {
-    this.#pendingCalls += 1
-    if (this.#owner.abortedBy === null) this.#pendingNames.add(name)
-    else this.#wasCutShort ||= !this.#hasReturnedSinceAbort
+    this.#suspender.onCalled(name)
     this.#addCallEvent(name, false)
-    this.#markActive()
     try {
       return await call()
     } catch (error) {
@@ -405,14 +383,10 @@ export class StepRun implements RunningSteps {
       if (isOver && willResume) await neverSettles()
       throw error
     } finally {
-      this.#pendingCalls -= 1
-      this.#returnedCalls += 1
-      this.#pendingNames.delete(name)
-      this.#hasReturnedSinceAbort = this.#owner.abortedBy !== null
+      this.#suspender.onReturned(name)
       this.#addCallEvent(name, true)
       this.#progress?.onReturned(name)
-      this.#markActive()
-      this.#checkIdle()
+      this.#suspender.checkIdle()
     }
   }
 
@@ -423,79 +397,10 @@ export class StepRun implements RunningSteps {
     updates.output?.onCallEvent()
   }
 
-  #markActive(): void {
-    this.#activeAt = this.#owner.env.clock.monotonic()
-  }
-
-  /** Suspends the job if only waits are left, after a tick of the handler's event loop in which nothing has changed. */
-  #checkIdle(): void {
-    this.#hasChanged = true
-    if (this.#isChecking || this.#waits.size === 0) return
-    this.#isChecking = true
-    this.#hasChanged = false
-    void this.#checkpoints.order.whenEmpty().then(() => {
-      this.#isChecking = false
-      this.#waits.storeLosses(false)
-      if (this.#hasChanged) this.#checkIdle()
-      else this.#suspendIfIdle()
-    })
-  }
-
-  #suspendIfIdle(): void {
-    if (this.failure !== null) return
-    const { isOver, abortedBy, env, job } = this.#owner
-    if (isOver || abortedBy !== null || this.#waits.isDeciding || this.#pendingCalls > this.#waits.size) return
-    const waits = this.#waits.list.filter(isActive)
-    if (waits.length === 0) return
-    const now = env.clock.monotonic()
-    const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
-    if (delayMs <= WAIT_IN_SLOT_MS) return
-    const isAwaitedSinceLastResult = waits.some(({ use }) => use.awaitedAt === this.#returnedCalls)
-    const awaitsSubJobs = waits.some(({ invoke }) => invoke !== undefined)
-    const quietMs = isAwaitedSinceLastResult ? 0 : awaitsSubJobs ? SUB_JOBS_QUIET_MS : QUIET_MS
-    if (now - this.#activeAt < quietMs) {
-      this.#recheckIn(this.#activeAt + quietMs - now)
-      return
-    }
-    const awaits = waits.flatMap(({ signal }) => (signal === null ? [] : [signal]))
-    const reason = abortReason('SUSPENDED', 'the job is suspended and will resume in a later run', job.id)
-    this.#suspend(reason, {
-      kind: 'wait',
-      delayMs: Math.ceil(delayMs),
-      awaits,
-      signalsSeen: this.#checkpoints.signalCount,
-    })
-  }
-
-  /** Ends the attempt at a point from which the next run continues. */
-  #suspend(reason: HoldfastError, suspension: Suspension): void {
-    const { order, cache } = this.#checkpoints
-    const point = resumePointOf(order.highest, this.#pendingNames, cache.unreadResults())
-    this.resumePoint = suspension.kind === 'release' ? { ...point, isShutdown: true } : point
-    this.#owner.abort(reason, suspension)
-    // The owner ignores a suspension while its middleware is finishing.
-    if (!this.#owner.isOver) this.resumePoint = null
-  }
-
-  #recheckIn(ms: number): void {
-    const { timers } = this.#owner.env
-    timers.clear(this.#quietTimer)
-    this.#quietTimer = timers.set(() => this.#suspendIfIdle(), ms, true)
-  }
-
   /** Releases the job as soon as no step is running. Called instead of starting a step while the worker is stopping. */
   async #release(): Promise<never> {
-    if (this.#running.size > 0) {
-      await new Promise<void>((resolve) => {
-        this.#idleWaiters.push(resolve)
-      })
-    }
-    const { job, isOver } = this.#owner
-    const reason = abortReason('SHUTTING_DOWN', 'the worker is stopping', job.id)
-    // Without a checkpoint, the next run repeats everything and can start a new attempt.
-    const hasCheckpoints = job.resumed === true || this.#checkpoints.cache.last > 0
-    if (hasCheckpoints && !this.#wasCutShort && !isOver) this.#suspend(reason, { kind: 'release' })
-    else this.#owner.abort(reason, { kind: 'release' })
+    if (this.#running.size > 0) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve))
+    this.#suspender.release()
     return neverSettles()
   }
 
@@ -548,7 +453,7 @@ export class StepRun implements RunningSteps {
       void this.#checkpoints.writeBookkeeping(SHUTDOWN_HEAD, '[]')
     this.#waits.clear()
     for (const notify of this.#attemptEndListeners.splice(0)) notify()
-    env.timers.clear(this.#quietTimer)
+    this.#suspender.stop()
     env.timers.clear(this.#drainTimer)
     if (hasReturned) this.#warnOfUnmatchedSteps()
     const unawaited = hasReturned ? this.unawaited.names : []
