@@ -141,7 +141,7 @@ process.on('uncaughtException', (error) => {
   // A fallback in case the channel is closed or full.
   setTimeout(() => exit(1), CRASH_REPORT_MS)
 })
-// If this process exits by itself, its parent kills the group. Without a parent it has to do that itself.
+// If this process exits, its parent kills the group. Without a parent it has to do that itself.
 process.on('exit', () => {
   if (process.ppid !== parent) endGroup()
 })

@@ -184,14 +184,6 @@ export class MainChannel {
     if (!scope.isEnded) this.#send(scope, message)
   }
 
-  started(scope: TaskScope): void {
-    this.#send(scope, { type: 'started', task: scope.task })
-  }
-
-  skipped(scope: TaskScope): void {
-    this.#send(scope, { type: 'skipped', task: scope.task })
-  }
-
   #sendLine({ level, fields, message }: Line): void {
     const scope = this.#current
     if (scope !== null) this.#send(scope, { type: 'log', task: scope.task, level, fields, message })

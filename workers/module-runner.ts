@@ -124,7 +124,7 @@ export class ModuleRunner {
       const input = decodeInput(request)
       const module = this.#loaded[request.module] ?? (await this.#loadFor(scope, request))
       const context = createContext(scope, this.#channel, request, module)
-      if (request.reportsStart) this.#channel.started(scope)
+      if (request.reportsStart) this.#channel.post(scope, { type: 'started', task: scope.task })
       const { runMiddleware } = module
       const handler =
         runMiddleware.length === 0 ? module.handler : wrapHandler(module.handler, runMiddleware, request, scope)
@@ -160,11 +160,11 @@ export class ModuleRunner {
   }
 
   /**
-   * Loads the module, then checks for an abort that arrived meanwhile. A `setup()` can block its thread for a long
+   * Loads the module, then checks for an abort that arrived during the load. A `setup()` can block its thread for a long
    * time.
    */
   async #loadFor(scope: TaskScope, request: RunRequest): Promise<LoadedModule> {
-    scope.onAbort = () => this.#channel.skipped(scope)
+    scope.onAbort = () => this.#channel.post(scope, { type: 'skipped', task: scope.task })
     const module = await this.#load(request.module).catch((cause: unknown) => {
       throw new ModuleLoadError('the module did not load', { cause })
     })

@@ -61,6 +61,7 @@ import { WorkerDefinitions } from './hooks/worker-definitions.ts'
 import { definitionContext } from './jobs/enqueue.ts'
 import { warnOfUnsafeResend } from './jobs/enqueue-errors.ts'
 import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
+import { listJobs } from './jobs/job-list.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
 import { type PurgeOptions, purgeJobs, removeJob } from './jobs/removal.ts'
@@ -79,7 +80,6 @@ import {
   type Maintained,
   type QueueStats,
   type Stats,
-  StoreOperations,
   storeCalls,
 } from './store-operations.ts'
 import { switchFeed } from './streams/feed.ts'
@@ -282,7 +282,7 @@ export const connectWith = (platform: Platform): Holdfast => createClient(create
 function createServices(platform: Platform) {
   const { clock, timers, random } = platform
   const options = parseConnectOptions(platform.options ?? {})
-  const { namespace, retention, unknownTypeMs, payloadBytesMax } = options
+  const { namespace, retention, unknownTypeMs, payloadBytesMax, logger, middleware, release, inspect } = options
   const { tracing = null } = platform
   const meter: MeterSwitch = { on: tracing }
   const spans: SpanSwitch = { on: tracing }
@@ -295,114 +295,71 @@ function createServices(platform: Platform) {
     onFinishedParents: (parents) => dependencyResolver.notify(parents),
     onEnqueueResent: (resent) => warnOfUnsafeResend(resent, retention, warn),
   })
-  const results = new ResultWaiters({ namespace, backend, clock, timers })
   const runtimes = new Set<Runtime>()
-  const feeds = new ProgressFeeds({ namespace, backend, clock, timers })
-  const outputs = new OutputReader({ namespace, backend, clock, timers })
-  const onFinished = (id: JobId): void => {
-    results.notify(id)
-    feeds.notify(id)
-    outputs.notify(id)
+  // The services depend on each other, so the callbacks refer to services that are created below.
+  const shared = {
+    ...{ namespace, backend, clock, timers, random, logger, warn, meter, spans, attemptCounts },
+    ...{ retention, unknownTypeMs, payloadBytesMax },
+    definition: definitionContext({ middleware, clock, random, payloadBytesMax }),
+    onFinished: (id: JobId): void => {
+      results.notify(id)
+      feeds.notify(id)
+      outputs.notify(id)
+    },
+    cancelRunning: (id: JobId): void => {
+      for (const runtime of runtimes) runtime.cancel(id)
+    },
+    unpin: (ids: readonly JobId[], count?: number): void => dependencyResolver.unpin(ids, count),
+    beforeFailure: (ids: readonly JobId[]): Promise<void> => lateHooks.beforeFailure(ids),
+    checkTopics: (jobs: readonly JobDefinition[]): Promise<void> => topics.check(jobs),
   }
-  const definition = definitionContext({ middleware: options.middleware, clock, random, payloadBytesMax })
-  const unpin = (ids: readonly JobId[], count: number): void => dependencyResolver.unpin(ids, count)
-  const hooks: HookTrigger = new HookTrigger({
-    backend,
-    definition,
-    warn,
-    unpin,
-    stopSubJobs: (id) => subJobs.tree.stop(id),
-  })
+  const results = new ResultWaiters(shared)
+  const feeds = new ProgressFeeds(shared)
+  const outputs = new OutputReader(shared)
+  const waiters = { results, feeds, outputs }
+  const hooks: HookTrigger = new HookTrigger({ ...shared, stopSubJobs: (id) => subJobs.tree.stop(id) })
   const definitions = new WorkerDefinitions(backend, clock, () => [...runtimes].map(({ published }) => published))
-  const lateHooks = new LateHooks({ backend, clock, timers, warn, retention, definitions, hooks, unpin })
-  const beforeFailure = (ids: readonly JobId[]): Promise<void> => lateHooks.beforeFailure(ids)
-  const cancelRunning = (id: JobId): void => {
-    for (const runtime of runtimes) runtime.cancel(id)
-  }
-  const topics = new TopicOperations({
-    backend,
-    retention,
-    topics: options.topics,
-    cancelRunning,
-    onFinished,
-    beforeFailure,
-  })
-  const checkTopics = (definitions: readonly JobDefinition[]): Promise<void> => topics.check(definitions)
-  const subJobs = createSubJobs({
-    ...{ backend, retention, definition, spans, checkTopics, cancelRunning, onFinished, warn, beforeFailure },
-    unpin: (ids) => dependencyResolver.unpin(ids),
-    notify: (parents) => dependencyResolver.notify(parents),
-  })
+  const lateHooks = new LateHooks({ ...shared, definitions, hooks })
+  const topics = new TopicOperations({ ...shared, topics: options.topics })
+  const subJobs = createSubJobs({ ...shared, notify: (parents) => dependencyResolver.notify(parents) })
   const dependencyResolver: DependencyResolver = new DependencyResolver({
-    backend,
-    retention,
-    warn,
+    ...shared,
     triggers: { ...subJobs.triggers, hook: hooks, late: lateHooks, output: outputTrigger },
-    beforeFailure,
-    onFinished: reportChildFinished(runtimes, onFinished),
+    onFinished: reportChildFinished(runtimes, shared.onFinished),
   })
-  const jobs = new JobOperations({
-    ...{ namespace, backend, clock, results, feeds, outputs, retention, definition, cancelRunning, checkTopics },
-    ...{ dependencyResolver, spans, timers, warn, beforeFailure, payloadBytesMax, subJobTree: subJobs.tree },
-  })
+  const jobs = new JobOperations({ ...shared, ...waiters, dependencyResolver, subJobTree: subJobs.tree })
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({
-    ...{ backend, random, warn, definition, checkTopics, logger: options.logger, waiters: { results, feeds, outputs } },
+    ...shared,
+    waiters,
     codec: platform.options?.codec ?? null,
     onChanged: (inMs) => {
       for (const scheduler of schedulers) scheduler.next(inMs)
     },
   })
-  const store = new StoreOperations({
-    backend,
-    clock,
-    retention,
-    unknownTypeMs,
-    onFinished,
-    dependencyResolver,
-    lateHooks,
-    fireSchedules: () => schedules.fireDue(),
-    workers: () => [...runtimes],
-  })
-  const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })
+  const streams = new StreamOperations(shared)
   const engine: Engine = {
-    namespace,
-    ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onFinished, dependencyResolver },
-    ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, attemptCounts },
-    lateHooks,
-    inspect: options.inspect,
-    middleware: options.middleware,
+    ...shared,
+    ...{ dependencyResolver, schedulers, lateHooks, release, inspect, middleware },
     enqueue: (job, input, enqueueOptions, added) => jobs.enqueue(job, input, enqueueOptions, added),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,
     parents: (job) => parentsOf(job, backend, warn),
   }
-  const metricsContext = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }
-  const metrics = createMetrics({ ...metricsContext, outputs, registry: options.metrics })
+  const store = storeCalls({ ...engine, fireSchedules: () => schedules.fireDue(), workers: () => [...runtimes] })
+  const metrics = createMetrics({ ...shared, topics, streams, runtimes, outputs, registry: options.metrics })
   const operations = { jobs, schedules, store, topics, streams }
-  return {
-    namespace,
-    backend,
-    ...operations,
-    engine,
-    results,
-    feeds,
-    outputs,
-    runtimes,
-    metrics,
-    definition,
-    feed: options.feed,
-  }
+  return { ...shared, ...waiters, ...operations, engine, runtimes, metrics, feed: options.feed }
 }
 
 /** Maps each public method to the service that implements it. */
 function createClient(services: ReturnType<typeof createServices>): Holdfast {
   const { namespace, backend, jobs, schedules, store, topics, streams, engine, runtimes } = services
-  const { definition, results, feeds, outputs, metrics } = services
+  const { results, feeds, outputs, metrics } = services
   const { capabilities } = backend.backend
   let closing: Promise<void> | null = null
   const startWorker = workerStarter({ engine, topics, runtimes, isClosing: () => closing !== null })
-  const consumers = new StreamConsumers({ engine, startWorker, backend, retention: engine.retention, definition })
+  const consumers = new StreamConsumers({ ...services, startWorker })
   return finalizeClient(engine, {
     namespace,
     capabilities,
@@ -412,7 +369,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     enqueueTx: (transaction: Transaction, job: JobContract | string, input: unknown, options: EnqueueOptions = {}) =>
       jobs.enqueueTx(transaction, { job, input, options }),
     get: (id: JobId) => jobs.get(id),
-    list: (options?: ListOptions) => jobs.list(options),
+    list: (options: ListOptions = {}) => listJobs(options, engine),
     attempts: (id: JobId) => jobs.attempts(id),
     explain: (id: JobId) => jobs.explain(id),
     result: (id: JobId, options?: ResultOptions) => jobs.result(id, options),
@@ -423,12 +380,12 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     purge: (queue: string, options: PurgeOptions) => purgeJobs(engine, queue, options),
     replay: (id: JobId, options?: ReplayOptions) => jobs.replay(id, options),
     retryNow: (id: JobId) => jobs.retryNow(id),
-    ...storeCalls(store),
+    ...store,
     ...flowControlCalls(engine),
     ...scheduleCalls(schedules),
     ...stepCalls(engine),
     ...liveOutputCalls(outputs),
-    ...deduplicationCalls({ namespace, backend, definition, warn: engine.warn }),
+    ...deduplicationCalls(services),
     ...topicCalls(topics),
     ...streamCalls(streams, consumers),
     metrics: () => metrics.text(),

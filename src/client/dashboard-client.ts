@@ -1,9 +1,10 @@
 /** Adapts a client to the interface that the dashboard server uses. */
 
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import { childrenAfter, readStates } from '../actors/kernel/store-reads.ts'
 import { CHILDREN_MAX } from '../backends/protocol/index.ts'
 import { BEFORE_HOOK_TRIGGERS, findDueHook, hookNameFor } from '../core/hooks.ts'
-import type { JobId, JobState } from '../core/job.ts'
+import type { JobId } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
 import { isTrigger } from '../core/trigger.ts'
 import { VERSION } from '../core/version.ts'
@@ -40,7 +41,7 @@ export const dataSourceOf = (
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, ...resuming }),
   stepHeads: async (job) => toRecords((await readHeads(job, backend)).steps),
   linkedJobs: (ids) => readLinkedJobs(ids, backend),
-  states: (ids) => readStates(ids, backend),
+  states: (ids) => readStates(ids, backend, STATES_PER_READ).then((states) => ids.map((id) => states.get(id) ?? null)),
   childIds: (id, limit) => readChildIds(id, limit, backend),
   hasLiveOutput: async (id) => {
     const { pages } = await backend.ask('job.liveOutput', { queries: [{ id, after: BEYOND_LAST_VALUE }] })
@@ -81,18 +82,10 @@ async function readLinkedJobs(ids: readonly JobId[], backend: BackendActor): Pro
   return jobs
 }
 
-async function readStates(ids: readonly JobId[], backend: BackendActor): Promise<readonly (JobState | null)[]> {
-  const states: (JobState | null)[] = []
-  for (let from = 0; from < ids.length; from += STATES_PER_READ)
-    states.push(...(await backend.ask('job.states', { ids: ids.slice(from, from + STATES_PER_READ) })).states)
-  return states
-}
-
 async function readChildIds(id: JobId, limit: number, backend: BackendActor): Promise<readonly JobId[]> {
   const ids: JobId[] = []
   while (ids.length < limit) {
-    const { jobs } = await backend.ask('job.get', { ids: [id], childrenAfter: ids.at(-1) ?? '' })
-    const page = (jobs[0]?.children?.ids ?? []).filter((child) => !isTrigger(child))
+    const page = (await childrenAfter(id, ids.at(-1) ?? '', backend)).filter((child) => !isTrigger(child))
     ids.push(...page)
     if (page.length < CHILDREN_MAX) break
   }

@@ -46,6 +46,7 @@ export async function migrate(url: string, options: MigrateOptions = {}): Promis
   if (typeof url !== 'string') throw invalidArgument('url', 'expected the URL of a store')
   refuseUnknown(options, OPTIONS, 'migrate')
   const dryRun = parseFlag(options.dryRun, 'dryRun')
+  const logger = createLogger()
   const request = {
     url,
     role: options.role === undefined ? undefined : parseText(options.role, 'role', ROLE_CHARS_MAX),
@@ -54,15 +55,10 @@ export async function migrate(url: string, options: MigrateOptions = {}): Promis
     timeoutMs: options.deadline === undefined ? DEADLINE_MS : parseDuration(options.deadline, 'deadline'),
     clock: systemClock,
     random: systemRandom,
-    warn: createWarn(),
+    warn: (...warning: Parameters<Warn>) => logger.warn(...warning),
   }
   if (dryRun) return planStore(request)
   return (await migrateStore(request)) ?? migrateByOpening(url, request.namespace)
-}
-
-function createWarn(): Warn {
-  const logger = createLogger()
-  return (fields, message) => logger.warn(fields, message)
 }
 
 /** Handles stores that migrate automatically when they are opened. */

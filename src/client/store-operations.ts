@@ -13,7 +13,7 @@ import { DEFAULTS, parseFlag, parseName, refuseUnknown } from '../core/options/c
 import type { Engine } from '../worker/engine.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/unattended-events.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
-import { listWorkers, type WorkerInfo } from '../worker/worker-list.ts'
+import { listWorkers } from '../worker/worker-list.ts'
 
 /** The job counts of one queue. */
 export interface QueueStats extends StoredQueueStats, LaneAlias {}
@@ -130,126 +130,116 @@ export interface Maintained extends MaintainResult {
   readonly fired: number
 }
 
-export class StoreOperations {
-  readonly #context: StoreOperationsContext
-
-  constructor(context: StoreOperationsContext) {
-    this.#context = context
+export function storeCalls(context: StoreOperationsContext) {
+  const queues = async (): Promise<readonly QueueStats[]> =>
+    (await context.backend.ask('queue.stats', { queues: null })).queues.map(withLane)
+  return {
+    stats: (queue?: string) => stats(context, queue),
+    queues,
+    lanes: queues,
+    workers: () => listWorkers(context.backend),
+    health: (options?: HealthOptions) => health(context, options),
+    maintain: () => maintain(context),
   }
+}
 
-  async stats(queue?: string): Promise<Stats> {
-    const queues = queue === undefined ? null : [parseName(queue, 'queue')]
-    const reply = await this.#context.backend.ask('queue.stats', { queues })
-    const counts = Object.fromEntries(
-      JOB_STATES.map((state) => [state, reply.queues.reduce((sum, each) => sum + each.counts[state], 0)]),
-    ) as Record<JobState, number>
-    const ages = reply.queues.flatMap(({ oldestReadyMs }) => (oldestReadyMs === null ? [] : [oldestReadyMs]))
-    const byQueue = reply.queues.map(withLane)
-    return {
-      counts,
-      total: JOB_STATES.reduce((sum, state) => sum + counts[state], 0),
-      ready: reply.queues.reduce((sum, each) => sum + dueCount(each), counts.queued),
-      oldestReadyMs: ages.length === 0 ? null : Math.max(...ages),
-      queues: byQueue,
-      lanes: byQueue,
-    }
+async function stats(context: StoreOperationsContext, queue?: string): Promise<Stats> {
+  const queues = queue === undefined ? null : [parseName(queue, 'queue')]
+  const reply = await context.backend.ask('queue.stats', { queues })
+  const counts = Object.fromEntries(
+    JOB_STATES.map((state) => [state, reply.queues.reduce((sum, each) => sum + each.counts[state], 0)]),
+  ) as Record<JobState, number>
+  const ages = reply.queues.flatMap(({ oldestReadyMs }) => (oldestReadyMs === null ? [] : [oldestReadyMs]))
+  const byQueue = reply.queues.map(withLane)
+  return {
+    counts,
+    total: JOB_STATES.reduce((sum, state) => sum + counts[state], 0),
+    ready: reply.queues.reduce((sum, each) => sum + dueCount(each), counts.queued),
+    oldestReadyMs: ages.length === 0 ? null : Math.max(...ages),
+    queues: byQueue,
+    lanes: byQueue,
   }
+}
 
-  async queues(): Promise<readonly QueueStats[]> {
-    return (await this.#context.backend.ask('queue.stats', { queues: null })).queues.map(withLane)
+/** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
+async function maintain(context: StoreOperationsContext): Promise<Maintained> {
+  const { onFinished, workers, dependencyResolver, fireSchedules, lateHooks } = context
+  await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
+  // If this client has a worker, it emits the events for jobs that finish here, as it does for its own maintenance.
+  const unattended: LocalWorker['unattended'] = workers().find(({ fatal }) => fatal === null)?.unattended ?? {
+    reaped: ({ lease, ack: { kind } }) => {
+      if (kind === 'dead' || kind === 'cancel') onFinished(lease.id)
+    },
+    deadLettered: (ids) => ids.forEach(onFinished),
   }
-
-  /** Lists at most 1,000 workers. See `Holdfast.workers`. */
-  workers(): Promise<readonly WorkerInfo[]> {
-    return listWorkers(this.#context.backend)
+  const reaped = await reapExpired({
+    ...context,
+    leaseMs: DEFAULTS.leaseMs,
+    beforeExpiry: (leases) => lateHooks.beforeExpiry(leases),
+    onReaped: (each) => unattended.reaped(each),
+    onDependenciesDue: () => dependencyResolver.processDue(),
+  })
+  const hookTasks: Promise<void>[] = []
+  const maintenance = {
+    ...context,
+    onUnknown: (ids: readonly JobId[]) => unattended.deadLettered(ids, UNKNOWN_TYPE),
+    onOverdue: (ids: readonly JobId[]) => {
+      hookTasks.push(lateHooks.afterDeadline(ids))
+      unattended.deadLettered(ids, DEADLINE_PASSED)
+    },
   }
+  const maintained = await maintainStore(maintenance)
+  await Promise.all(hookTasks)
+  return { reaped, ...maintained, fired: await fireSchedules() }
+}
 
-  /** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
-  async maintain(): Promise<Maintained> {
-    const { backend, clock, retention, unknownTypeMs, onFinished, workers, dependencyResolver, fireSchedules } =
-      this.#context
-    const { lateHooks } = this.#context
-    await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
-    // If this client has a worker, it emits the events for jobs that finish here, as it does for its own maintenance.
-    const unattended: LocalWorker['unattended'] = workers().find(({ fatal }) => fatal === null)?.unattended ?? {
-      reaped: ({ lease, ack: { kind } }) => {
-        if (kind === 'dead' || kind === 'cancel') onFinished(lease.id)
-      },
-      deadLettered: (ids) => ids.forEach(onFinished),
-    }
-    const reaped = await reapExpired({
-      backend,
-      clock,
-      leaseMs: DEFAULTS.leaseMs,
-      retention,
-      beforeExpiry: (leases) => lateHooks.beforeExpiry(leases),
-      onReaped: (each) => unattended.reaped(each),
-      onDependenciesDue: () => dependencyResolver.processDue(),
-    })
-    const hookTasks: Promise<void>[] = []
-    const maintenance = {
-      backend,
-      retention,
-      unknownTypeMs,
-      onUnknown: (ids: readonly JobId[]) => unattended.deadLettered(ids, UNKNOWN_TYPE),
-      onOverdue: (ids: readonly JobId[]) => {
-        hookTasks.push(lateHooks.afterDeadline(ids))
-        unattended.deadLettered(ids, DEADLINE_PASSED)
-      },
-    }
-    const maintained = await maintainStore(maintenance)
-    await Promise.all(hookTasks)
-    return { reaped, ...maintained, fired: await fireSchedules() }
+/** Resolves within about 2 s and reports problems in the result. Rejects only with INVALID_ARGUMENT. */
+async function health(context: StoreOperationsContext, options: HealthOptions = {}): Promise<Health> {
+  refuseUnknown(options, HEALTH_OPTIONS, 'options')
+  const store = await storeHealth(context, parseFlag(options.rights, 'rights'))
+  const claiming = claimingHealth(context)
+  const problems = claiming.each.flatMap((worker) =>
+    worker.problems.map((problem) => `worker ${worker.workerId}: ${problem}`),
+  )
+  if (problems.length === 0 && !claiming.ok)
+    problems.push(`claims are failing: ${claiming.lastError ?? 'no claim has succeeded yet'}`)
+  if (store.error !== null) problems.unshift(`the store is unavailable: ${store.error}`)
+  const { workers, backend } = context
+  const leases = leaseHealth(workers(), backend.backend.capabilities)
+  return { ok: store.ok && claiming.ok, problems, claiming, leases, store }
+}
+
+function claimingHealth(context: StoreOperationsContext): Health['claiming'] {
+  const claims = context.backend.contact('job.ackAndClaim')
+  const workers = context.workers()
+  const workerHealths = workers.map((worker) => worker.health())
+  const fatal = workers.find((worker) => worker.fatal !== null)?.fatal ?? null
+  // The worker does not see a failure while its claim is being retried, but a health check must report it.
+  const isFailing = workers.length > 0 && claims.failuresInARow > 0
+  return {
+    ok: !isFailing && workerHealths.every((worker) => worker.ok),
+    workers: workers.filter((worker) => worker.fatal === null).length,
+    lastTurnAt: claims.lastOkAt,
+    failuresInARow: claims.failuresInARow,
+    lastError: fatal?.message ?? claims.lastError?.message ?? null,
+    lostSlots: workerHealths.reduce((sum, worker) => sum + worker.lostSlots, 0),
+    each: workerHealths,
   }
+}
 
-  /** Resolves within about 2 s and reports problems in the result. Rejects only with INVALID_ARGUMENT. */
-  async health(options: HealthOptions = {}): Promise<Health> {
-    refuseUnknown(options, HEALTH_OPTIONS, 'options')
-    const store = await this.#storeHealth(parseFlag(options.rights, 'rights'))
-    const claiming = this.#claimingHealth()
-    const problems = claiming.each.flatMap((worker) =>
-      worker.problems.map((problem) => `worker ${worker.workerId}: ${problem}`),
-    )
-    if (problems.length === 0 && !claiming.ok)
-      problems.push(`claims are failing: ${claiming.lastError ?? 'no claim has succeeded yet'}`)
-    if (store.error !== null) problems.unshift(`the store is unavailable: ${store.error}`)
-    const { workers, backend } = this.#context
-    const leases = leaseHealth(workers(), backend.backend.capabilities)
-    return { ok: store.ok && claiming.ok, problems, claiming, leases, store }
-  }
-
-  #claimingHealth(): Health['claiming'] {
-    const claims = this.#context.backend.contact('job.ackAndClaim')
-    const workers = this.#context.workers()
-    const workerHealths = workers.map((worker) => worker.health())
-    const fatal = workers.find((worker) => worker.fatal !== null)?.fatal ?? null
-    // The worker does not see a failure while its claim is being retried, but a health check must report it.
-    const isFailing = workers.length > 0 && claims.failuresInARow > 0
-    return {
-      ok: !isFailing && workerHealths.every((worker) => worker.ok),
-      workers: workers.filter((worker) => worker.fatal === null).length,
-      lastTurnAt: claims.lastOkAt,
-      failuresInARow: claims.failuresInARow,
-      lastError: fatal?.message ?? claims.lastError?.message ?? null,
-      lostSlots: workerHealths.reduce((sum, worker) => sum + worker.lostSlots, 0),
-      each: workerHealths,
-    }
-  }
-
-  async #storeHealth(rights: boolean): Promise<Health['store']> {
-    const { backend, clock } = this.#context
-    const { name } = backend.backend
-    const startedAt = clock.monotonic()
-    try {
-      const { details, nowMs } = await backend.ask('store.health', rights ? { rights } : {})
-      const latencyMs = clock.monotonic() - startedAt
-      // The store read its clock during the round trip. `+ 0` turns -0, which JSON cannot represent, into 0.
-      const clockAheadMs = Math.round(nowMs - clock.now() + latencyMs / 2) + 0
-      return { ok: true, name, latencyMs, clockAheadMs, error: null, details }
-    } catch (error) {
-      const { message } = error as HoldfastError
-      return { ok: false, name, latencyMs: null, clockAheadMs: null, error: message, details: {} }
-    }
+async function storeHealth(context: StoreOperationsContext, rights: boolean): Promise<Health['store']> {
+  const { backend, clock } = context
+  const { name } = backend.backend
+  const startedAt = clock.monotonic()
+  try {
+    const { details, nowMs } = await backend.ask('store.health', rights ? { rights } : {})
+    const latencyMs = clock.monotonic() - startedAt
+    // The store read its clock during the round trip. `+ 0` turns -0, which JSON cannot represent, into 0.
+    const clockAheadMs = Math.round(nowMs - clock.now() + latencyMs / 2) + 0
+    return { ok: true, name, latencyMs, clockAheadMs, error: null, details }
+  } catch (error) {
+    const { message } = error as HoldfastError
+    return { ok: false, name, latencyMs: null, clockAheadMs: null, error: message, details: {} }
   }
 }
 
@@ -261,13 +251,3 @@ function leaseHealth(workers: readonly LocalWorker[], { leaseKeeper }: Capabilit
     longestBlockMs: Math.max(0, ...keepers.map(({ longestBlockMs }) => longestBlockMs)),
   }
 }
-
-/** Exposes the operations as client methods. */
-export const storeCalls = (store: StoreOperations) => ({
-  stats: (queue?: string) => store.stats(queue),
-  queues: () => store.queues(),
-  lanes: () => store.queues(),
-  workers: () => store.workers(),
-  health: (options?: HealthOptions) => store.health(options),
-  maintain: () => store.maintain(),
-})

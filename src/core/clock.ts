@@ -124,3 +124,10 @@ export function delay(delayMs: number, timers: Timers, background = false): Prom
  */
 export const sharedMonotonic: () => number =
   RUNTIME === 'Node' ? () => Number(highResolution()) / 1e6 : () => timeOrigin + sinceStart()
+
+/** Waits for cleanup that may hang. Resolves with false if `work` fails or takes longer than `timeoutMs`. */
+export const succeedsWithin = (work: Promise<unknown>, timeoutMs: number, timers: Timers): Promise<boolean> =>
+  withDeadline(work, timeoutMs, timers, () => new Error('timed out')).then(
+    () => true,
+    () => false,
+  )

@@ -85,7 +85,7 @@ function writeTime(text: Uint8Array, timeMs: number): void {
 
 /**
  * Returns a generator of monotonic ULIDs. They sort in creation order, even within one millisecond or when the clock
- * goes back: the time part never decreases, and the random part is incremented while the time part stays the same.
+ * is set back: the time part never decreases, and the random part is incremented while the time part stays the same.
  */
 export function createUlidFactory(clock: Clock, random: Random): () => string {
   const digits = new Uint8Array(RANDOM_CHARS)

@@ -6,6 +6,7 @@
 import { type Logger, pino } from 'pino'
 import type { Clock } from './clock.ts'
 import { invalidArgument } from './errors.ts'
+import { toFailure } from './failure.ts'
 import type { Failure, JobState } from './job.ts'
 import type { LaneAlias } from './lane-aliases.ts'
 
@@ -168,3 +169,9 @@ export function logAttempt(logger: Logger, fields: JobEventFields): void {
 }
 
 export const silentLogger = (): Logger => pino({ level: 'silent' }, { write: () => undefined })
+
+/** Reports a failed background call, unless it failed only because the client was closed. */
+export function warnOfError(warn: Warn, error: unknown, message: string, fields: object = {}): void {
+  const { code, message: err } = toFailure(error)
+  if (code !== 'CLOSED') warn({ code, err, ...fields }, message)
+}

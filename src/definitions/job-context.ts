@@ -100,7 +100,7 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
     options?: EnqueueOptions,
   ): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
   /**
-   * Runs a sub-job and returns its output. The sub-job is enqueued exactly once. This job is suspended meanwhile, as in
+   * Runs a sub-job and returns its output. The sub-job is enqueued exactly once. This job is suspended until then, as in
    * `sleep`, and holds no worker slot. `name` is a step name. Rejects with INVOKE_FAILED if the sub-job is
    * dead-lettered, cancelled or removed.
    */

@@ -19,7 +19,7 @@ import {
 } from './deduplication.ts'
 import type { AfterChoice } from './dependencies.ts'
 import { type HookContract, parseHookContract } from './failure-hooks.ts'
-import { parseRetryPolicy, type RetryOption } from './retry-policy.ts'
+import { parseRetryOption, type RetryOption } from './retry-policy.ts'
 import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey } from './topic.ts'
 
 /**
@@ -167,7 +167,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
   return Object.freeze({
     type,
     queue: options.queue === undefined ? (topic.topic ?? DEFAULTS.queue) : parseName(options.queue, 'queue'),
-    retry: options.retry === undefined ? null : parseRetryOption(options.retry),
+    retry: options.retry === undefined ? null : parseRetryOption(options.retry, 'retry'),
     timeoutMs: options.timeout === undefined ? null : parseTimeout(options.timeout, 'timeout'),
     maxCrashes: parseInteger(maxCrashes, 'maxCrashes', 1, LIMITS.attempts),
     keepResultMs: options.keepResult === undefined ? null : parseDuration(options.keepResult, 'keepResult'),
@@ -180,9 +180,6 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     ...parseHookContract(options, type),
   })
 }
-
-const parseRetryOption = (option: RetryOption): RetryOption =>
-  typeof option === 'function' ? option : parseRetryPolicy(option, 'retry')
 
 /**
  * Options of one job. They take precedence over the job definition, the queue's defaults and the worker's defaults, in

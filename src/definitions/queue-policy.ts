@@ -69,7 +69,7 @@ export interface QueuePolicyOptions {
 export interface PauseOptions {
   /** Pauses only the jobs with this `concurrencyKey`. Omit it to pause the whole queue. Undefined is rejected. */
   readonly key?: string
-  /** The pause ends by itself after this time, at least 1 ms. By default, the pause lasts until you call `resume()`. */
+  /** The pause ends after this time, at least 1 ms. By default, the pause lasts until you call `resume()`. */
   readonly for?: Duration
   /** Why the queue is paused, such as `provider down`. At most 500 characters. */
   readonly reason?: string

@@ -164,5 +164,5 @@ function parseQueueRetention(
   return retention
 }
 
-const parseAge = (value: Duration | 'forever', field: string): number | null =>
+export const parseAge = (value: unknown, field: string): number | null =>
   value === 'forever' ? null : parseDuration(value, field, 'forever')

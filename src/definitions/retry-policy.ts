@@ -103,3 +103,6 @@ export function parseErrorRetryPolicy(value: unknown, field: string): RetryPolic
 
 /** The policy that applies if the job, its definition, the queue and the worker do not set one. */
 export const DEFAULT_RETRY: RetryPolicy = retry.exponential()
+
+export const parseRetryOption = (value: RetryOption, field: string): RetryOption =>
+  typeof value === 'function' ? value : parseRetryPolicy(value, field)

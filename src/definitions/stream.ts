@@ -6,9 +6,10 @@ import { FEED, type NewEvent, type StoredEvent, type StreamRetention } from '../
 import { invalidArgument } from '../core/errors.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { LIMITS, parseInteger, parseJobType, parseText, refuseUnknown } from '../core/options/config.ts'
-import { type Duration, parseDuration } from '../core/time/duration.ts'
+import type { Duration } from '../core/time/duration.ts'
 import { PARTITIONS_MAX } from '../partitions/partition.ts'
 import { parseSchema } from './job-definition.ts'
+import { parseAge } from './retention.ts'
 import { parseTopicKey, type TopicKey } from './topic.ts'
 
 /** Options of `hf.stream()`. */
@@ -114,9 +115,6 @@ function parseRetentionOption(keep: NonNullable<StreamOptions['keep']>): StreamR
     events: events === undefined ? null : parseInteger(events, 'keep.events', 0, EVENTS_MAX),
   }
 }
-
-const parseAge = (age: unknown, field: string): number | null =>
-  age === 'forever' ? null : parseDuration(age, field, 'forever')
 
 /** An event that has no partition yet. */
 export type UnplacedEvent = Omit<NewEvent, 'partition'>

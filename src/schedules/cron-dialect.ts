@@ -156,7 +156,7 @@ function rewriteStartWithStep(start: number, step: number, field: Field, text: s
       text,
       `schedulers disagree on whether the day of week '${start}/${step}' includes Sunday. List the days`,
     )
-  // A wildcard step counts years from year 0, so it cannot stand in for `1/step`.
+  // A wildcard step counts years from year 0, so it cannot replace `1/step`.
   return start === field.min && field.name !== 'year' ? `*/${step}` : `${start}-${field.max}/${step}`
 }
 

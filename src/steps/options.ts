@@ -12,7 +12,7 @@ import { badStep } from './errors.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from './sub-jobs.ts'
 
 const NAME_BYTES_MAX = 200
-/** The longest backoff between the tries of a step. It is short because the job keeps its slot and lease meanwhile. */
+/** The longest backoff between the tries of a step. It is short because the job keeps its slot and lease. */
 export const RETRY_DELAY_MS_MAX = 120_000
 /** The longest sleep or wait. A suspended job needs neither a slot nor a lease. */
 export const WAIT_MS_MAX = 10 * 366 * 86_400_000

@@ -24,7 +24,7 @@ const adaptClient: Adapter = (value) => adaptWithFirst(DRIVER_ADAPTERS, value)
 
 /** Adapts a caller's transaction. Throws INVALID_ARGUMENT if the value is not a transaction of a supported library. */
 export function recogniseTransaction(value: unknown): CallerTransaction {
-  const adapted = adaptWithFirst(WRAPPER_ADAPTERS, value) ?? adaptDrizzle(value, adaptClient) ?? adaptClient(value)
+  const adapted = adaptWithFirst(WRAPPER_ADAPTERS, value) ?? adaptDrizzle(value) ?? adaptClient(value)
   if (adapted !== null) return adapted
   throw refuse(
     'expected an open transaction of pg, postgres, Kysely, Drizzle, Knex, Prisma, better-sqlite3 or node:sqlite, or ' +
@@ -57,10 +57,7 @@ function requireSynchronous(rows: ReturnType<TransactionHandle['execute']>): Tra
  * The adapter for Drizzle transactions. It writes through the underlying driver's transaction in the Drizzle session.
  * `adaptClient` adapts the drivers that Drizzle can run on.
  */
-function adaptDrizzle(
-  value: unknown,
-  adaptClient: (client: unknown) => CallerTransaction | null,
-): CallerTransaction | null {
+function adaptDrizzle(value: unknown): CallerTransaction | null {
   const session = memberOf(value, 'session')
   if (memberOf(value, 'dialect') === undefined || memberOf(value, '_') === undefined || session === undefined)
     return null

@@ -3,7 +3,6 @@ import type { BatchFailure } from '../actors/streams/batch-run.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { Failure } from '../core/job.ts'
 import type { EventPlace } from '../definitions/stream.ts'
-import { Listeners } from './listeners.ts'
 
 /** Maps each consumer event to the arguments of its listeners. */
 export interface ConsumerEvents {
@@ -27,7 +26,7 @@ export interface ConsumerEvents {
   error: [HoldfastError]
 }
 
-const EVENTS = new Set<string>([
+export const CONSUMER_EVENTS = new Set<string>([
   'failed',
   'stopped',
   'skipped',
@@ -35,9 +34,3 @@ const EVENTS = new Set<string>([
   'lost',
   'error',
 ] satisfies (keyof ConsumerEvents)[])
-
-export class ConsumerListeners extends Listeners<ConsumerEvents> {
-  constructor(onThrow: (event: string, error: unknown) => void) {
-    super(EVENTS, onThrow)
-  }
-}

@@ -2,23 +2,27 @@
  * Runs a stream consumer. The consumer sends heartbeats like a worker, takes the partitions that are assigned to it
  * within its group, renews their leases, and shuts down gracefully. A `PartitionRun` processes each partition.
  */
+
+import { listWorkers } from '../actors/kernel/store-reads.ts'
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import type { HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
 import type { BatchFailure } from '../actors/streams/batch-run.ts'
 import { GroupCalls } from '../actors/streams/group-calls.ts'
 import { LeaseGuard } from '../actors/streams/lease.ts'
-import { GroupAssignment } from '../actors/streams/partition-assignment.ts'
 import { type PartitionEnvironment, PartitionRun } from '../actors/streams/partition-run.ts'
 import type { Quarantine } from '../actors/streams/quarantine.ts'
 import { Slots } from '../actors/streams/slots.ts'
 import { type StoredEvent, streamHint } from '../backends/protocol/index.ts'
-import { delay, type TimerHandle, withDeadline } from '../core/clock.ts'
+import { delay, succeedsWithin, type TimerHandle } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import type { ConsumeHandler, ConsumeSettings } from '../definitions/consumer.ts'
-import { ConsumerListeners } from './consumer-events.ts'
+import { type Member, PartitionOwners } from '../partitions/owners.ts'
+import { loadRendezvous } from '../partitions/rendezvous.ts'
+import { CONSUMER_EVENTS, type ConsumerEvents } from './consumer-events.ts'
 import { bindEngine, type Engine, type WorkerEngine } from './engine.ts'
+import { Listeners } from './listeners.ts'
 import { registerMember } from './registration.ts'
 
 /** Number of renewals per lease duration. */
@@ -44,12 +48,13 @@ export interface ConsumerConfig {
 }
 
 export class ConsumerRuntime {
-  readonly events: ConsumerListeners
+  readonly events: Listeners<ConsumerEvents>
   readonly group: string
   private readonly engine: WorkerEngine
   private readonly calls: GroupCalls
   private readonly slots: Slots
-  private readonly assignment: GroupAssignment
+  private readonly member: Member
+  private owners: PartitionOwners | null = null
   private readonly heartbeats: HeartbeatSender
   private readonly supervisor: Supervisor
   private readonly env: PartitionEnvironment
@@ -74,22 +79,21 @@ export class ConsumerRuntime {
   ) {
     const engine = bindEngine(shared)
     const { backend, clock, logger, random, timers, inContext } = engine
-    const { id, stream, group, settings, partitions } = config
+    const { id, stream, group, settings } = config
     this.engine = engine
     this.group = `${stream}/${group}`
-    this.events = new ConsumerListeners((event, error) =>
+    this.events = new Listeners(CONSUMER_EVENTS, (event, error) =>
       logger.error({ event, err: toFailure(error) }, 'a consumer event listener threw an error'),
     )
     this.calls = new GroupCalls(backend, { stream, group })
     this.slots = new Slots(settings.concurrency)
     // A process can use one id for its worker and for consumers of several groups. Ids cannot contain `@`, so this is
     // unique.
-    const member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }
-    this.assignment = new GroupAssignment({ backend, group: this.group, partitions, status: () => member })
+    this.member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }
     this.supervisor = new Supervisor({ clock, logger, onEscalate: () => void this.stop(0) })
     this.heartbeats = registerMember(
       engine,
-      { id: member.id, queues: [], types: [], leaseMs: settings.leaseMs },
+      { id: this.member.id, queues: [], types: [], leaseMs: settings.leaseMs },
       { status: () => this.status, onHeartbeat: () => this.onHeartbeat() },
     )
     this.env = {
@@ -202,11 +206,25 @@ export class ConsumerRuntime {
   async refresh(): Promise<void> {
     if (!this.isReady) return
     try {
-      const assigned = await this.assignment.assigned()
+      const assigned = await this.findAssigned()
       this.engine.inContext(() => this.applyAssignment(new Set(assigned)))
     } catch (error) {
       this.env.onError(error as HoldfastError)
     }
+  }
+
+  /**
+   * Computes this consumer's partitions by rendezvous hashing over the live consumers of its group. The result is only
+   * a preference: leases ensure that no two consumers work on the same partition.
+   */
+  private async findAssigned(): Promise<readonly number[]> {
+    const { group, member } = this
+    this.owners ??= new PartitionOwners(group, await loadRendezvous())
+    // If the worker list cannot be read, each consumer assumes that it is alone, and the leases decide.
+    const { workers } = await listWorkers(this.engine.backend, DEFAULTS.ownerSilentMs)
+    const others = workers.filter(({ id, groups }) => id !== member.id && groups?.includes(group) === true)
+    const ownerIds = this.owners.among([member, ...others], this.config.partitions)
+    return ownerIds.flatMap((id, partition) => (id === member.id ? [partition] : []))
   }
 
   private applyAssignment(assigned: ReadonlySet<number>): void {
@@ -275,9 +293,8 @@ export class ConsumerRuntime {
     const runs = [...this.runs.values()]
     for (const run of runs) run.end()
     await Promise.all(runs.map(({ idle }) => idle))
-    const timeoutError = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'timed out while releasing partitions')
     const allReleased = Promise.all(runs.map(({ released }) => released))
-    await withDeadline(allReleased, RELEASE_TIMEOUT_MS, timers, timeoutError).catch(() => {})
+    await succeedsWithin(allReleased, RELEASE_TIMEOUT_MS, timers)
     this.hasEnded = true
     this.stopHints()
     this.env.guard.stop()

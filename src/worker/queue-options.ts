@@ -3,7 +3,7 @@
 import { invalidArgument } from '../core/errors.ts'
 import { parseName, refuseUnknown } from '../core/options/config.ts'
 import type { HandlerTable } from '../definitions/handler-table.ts'
-import { parseRetryPolicy, type RetryOption } from '../definitions/retry-policy.ts'
+import { parseRetryOption, type RetryOption } from '../definitions/retry-policy.ts'
 
 interface QueueOptions {
   /** The retry policy for jobs in this queue. It applies if neither the job nor its definition sets a policy. */
@@ -23,9 +23,6 @@ const QUEUE_OPTIONS = new Set(['retry'])
 const EXPECTED = "expected an array of at least one queue, such as ['mail']"
 
 const isList = (value: unknown): value is QueueList => Array.isArray(value)
-
-export const parseRetryOption = (value: RetryOption, field: string): RetryOption =>
-  typeof value === 'function' ? value : parseRetryPolicy(value, field)
 
 export function parseQueues(
   { queues = {}, lanes }: { readonly queues?: QueueChoice; readonly lanes?: readonly string[] },

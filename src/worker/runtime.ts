@@ -100,7 +100,7 @@ export class Runtime {
     const cancelWatch = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.receivesCancels })
     const onCancel = (): void => inContext(() => cancelWatch.onHint())
     const wake = (queue: string | null): void => inContext(() => this.partitionAssignment.onHint(queue))
-    const notifier = new Notifier(backend.backend, queues, { wake, onCancel })
+    const notifier = new Notifier(backend.backend, queues, wake, onCancel)
     this.partitionAssignment = new PartitionAssignment({
       ...{ backend, clock, timers, warn, queues },
       declaredTopics: settings.topics,
@@ -139,13 +139,7 @@ export class Runtime {
       onOverdue: (ids) => this.onDeadlined(ids),
     })
     this.keeper = keeper
-    this.shutdown = new Shutdown({
-      timers,
-      dispatcher: this.dispatcher,
-      keeper,
-      warn,
-      killGraceMs: settings.killGraceMs,
-    })
+    this.shutdown = new Shutdown({ ...engine, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     this.waitingSlots = new WaitingSlots({
       ...{ backend, timers, warn, settings, dispatcher: this.dispatcher, waits: resultWaits(shared.timers) },
       actors: () => keeper.actors,

@@ -9,6 +9,7 @@ import { expiryFailure } from '../backends/rules.ts'
 import type { Failure, JobId } from '../core/job.ts'
 import { withLane } from '../core/lane-aliases.ts'
 import type { JobEventFields } from '../core/telemetry.ts'
+import { batchesOf } from '../core/values/chunks.ts'
 import type { WorkerEngine } from './engine.ts'
 import { type WorkerListeners, withInput } from './worker-events.ts'
 
@@ -90,8 +91,7 @@ export class UnattendedEvents {
    */
   private async emit(ids: readonly JobId[], reports: readonly Report[]): Promise<void> {
     if (!reports.some(({ event }) => this.events.has(event))) return
-    for (let start = 0; start < ids.length; start += READ_BATCH_SIZE) {
-      const batch = ids.slice(start, start + READ_BATCH_SIZE)
+    for (const batch of batchesOf(ids, READ_BATCH_SIZE)) {
       const { jobs } = await this.engine.backend.ask('job.get', { ids: batch }).catch(() => ({ jobs: [] }))
       batch.forEach((jobId, index) => {
         const job = jobs[index]

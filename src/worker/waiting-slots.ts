@@ -106,7 +106,7 @@ export class WaitingSlots {
     const { backend, settings } = this.#options
     const ownIds = awaitedIds.map((ids) => ids.filter((id) => settings.queues.includes(queueOf(id))).slice(-STATES_MAX))
     if (ownIds.some((ids) => ids.length === 0)) return false
-    // `health()` reports an unavailable store by itself.
+    // `health()` already reports an unavailable store.
     const states = await readStates(ownIds.flat(), backend).catch(() => null)
     return ownIds.every((ids) => ids.some((id) => states?.get(id) === 'queued'))
   }

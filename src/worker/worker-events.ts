@@ -39,7 +39,7 @@ export interface WorkerEvents {
   /** An abandoned handler has finished. */
   slotRecovered: [SlotEventFields]
   /**
-   * A store call failed, or the worker hit a fatal error. The worker recovers by itself unless `hf.health()` reports a
+   * A store call failed, or the worker hit a fatal error. The worker recovers unless `hf.health()` reports a
    * fatal error.
    */
   error: [HoldfastError]

@@ -6,7 +6,7 @@
 import type { Ack, ClaimedJob, JobUpdate } from '../../backends/protocol/index.ts'
 import { type AttemptCounts, decideFailure } from '../../backends/rules.ts'
 import type { InContext } from '../../core/async-context.ts'
-import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
+import { withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { HookTargets } from '../../core/hooks.ts'
@@ -22,7 +22,7 @@ import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import { DEFAULT_RETRY, parseRetryPolicy, type RetryOption } from '../../definitions/retry-policy.ts'
 import type { PublishEvent } from '../../definitions/stream.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
 import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
@@ -37,10 +37,7 @@ import type { RateLimitPauses } from './rate-limit-pauses.ts'
 import type { UnreadableJobs } from './unreadable-jobs.ts'
 import type { UpdateWriter } from './update-writer.ts'
 
-export interface AttemptEnvironment {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
+export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clock' | 'timers'> {
   readonly random: Random
   readonly logger: Logger
   /** A rate-limited logger for warnings that many jobs may trigger. */
@@ -319,3 +316,7 @@ export async function ackFailure(
 export interface ParentsReader extends Pick<ClaimedJob, 'id' | 'metadata'> {
   readonly attempt: { readonly isOver: boolean }
 }
+
+/** Runs `call` in the worker's async context, and in the job's span if tracing is on. */
+export const inJobContext = <T>({ inContext, spans: { on } }: AttemptEnvironment, job: ClaimedJob, call: () => T): T =>
+  inContext(on === null ? call : () => on.within(job, call))

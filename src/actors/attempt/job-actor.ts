@@ -87,7 +87,7 @@ export class JobActor implements CallOwner, Member {
   setIndex = -1
   isOver = false
   private readonly hooks: JobHooks
-  private abortReason: HoldfastError | null = null
+  abortedBy: HoldfastError | null = null
   private controller: AbortController | null = null
   private timer: TimerHandle = null
   /** The timeout or the deadline, whichever comes first. `expiresAt` is monotonic. */
@@ -126,10 +126,6 @@ export class JobActor implements CallOwner, Member {
     return deadlineInMs === null ? null : deadlineInMs - (this.env.clock.monotonic() - this.hooks.claimedAt)
   }
 
-  get abortedBy(): HoldfastError | null {
-    return this.abortReason
-  }
-
   /** Created on first use, because most handlers report nothing. */
   get updates(): AttemptUpdates {
     this.updateBuffer ??= this.env.updates.open(this.job.id, this.job.token, (error) => this.abort(error))
@@ -145,8 +141,8 @@ export class JobActor implements CallOwner, Member {
     this.phase = 'validating'
     this.startedAt = startedAt
     // @guard cancelled-prefetched-job-never-starts
-    if (this.abortReason !== null) {
-      this.endWithError(this.abortReason)
+    if (this.abortedBy !== null) {
+      this.endWithError(this.abortedBy)
       return
     }
     const handler = this.env.handlers.get(this.job)
@@ -237,7 +233,7 @@ export class JobActor implements CallOwner, Member {
   signal(): AbortSignal {
     if (this.controller === null) {
       this.controller = new AbortController()
-      if (this.abortReason !== null) this.controller.abort(this.abortReason)
+      if (this.abortedBy !== null) this.controller.abort(this.abortedBy)
     }
     return this.controller.signal
   }
@@ -247,13 +243,13 @@ export class JobActor implements CallOwner, Member {
    * (thread). With `suspension`, the attempt ends immediately, whatever the handler still does.
    */
   abort(reason: HoldfastError, suspension?: Suspension): void {
-    const isFirstAbort = this.abortReason === null
+    const isFirstAbort = this.abortedBy === null
     // Only a lost lease or a suspension replaces an earlier abort reason.
     const takesEffect = isFirstAbort || reason.code === 'LEASE_LOST' || suspension !== undefined
     if (this.isOver || !takesEffect) return
     // A wait that the handler has left behind must not suspend the job while its middleware is still finishing.
     if (suspension !== undefined && this.call?.middleware?.isInHandler === false) return
-    this.abortReason = reason
+    this.abortedBy = reason
     if (suspension !== undefined) {
       this.end(ackSuspension(this.env, this.job, suspension, this.elapsedMs()))
       this.controller?.abort(reason)
@@ -296,11 +292,11 @@ export class JobActor implements CallOwner, Member {
    */
   private armTimeout(startupAllowanceMs: number): void {
     const limit = earliestTimeLimit(this.job, startupAllowanceMs, this.deadlineInMs)
-    if (limit === null || this.isOver || this.abortReason !== null) return
+    if (limit === null || this.isOver || this.abortedBy !== null) return
     const { reason, waitMs } = limit
     this.env.timers.clear(this.timer)
     if (waitMs <= 0) {
-      this.abortReason = reason
+      this.abortedBy = reason
       this.endWithError(reason)
       return
     }
@@ -329,7 +325,7 @@ export class JobActor implements CallOwner, Member {
   endWithError(error: unknown): void {
     if (this.isOver) return
     const failure = failureOf(error, this.env.clock)
-    const stepsDrained = this.abortReason === null ? (this.updateBuffer?.steps?.drainSteps(failure) ?? null) : null
+    const stepsDrained = this.abortedBy === null ? (this.updateBuffer?.steps?.drainSteps(failure) ?? null) : null
     if (stepsDrained === null) this.endWithFailure(failure)
     else void stepsDrained.then(() => this.endWithFailure(failure))
   }
@@ -337,7 +333,7 @@ export class JobActor implements CallOwner, Member {
   /** Ends an unsuccessful attempt. If it was aborted, the abort reason takes precedence over the handler's error. */
   endWithFailure(failure: Failure, isUnloaded = false): void {
     if (this.isOver) return
-    const reason = this.abortReason
+    const reason = this.abortedBy
     // A timeout or shutdown that only cut off the remaining steps must not hide the error that the handler had thrown.
     const isCutOff = reason?.code === 'TIMEOUT' || reason?.code === 'SHUTTING_DOWN'
     const handlerFailure = isCutOff ? (this.updateBuffer?.steps?.failure ?? null) : null

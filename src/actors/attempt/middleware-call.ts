@@ -4,6 +4,7 @@ import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { RateLimited, Snooze } from '../../core/snooze.ts'
 import { ThreadError } from '../pool/thread-error.ts'
+import { inJobContext } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { jobInfoOf } from './inline-transport.ts'
 import { type ChainParts, MiddlewareChain } from './middleware-chain.ts'
@@ -27,9 +28,7 @@ export class MiddlewareCall extends MiddlewareChain {
   /** The hooks run in the worker's async context and inside the job's trace span, which must have begun. */
   override run(handler: () => unknown): Promise<unknown> {
     const { env, job } = this.#owner
-    const { on } = env.spans
-    const run = (): Promise<unknown> => super.run(handler)
-    const result = env.inContext(() => (on === null ? run() : on.within(job, run)))
+    const result = inJobContext(env, job, () => super.run(handler))
     result.catch((error: unknown) => this.#warnIfLate(error))
     return result
   }

@@ -1,18 +1,14 @@
 /** Pauses a concurrency key or a queue after a handler has thrown `RateLimited`. */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
-import { type Timers, withDeadline } from '../../core/clock.ts'
+import { withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
-import type { Warn } from '../../core/telemetry.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
 
 /** The timeout for storing a pause. The attempt keeps its slot and its lease in the meantime. */
 const PAUSE_DEADLINE_MS = 5_000
 
-export interface RateLimitPausesOptions {
-  readonly backend: BackendActor
-  readonly timers: Timers
-  readonly warn: Warn
+export interface RateLimitPausesOptions extends Pick<ActorServices, 'backend' | 'timers' | 'warn'> {
   /** Releases the prefetched jobs that a stored pause covers. */
   readonly recall: (queue: string, key: string | undefined) => void
 }

@@ -10,6 +10,7 @@ import { fromCloneable, toCloneable } from '../../core/values/structured-clone.t
 import type { PublishOptions } from '../../definitions/stream.ts'
 import type { ThreadServices } from '../pool/thread-run.ts'
 import { restoreEnqueue, ThreadSteps } from '../steps/thread-steps.ts'
+import { inJobContext } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import { InlineTransport } from './inline-transport.ts'
@@ -75,7 +76,6 @@ export class AttemptServices implements ThreadServices {
   #inSpan<T>(call: () => T): T {
     // The hooks run inside the job's span.
     if (this.#inHooks !== null) return this.#inHooks(call)
-    const { env, job } = this.#owner
-    return env.inContext(() => (env.spans.on === null ? call() : env.spans.on.within(job, call)))
+    return inJobContext(this.#owner.env, this.#owner.job, call)
   }
 }

@@ -4,10 +4,9 @@
  * progress 100,000 times therefore causes only a few writes.
  */
 import type { AckResult, JobUpdate, LeaseRef } from '../../backends/protocol/index.ts'
-import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import type { Warn } from '../../core/telemetry.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
 import { AttemptUpdates, STEP_BYTES_MAX, type UpdateOwner } from './attempt-updates.ts'
 
 /**
@@ -18,11 +17,7 @@ const INTERVAL_MS = 250
 /** The maximum number of updates in one store call. */
 export const UPDATES_MAX = 100
 
-export interface UpdateWriterOptions {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly warn: Warn
+export interface UpdateWriterOptions extends ActorServices {
   /** The number of log lines retained per job. 0 turns stored logs off. */
   readonly maxLogLines: number
 }
@@ -31,7 +26,6 @@ export class UpdateWriter implements UpdateOwner {
   readonly maxLogLines: number
   private readonly changedBuffers = new Set<AttemptUpdates>()
   private timer: TimerHandle = null
-  private isArmed = false
   private isWriteDeferred = false
   private isWriting = false
 
@@ -78,12 +72,11 @@ export class UpdateWriter implements UpdateOwner {
   /** Sets the timer for the oldest pending update. */
   private armTimer(): void {
     const [oldest] = this.changedBuffers
-    if (this.isArmed || this.isWriting || oldest === undefined) return
-    this.isArmed = true
+    if (this.timer !== null || this.isWriting || oldest === undefined) return
     const waitMs = oldest.changedAt + INTERVAL_MS - this.options.clock.monotonic()
     this.timer = this.options.timers.set(
       () => {
-        this.isArmed = false
+        this.timer = null
         this.write()
       },
       Math.max(1, waitMs),

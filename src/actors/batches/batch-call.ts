@@ -12,7 +12,7 @@ import { type Failure, failureClass, type Payload } from '../../core/job.ts'
 import { ownMetadata } from '../../core/origin.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
-import { type AttemptEnvironment, storedLogLevel } from '../attempt/attempt.ts'
+import { type AttemptEnvironment, inJobContext, storedLogLevel } from '../attempt/attempt.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import type { AttemptUpdates } from '../attempt/attempt-updates.ts'
 import { HandlerContext } from '../attempt/handler-context.ts'
@@ -95,13 +95,12 @@ export class BatchCall implements AttemptOwner {
   }
 
   private runInline({ run }: InlineHandler<unknown>): void {
-    const { spans, inContext, clock } = this.env
+    const { clock } = this.env
     const context = new HandlerContext(this.transport)
     const { middleware } = this
     const wrapped: typeof run = middleware === null ? run : (...args) => middleware.run(() => run(...args))
     const call = () => callBatch(wrapped, this.members.map(toBatchItem), context, (error) => failureOf(error, clock))
-    const outcome = inContext(() => (spans.on === null ? call() : spans.on.within(this.job, call)))
-    this.inlineCall = outcome.then((finished) => this.finish(finished))
+    this.inlineCall = inJobContext(this.env, this.job, call).then((finished) => this.finish(finished))
   }
 
   private runInPool(handler: ThreadHandler, pool: PoolActor): void {

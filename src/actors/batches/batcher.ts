@@ -117,7 +117,7 @@ export class Batcher {
 
   /** Records a claimed job that does not join a batch. */
   passed({ queue }: ClaimedJob): void {
-    this.demandOf(queue).addSingle()
+    this.demandOf(queue).add(SINGLE_SLOTS)
     this.usedSlot = true
   }
 
@@ -279,10 +279,6 @@ class QueueDemand {
     if (this.slots <= WINDOW_SLOTS) return
     this.jobs *= WINDOW_SLOTS / this.slots
     this.slots = WINDOW_SLOTS
-  }
-
-  addSingle(): void {
-    this.add(SINGLE_SLOTS)
   }
 
   /** The monotonic time from which the store has another job for this queue. Infinity if none is expected. */

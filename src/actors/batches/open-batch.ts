@@ -3,7 +3,7 @@ import type { JobActor } from '../attempt/job-actor.ts'
 
 /** A batch is full when its encoded inputs reach this size, so it exceeds it by less than one input. */
 const BATCH_BYTES_MAX = 16 * 1024 * 1024
-/** How long a batch may go on filling from a backlog, unless its `maxWait` is longer. */
+/** How long a batch may keep filling from a backlog, unless its `maxWait` is longer. */
 const FILL_MS = 250
 /** A nearly empty batch still needs a handler call, so it counts as at least this fraction of a full one. */
 const WEIGHT_MIN = 1 / 16

@@ -6,7 +6,8 @@
  */
 
 import type { ClaimedJob, Restrictions } from '../../backends/protocol/index.ts'
-import { toFailure } from '../../core/failure.ts'
+import { warnOfError } from '../../core/telemetry.ts'
+import { groupBy } from '../../core/values/chunks.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { BufferAccess } from './batch-buffer.ts'
 import type { OpenBatch } from './open-batch.ts'
@@ -44,9 +45,7 @@ export class PauseCheck {
       // The next claim checks the pause instead, so a check that always fails cannot block the jobs.
       const unchecked = new Set(batches.flatMap(({ actors }) => actors))
       release((actor) => unchecked.has(actor))
-      const { code, message } = toFailure(error)
-      if (code !== 'CLOSED')
-        env.warn({ code, err: message }, 'could not check whether a batch is paused; releasing its jobs')
+      warnOfError(env.warn, error, 'could not check whether a batch is paused; releasing its jobs')
     }
     this.isInFlight = false
     onChange()
@@ -58,21 +57,16 @@ type RestrictionTest = (job: ClaimedJob, restriction: keyof Restrictions) => boo
 
 /** Reads the pauses and rate limits that apply to the jobs of waiting batches. Sends one message for each queue. */
 export async function readRestrictions(backend: BackendActor, batches: readonly OpenBatch[]): Promise<RestrictionTest> {
-  const keysByQueue = new Map<string, Set<string>>()
-  for (const { queue, actors } of batches) {
-    const keys = keysByQueue.get(queue) ?? new Set()
-    keysByQueue.set(queue, keys)
-    for (const { job } of actors) if (job.concurrencyKey !== undefined) keys.add(job.concurrencyKey)
-  }
-  const readQueue = async ([queue, keySet]: readonly [string, ReadonlySet<string>]) => {
-    const keys = [...keySet]
+  const jobs = batches.flatMap(({ actors }) => actors.map(({ job }) => job))
+  const readQueue = async ([queue, ofQueue]: readonly [string, readonly ClaimedJob[]]) => {
+    const keys = [...new Set(ofQueue.flatMap(({ concurrencyKey }) => concurrencyKey ?? []))]
     const reply = await backend.ask('queue.restrictions', { queue, keys })
     const byKey = new Map<string | undefined, Restrictions | undefined>(
       keys.map((key, index) => [key, reply.keys[index]]),
     )
     return [queue, { ofQueue: reply.queue, byKey }] as const
   }
-  const byQueue = new Map(await Promise.all([...keysByQueue].map(readQueue)))
+  const byQueue = new Map(await Promise.all([...groupBy(jobs, ({ queue }) => queue)].map(readQueue)))
   return ({ queue, concurrencyKey }, restriction) => {
     const found = byQueue.get(queue)
     return found?.ofQueue[restriction] === true || found?.byKey.get(concurrencyKey)?.[restriction] === true

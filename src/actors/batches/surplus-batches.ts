@@ -8,6 +8,7 @@
 import type { StoredWorker } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
+import { groupBy } from '../../core/values/chunks.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import { listWorkers } from '../kernel/store-reads.ts'
 import type { BufferAccess } from './batch-buffer.ts'
@@ -85,7 +86,8 @@ export class SurplusBatches {
       ({ id, upMs, isStopping, running, concurrency: slots }) =>
         id !== env.workerId && !isStopping && running < slots && this.usedHeartbeats.get(id) !== upMs,
     )
-    return groupByQueueAndType(this.waitingFor(SHARE_AFTER_MS)).flatMap((batches) => {
+    const groups = groupBy(this.waitingFor(SHARE_AFTER_MS), ({ queue, type }) => `${queue}\n${type}`)
+    return [...groups.values()].flatMap((batches) => {
       let slots = concurrency()
       for (const worker of idleWorkers) {
         if (!mayRun(worker, batches[0])) continue
@@ -95,15 +97,4 @@ export class SurplusBatches {
       return batches.slice(Math.floor((batches.length * concurrency()) / Math.max(1, slots)))
     })
   }
-}
-
-function groupByQueueAndType(batches: readonly OpenBatch[]): readonly (readonly [OpenBatch, ...OpenBatch[]])[] {
-  const groups = new Map<string, [OpenBatch, ...OpenBatch[]]>()
-  for (const batch of batches) {
-    const key = `${batch.queue}\n${batch.type}`
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [batch])
-    else group.push(batch)
-  }
-  return [...groups.values()]
 }

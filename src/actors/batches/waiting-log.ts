@@ -8,7 +8,8 @@
  * such a lease expires, the reaper releases the job without using an attempt.
  */
 import type { JobUpdate, LeaseRef } from '../../backends/protocol/index.ts'
-import { toFailure } from '../../core/failure.ts'
+import { warnOfError } from '../../core/telemetry.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { serializeLogLine } from '../attempt/log-line.ts'
 import { UPDATES_MAX } from '../attempt/update-writer.ts'
@@ -55,17 +56,13 @@ export class WaitingLog {
     const updates = actors.map((actor, index) => updateOf(actor, index < waiting.length ? WAITING : STARTING))
     const unconfirmed = new Set(actors)
     try {
-      for (let first = 0; first < updates.length; first += UPDATES_MAX) {
-        const { ackResults } = await env.backend.ask('job.update', {
-          updates: updates.slice(first, first + UPDATES_MAX),
-        })
-        for (const [index, actor] of actors.slice(first, first + UPDATES_MAX).entries())
+      for (const batch of batchesOf(updates, UPDATES_MAX)) {
+        const { ackResults } = await env.backend.ask('job.update', { updates: batch })
+        for (const [index, actor] of actors.splice(0, batch.length).entries())
           if (ackResults[index] === 'applied') unconfirmed.delete(actor)
       }
     } catch (error) {
-      const { code, message } = toFailure(error)
-      if (code !== 'CLOSED')
-        env.warn({ code, err: message }, 'could not record whether a batch has started; releasing its last attempts')
+      warnOfError(env.warn, error, 'could not record whether a batch has started; releasing its last attempts')
     }
     if (unconfirmed.size > 0) release((actor) => unconfirmed.has(actor))
     for (const batch of starting) batch.clearToStart()

@@ -7,7 +7,7 @@
  * finds it again through `dependency.due`. If no job has dependencies, the resolver makes no calls.
  *
  * The resolver is either idle or running a round. A round makes one call at a time, batches the work that arrives
- * meanwhile, and ends when no work is left.
+ * in the meantime, and ends when no work is left.
  */
 
 import {
@@ -21,11 +21,10 @@ import {
 } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { delay, type Timers } from '../../core/clock.ts'
-import type { HoldfastError } from '../../core/errors.ts'
 import { type Failure, isTerminal, type JobId, type JobState } from '../../core/job.ts'
-import type { Warn } from '../../core/telemetry.ts'
+import { type Warn, warnOfError } from '../../core/telemetry.ts'
 import { isTrigger } from '../../core/trigger.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf, chunksOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { childrenAfter, readStates } from '../kernel/store-reads.ts'
@@ -204,9 +203,7 @@ export class DependencyResolver {
       this.#notified = []
       this.#unusedParents = []
       this.#isDue = false
-      const { code, message } = thrown as HoldfastError
-      if (code !== 'CLOSED')
-        this.#options.warn({ code, err: message }, 'could not notify dependent jobs; the reaper will retry')
+      warnOfError(this.#options.warn, thrown, 'could not notify dependent jobs; the reaper will retry')
     }
   }
 
@@ -298,7 +295,7 @@ export class DependencyResolver {
   }
 
   async #sendNotifications(notifications: readonly ParentNotification[]): Promise<void> {
-    for (const batch of chunksOf(notifications, () => 1, { size: BATCH_SIZE })) {
+    for (const batch of batchesOf(notifications, BATCH_SIZE)) {
       const endangered = batch.filter(({ parentOutcome }) => parentOutcome !== 'completed').map(({ child }) => child)
       if (endangered.length > 0) await this.#options.beforeFailure?.(endangered)
       const { outcomes } = await this.#options.backend.ask('dependency.notify', {
@@ -331,7 +328,7 @@ export class DependencyResolver {
    */
   async #registerAndNotify(dependencies: readonly Dependency[]): Promise<void> {
     const onJobs = dependencies.filter(({ parent }) => !isTrigger(parent))
-    for (const batch of chunksOf(onJobs, () => 1, { size: BATCH_SIZE })) {
+    for (const batch of batchesOf(onJobs, BATCH_SIZE)) {
       const { parents } = await this.#options.backend.ask('dependency.create', { dependencies: batch })
       const notifications = batch.flatMap(({ parent, child }, index) => {
         const status = parents[index] ?? null

@@ -1,9 +1,9 @@
 /** Passes the triggers of finished jobs (see `core/trigger.ts`) to the handler of their kind. */
 import type { Dependency } from '../../backends/protocol/index.ts'
-import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId, TerminalState } from '../../core/job.ts'
-import type { Warn } from '../../core/telemetry.ts'
+import { type Warn, warnOfError } from '../../core/telemetry.ts'
 import { parseTrigger, type TriggerKind } from '../../core/trigger.ts'
+import { groupBy } from '../../core/values/chunks.ts'
 
 /** A trigger of a finished job. `parent` is the job, and `child` is the id of the trigger. */
 export interface FiredTrigger extends Dependency {
@@ -66,22 +66,14 @@ export class Triggers {
     triggerField: keyof Dependency,
     call: (handler: TriggerHandler, group: readonly Item[]) => Promise<readonly Item[]>,
   ): Promise<readonly Item[]> {
-    const groups = new Map<string, Item[]>()
-    for (const item of items) {
-      const { kind } = parseTrigger(item[triggerField])
-      const group = groups.get(kind) ?? []
-      group.push(item)
-      groups.set(kind, group)
-    }
+    const groups = groupBy(items, (item) => parseTrigger(item[triggerField]).kind)
     const remaining: Item[] = []
     for (const [kind, group] of groups) {
       const handler = this.#handlers[kind as TriggerKind]
       try {
         remaining.push(...(handler === undefined ? group : await call(handler, group)))
       } catch (thrown) {
-        const { code, message } = thrown as HoldfastError
-        if (code !== 'CLOSED')
-          this.#warn({ code, err: message, trigger: kind }, 'could not process finished jobs; the reaper will retry')
+        warnOfError(this.#warn, thrown, 'could not process finished jobs; the reaper will retry', { trigger: kind })
         remaining.push(...group)
       }
     }

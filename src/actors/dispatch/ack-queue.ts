@@ -5,19 +5,12 @@
  * others.
  */
 import type { Ack, Claim } from '../../backends/protocol/index.ts'
-import { type AttemptEnvironment, ackRelease } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 export interface PendingAck {
   readonly actor: JobActor
   readonly ack: Ack
 }
-
-/** Builds the ack that releases a job which never started. The release does not use an attempt. */
-export const releaseUnstartedAck = (actor: JobActor, env: Pick<AttemptEnvironment, 'retention'>): PendingAck => ({
-  actor,
-  ack: ackRelease(env, actor.job, null),
-})
 
 /** An ack-and-claim call in flight. `sentAt` is the monotonic time just before the call was sent. */
 export interface SentCall {
@@ -30,7 +23,8 @@ export class AckQueue {
   private pendingAcks: PendingAck[] = []
   /** The number of acks at the front of the queue that must each be sent in a call of their own. */
   private isolatedCount = 0
-  private claimToResend: Claim | null = null
+  /** A claim that the store may have applied. It must be resent unchanged. */
+  unansweredClaim: Claim | null = null
 
   get size(): number {
     return this.pendingAcks.length
@@ -38,11 +32,7 @@ export class AckQueue {
 
   /** True if no ack is pending and no claim has to be resent. */
   get isEmpty(): boolean {
-    return this.pendingAcks.length === 0 && this.claimToResend === null
-  }
-
-  get unansweredClaim(): Claim | null {
-    return this.claimToResend
+    return this.pendingAcks.length === 0 && this.unansweredClaim === null
   }
 
   get hasIsolatedAcks(): boolean {
@@ -74,14 +64,9 @@ export class AckQueue {
     if (isolate) this.isolatedCount += pendingAcks.length
   }
 
-  /** Remembers a claim that the store may have applied. The claim must be resent unchanged. */
-  rememberClaim(claim: Claim | null): void {
-    this.claimToResend = claim
-  }
-
   takeUnansweredClaim(): Claim | null {
-    const claim = this.claimToResend
-    this.claimToResend = null
+    const claim = this.unansweredClaim
+    this.unansweredClaim = null
     return claim
   }
 }

@@ -61,7 +61,7 @@ export class ClaimRequests {
     const { env, prefetchMode } = this.options
     this.hasLastAttemptBacklog =
       more && prefetchMode === 'safe' && jobs.some((job) => isLastChance(crashCountsOf(env, job)))
-    // A fill claim says nothing about the other queues.
+    // A fill claim does not cover the other queues.
     if (this.fillClaim !== null) return
     this.omittedQueuesDueInMs = this.queues.recordReply(result)
     this.stealing.recordReply(result)
@@ -172,18 +172,15 @@ type Phase =
   | { readonly kind: 'stealing'; readonly since: number; readonly topics: readonly string[]; claims: number }
 
 class WorkStealing {
-  /** The first position in a claim rotates, so it takes one claim per queue to be sure of reaching every topic. */
-  private readonly claimsPerRound: number
   /** Null if the next claim begins a new head start. */
   private phase: Phase | null = null
   private ownLoad: OwnLoad = 'idle'
 
   constructor(
     private readonly clock: Clock,
-    queueCount: number,
-  ) {
-    this.claimsPerRound = queueCount
-  }
+    /** The first position in a claim rotates, so it takes one claim per queue to be sure of reaching every topic. */
+    private readonly claimsPerRound: number,
+  ) {}
 
   /** The topic fields of the next claim. */
   next(partitions: TopicPartitions | undefined): TopicFields | undefined {

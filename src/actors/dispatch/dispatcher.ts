@@ -2,7 +2,7 @@
  * The dispatcher keeps the slots of one worker filled. It claims jobs for the free slots, starts a job actor for each,
  * and acknowledges finished jobs in the same round trip.
  *
- * At most one claim is in flight. Jobs that finish meanwhile are acknowledged with the next claim, or in a separate
+ * At most one claim is in flight. Jobs that finish during it are acknowledged with the next claim, or in a separate
  * call once no job is running. If the backend supports overlapping calls and handlers are fast, the next claim is sent
  * before the jobs of the previous claim start.
  *
@@ -25,14 +25,14 @@ import { Batcher } from '../batches/batcher.ts'
 import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/condition-watch.ts'
 import { replayDelay } from '../schedules/replay-delay.ts'
-import { AckQueue, CallsInFlight, releaseUnstartedAck, requeuesJob, type SentCall } from './ack-queue.ts'
+import { AckQueue, CallsInFlight, requeuesJob, type SentCall } from './ack-queue.ts'
 import { ClaimHealth } from './claim-health.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { IdleWait } from './idle-wait.ts'
 import { MAX_WAIT_MS, Prefetch } from './prefetch.ts'
 import { isSuspect, Quarantine } from './quarantine.ts'
-import { jobMatcher, localDispatchers, type RecallReason } from './recall.ts'
+import { localDispatchers, type RecallReason } from './recall.ts'
 import { TimeSlice } from './time-slice.ts'
 
 export class Dispatcher extends Actor<DispatcherMessage> {
@@ -137,7 +137,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   recall(queue: string, reason: RecallReason, key?: string): void {
     const { queues, env, keeper } = this.options
     if (!queues.includes(queue)) return
-    const isInScope = jobMatcher(queue, key)
+    const isInScope = (job: ClaimedJob): boolean =>
+      job.queue === queue && (key === undefined || job.concurrencyKey === key)
     // A release does not refund rate limit tokens. Batch jobs and suspected poison jobs wait in the worker even if
     // their queue has a rate limit, so a policy change treats them as running.
     const matches = (job: ClaimedJob): boolean =>
@@ -478,7 +479,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private releaseUnstarted(actors: readonly JobActor[]): void {
     for (const actor of actors) {
       this.options.keeper.drop(actor)
-      this.ackQueue.add(releaseUnstartedAck(actor, this.options.env))
+      this.ackQueue.add({ actor, ack: ackRelease(this.options.env, actor.job, null) })
     }
   }
 
@@ -526,7 +527,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       this.options.keeper.drop(soleAck.actor)
       this.options.onLost(soleAck.actor)
     } else this.ackQueue.putBack(call.pendingAcks, !error.retryable)
-    if (call.claim !== null) this.ackQueue.rememberClaim(error.retryable ? call.claim : null)
+    if (call.claim !== null) this.ackQueue.unansweredClaim = error.retryable ? call.claim : null
     this.isClaimDue = true
     if (error.code === 'CLOSED') return
     this.options.onError(error)

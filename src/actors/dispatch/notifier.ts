@@ -15,20 +15,17 @@ export interface WakeUps {
 
 export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   private readonly queueSet: ReadonlySet<string>
-  private readonly wake: HintListener
-  private readonly onCancel: CancelListener
   private subscription: HintSubscription | null = null
   private isEnabled = false
 
   constructor(
     private readonly backend: Backend,
     private readonly queues: readonly string[],
-    { wake, onCancel }: { readonly wake: HintListener; readonly onCancel: CancelListener },
+    private readonly wake: HintListener,
+    private readonly onCancel: CancelListener,
   ) {
     super('notifier')
     this.queueSet = new Set(queues)
-    this.wake = wake
-    this.onCancel = onCancel
   }
 
   /** Turns wake-ups on or off. Only changes reach the store, and calls are ignored unless the notifier is started. */

@@ -106,7 +106,7 @@ export class QueueOrder {
   recordReply({ jobs, more, dueInMs, throttled = [], limited = [] }: ClaimResult): number | null {
     const { candidates, rejoinAt } = this
     if (candidates.size === 0) return null
-    // Stores scan queues in order, so the reply says nothing about the queues after the last one that had jobs.
+    // Stores scan queues in order, so the reply does not cover the queues after the last one that had jobs.
     const lastServedQueue = jobs.at(-1)?.queue
     if (!more) candidates.clear()
     else if (lastServedQueue !== undefined) {

@@ -5,7 +5,6 @@
  * Workers are matched by namespace and queue name only, because two URLs or pools can lead to the same store. A worker
  * on another store releases its jobs needlessly and claims them again, which uses no attempt.
  */
-import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 
 export type RecallReason = 'paused' | 'limited'
@@ -38,9 +37,3 @@ export function recallJobs(
   for (const dispatcher of localDispatchers(clock))
     if (dispatcher.namespace === namespace) dispatcher.recall(queue, reason, key)
 }
-
-/** Returns a predicate for the jobs of a queue, or of one concurrency key in it. */
-export const jobMatcher =
-  (queue: string, key: string | undefined) =>
-  (job: ClaimedJob): boolean =>
-    job.queue === queue && (key === undefined || job.concurrencyKey === key)

@@ -7,7 +7,7 @@
  * - aborting: the remaining handlers are aborted and their jobs are released.
  * - flushing: the worker sends the pending acks for as long as the store keeps responding.
  */
-import type { TimerHandle, Timers } from '../../core/clock.ts'
+import { succeedsWithin, type TimerHandle, type Timers } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
@@ -61,7 +61,7 @@ export class Shutdown {
       actor.abort(abortReason('SHUTTING_DOWN', 'the worker is stopping', actor.job.id))
     }
     const handlersFinished = dispatcher.until(({ active }) => active === 0)
-    await this.waitAtMost(handlersFinished, killGraceMs + DEFAULTS.lostAfterMs + DEFAULTS.stopSilenceMs)
+    await succeedsWithin(handlersFinished, killGraceMs + DEFAULTS.lostAfterMs + DEFAULTS.stopSilenceMs, timers)
     await this.flushAcks()
   }
 
@@ -80,21 +80,11 @@ export class Shutdown {
 
   /** Waits until all acks are delivered, or until the store has not replied for `stopSilenceMs`. */
   private async flushAcks(): Promise<void> {
-    const { dispatcher } = this.options
+    const { dispatcher, timers } = this.options
     for (let repliesSeen = -1; !dispatcher.isQuiet && dispatcher.counts.answered > repliesSeen; ) {
       repliesSeen = dispatcher.counts.answered
       const nextReply = dispatcher.until(({ isQuiet, counts }) => isQuiet || counts.answered > repliesSeen)
-      await this.waitAtMost(nextReply, DEFAULTS.stopSilenceMs)
+      await succeedsWithin(nextReply, DEFAULTS.stopSilenceMs, timers)
     }
-  }
-
-  private async waitAtMost(work: Promise<void>, ms: number): Promise<void> {
-    const { timers } = this.options
-    let timer: TimerHandle = null
-    const timeout = new Promise<void>((resolve) => {
-      timer = timers.set(resolve, ms)
-    })
-    await Promise.race([work, timeout])
-    timers.clear(timer)
   }
 }

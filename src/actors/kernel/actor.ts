@@ -14,7 +14,7 @@ export type TellOutcome = 'accepted' | 'full' | 'stopped'
 export type ActorState = 'idle' | 'active' | 'stopping' | 'stopped'
 
 /** Called for every exception that escapes an actor's `receive`. */
-export type FailureListener = (actor: Actor<never>, error: unknown) => void
+export type FailureListener = (error: unknown) => void
 
 /** A full mailbox rejects new messages instead of growing or dropping them silently. */
 const MAILBOX_CAPACITY = 100_000
@@ -80,7 +80,7 @@ export abstract class Actor<M extends { readonly type: string }> {
       try {
         this.receive(message)
       } catch (error) {
-        this.#onFailure?.(this as unknown as Actor<never>, error)
+        this.#onFailure?.(error)
       }
     }
   }

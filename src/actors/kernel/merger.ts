@@ -9,7 +9,7 @@
 import type { Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Deadline, Deadlines } from '../../core/time/deadlines.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 
 interface QueuedRequest<Q, R> {
   readonly request: Q
@@ -40,7 +40,7 @@ export interface RequestTimeout {
 /** `Q` is the type of a request, and `R` the type of its reply. */
 export interface MergerOptions<Q, R> {
   readonly inFlightMax: number
-  /** The maximum size of one call, in the unit of `size`. A single larger request is sent by itself. */
+  /** The maximum size of one call, in the unit of `size`. A single larger request is sent alone. */
   readonly sizeMax: number
   /** The maximum total size of waiting requests. Further requests are rejected with OVERLOADED. */
   readonly waitingMax: number
@@ -226,7 +226,7 @@ export class Merger<Q, R> {
         })
       },
       (error: unknown) => {
-        // If the call had no effect, requests whose deadline is later than the call's go back into the queue.
+        // If the call had no effect, requests whose deadline is later than the call's are requeued.
         const hasTimeLeft = ({ round }: QueuedRequest<Q, R>): boolean =>
           round !== null && round.deadline.at > deadlineAt
         const requeued = hadNoEffect(error) ? batch.filter(hasTimeLeft) : []
@@ -276,7 +276,7 @@ export function batched<Item, Result>(
   })
   return async (items) => {
     const results: Result[] = []
-    for (const batch of chunksOf(items, () => 1, { size })) results.push(...(await merger.send(batch)))
+    for (const batch of batchesOf(items, size)) results.push(...(await merger.send(batch)))
     return results
   }
 }

@@ -216,7 +216,7 @@ export function sendTimeoutError(name: string, type: MessageType, deadlineMs: nu
 
 export const closedError = (): HoldfastError => new HoldfastError('CLOSED', 'the client was closed')
 
-/** Returns the outcome that an error reports. The outcome is unknown unless the backend says otherwise. */
+/** Returns the outcome that an error reports. The outcome is unknown unless the backend has set one. */
 function callOutcome(error: HoldfastError): FailedCallOutcome {
   const { outcome } = error.details
   return outcome === 'notDone' || outcome === 'refused' ? outcome : 'unknown'

@@ -5,7 +5,7 @@ import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { isTrigger } from '../../core/trigger.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import type { BackendActor } from './backend-actor.ts'
 
 /** Returns the page of child ids and triggers that follows `after`. An empty page means that there are no more. */
@@ -32,9 +32,10 @@ const BATCH_SIZE = 500
 export async function readStates(
   ids: readonly JobId[],
   backend: BackendActor,
+  batchSize = BATCH_SIZE,
 ): Promise<ReadonlyMap<JobId, JobState | null>> {
   const stateById = new Map<JobId, JobState | null>()
-  for (const batch of chunksOf([...new Set(ids)], () => 1, { size: BATCH_SIZE })) {
+  for (const batch of batchesOf([...new Set(ids)], batchSize)) {
     const { states } = await backend.ask('job.states', { ids: batch })
     batch.forEach((id, index) => {
       stateById.set(id, states[index] ?? null)

@@ -1,24 +1,19 @@
 /**
  * The supervisor starts its child actors in order and stops them in reverse order. It restarts an actor that throws. If
- * an actor throws too often within the policy's window, the supervisor escalates and the whole tree stops.
+ * an actor throws too often within a minute, the supervisor escalates and the whole tree stops.
  */
 import type { Clock } from '../../core/clock.ts'
 import type { Logger } from '../../core/telemetry.ts'
 import type { Actor } from './actor.ts'
 
-export interface RestartPolicy {
-  readonly restartsMax: number
-  readonly windowMs: number
-}
-
-const RESTART_POLICY: RestartPolicy = { restartsMax: 3, windowMs: 60_000 }
+const RESTARTS_MAX = 3
+const WINDOW_MS = 60_000
 
 type Child = Pick<Actor<never>, 'name' | 'start' | 'stop' | 'restart' | 'supervise'>
 
 export interface SupervisorOptions {
   readonly clock: Clock
   readonly logger: Logger
-  readonly policy?: RestartPolicy
   /** Called once, when a child exceeds the restart limit. */
   readonly onEscalate: (error: unknown) => void
 }
@@ -32,7 +27,7 @@ export class Supervisor {
 
   /** Starts a child. If that fails, stops the children that were started earlier and rethrows the error. */
   async start(child: Child): Promise<void> {
-    child.supervise((actor, error) => this.onChildFailed(child, actor.name, error))
+    child.supervise((error) => this.onChildFailed(child, error))
     try {
       await child.start()
       this.children.push(child)
@@ -46,14 +41,15 @@ export class Supervisor {
     for (let child = this.children.pop(); child !== undefined; child = this.children.pop()) await child.stop()
   }
 
-  private onChildFailed(child: Child, name: string, error: unknown): void {
-    const { clock, logger, policy = RESTART_POLICY, onEscalate } = this.options
+  private onChildFailed(child: Child, error: unknown): void {
+    const { name } = child
+    const { clock, logger, onEscalate } = this.options
     const now = clock.monotonic()
-    const recentFailures = (this.failureTimes.get(name) ?? []).filter((at) => now - at < policy.windowMs)
+    const recentFailures = (this.failureTimes.get(name) ?? []).filter((at) => now - at < WINDOW_MS)
     recentFailures.push(now)
     this.failureTimes.set(name, recentFailures)
     logger.error({ err: error, actor: name, failures: recentFailures.length }, 'an actor failed')
-    if (recentFailures.length <= policy.restartsMax) {
+    if (recentFailures.length <= RESTARTS_MAX) {
       child.restart()
       return
     }

@@ -26,7 +26,6 @@ export interface CancelWatchOptions {
 
 export class CancelWatch extends Actor<CancelWatchMessage> {
   private debounceTimer: TimerHandle = null
-  private isArmed = false
   private pollTimer: TimerHandle = null
 
   constructor(private readonly options: CancelWatchOptions) {
@@ -45,7 +44,7 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
   protected override onStop(): void {
     this.options.timers.clear(this.pollTimer)
     this.options.timers.clear(this.debounceTimer)
-    this.isArmed = false
+    this.debounceTimer = null
   }
 
   protected override onRestart(): void {
@@ -59,7 +58,7 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
         this.armDebounceTimer()
         return
       case 'due':
-        this.isArmed = false
+        this.debounceTimer = null
         // The hint may be about an attempt that is still too young, so check again later.
         if (!this.renewIfWorthwhile() && this.running.length > 0) this.armDebounceTimer()
         return
@@ -77,9 +76,7 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
   }
 
   private armDebounceTimer(): void {
-    if (this.isArmed) return
-    this.isArmed = true
-    this.debounceTimer = this.options.timers.set(() => this.tell({ type: 'due' }), DEBOUNCE_MS, true)
+    this.debounceTimer ??= this.options.timers.set(() => this.tell({ type: 'due' }), DEBOUNCE_MS, true)
   }
 
   private renewIfWorthwhile(): boolean {

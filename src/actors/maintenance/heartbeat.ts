@@ -5,7 +5,7 @@
  * The sender alternates between waiting for its timer and having one heartbeat in flight.
  */
 import type { Heartbeat, Reply, SeriesPoint } from '../../backends/protocol/index.ts'
-import { type TimerHandle, withDeadline } from '../../core/clock.ts'
+import { succeedsWithin, type TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
@@ -80,7 +80,7 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
     timers.clear(this.timer)
     const deregistered = (this.inFlight ?? Promise.resolve()).then(() => this.send([], [identity.id]))
     if (this.isStoreUnresponsive) deregistered.catch(() => {})
-    else await withDeadline(deregistered, DEFAULTS.stopSilenceMs, timers, deregisterTimeout).catch(() => {})
+    else await succeedsWithin(deregistered, DEFAULTS.stopSilenceMs, timers)
   }
 
   private send(workers: readonly Heartbeat[], stoppedIds: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
@@ -158,9 +158,6 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
     }
   }
 }
-
-const deregisterTimeout = (): HoldfastError =>
-  new HoldfastError('STORE_TIMEOUT', 'timed out while deregistering the worker')
 
 /**
  * Warns if another process uses this worker's id. Both would overwrite one heartbeat record, so the worker list,

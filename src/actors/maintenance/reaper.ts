@@ -41,8 +41,7 @@ export interface ReaperOptions extends ActorServices {
   readonly unknownTypeMs: number | null
   /** This worker's lease duration. It is also assumed for workers that do not report theirs. */
   readonly leaseMs: number
-  readonly reapMs?: number
-  readonly maintainMs?: number
+  readonly reapMs: number
   /** Renews this process's leases after a stall, so that the reaper does not recover them. Returns null otherwise. */
   readonly afterGap: () => Promise<void> | null
   /** Called before leases are recovered. Returns the counts of the jobs whose limits come from a worker's definition. */
@@ -86,8 +85,8 @@ export class Reaper extends Actor<ReaperMessage> {
   }
 
   private arm(type: ReaperMessage['type']): void {
-    const { backend, clock, timers, random, reapMs = DEFAULTS.reapMs, maintainMs = DEFAULTS.maintainMs } = this.options
-    const intervalMs = type === 'reap' ? reapMs : maintainMs
+    const { backend, clock, timers, random, reapMs } = this.options
+    const intervalMs = type === 'reap' ? reapMs : DEFAULTS.maintainMs
     const waitMs = intervalMs * (1 + JITTER * (2 * random.next() - 1))
     const dueAt = clock.monotonic() + waitMs
     const onTimer = (): void => {
@@ -160,7 +159,7 @@ export async function reapExpired(
 
 /**
  * Returns the decision as the store applied it. A job is cancelled instead of requeued if a cancel request arrived
- * meanwhile.
+ * in the meantime.
  */
 function asApplied(reaped: Reaped, ackResult: AckResult | undefined): readonly Reaped[] {
   if (ackResult === 'applied') return [reaped]

@@ -33,7 +33,7 @@ const STDERR_TAIL_CHARS = 4_096
 
 export interface ProcessListener {
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void
-  /** The IPC channel has closed. The process should now exit by itself. */
+  /** The IPC channel has closed. The process should now exit. */
   onDisconnect(child: HandlerProcess): void
   /** The process is gone. `run` is the run that it was working on, if any. */
   onExit(child: HandlerProcess, run: PoolRun | null, error: Failure): void
@@ -126,7 +126,7 @@ export class HandlerProcess {
   }
 
   /**
-   * Loads the module with this index. If the process dies meanwhile, the promise never settles and `exited` resolves.
+   * Loads the module with this index. If the process dies first, the promise never settles and `exited` resolves.
    */
   load(moduleIndex: number): Promise<LoadReply> {
     return new Promise((resolve) => {
@@ -167,7 +167,7 @@ export class HandlerProcess {
     }
   }
 
-  /** Closes the IPC channel, which makes the process exit by itself. */
+  /** Closes the IPC channel, which makes the process exit. */
   end(): void {
     this.#isStopping = true
     if (this.#child.connected) this.#child.disconnect()

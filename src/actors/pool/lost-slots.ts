@@ -15,8 +15,12 @@ export interface LostSlot {
 export type LostSlotListener = (slot: LostSlot, change: 'lost' | 'recovered') => void
 
 export class LostSlots {
+  /**
+   * The number of lost slots that occupy a thread or a process. It must stay bounded, and is checked before every
+   * claim.
+   */
+  isolatedCount = 0
   private readonly slots = new Set<LostSlot>()
-  private isolatedSlots = 0
 
   constructor(private readonly listener: LostSlotListener = () => undefined) {}
 
@@ -24,23 +28,15 @@ export class LostSlots {
     return this.slots.size
   }
 
-  /**
-   * The number of lost slots that occupy a thread or a process. It must stay bounded, and is checked before every
-   * claim.
-   */
-  get isolatedCount(): number {
-    return this.isolatedSlots
-  }
-
   /** Counts the slot until `handlerFinished` settles. */
   add(slot: LostSlot, handlerFinished: PromiseLike<unknown>): void {
     const weight = slot.where === 'inline' ? 0 : 1
     this.slots.add(slot)
-    this.isolatedSlots += weight
+    this.isolatedCount += weight
     this.listener(slot, 'lost')
     const recovered = (): void => {
       this.slots.delete(slot)
-      this.isolatedSlots -= weight
+      this.isolatedCount -= weight
       this.listener(slot, 'recovered')
     }
     handlerFinished.then(recovered, recovered)

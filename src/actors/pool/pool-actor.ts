@@ -6,8 +6,8 @@
 import { type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
+import { groupBy } from '../../core/values/chunks.ts'
 import type { ThreadHandler } from '../../definitions/handler.ts'
-import type { Isolation } from '../../definitions/isolation.ts'
 import { LostSlots } from './lost-slots.ts'
 import { ModuleFailures } from './module-failures.ts'
 import type { ModuleHost } from './module-host.ts'
@@ -91,16 +91,13 @@ export class PoolActor {
   }
 
   #openHosts(): void {
-    const modulesByIsolation = new Map<string, { readonly isolation: Isolation; readonly moduleUrls: Set<string> }>()
-    for (const { isolation, module } of this.#options.modules) {
-      const group = modulesByIsolation.get(isolation.key) ?? { isolation, moduleUrls: new Set() }
-      group.moduleUrls.add(module.href)
-      modulesByIsolation.set(isolation.key, group)
-    }
+    const modulesByIsolation = groupBy(this.#options.modules, ({ isolation }) => isolation.key)
     const { threads: slots, timers, lost = new LostSlots(), onIdleCrash = () => undefined } = this.#options
     const { moduleFailures } = this
-    for (const [key, { isolation, moduleUrls }] of modulesByIsolation) {
-      const options = { isolation, moduleUrls: [...moduleUrls], slots, timers, lost, moduleFailures, onIdleCrash }
+    for (const [key, modules] of modulesByIsolation) {
+      const [{ isolation }] = modules
+      const moduleUrls = [...new Set(modules.map(({ module }) => module.href))]
+      const options = { isolation, moduleUrls, slots, timers, lost, moduleFailures, onIdleCrash }
       this.#hosts.set(key, isolation.kind === 'thread' ? new ThreadHost(options) : new ProcessHost(options))
     }
   }

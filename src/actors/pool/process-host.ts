@@ -3,8 +3,7 @@
  * process that dies fails only its own attempt, and the next attempt gets a fresh process.
  */
 import type { RunReply } from '../../../workers/handler-protocol.ts'
-import { withDeadline } from '../../core/clock.ts'
-import { HoldfastError } from '../../core/errors.ts'
+import { succeedsWithin } from '../../core/clock.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { HandlerProcess, type ProcessListener } from './handler-process.ts'
@@ -101,11 +100,9 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
       if (this.#idle.includes(child)) this.#dismiss(child)
       else child.kill()
     }
-    const timeoutError = new HoldfastError('INTERNAL', 'a handler process did not exit in time')
     const exited = Promise.all(children.map((child) => child.exited))
-    await withDeadline(exited, STOP_DEADLINE_MS, this.options.timers, () => timeoutError).catch(() => {
-      for (const child of children) child.kill()
-    })
+    if (await succeedsWithin(exited, STOP_DEADLINE_MS, this.options.timers)) return
+    for (const child of children) child.kill()
   }
 
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void {
@@ -115,7 +112,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     this.handleReply(run, reply)
   }
 
-  /** Kills a disconnected process that does not exit by itself, for example because a handler keeps it busy. */
+  /** Kills a disconnected process that does not exit, for example because a handler keeps it busy. */
   onDisconnect(child: HandlerProcess): void {
     const { timers } = this.options
     const timer = timers.set(() => child.kill(), EXIT_GRACE_MS, true)

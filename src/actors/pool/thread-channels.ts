@@ -7,7 +7,6 @@
 
 import { types } from 'node:util'
 import { MessagePort, receiveMessageOnPort } from 'node:worker_threads'
-import type { MainMessage } from '../../../workers/handler-protocol.ts'
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { RUNTIME } from '../../core/runtime.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
@@ -76,7 +75,7 @@ export class ThreadChannels {
   }
 
   forget(run: PoolRun): void {
-    for (const port of this.#ports.keys()) this.#post(port, { type: 'forget', task: run.parts.number })
+    for (const port of this.#ports.keys()) port.postMessage({ type: 'forget', task: run.parts.number })
   }
 
   /**
@@ -112,11 +111,7 @@ export class ThreadChannels {
   }
 
   #postAbort(port: MessagePort, run: PoolRun): void {
-    if (run.abortReason !== null) this.#post(port, { type: 'abort', task: run.parts.number, reason: run.abortReason })
-  }
-
-  #post(port: MessagePort, message: MainMessage): void {
-    port.postMessage(message)
+    if (run.abortReason !== null) port.postMessage({ type: 'abort', task: run.parts.number, reason: run.abortReason })
   }
 
   #receive(port: MessagePort, message: unknown): void {
@@ -127,7 +122,7 @@ export class ThreadChannels {
     run.thread.port ??= port
     if (run.thread.port !== port) return
     run.thread.received += 1
-    serveMessage(run, message, (reply) => this.#post(port, reply))
+    serveMessage(run, message, (reply) => port.postMessage(reply))
   }
 
   /** Lines of finished runs count too, because the thread's window reopens only when they are acknowledged. */

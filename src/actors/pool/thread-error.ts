@@ -1,7 +1,7 @@
 /** Turns the failure that a thread or process has sent back into an error. */
 import type { Failure } from '../../core/job.ts'
 
-/** Stands in for an error that a handler or a step's function threw in a thread or process. */
+/** Represents an error that a handler or a step's function threw in a thread or process. */
 export class ThreadError extends Error {
   readonly code: string
   readonly permanent: boolean

@@ -10,7 +10,7 @@ import { createRequire } from 'node:module'
 import type { Worker } from 'node:worker_threads'
 import type { Piscina } from 'piscina'
 import type { LoadReply, RunReply, ThreadData } from '../../../workers/handler-protocol.ts'
-import { queueMicrotask, withDeadline } from '../../core/clock.ts'
+import { queueMicrotask, succeedsWithin } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
@@ -161,10 +161,8 @@ export class ThreadHost extends ModuleHost {
 
   protected async terminateAll(): Promise<void> {
     const workers = this.#piscina.threads
-    const timeoutError = new HoldfastError('INTERNAL', 'a handler thread did not exit in time')
-    await withDeadline(this.#piscina.destroy(), STOP_DEADLINE_MS, this.options.timers, () => timeoutError).catch(() => {
-      for (const worker of workers) worker.unref()
-    })
+    const haveExited = await succeedsWithin(this.#piscina.destroy(), STOP_DEADLINE_MS, this.options.timers)
+    if (!haveExited) for (const worker of workers) worker.unref()
     this.#channels.close()
   }
 

@@ -10,6 +10,7 @@
  */
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
+import { warnOfError } from '../../core/telemetry.ts'
 import { Actor } from '../kernel/actor.ts'
 import { type Fired, type FiringContext, type FiringQuery, fireDue } from './firing.ts'
 
@@ -114,7 +115,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
   }
 
   /**
-   * Sets the timer unless it already fires earlier. If the tick is removed meanwhile, that costs one needless check.
+   * Sets the timer unless it already fires earlier. If the tick is removed later, that costs one needless check.
    */
   private armTimer(inMs: number | null): void {
     const { clock, timers, random, isOneShot } = this.options
@@ -133,8 +134,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
     this.inFlight = this.fire().then(
       (inMs) => void this.tell({ type: 'finished', inMs }),
       (error: HoldfastError) => {
-        if (error.code !== 'CLOSED')
-          this.options.warn({ code: error.code, err: error.message }, 'could not fire schedules; retrying')
+        warnOfError(this.options.warn, error, 'could not fire schedules; retrying')
         this.tell({ type: 'finished', inMs: RETRY_MS })
       },
     )

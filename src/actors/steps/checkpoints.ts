@@ -130,7 +130,7 @@ export class Checkpoints {
 
   /**
    * Calls `decide` once the handler has received every result recorded so far and has reacted to it. Steps wait for
-   * `barrier` meanwhile.
+   * `barrier` until then.
    */
   async afterResults(decide: () => void): Promise<void> {
     let liftBarrier = (): void => undefined
@@ -153,7 +153,7 @@ export class Checkpoints {
     const { updates } = this.owner
     const entry = this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, consumedSignal)
     // @guard step-waits-for-checkpoint
-    await this.#inOrder(updates.record(entry, true))
+    await this.holdResults(updates.record(entry, true))
     await this.order.whenNext(entry.number)
     return decodeResult(head, value)
   }
@@ -163,13 +163,11 @@ export class Checkpoints {
     await this.owner.updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value), true)
   }
 
-  /** Until `work` settles, no later result is delivered and no wait ends. `work` must not wait for a result. */
-  holdResults<T>(work: Promise<T>): Promise<T> {
-    return this.#inOrder(work)
-  }
-
-  /** Settles like `write`, but not before the writes of lower numbers. */
-  #inOrder<T>(write: Promise<T>): Promise<T> {
+  /**
+   * Settles like `write`, but not before the writes of lower numbers. Until then, no later result is delivered and no
+   * wait ends, so `write` must not wait for a result.
+   */
+  holdResults<T>(write: Promise<T>): Promise<T> {
     this.#warnIfNearLimit()
     const isFirst = this.#unsettledWrites === 0
     if (!isFirst) write.catch(() => undefined)
@@ -198,7 +196,7 @@ export class Checkpoints {
     const transactionEnded = new Promise<void>((resolve) => {
       onTransactionEnded = resolve
     })
-    const outcome = this.#inOrder(transactionEnded.then(() => this.#findCommitted(number)))
+    const outcome = this.holdResults(transactionEnded.then(() => this.#findCommitted(number)))
     return {
       number,
       settle: () => {

@@ -20,7 +20,6 @@ import type { EnqueueOptions, JobContract } from '../../definitions/job-definiti
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import type { StepEnqueue } from '../../steps/key.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
-import type { AbortReason } from '../pool/run-message.ts'
 import { ThreadError } from '../pool/thread-error.ts'
 import { inScope, runInStep, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
@@ -74,7 +73,10 @@ export class ThreadSteps {
     const run = (info: StepInfo): Promise<unknown> =>
       new Promise((resolve, reject) => {
         this.#running.set(call, { resolve, reject })
-        info.signal.addEventListener('abort', () => post({ type: 'late', call, reason: toAbortReason(info.signal) }))
+        info.signal.addEventListener('abort', () => {
+          const { code, message } = info.signal.reason as HoldfastError
+          post({ type: 'late', call, reason: { code, message } })
+        })
         post({ type: 'step', call, key: info.key, attempt: info.attempt })
       })
     const options = (fromCloneable(step.options) as StepOptions | null) ?? undefined
@@ -187,11 +189,6 @@ export class ThreadSteps {
     const result = this.#waits.get(wait)
     if (result !== undefined) Awaited.relay(result, interest, isNew)
   }
-}
-
-function toAbortReason({ reason }: AbortSignal): AbortReason {
-  const { code, message } = reason as HoldfastError
-  return { code, message }
 }
 
 /** Restores the arguments of an enqueue that a handler in a thread or process has sent to the main thread. */

@@ -1,7 +1,6 @@
 /** Reports the signals that a completed job has not consumed. The reply to the job's ack lists them. */
 import type { ClaimedJob, StoredSignal } from '../../backends/protocol/index.ts'
-import type { HoldfastError } from '../../core/errors.ts'
-import type { Warn } from '../../core/telemetry.ts'
+import { type Warn, warnOfError } from '../../core/telemetry.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from '../../steps/sub-jobs.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { CheckpointReader } from './checkpoint-reader.ts'
@@ -21,16 +20,13 @@ export class UnreadSignals {
   ) {}
 
   /** Reads the signals from the store, for a job whose ack's first reply was lost. Never rejects. */
-  check(job: ClaimedJob): Promise<void> {
-    return this.readAndReport(job).catch(({ code, message }: HoldfastError) => {
-      if (code !== 'CLOSED')
-        this.warn({ code, err: message, job_id: job.id }, 'could not check a completed job for unread signals')
-    })
-  }
-
-  private async readAndReport(job: ClaimedJob): Promise<void> {
-    const { jobSteps } = await this.reader.read({ id: job.id, after: LAST_CHECKPOINT })
-    this.report(job, jobSteps?.signals ?? [])
+  async check(job: ClaimedJob): Promise<void> {
+    try {
+      const { jobSteps } = await this.reader.read({ id: job.id, after: LAST_CHECKPOINT })
+      this.report(job, jobSteps?.signals ?? [])
+    } catch (error) {
+      warnOfError(this.warn, error, 'could not check a completed job for unread signals', { job_id: job.id })
+    }
   }
 
   report(job: ClaimedJob, unread: readonly Pick<StoredSignal, 'name'>[]): void {

@@ -4,7 +4,7 @@
  */
 import type { EventPage, GroupChange, GroupOutcome, Reply } from '../../backends/protocol/index.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { Merger, resultReader } from '../kernel/merger.ts'
+import { batched, Merger, resultReader } from '../kernel/merger.ts'
 
 type GroupReply = Reply<'stream.group'>
 
@@ -20,32 +20,27 @@ const CALLS_MAX = 1_000
 
 export class GroupCalls {
   readonly stream: string
-  readonly group: string
   private readonly changes: Merger<readonly GroupChange[], GroupReply>
-  private readonly reads: Merger<readonly PartitionRead[], readonly (EventPage | null)[]>
+  private readonly reads: (reads: readonly PartitionRead[]) => Promise<readonly (EventPage | null)[]>
 
   constructor(backend: BackendActor, { stream, group }: { readonly stream: string; readonly group: string }) {
     this.stream = stream
-    this.group = group
-    const limits = { inFlightMax: 1, sizeMax: CALLS_MAX, waitingMax: Number.POSITIVE_INFINITY }
     this.changes = new Merger({
-      ...limits,
+      inFlightMax: 1,
+      sizeMax: CALLS_MAX,
+      waitingMax: Number.POSITIVE_INFINITY,
       size: ({ length }) => length,
       join: (requests) => requests.flat(),
-      split: ({ outcomes, positions }, requests) =>
-        splitByRequest(outcomes, requests).map((requestOutcomes) => ({ outcomes: requestOutcomes, positions })),
+      split: ({ outcomes, positions }, requests) => {
+        const nextOutcomes = resultReader(outcomes)
+        return requests.map(({ length }) => ({ outcomes: nextOutcomes(length), positions }))
+      },
       call: (changes) => backend.ask('stream.group', { stream, group, changes }),
     })
-    this.reads = new Merger({
-      ...limits,
-      size: ({ length }) => length,
-      join: (requests) => requests.flat(),
-      split: splitByRequest,
-      call: async (reads) => {
-        const queries = reads.map((read) => ({ ...read, stream, limit: EVENTS_MAX, bytes: BYTES_MAX }))
-        return (await backend.ask('stream.read', { reads: queries })).pages
-      },
-    })
+    this.reads = batched(async (reads) => {
+      const queries = reads.map((read) => ({ ...read, stream, limit: EVENTS_MAX, bytes: BYTES_MAX }))
+      return (await backend.ask('stream.read', { reads: queries })).pages
+    }, CALLS_MAX)
   }
 
   change(changes: readonly GroupChange[]): Promise<GroupReply> {
@@ -59,12 +54,6 @@ export class GroupCalls {
 
   /** Returns null if the partition does not exist. */
   async read(read: PartitionRead): Promise<EventPage | null> {
-    return (await this.reads.send([read]))[0] ?? null
+    return (await this.reads([read]))[0] ?? null
   }
-}
-
-/** Splits `results` into one slice per request, each as long as its request. */
-function splitByRequest<T>(results: readonly T[], requests: readonly (readonly unknown[])[]): T[][] {
-  const nextResults = resultReader(results)
-  return requests.map(({ length }) => nextResults(length))
 }

@@ -2,17 +2,13 @@
 
 export class Slots {
   private readonly waiting: (() => void)[] = []
-  private inUse = 0
+  running = 0
 
   constructor(private readonly count: number) {}
 
-  get running(): number {
-    return this.inUse
-  }
-
   async acquire(): Promise<void> {
-    if (this.inUse < this.count) {
-      this.inUse += 1
+    if (this.running < this.count) {
+      this.running += 1
       return
     }
     await new Promise<void>((resolve) => this.waiting.push(resolve))
@@ -21,7 +17,7 @@ export class Slots {
   /** Frees a slot, or passes it directly to the next waiting caller. */
   release(): void {
     const next = this.waiting.shift()
-    if (next === undefined) this.inUse -= 1
+    if (next === undefined) this.running -= 1
     else next()
   }
 }

@@ -96,14 +96,4 @@ export const byId = (ids: readonly string[]): readonly Row[] => ids.map((id) => 
 export const byQueue = (queues: readonly string[], shared?: Row): readonly Row[] =>
   queues.map((queue) => ({ queue, ...shared }))
 
-/** Groups items by key, in order of first appearance. `Map.groupBy` is not available on Node 20. */
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly T[]> {
-  const groups = new Map<K, T[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [item])
-    else group.push(item)
-  }
-  return groups
-}
+export { groupBy } from '../../core/values/chunks.ts'

@@ -9,7 +9,7 @@ import type { Dependency, ParentStatus } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '../../core/job.ts'
 import { type JobOrigin, withOrigin } from '../../core/origin.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import { isJobId } from '../jobs/job-id.ts'
 
 export interface ParentsContext {
@@ -63,7 +63,7 @@ export async function createDependencies(
   backend: BackendActor,
 ): Promise<readonly (ParentStatus | null)[]> {
   const statuses: (ParentStatus | null)[] = []
-  for (const batch of chunksOf(dependencies, () => 1, { size: DEPENDENCY_BATCH }))
+  for (const batch of batchesOf(dependencies, DEPENDENCY_BATCH))
     statuses.push(...(await backend.ask('dependency.create', { dependencies: batch })).parents)
   return statuses
 }

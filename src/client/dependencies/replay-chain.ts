@@ -21,7 +21,7 @@ interface NewReplay {
   readonly children: readonly JobId[]
 }
 
-const isFailed = (state: JobState | null | undefined): boolean => state === 'dlq' || state === 'cancelled'
+export const isFailed = (state: JobState | null | undefined): boolean => state === 'dlq' || state === 'cancelled'
 
 export async function warnIfChildrenKeepWaiting(
   { source, queue, children }: NewReplay,

@@ -14,7 +14,7 @@ import type { Dependency, EnqueueResult, StoredJob } from '../../backends/protoc
 import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
-import { isCancelledWithParent, type JobDefinition, type JobId, type JobState } from '../../core/job.ts'
+import { isCancelledWithParent, type JobDefinition, type JobId } from '../../core/job.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
 import type { Warn } from '../../core/telemetry.ts'
@@ -25,6 +25,7 @@ import { inheritedSteps } from '../steps/replay-steps.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import { createDependencies } from './parents.ts'
 import { eachJob, readJobs } from './relatives.ts'
+import { isFailed } from './replay-chain.ts'
 import { retainParents } from './replay-parents.ts'
 import { placeReplays } from './replay-positions.ts'
 
@@ -32,8 +33,6 @@ type Context = EnqueueManyContext & ReplayContext & ResumeContext
 
 /** A further round is needed only while parents are still failing, so two are nearly always enough. */
 const ROUNDS_MAX = 10
-
-const isFailed = (state: JobState | null | undefined): boolean => state === 'dlq' || state === 'cancelled'
 
 const parentIdsOf = ({ metadata }: Pick<StoredJob, 'metadata'>): readonly JobId[] => originOf(metadata)?.parents ?? []
 
@@ -67,7 +66,7 @@ export async function replayWithChildren(
   const [result] = await store(existing === undefined ? jobs : jobs.slice(1))
   if (existing === undefined && result !== undefined && result.id !== replay.id) {
     // Another job holds the key. Only a replay of the source releases the children that wait for the source, so any
-    // other job must not stand in for it.
+    // other job must not replace it.
     const holder = (await readJobs([result.id], context.backend)).get(result.id)
     if (holder?.replayOf !== source.id) return result
     return replayWithChildren(source, { ...replay, id: holder.id }, context, allowMissingParents)

@@ -20,7 +20,7 @@ import {
   HOOK_TRIGGER,
 } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import { buildHookJob, type HookJobContext } from './hook-job.ts'
 
@@ -47,7 +47,7 @@ export class HookTrigger implements TriggerHandler {
     for (const { parent, state } of triggers) (state === 'completed' ? completed : failed).add(parent)
     this.#context.unpin([...completed], 1)
     const postponed = new Set<JobId>()
-    for (const ids of chunksOf([...failed], () => 1, { size: BATCH_SIZE }))
+    for (const ids of batchesOf([...failed], BATCH_SIZE))
       for (const { id } of await this.#enqueuePending(ids)) postponed.add(id)
     return triggers.filter(({ parent }) => postponed.has(parent))
   }

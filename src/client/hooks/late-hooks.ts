@@ -8,14 +8,13 @@
 
 import { crashLimit } from '../../actors/attempt/definition-defaults.ts'
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
-import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { ActorServices } from '../../actors/kernel/backend-actor.ts'
 import { batched } from '../../actors/kernel/merger.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import { isLastChance } from '../../backends/prefetch-rules.ts'
 import type { ClaimedJob, Dependency, ExpiredLease, StoredJob } from '../../backends/protocol/index.ts'
 import type { AttemptCounts } from '../../backends/rules.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
-import type { Clock, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import {
   BEFORE_HOOK_TRIGGERS,
@@ -27,7 +26,6 @@ import {
   lateHookTrigger,
 } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
-import type { Warn } from '../../core/telemetry.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { HookTrigger } from './hook-trigger.ts'
 import {
@@ -38,11 +36,7 @@ import {
   type WorkerDefinitions,
 } from './worker-definitions.ts'
 
-export interface LateHooksContext {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly warn: Warn
+export interface LateHooksContext extends ActorServices {
   readonly retention: Retention
   readonly definitions: WorkerDefinitions
   readonly hooks: HookTrigger

@@ -10,7 +10,7 @@ import type { Clock } from '../../core/clock.ts'
 import { BEFORE_HOOK_TRIGGERS } from '../../core/hooks.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 
 export type Publisher = Pick<Heartbeat, 'queues' | 'definitions'> & { readonly moreQueues?: number }
 
@@ -58,7 +58,7 @@ export class WorkerDefinitions {
 
   /** Yields, in batches, those of the covered jobs that exist and have a published definition. */
   async *read(ids: readonly JobId[], matches: DefinitionFilter): AsyncGenerator<readonly DefinedJob[]> {
-    for (const batch of chunksOf(await this.filterCovered(ids, matches), () => 1, { size: BATCH_SIZE })) {
+    for (const batch of batchesOf(await this.filterCovered(ids, matches), BATCH_SIZE)) {
       const workers = await this.#publishers()
       const { jobs } = await this.backend.ask('job.get', { ids: batch, childrenAfter: BEFORE_HOOK_TRIGGERS })
       yield jobs.flatMap((job) => {

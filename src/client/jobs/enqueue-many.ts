@@ -13,7 +13,7 @@ import { dependenciesOf, type ParentsContext, registerWithParents, withParents }
 import { ReplayPositions } from '../dependencies/replay-positions.ts'
 import { BatchSizeGuard } from './bulk-limit.ts'
 import { type DefinitionContext, type EnqueueTarget, prepareJob, toTarget, validateJob } from './enqueue.ts'
-import { requireAccepted } from './enqueue-errors.ts'
+import { requireAccepted, withEntryIndex } from './enqueue-errors.ts'
 
 export interface EnqueueManyContext extends ParentsContext {
   readonly definition: DefinitionContext
@@ -71,12 +71,15 @@ async function prepareAll(
   const sizeGuard = new BatchSizeGuard(context.payloadBytesMax)
   const targetsWithSchema = new Map<number, EnqueueTarget>()
   const definitions = requests.map((request, index) => {
-    const definition = withEntryIndex(index, () => {
+    let definition: JobDefinition
+    try {
       refuseUnknown(request, REQUEST_KEYS, 'request')
       const target = toTarget(request.job as JobContract | string)
       if (target.input !== null) targetsWithSchema.set(index, target)
-      return prepareJob(target, request.input, request.options ?? {}, context)
-    })
+      definition = prepareJob(target, request.input, request.options ?? {}, context)
+    } catch (error) {
+      throw withEntryIndex('requests', index, error)
+    }
     sizeGuard.takeJob(definition, request.as !== undefined)
     return definition
   })
@@ -203,19 +206,6 @@ async function rollBack(
   throw new HoldfastError('INTERNAL', 'a rate-limited job graph produced no error')
 }
 
-/** Runs `work`, and adds the position of the request in the batch to any HoldfastError that it throws. */
-function withEntryIndex<T>(index: number, work: () => T): T {
-  try {
-    return work()
-  } catch (error) {
-    if (!(error instanceof HoldfastError)) throw error
-    throw new HoldfastError(error.code, `requests[${index}]: ${error.message}`, {
-      details: { ...error.details, index },
-      cause: error,
-    })
-  }
-}
-
 /** Validates sequentially, because an asynchronous schema may call a server. */
 async function validateInputs(
   targets: ReadonlyMap<number, EnqueueTarget>,
@@ -226,9 +216,7 @@ async function validateInputs(
       const validation = validateJob(target, definitions[index] as JobDefinition)
       if (validation !== undefined) await validation
     } catch (error) {
-      withEntryIndex(index, () => {
-        throw error
-      })
+      throw withEntryIndex('requests', index, error)
     }
   }
 }

@@ -5,7 +5,6 @@
 import { types } from 'node:util'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { toFailure } from '../../core/failure.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { Deduplication, JobDefinition, RetryPolicy } from '../../core/job.ts'
 import {
@@ -24,6 +23,7 @@ import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
 import { resolveConcurrencyKey } from '../../definitions/concurrency-key.ts'
 import {
+  callKeyFunction,
   conflictsWithDebounce,
   type ParsedDeduplication,
   resolveDeduplication,
@@ -306,11 +306,7 @@ function computeTopicKey({ type, key }: TopicTarget, input: unknown): unknown {
       'key',
       `is required for a job in a topic. Set it in the enqueue options or in the definition of '${type}'`,
     )
-  try {
-    return (key as (input: unknown) => unknown)(input)
-  } catch (cause) {
-    throw invalidArgument('key', `the key function of '${type}' failed: ${toFailure(cause).message}`)
-  }
+  return callKeyFunction(key, input, 'key', type)
 }
 
 type EngineParts = Pick<Engine, 'clock' | 'random' | 'payloadBytesMax' | 'middleware'>

@@ -82,9 +82,7 @@ class Handle<Output> implements JobHandle<Output> {
   }
 
   async result(options: ResultOptions = {}): Promise<Output> {
-    const timeoutMs = parseResultTimeout(options)
-    const wait = { id: this.id, timeoutMs, mayAppear: !this.#isCommitted, wasSeen: this.#isCommitted }
-    return (await this.#waiters.results.wait(wait)) as Output
+    return (await this.#waiters.results.wait({ ...this.#followed, timeoutMs: parseResultTimeout(options) })) as Output
   }
 
   progress<Value>(): ProgressFeed<Value> {

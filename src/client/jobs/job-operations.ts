@@ -10,7 +10,7 @@ import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, typ
 import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
-import type { EnqueueRequest, JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
+import type { EnqueueRequest, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
 import { type Middleware, warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import { type Explanation, explainJob } from '../../explain/explain.ts'
@@ -34,7 +34,6 @@ import { type EnqueueManyContext, enqueueMany } from './enqueue-many.ts'
 import { type EnqueueTxRequest, enqueueTx } from './enqueue-tx.ts'
 import { createHandle, type JobHandle, parseResultTimeout, type ResultOptions } from './job-handle.ts'
 import { isJobId } from './job-id.ts'
-import { listJobs } from './job-list.ts'
 import { type LogOptions, parseLogQuery, toLogLine } from './job-logs.ts'
 import { toDetail, toRecord } from './job-record.ts'
 import { buildReplay } from './replay.ts'
@@ -150,10 +149,6 @@ export class JobOperations {
     const job = await this.#findJob(id)
     if (job === null) throw this.#notFound(String(id))
     return job
-  }
-
-  async list(options: ListOptions = {}): Promise<JobPage> {
-    return listJobs(options, this.#context)
   }
 
   /** Returns the retained lines, oldest first. Empty for an unknown id. */

@@ -24,7 +24,7 @@ export async function* purgeBatches(selection: Selection, context: Context): Asy
   const unfinished = { ...selection, states: states.filter((state) => !isTerminal(state)) }
   if (unfinished.states.length > 0) {
     const startedAt = context.clock.monotonic()
-    // The scan says nothing about jobs that were enqueued after it began.
+    // The scan does not cover jobs that were enqueued after it began.
     const scannedAgeMs = (): number => Math.ceil(context.clock.monotonic() - startedAt) + IN_FLIGHT_MS
     const hasHooks = await hasHookJobs(queue, context)
     if (!hasHooks) yield* deleteInBulk(unfinished, context, scannedAgeMs)

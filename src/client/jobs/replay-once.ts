@@ -7,7 +7,7 @@ import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.t
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
 import { replayUlid, SHARED_SALT } from '../../core/replay-id.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf, chunksOf } from '../../core/values/chunks.ts'
 import type { ReplayedOnce, ReplayOnceOptions } from '../../dashboard/server/data-source.ts'
 import { warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
 import type { Engine } from '../../worker/engine.ts'
@@ -33,7 +33,7 @@ export async function replayOnce(
 ): Promise<readonly ReplayedOnce[]> {
   const outcomes: ReplayedOnce[] = []
   let hasWarned = false
-  for (const batchIds of chunksOf(ids, () => 1, { size: BATCH_SIZE })) {
+  for (const batchIds of batchesOf(ids, BATCH_SIZE)) {
     const sources = await readJobs(batchIds.filter(isJobId), context.backend)
     const planned = await Promise.all(
       batchIds.map((id, index) => planReplay(sources.get(id), { ...options, index: outcomes.length + index }, context)),

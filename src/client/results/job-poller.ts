@@ -1,7 +1,7 @@
 /**
  * Decides when to read the jobs whose result, progress or live output a client awaits. One call is in flight at a time,
  * and covers all jobs that are due. A job is due when the store hints that a job of its queue has finished, and
- * otherwise with backoff. There is no cost while nobody waits.
+ * otherwise with backoff. There is no cost without subscribers.
  */
 import { closedError } from '../../actors/kernel/store-call.ts'
 import type { TimerHandle } from '../../core/clock.ts'

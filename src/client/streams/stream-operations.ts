@@ -26,6 +26,7 @@ import {
 } from '../../definitions/stream.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
+import { withEntryIndex } from '../jobs/enqueue-errors.ts'
 import { publishTx } from './publish-tx.ts'
 import type { DeleteStreamOptions, EventStream, PruneOptions, ReadOptions, StreamClient } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'
@@ -138,7 +139,7 @@ export class StreamOperations {
       try {
         await checkEvent(schemas, event)
       } catch (error) {
-        throw withEntryIndex(index, error)
+        throw withEntryIndex('events', index, error)
       }
     }
     return prepared.length === 0 ? [] : log.publish(prepared)
@@ -179,7 +180,7 @@ function prepareEvents(events: readonly NewStreamEvent[], payloadBytesMax: numbe
       sizeGuard.take(prepared.payload)
       return prepared
     } catch (error) {
-      throw withEntryIndex(index, error)
+      throw withEntryIndex('events', index, error)
     }
   })
 }
@@ -191,12 +192,6 @@ function firstPosition<Position>([position]: readonly Position[]): Position {
 
 function refuseFeed({ name }: StreamLog): void {
   if (name === FEED) throw invalidArgument('stream', `cannot publish to ${FEED}: the job event feed is read-only`)
-}
-
-function withEntryIndex(index: number, error: unknown): unknown {
-  if (!(error instanceof HoldfastError)) return error
-  const details = { ...error.details, index }
-  return new HoldfastError(error.code, `events[${index}]: ${error.message}`, { details, cause: error })
 }
 
 async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions = {}): Promise<readonly StreamEvent[]> {

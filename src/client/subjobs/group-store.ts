@@ -1,4 +1,8 @@
-/** The store calls for groups of sub-jobs. Concurrent calls of many small groups are merged into batches. */
+/**
+ * Reads and changes sub-jobs in the store. A *group* is the sub-jobs of one `ctx.invoke` or `ctx.invokeMany` call, and
+ * its *caller* is the job that made the call. A *trigger* is a follow-up task that is stored as a child of a job, so
+ * that the store reports it when that job finishes.
+ */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { batched } from '../../actors/kernel/merger.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
@@ -7,7 +11,7 @@ import type { Dependency, NewSignal, ParentNotification, StoredJob } from '../..
 import { queueOf } from '../../backends/shared/retention.ts'
 import { BEFORE_HOOK_TRIGGERS } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { headOf } from '../../steps/checkpoint.ts'
 import { type Group, groupSignal, groupTrigger } from '../../steps/sub-jobs.ts'
@@ -19,7 +23,7 @@ export interface GroupStoreContext {
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
   readonly onFinished: (id: JobId) => void
-  /** Attaches the hooks that the jobs were enqueued without. */
+  /** Gives the jobs any `onDead` and `onCancelled` hooks that only a worker knows, so that a failure runs them. */
   readonly beforeFailure: (ids: readonly JobId[]) => Promise<void>
 }
 
@@ -27,82 +31,96 @@ const BATCH_SIZE = 500
 /** The batch is small because job records include their inputs. */
 const RECORDS_BATCH_SIZE = 20
 
+/** Many small groups can be active at once, so their concurrent calls of each kind are merged into one store call. */
+const mergedCalls = (backend: BackendActor) => ({
+  readStates: batched(async (ids: readonly JobId[]) => {
+    const reply = await backend.ask('job.states', { ids })
+    return reply.states
+  }),
+  readWithHookTriggers: batched(async (ids: readonly JobId[]) => {
+    const reply = await backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })
+    return reply.jobs
+  }, RECORDS_BATCH_SIZE),
+  sendSignals: batched(async (signals: readonly NewSignal[]) => {
+    const reply = await backend.ask('job.signal', { signals })
+    return reply.outcomes
+  }),
+  createDependencies: batched(async (dependencies: readonly Dependency[]) => {
+    const reply = await backend.ask('dependency.create', { dependencies })
+    return reply.parents
+  }),
+  notifyChildren: batched(async (notifications: readonly ParentNotification[]) => {
+    // `lostAfterMs` has no effect here, because no parent is reported as missing.
+    const reply = await backend.ask('dependency.notify', { notifications, lostAfterMs: 0 })
+    return reply.outcomes
+  }),
+})
+
 export class GroupStore {
   readonly #context: GroupStoreContext
-  readonly #states = batched(async (ids: readonly JobId[]) => (await this.#backend.ask('job.states', { ids })).states)
-  readonly #get = batched(
-    async (ids: readonly JobId[]) =>
-      (await this.#backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })).jobs,
-    RECORDS_BATCH_SIZE,
-  )
-  readonly #signal = batched(
-    async (signals: readonly NewSignal[]) => (await this.#backend.ask('job.signal', { signals })).outcomes,
-  )
-  readonly #register = batched(
-    async (dependencies: readonly Dependency[]) =>
-      (await this.#backend.ask('dependency.create', { dependencies })).parents,
-  )
-  /** `lostAfterMs` applies only to parents that are reported as missing. */
-  readonly #notify = batched(
-    async (notifications: readonly ParentNotification[]) =>
-      (await this.#backend.ask('dependency.notify', { notifications, lostAfterMs: 0 })).outcomes,
-  )
+  readonly #calls: ReturnType<typeof mergedCalls>
 
   constructor(context: GroupStoreContext) {
     this.#context = context
+    this.#calls = mergedCalls(context.backend)
   }
 
-  get #backend(): BackendActor {
-    return this.#context.backend
-  }
-
+  /** The state of a job that does not exist is null. */
   async states(ids: readonly JobId[]): Promise<States> {
-    const states = await this.#states(ids)
+    const states = await this.#calls.readStates(ids)
     return new Map(ids.map((id, index) => [id, states[index] ?? null]))
   }
 
-  /** The `children` of the returned job are its hook triggers, followed by the few triggers that sort after them. */
+  /** Reads a job. Its `children` omit child jobs, and include the triggers of its failure hooks and its own group. */
   async withHookTriggers(id: JobId): Promise<StoredJob | null> {
-    return (await this.#get([id]))[0] ?? null
+    const [job = null] = await this.#calls.readWithHookTriggers([id])
+    return job
   }
 
-  /** Returns false if the caller has finished or is missing. The store then never reports the trigger. */
+  /** Adds the trigger that cleans up the group when its caller finishes. Returns false if it is too late for that. */
   async register(group: Group): Promise<boolean> {
-    const [caller = null] = await this.#register([{ parent: group.caller, child: groupTrigger('caller', group) }])
+    const dependency = { parent: group.caller, child: groupTrigger('caller', group) }
+    const [caller = null] = await this.#calls.createDependencies([dependency])
     return caller !== null && !isTerminal(caller.state)
   }
 
-  /** Starts sub-jobs that wait for the group's concurrency limit. */
+  /** Starts sub-jobs beyond the group's concurrency limit. They wait for a placeholder parent, which this completes. */
   async start(group: Group, ids: readonly JobId[]): Promise<void> {
     const parent = groupTrigger('subjob', group)
-    await this.#notify(ids.map((child) => ({ parent, child, parentOutcome: 'completed' })))
+    await this.#calls.notifyChildren(ids.map((child) => ({ parent, child, parentOutcome: 'completed' })))
   }
 
-  /** Returns false if the caller has no room for another signal. The key makes repeated calls harmless. */
+  /** Sends the signal that the caller waits for. Returns false if the caller has no room for another signal. */
   async resumeCaller(group: Group, failedId: JobId | undefined): Promise<boolean> {
     const name = groupSignal(group)
+    // The store ignores a repeated key. The colon keeps this key apart from the application's keys.
     const signal = { id: group.caller, name, key: `:${name}`, value: encodeValue(failedId, 'value') }
-    return (await this.#signal([signal]))[0] !== 'full'
+    const [outcome] = await this.#calls.sendSignals([signal])
+    return outcome !== 'full'
   }
 
-  /** Returns true if the caller has stored the marker that all sub-jobs are enqueued. */
+  /** Returns true if a checkpoint of the caller confirms that all sub-jobs of the group are enqueued. */
   async isEnqueued(group: Group): Promise<boolean> {
-    const heads = (await readSteps(group.caller, this.#backend)).map(headOf)
-    return heads.some(({ isEnqueued, signal }) => isEnqueued === true && signal === groupSignal(group))
+    const checkpoints = await readSteps(group.caller, this.#context.backend)
+    return checkpoints
+      .map(headOf)
+      .some(({ isEnqueued, signal }) => isEnqueued === true && signal === groupSignal(group))
   }
 
-  /** Returns false if one of the jobs is still running. */
+  /** Cancels sub-jobs. Without `force`, a running job is only asked to stop, and the result is then false. */
   async cancel(group: Group, allIds: readonly JobId[], force = false): Promise<boolean> {
-    const { retention, cancelRunning, onFinished } = this.#context
+    const { backend, retention, beforeFailure, cancelRunning, onFinished } = this.#context
     const retentionMs = retentionIn(retention, queueOf(group.idPrefix)).cancelledMs
+    const outcomeIfRunning = force ? 'cancelled' : 'requested'
     let haveStopped = true
-    for (const ids of chunksOf(allIds, () => 1, { size: BATCH_SIZE })) {
-      await this.#context.beforeFailure(ids)
-      const { outcomes } = await this.#backend.ask('job.cancel', { ids, force, retentionMs })
-      haveStopped &&= !outcomes.includes('requested')
+    for (const ids of batchesOf(allIds, BATCH_SIZE)) {
+      await beforeFailure(ids)
+      const { outcomes } = await backend.ask('job.cancel', { ids, force, retentionMs })
       for (const [index, id] of ids.entries()) {
-        if (outcomes[index] === (force ? 'cancelled' : 'requested')) cancelRunning(id)
-        if (outcomes[index] === 'cancelled') onFinished(id)
+        const outcome = outcomes[index]
+        if (outcome === outcomeIfRunning) cancelRunning(id)
+        if (outcome === 'cancelled') onFinished(id)
+        if (outcome === 'requested') haveStopped = false
       }
     }
     return haveStopped

@@ -9,6 +9,7 @@
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import type { Dependency } from '../../backends/protocol/index.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
+import { groupBy } from '../../core/values/chunks.ts'
 import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
 import { GroupScan, type States } from './group-scan.ts'
 import type { GroupStore } from './group-store.ts'
@@ -68,12 +69,7 @@ export class GroupTriggers {
     triggerField: keyof Dependency,
     handle: (group: Group, items: readonly Item[]) => Promise<boolean>,
   ): Promise<readonly Item[]> {
-    const itemsByTrigger = new Map<string, Item[]>()
-    for (const item of items) {
-      const groupItems = itemsByTrigger.get(item[triggerField]) ?? []
-      groupItems.push(item)
-      itemsByTrigger.set(item[triggerField], groupItems)
-    }
+    const itemsByTrigger = groupBy(items, (item) => item[triggerField])
     const outcomes = await Promise.allSettled(
       [...itemsByTrigger].map(async ([trigger, groupItems]) =>
         (await handle(parseGroupTrigger(trigger), groupItems)) ? [] : groupItems,

@@ -6,7 +6,7 @@ import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type Payload } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
-import { chunksOf } from '../../core/values/chunks.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import { decodeProgress, type InheritedSteps, type SavedSubJob, saveSubJob } from '../../steps/sub-job-progress.ts'
 import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
@@ -91,7 +91,7 @@ export class ProgressReader {
   /** Returns the jobs that have a checkpoint or a signal. */
   async #withProgress(allIds: readonly JobId[]): Promise<readonly JobId[]> {
     const found: JobId[] = []
-    for (const ids of chunksOf(allIds, () => 1, { size: BATCH_SIZE })) {
+    for (const ids of batchesOf(allIds, BATCH_SIZE)) {
       const { jobs } = await this.#context.backend.ask('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })
       found.push(...ids.filter((_, index) => (jobs[index]?.steps.length ?? 0) + (jobs[index]?.signals.length ?? 0) > 0))
     }

@@ -160,7 +160,7 @@ export class TopicOperations {
     )
   }
 
-  /** Returns false if the job finished by itself first. */
+  /** Returns false if the job had already finished. */
   async #deadLetter(id: JobId, message: string): Promise<boolean> {
     const { backend, retention, cancelRunning, onFinished } = this.#context
     const retentionMs = retentionIn(retention, queueOf(id)).deadMs

@@ -105,9 +105,7 @@ const UNSAFE_TEXT = /[\u0000-\u001f\u007f-\u009f\ud800-\udfff]/u
 
 /** A job type: 1 to 128 printable characters without control characters or lone surrogates. */
 export function parseJobType(value: unknown, field = 'type'): string {
-  if (typeof value === 'string' && value.length > 0 && value.length <= LIMITS.nameChars && !UNSAFE_TEXT.test(value)) {
-    return value
-  }
+  if (isText(value, LIMITS.nameChars)) return value
   throw new HoldfastError(
     'INVALID_NAME',
     `${field}: expected text of 1 to ${LIMITS.nameChars} printable characters; got ${show(value)}`,

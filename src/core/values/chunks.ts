@@ -1,4 +1,4 @@
-/** Splits a list into batches. */
+/** Splits a list into batches or groups. */
 
 /** Returns batches of at most `count` items and a total of `size`, in order. An oversized item gets its own batch. */
 export function chunksOf<T>(
@@ -21,4 +21,20 @@ export function chunksOf<T>(
   }
   if (current.length > 0) chunks.push(current)
   return chunks
+}
+
+/** Returns batches of at most `size` items, in order. */
+export const batchesOf = <T>(items: readonly T[], size: number): readonly (readonly T[])[] =>
+  chunksOf(items, () => 1, { size })
+
+/** Groups items by key, in order of first appearance. `Map.groupBy` is not available on Node 20. */
+export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly [T, ...T[]]> {
+  const groups = new Map<K, [T, ...T[]]>()
+  for (const item of items) {
+    const key = keyOf(item)
+    const group = groups.get(key)
+    if (group === undefined) groups.set(key, [item])
+    else group.push(item)
+  }
+  return groups
 }
