@@ -28,16 +28,16 @@ interface LedgerRecord {
 
 export const readSchemaFiles = (): SchemaFiles => schemaFilesIn(TEXTS, HISTORY)
 
-export const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
+const LEDGER = `CREATE TABLE IF NOT EXISTS holdfast_migration (
   version INTEGER PRIMARY KEY, name TEXT NOT NULL, checksum TEXT NOT NULL, breaking INTEGER NOT NULL,
   applied_at INTEGER NOT NULL
-) STRICT`
-
-const hasTable = (database: Database.Database, name: string): boolean =>
-  database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(name) !== undefined
+) STRICT;`
 
 function readLedger(database: Database.Database): readonly LedgerRow[] {
-  if (!hasTable(database, 'holdfast_migration')) return []
+  const findLedger = database.prepare(
+    "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = 'holdfast_migration'",
+  )
+  if (findLedger.get() === undefined) return []
   return database
     .prepare<[], LedgerRecord>('SELECT version, name, checksum, breaking FROM holdfast_migration ORDER BY version')
     .all()
@@ -84,7 +84,6 @@ export function pendingMigrations(
 }
 
 function checkEarlierWorkers({ database, path, nowMs, pause }: MigrationTarget, { migrations }: SchemaFiles): void {
-  if (!hasTable(database, 'holdfast_worker')) return
   const read = (): readonly HeartbeatRow[] =>
     database.prepare<[number], HeartbeatRow>('SELECT *, ? AS now FROM holdfast_worker').all(nowMs)
   const before = read()
@@ -92,16 +91,21 @@ function checkEarlierWorkers({ database, path, nowMs, pause }: MigrationTarget, 
   if (waitMs === 0) return
   pause(waitMs)
   const after = read()
-  // If another process has migrated the file meanwhile, the heartbeats come from workers of this release.
+  // If another process has migrated the file during the wait, the heartbeats come from workers of this release.
   if (pendingMigrations(database, path, migrations).length > 0) rejectRunningWorkers(before, after, storeLabel(path))
 }
 
 function apply({ database, path, nowMs }: MigrationTarget, files: SchemaFiles): void {
-  database.exec(LEDGER)
   // Check again: another process may have migrated the file while this one waited for the lock.
   const missing = pendingMigrations(database, path, files.migrations)
-  for (const script of scriptsFor(files, missing)) database.exec(script)
-  const insertLedgerRow = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
-  for (const { version, name, checksum, isBreaking } of missing)
-    insertLedgerRow.run(version, name, checksum, isBreaking ? 1 : 0, nowMs)
+  for (const script of changesSql(files, missing, String(Math.floor(nowMs)))) database.exec(script)
+}
+
+/** Returns the SQL that applies the missing migrations and records them. `appliedAt` is a SQL expression. */
+export function changesSql(files: SchemaFiles, missing: readonly Migration[], appliedAt: string): readonly string[] {
+  const ledgerEntries = missing.map(
+    ({ version, name, checksum, isBreaking }) =>
+      `INSERT INTO holdfast_migration VALUES (${version}, '${name}', '${checksum}', ${isBreaking ? 1 : 0}, ${appliedAt});`,
+  )
+  return [LEDGER, ...scriptsFor(files, missing).map((script) => script.trim()), ledgerEntries.join('\n')]
 }

@@ -1,5 +1,6 @@
 /** `hf.entity()` and `hf.entities()`. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseShortText, refuseUnknown } from '../../core/options/config.ts'
 import {
   type AnyEntity,
@@ -15,6 +16,7 @@ import { DELETE_MESSAGE, sequenceOf } from '../../entities/header.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { type EnqueueTxRequest, throughTransaction } from '../jobs/enqueue-tx.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
+import { listJobs } from '../jobs/job-list.ts'
 import type { JobOperations } from '../jobs/job-operations.ts'
 import { messageJob, parseSendOptions, type SendOptions } from './message-job.ts'
 import { type StateWatch, type StateWatches, stateOf } from './state-watch.ts'
@@ -86,6 +88,7 @@ export interface EntityClient {
 
 interface EntityServices {
   readonly backend: BackendActor
+  readonly clock: Clock
   readonly jobs: JobOperations
   readonly stateWatches: StateWatches
 }
@@ -93,7 +96,7 @@ interface EntityServices {
 const MESSAGE_LIST_OPTIONS = new Set(['state', 'order', 'since', 'until', 'limit', 'cursor', 'within'])
 const ENTITY_LIST_OPTIONS = new Set(['prefix', 'limit', 'cursor'])
 
-function createRef({ backend, jobs, stateWatches }: EntityServices, entity: AnyEntity, key: string): EntityRef {
+function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entity: AnyEntity, key: string): EntityRef {
   const { type: name, queue } = entity.job
   const sequence = sequenceOf(name, key)
   const toRequest = (type: string, input: unknown, options: SendOptions = {}): EnqueueTxRequest => ({
@@ -123,7 +126,7 @@ function createRef({ backend, jobs, stateWatches }: EntityServices, entity: AnyE
     watch: () => stateWatches.open(entity, key),
     async messages(options = {}) {
       refuseUnknown(options, MESSAGE_LIST_OPTIONS, 'options')
-      return await jobs.list({ ...options, queue, type: name, sequence })
+      return await listJobs({ ...options, queue, type: name, sequence }, { backend, clock })
     },
     delete: () => jobs.enqueue(messageJob(entity, key, DELETE_MESSAGE), undefined) as Promise<JobHandle<void>>,
   }

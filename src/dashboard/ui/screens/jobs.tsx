@@ -17,10 +17,10 @@ export function JobsScreen() {
     <div class="jobs">
       <ScreenHeader title="Jobs">
         <RefreshButton list={jobList.list} />
-        <AllMatchingMenu list={jobList.list} query={query} />
+        <AllMatchingMenu list={jobList.list} />
       </ScreenHeader>
       <Filters query={query} />
-      <JobRows {...jobList} query={query} emptyState={isFiltered ? <NoneMatch /> : <NoJobsYet />} />
+      <JobRows {...jobList} emptyState={isFiltered ? <NoneMatch /> : <NoJobsYet />} />
     </div>
   )
 }
@@ -35,8 +35,7 @@ const NoneMatch = () => (
 )
 
 const NoJobsYet = () => (
-  <Empty title="No jobs yet">
+  <Empty title="No jobs yet" code="await hf.enqueue(greet, { name: 'Ada' })">
     <p>Enqueue your first job:</p>
-    <pre>{"await hf.enqueue(greet, { name: 'Ada' })"}</pre>
   </Empty>
 )
