@@ -332,8 +332,9 @@ export const JobRange = {
  * then `|<parents>|<children>`. A job that only has one child uses the short form `<position>|<child>`.
  */
 export const DependencyArg = {
-  fields: capture('^(%d+) (%S) (%S+ %S+ %S+) ([^|]*)|([^|]*)|(.*)$'),
-  short_fields: capture('^(%d+)|(.+)$'),
+  long_fields: capture('^%d+ (%S) (%S+ %S+ %S+) ([^|]*)|([^|]*)|(.*)$'), // after the position
+  position_and_only_child: capture('^(%d+)|?(%S*)'), // the child is empty in the long form
+  position_and_children: capture('^(%d+).*|([^|]*)$'),
 }
 
 export const ParentState = { UNFINISHED: '-', COMPLETED: 'C', CANCELLED: 'K', DEAD: 'D' } as const

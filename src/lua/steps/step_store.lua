@@ -5,7 +5,7 @@
 -- lists all data by the time at which `sweep` next checks that its job still exists.
 --@include lib/now lib/batch
 
--- Lua creates functions anew in every script call. The store is built on first use, so that other jobs do not pay.
+-- Lua creates functions again in every script call. The store is built on first use, so other jobs do not pay.
 local step_store = nil
 
 local function get_step_store()
