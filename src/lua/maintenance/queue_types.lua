@@ -1,5 +1,4 @@
 -- Dead-letters jobs whose type no worker has handled for too long.
---
 -- A worker that has no handler for a job parks it: the job moves to `Key.parked`, where other workers can claim it.
 -- This script returns the types of those jobs. The caller compares them with the handlers of all live workers, and
 -- reports the result in its next call. The time for which a type has had no handler is called an outage here.

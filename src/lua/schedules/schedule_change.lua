@@ -1,5 +1,4 @@
 -- Creates, replaces or deletes schedules. A change applies only if the schedule still has the expected revision.
---
 -- A change that fires a schedule, called a tick, also has jobs to enqueue. Their queues can be on other cluster nodes,
 -- so this script only stores them as pending. The caller enqueues them and calls schedule_confirm. If it dies first,
 -- another process takes them over.

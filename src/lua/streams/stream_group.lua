@@ -3,7 +3,6 @@
 -- - holder, leased_until: the one consumer that may process the partition (or ''), and when its lease ends.
 -- - epoch: the lease's fencing token, which increases with each new holder.
 -- - crashes: the consumers' record of crashes in this partition (or false). This script only stores it.
---
 -- Groups are numbered as they join the stream. This join number tells a group from a dropped group with the same name.
 --
 --! keys: meta events positions

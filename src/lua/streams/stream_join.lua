@@ -1,5 +1,4 @@
 -- Adds a consumer group to a stream's record, or removes it. The caller then updates each partition.
---
 -- Groups are numbered as they join, which tells a group from a dropped group with the same name. The first line of the
 -- record ends with the latest join number. A line `<join number> <from> <name>` follows for each group.
 --

@@ -1,5 +1,4 @@
 -- Appends events to one partition of a stream, and numbers them with consecutive offsets.
---
 -- The partition remembers the nonce of each recent call, so that a resend stores nothing and gets the original offset.
 -- Even and odd minutes keep their nonces in separate hashes, and the first call of a minute clears that minute's hash.
 --

@@ -1,5 +1,4 @@
 -- Enqueues jobs into a topic, a queue whose partitions each run their jobs one at a time, ordered by position.
---
 -- A new job's position is its sequence number, which puts it last. A replay (a new copy of a finished job) takes the
 -- position of the original instead. `Key.partition_queues` sorts the jobs by partition and position, and
 -- `Key.placements` maps each id to those values. A generation is the set of partitions for one partition count.
