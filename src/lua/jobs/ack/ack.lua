@@ -1,10 +1,11 @@
--- Shared code for acks. Each ack is fenced by its full token, which is compared before anything is written.
+-- The state that all kinds of ack share, and the simplest kind: a completion that deletes its job. An ack reports how
+-- an attempt ended. It is applied only if its fencing token, which the claim issued, still holds the job's lease.
 --@include lib/batch jobs/lease/lease_token jobs/ack/finish
 
 -- The `AckCode` of each ack so far.
 local ack_results = {}
--- The leases of completed jobs are removed last. A sorted set that is emptied and refilled is rebuilt in its slow
--- compact encoding, which added 0.3 ms to a call with 200 jobs (measured 2026-11-30).
+-- The ids of the completed jobs. The script removes their leases after it has added the new ones, because Redis
+-- rebuilds an emptied sorted set in a slower encoding.
 local completed_leases = {}
 -- The states that a job can be in after each kind of ack, used to recognise a resend. See STATES_AFTER in rules.ts.
 local STATES_AFTER = {
@@ -39,33 +40,29 @@ local function unapplied_result(id, run_record, token, kind)
   return AckCode.ALREADY_APPLIED
 end
 
--- Completes jobs that are not retained, in a queue without dependencies. The arguments are pairs of id and token.
+-- Completes and deletes jobs that are not retained. These are the first acks of a call. Their arguments are pairs of
+-- id and token that follow position `args_read`, which this function advances.
 local function ack_unretained(count)
-  local ids, completed_ids, completed_count = {}, {}, 0
-  local result_offset, args = #ack_results, ARGV
+  local args, ids, tokens = ARGV, {}, {}
   for index = 1, count do
-    ids[index] = args[args_read + index * 2 - 1]
+    ids[index], tokens[index] = args[args_read + 1], args[args_read + 2]
+    args_read = args_read + ArgCount.UNRETAINED_ACK
   end
   local run_records = batch_read('HMGET', Key.runs, ids)
+  local completed_runs, completed_count = {}, 0
   for index = 1, count do
-    local id, run_record, token = ids[index], run_records[index], args[args_read + index * 2]
+    local id, token, run_record = ids[index], tokens[index], run_records[index]
     if run_record and holds_lease(run_record, token) then
+      ack_results[index] = AckCode.APPLIED
       completed_count = completed_count + 1
-      ack_results[result_offset + index], completed_ids[completed_count] = AckCode.APPLIED, id
---@if dependencies
-      -- Compacts the list in place, so that it matches `completed_ids`.
-      run_records[completed_count] = run_record
---@end
+      completed_leases[completed_count], completed_runs[completed_count] = id, run_record
     else
-      ack_results[result_offset + index] = unapplied_result(id, run_record, token, 'complete')
+      ack_results[index] = unapplied_result(id, run_record, token, 'complete')
     end
   end
-  args_read = args_read + count * ArgCount.UNRETAINED_ACK
-  if #completed_ids == 0 then return end
-  -- These acks are applied first, so the list is still empty.
-  completed_leases = completed_ids
+  if completed_count == 0 then return end
 --@if dependencies
-  record_completed(completed_ids, run_records)
+  record_completed(completed_leases, completed_runs) -- for the job event feed
 --@end
-  delete_records(completed_ids)
+  delete_records(completed_leases)
 end

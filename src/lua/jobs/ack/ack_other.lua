@@ -1,41 +1,45 @@
--- Decodes and applies every ack other than a completion. backends/redis/jobs/ack.ts encodes these fields:
--- - kind: one of KINDS.
--- - id, token: the job and its fencing token.
--- - retention_ms: how long to retain the job if the ack finishes it. Empty means forever.
--- - duration, outcome, failure: the attempt for the history. It is not recorded if `outcome` is empty.
--- - crashes: the job's new count of consecutive crashes.
--- - details: for a retry, the `RetrySettings`. For a wait, the number of signals that the run has seen, then a line per
---   awaited signal name. For a release, `unhandled` if the job never reached a handler.
--- - delay_or_code: the delay in milliseconds of a retry, wait or release, or the error code of a dead letter.
+-- Decodes and applies every ack other than a completion. Such an ack ends a job's attempt, and either puts the job back
+-- into its queue (retry, release, requeue, wait) or finishes it (dead, cancel).
 --@include jobs/ack/ack jobs/waiting/add_waiting
 
-local KINDS = { retry = true, dead = true, cancel = true, release = true, requeue = true, wait = true }
-
--- An invalid ack fails the call before any write.
-local function read_other_acks(count)
-  local acks = {}
-  for offset = args_read, args_read + ArgCount.OTHER_ACK * (count - 1), ArgCount.OTHER_ACK do
-    local ack = {
-      kind = ARGV[offset + 1],
-      id = ARGV[offset + 2],
-      token = ARGV[offset + 3],
-      retention_ms = ARGV[offset + 4],
-      duration = ARGV[offset + 5],
-      outcome = ARGV[offset + 6],
-      crashes = ARGV[offset + 7],
-      failure = ARGV[offset + 8],
-      details = ARGV[offset + 9],
-      delay_or_code = ARGV[offset + 10],
-    }
-    local is_delay_valid = ack.kind ~= 'retry' or tonumber(ack.delay_or_code)
-    if ack.kind == 'release' then is_delay_valid = ack.delay_or_code == '' or tonumber(ack.delay_or_code) end
-    if ack.kind == 'wait' then is_delay_valid = tonumber(ack.delay_or_code) and string.find(ack.details, '^%d') end
-    if not (KINDS[ack.kind] and is_delay_valid and (ack.retention_ms == '' or tonumber(ack.retention_ms))) then
-      error({ err = 'HOLDFAST_ARGUMENTS invalid ack' })
-    end
-    acks[#acks + 1] = ack
+-- Decodes the ack after position `offset`, as encoded by backends/redis/jobs/ack.ts. Returns nil if it is invalid.
+local function read_other_ack(offset)
+  local kind, id, token, retention_ms, duration, outcome, crashes, failure, details, delay_or_code =
+    unpack(ARGV, offset + 1, offset + ArgCount.OTHER_ACK)
+  local ack = {
+    kind = kind,
+    id = id,
+    token = token, -- the fencing token from the claim
+    retention_ms = retention_ms, -- how long to retain the job if the ack finishes it. Empty means forever
+    duration = duration,
+    outcome = outcome, -- of the attempt, or empty to leave it out of the history
+    crashes = crashes, -- the job's new count of consecutive crashes
+    failure = failure,
+  }
+  local is_valid = kind == 'dead' or kind == 'cancel' or kind == 'requeue'
+  if kind == 'dead' then
+    ack.code = delay_or_code
+  elseif kind == 'retry' then
+    ack.delay_ms, ack.retry_settings = tonumber(delay_or_code), details
+    is_valid = ack.delay_ms
+  elseif kind == 'release' then
+    ack.delay_ms, ack.is_unhandled = tonumber(delay_or_code), details == 'unhandled'
+    is_valid = ack.delay_ms or delay_or_code == ''
+  elseif kind == 'wait' then
+    ack.delay_ms = tonumber(delay_or_code)
+    -- The number of signals that the run has seen, then a line per awaited signal name.
+    ack.signals_seen, ack.awaited_names = string.match(details, '^(%d+)(.*)$')
+    is_valid = ack.delay_ms and ack.signals_seen
   end
-  args_read = args_read + ArgCount.OTHER_ACK * count
+  if is_valid and (retention_ms == '' or tonumber(retention_ms)) then return ack end
+end
+
+-- Decodes all arguments after position `offset`. An invalid ack fails the call before any write.
+local function read_other_acks(offset)
+  local acks = {}
+  for ack_offset = offset, #ARGV - 1, ArgCount.OTHER_ACK do
+    acks[#acks + 1] = read_other_ack(ack_offset) or error({ err = 'HOLDFAST_ARGUMENTS invalid ack' })
+  end
   return acks
 end
 
@@ -46,17 +50,16 @@ local APPLY = {}
 -- Suspends a job that sleeps or waits for a signal, and resets its attempt and crash counts.
 function APPLY.wait(ack, job, header)
   local checkpoints = get_step_store().open(ack.id)
-  local signals_seen, awaited_names = string.match(ack.details, '^(%d+)(.*)$')
-  checkpoints.awaited_names = awaited_names
+  checkpoints.awaited_names = ack.awaited_names
   step_store.save()
   job.attempts, job.crashes = 0, '0'
   -- @guard redis-suspend-checks-signals
-  if awaited_names ~= '' and checkpoints.signal_count > tonumber(signals_seen) then
+  if ack.awaited_names ~= '' and checkpoints.signal_count > tonumber(ack.signals_seen) then
     -- A signal arrived after the run read its signals. Nothing else would wake the job, so queue it now.
     job.state, job.run_at = RunState.QUEUED, now_text
     add_ready(ack.id, header, now)
   else
-    job.state, job.run_at = RunState.WAITING, Format.integer(now + ack.delay_or_code)
+    job.state, job.run_at = RunState.WAITING, Format.integer(now + ack.delay_ms)
     add_delayed(Key.scheduled, ack.id, header, job.run_at)
   end
 end
@@ -68,7 +71,7 @@ local function snooze(ack, job, header)
     get_step_store().open(ack.id).awaited_names = ''
     step_store.save()
   end
-  job.crashes, job.state, job.run_at = '0', RunState.WAITING, Format.integer(now + ack.delay_or_code)
+  job.crashes, job.state, job.run_at = '0', RunState.WAITING, Format.integer(now + ack.delay_ms)
   add_delayed(Key.scheduled, ack.id, header, job.run_at)
 end
 
@@ -77,11 +80,11 @@ function APPLY.release(ack, job, header)
   if ack.outcome ~= '' then add_attempt(ack.id, job, 'released', ack.duration, '') end
   -- @guard redis-release-refunds-attempt
   job.attempts = job.attempts - 1
-  if ack.delay_or_code ~= '' then return snooze(ack, job, header) end
+  if ack.delay_ms then return snooze(ack, job, header) end
   job.state = RunState.QUEUED
   -- The backend claimed this job, but the worker has no handler for it. A job without attempts or checkpoints is reset
   -- to never claimed, so that a debounced enqueue can still replace it.
-  if ack.details == 'unhandled' then
+  if ack.is_unhandled then
     local has_attempts = redis.call('HEXISTS', Key.history, ack.id) == 1
     local has_checkpoints = redis.call('HEXISTS', Key.steps, StepField.HEADER .. ack.id) == 1
     if not (has_attempts or has_checkpoints) then
@@ -102,8 +105,8 @@ end
 function APPLY.retry(ack, job, header)
   add_attempt(ack.id, job, ack.outcome, ack.duration, ack.failure)
   redis.call('HSET', Key.failures, ack.id, ack.failure)
-  redis.call('HSET', Key.retry_settings, ack.id, ack.details)
-  job.crashes, job.state, job.run_at = ack.crashes, RunState.WAITING, Format.integer(now + ack.delay_or_code)
+  redis.call('HSET', Key.retry_settings, ack.id, ack.retry_settings)
+  job.crashes, job.state, job.run_at = ack.crashes, RunState.WAITING, Format.integer(now + ack.delay_ms)
   add_delayed(Key.retrying, ack.id, header, job.run_at)
 end
 
@@ -121,14 +124,13 @@ function APPLY.cancel(ack, job)
   job.state = RunState.CANCELLED
 end
 
--- Returns the `AckCode`. The reaper sets `ack.is_reaped`: its ack applies only if the lease has expired,
--- and revokes the token.
-local function ack_other(ack)
-  local is_reaped = ack.is_reaped
+-- Applies an ack, and returns its `AckCode`. `is_reaped` marks an ack that the reaper sends for a worker that is gone.
+-- It applies only if the lease has expired, and revokes the token.
+local function ack_other(ack, is_reaped)
   local run_record = redis.call('HGET', Key.runs, ack.id)
   if not run_record or not holds_lease(run_record, ack.token) then
     -- A release with a delay schedules the job, as a wait does.
-    local kind = ack.kind == 'release' and ack.delay_or_code ~= '' and 'wait' or ack.kind
+    local kind = ack.kind == 'release' and ack.delay_ms and 'wait' or ack.kind
     local result = unapplied_result(ack.id, run_record, ack.token, kind)
     -- The reaper uses the worker's token, so an ack that is already applied may be the worker's. Report a lost lease.
     if is_reaped and result == AckCode.ALREADY_APPLIED then return AckCode.LEASE_LOST end
@@ -151,7 +153,7 @@ local function ack_other(ack)
   end
   -- A job with a corrupt definition cannot be queued again.
   if not header and kind ~= 'cancel' then
-    kind, ack.delay_or_code = 'dead', 'STORE_CORRUPT'
+    kind, ack.code = 'dead', 'STORE_CORRUPT'
   end
 
   -- @guard redis-failure-removes-lease
@@ -160,11 +162,7 @@ local function ack_other(ack)
   -- @guard redis-reap-clears-token
   if is_reaped then job.token = revoked_token(job.token) end
   if kind == 'dead' then
-    finish(
-      ack.id,
-      job,
-      { set = Key.dlq, state = RunState.DEAD, retention_ms = ack.retention_ms, code = ack.delay_or_code }
-    )
+    finish(ack.id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = ack.retention_ms, code = ack.code })
   elseif kind == 'cancel' then
     finish(ack.id, job, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = ack.retention_ms, code = '' })
   else

@@ -1,92 +1,93 @@
--- Completes one group of retained jobs, and advances `args_read` past it. The group's arguments are:
--- - retention_ms: how long to retain the jobs. Empty means forever.
--- - output_retention_ms: how long to retain their outputs. Empty means as long as the job.
--- - count, and then per job: id, token, duration and output. The output has the prefix `=`, or is empty if there is
---   none.
+-- Completes jobs that are retained: their records and outputs stay readable for some time. The client sends these acks
+-- in groups that have the same retention.
 --@include jobs/ack/ack
 --@if dependencies
 --@include dependencies/completion_hook
 --@end
 
-local function ack_retained()
-  local retention_ms = ARGV[args_read + 1]
-  local output_retention_ms = ARGV[args_read + 2]
-  local count = tonumber(ARGV[args_read + 3])
+-- Reads the group that follows position `args_read`, and advances `args_read` past it. Its arguments are:
+-- - retention_ms: how long to retain the jobs. Empty means forever.
+-- - output_retention_ms: how long to retain their outputs. Empty means as long as the job.
+-- - count, and then per job: id, token, duration and output. The output is `=<value>`, or empty if there is none.
+local function read_retained_group()
+  local retention_ms, output_retention_ms, count = unpack(ARGV, args_read + 1, args_read + ArgCount.GROUP_HEADER)
   args_read = args_read + ArgCount.GROUP_HEADER
-  local ids = {}
-  for index = 1, count do
-    ids[index] = ARGV[args_read + (index - 1) * ArgCount.RETAINED_ACK + 1]
+  local group = {
+    ids = {},
+    first_arg = args_read + 1,
+    is_retained = retention_ms ~= '0',
+    is_output_retained = output_retention_ms ~= '0',
+    expires_at = retention_ms ~= '' and Format.integer(now + retention_ms),
+    output_expires_at = output_retention_ms ~= '' and Format.integer(now + output_retention_ms),
+  }
+  for index = 1, tonumber(count) do
+    group.ids[index] = ARGV[args_read + 1]
+    args_read = args_read + ArgCount.RETAINED_ACK
   end
---@if dependencies
-  -- Unretained completions come here too, because a parent must be stored with its output for its children.
-  local is_retained, parent_records, completed_runs = retention_ms ~= '0', {}, {}
-  local stored_records = redis.call('EXISTS', Key.parents) == 1 and batch_read('HMGET', Key.parents, ids) or {}
-  for index, parent_record in ipairs(stored_records) do
-    parent_records[ids[index]] = parent_record
-  end
-  if not is_retained then retention_ms = '' end
---@end
+  return group
+end
 
-  local run_records = batch_read('HMGET', Key.runs, ids)
-  local completed_ids, run_fields, output_fields = {}, {}, {}
-  local completed_members, job_expiries, output_expiries = {}, {}, {}
-  local retained_until = retention_ms ~= '' and Format.integer(now + retention_ms)
-  local output_retained_until = output_retention_ms ~= '' and Format.integer(now + output_retention_ms)
-  for index, id in ipairs(ids) do
-    local last_arg = args_read + index * ArgCount.RETAINED_ACK
-    local run_record = run_records[index]
-    local token, duration, output = ARGV[last_arg - 2], ARGV[last_arg - 1], ARGV[last_arg]
+-- Collects the writes that store one job as completed.
+local function add_completed(writes, group, id, run_record, duration, output)
+  local flags = string.byte(run_record) == RunRecord.CANCELLING_BYTE and FinishFlag.CANCEL_REQUESTED or ''
+  if output == '=' .. Encoding.UNDEFINED and not group.output_expires_at then
+    -- An undefined output is stored as a flag, which saves a hash field.
+    flags = flags .. FinishFlag.OUTPUT_UNDEFINED
+  elseif output ~= '' then
+    add_pair(writes.outputs, id, string.sub(output, 2))
+    if group.output_expires_at then add_pair(writes.output_expiry, group.output_expires_at, id) end
+  end
+  -- Replace the record's state and update time, and append the fields of a finished job.
+  local completed_record = RunState.COMPLETED .. RunningRecord.between_state_and_updated(run_record) .. now_text
+    .. RunningRecord.after_updated(run_record) .. '|' .. flags .. duration .. '|'
+  add_pair(writes.runs, id, completed_record)
+  add_pair(writes.completed, RunningRecord.sequence(run_record), id)
+  if group.expires_at then add_pair(writes.job_expiry, group.expires_at, id) end
+end
+
+-- Applies the next group of acks, and appends to `ack_results` and `completed_leases` (see ack.lua).
+local function ack_retained()
+  local group = read_retained_group()
+--@if dependencies
+  -- A parent and its output are stored until its children have finished, even if its retention is 0.
+  if not group.is_retained then group.expires_at = false end
+  local parent_records, completed_runs = {}, {}
+  if redis.call('EXISTS', Key.parents) == 1 then
+    for index, parent_record in ipairs(batch_read('HMGET', Key.parents, group.ids)) do
+      parent_records[group.ids[index]] = parent_record
+    end
+  end
+--@end
+  local writes = { runs = {}, outputs = {}, completed = {}, job_expiry = {}, output_expiry = {} }
+  local completed_ids, next_arg = {}, group.first_arg
+  for _, run_record in ipairs(batch_read('HMGET', Key.runs, group.ids)) do
+    local id, token, duration, output = unpack(ARGV, next_arg, next_arg + ArgCount.RETAINED_ACK - 1)
+    next_arg = next_arg + ArgCount.RETAINED_ACK
     if run_record and holds_lease(run_record, token) and RunningRecord.is_valid(run_record) then
       ack_results[#ack_results + 1] = AckCode.APPLIED
       completed_ids[#completed_ids + 1] = id
-      local is_stored = true
+      completed_leases[#completed_leases + 1] = id
 --@if dependencies
       completed_runs[#completed_ids] = run_record
       local has_children = parent_records[id] and ParentRecord.has_children(parent_records[id])
-      is_stored = is_retained or has_children
-      -- With keepResult: 0 the output is stored only for children to read.
-      if not has_children and output_retention_ms == '0' then output = '' end
+      if not (has_children or group.is_output_retained) then output = '' end
+      if has_children or group.is_retained then add_completed(writes, group, id, run_record, duration, output) end
+--@else
+      add_completed(writes, group, id, run_record, duration, output)
 --@end
-      if is_stored then
-        local pair_end = #run_fields + 2
-        local flags = string.byte(run_record, 1) == RunRecord.CANCELLING_BYTE and FinishFlag.CANCEL_REQUESTED or ''
-        -- An undefined output is stored as a flag, which saves a hash field.
-        if output == '=' .. Encoding.UNDEFINED and output_retention_ms == '' then
-          flags, output = flags .. FinishFlag.OUTPUT_UNDEFINED, ''
-        end
-        -- Replace the record's state and update time, and append the fields of a finished job.
-        local before_updated = RunningRecord.between_state_and_updated(run_record)
-        local after_updated = RunningRecord.after_updated(run_record)
-        local sequence = RunningRecord.sequence(run_record)
-        run_fields[pair_end - 1] = id
-        run_fields[pair_end] = RunState.COMPLETED .. before_updated .. now_text .. after_updated .. '|' .. flags
-          .. duration .. '|'
-        completed_members[pair_end - 1], completed_members[pair_end] = sequence, id
-        if output ~= '' then
-          add_pair(output_fields, id, string.sub(output, 2))
-          if output_retention_ms ~= '' then add_pair(output_expiries, output_retained_until, id) end
-        end
-        if retention_ms ~= '' then
-          job_expiries[pair_end - 1], job_expiries[pair_end] = retained_until, id
-        end
-      end
     else
       ack_results[#ack_results + 1] = unapplied_result(id, run_record, token, 'complete')
     end
   end
 
-  args_read = args_read + count * ArgCount.RETAINED_ACK
-  for _, id in ipairs(completed_ids) do
-    completed_leases[#completed_leases + 1] = id
-  end
-  batch_write('HSET', Key.runs, run_fields)
-  batch_write('HSET', Key.outputs, output_fields)
-  batch_write('ZADD', Key.completed, completed_members)
-  batch_write('ZADD', Key.job_expiry, job_expiries)
-  batch_write('ZADD', Key.output_expiry, output_expiries)
+  batch_write('HSET', Key.runs, writes.runs)
+  batch_write('HSET', Key.outputs, writes.outputs)
+  batch_write('ZADD', Key.completed, writes.completed)
+  batch_write('ZADD', Key.job_expiry, writes.job_expiry)
+  batch_write('ZADD', Key.output_expiry, writes.output_expiry)
   free_dedupe_keys(completed_ids)
 --@if dependencies
-  record_completed(completed_ids, completed_runs)
-  after_jobs_completed(completed_ids, parent_records, is_retained)
+  record_completed(completed_ids, completed_runs) -- for the job event feed
+  after_jobs_completed(completed_ids, parent_records, group.is_retained)
 --@end
 end

@@ -1,107 +1,90 @@
--- Stores updates from running jobs: progress, log lines, step checkpoints and live output. An update's arguments are:
--- - id, token: the job and its fencing token.
--- - progress: the new value with its `Encoding`, or empty.
--- - max_lines: how many log lines to retain.
--- - counts: `<lines>[+<checkpoints or empty>[+<chunks>]]`, the lengths of the three lists that follow.
--- - the log lines (see `Log`), the checkpoints (see step_store.lua), and the output chunks, each `<end> <data>`.
+-- Stores updates from running jobs: progress, log lines, step checkpoints and live output. A script first decodes them
+-- with `read_updates`, so that an invalid update fails the call before any write.
 --@include lib/batch jobs/lease/lease_token steps/step_store
 
-local UPDATE_COUNTS = '^(%d+)%+?(%d*)%+?(%d*)$'
+-- Decodes the update after position `offset`, and also returns the position of its last argument. Five arguments are
+-- followed by three lists: log lines, checkpoints and output chunks. The lists stay in `ARGV`, and the update has the
+-- position and length of each.
+local function read_update(offset)
+  local id, token, progress, max_lines, counts = unpack(ARGV, offset + 1, offset + ArgCount.UPDATE_HEADER)
+  -- The counts are `<lines>[+<checkpoints or empty>[+<chunks>]]`.
+  local lines, checkpoints, chunks = string.match(counts or '', '^(%d+)%+?(%d*)%+?(%d*)$')
+  if not lines or not tonumber(max_lines) then error({ err = 'HOLDFAST_ARGUMENTS invalid job update' }) end
+  local line_count, checkpoint_count, chunk_count = tonumber(lines), tonumber(checkpoints) or 0, tonumber(chunks) or 0
+  local first_line = offset + ArgCount.UPDATE_HEADER + 1
+  local first_checkpoint = first_line + line_count
+  local first_chunk = first_checkpoint + checkpoint_count * ArgCount.CHECKPOINT
+  local last_arg = first_chunk + chunk_count - 1
 
--- Validates the updates at `args_read`. Returns how many arguments they take, and whether any writes to `Key.steps`.
-local function count_update_arguments(count)
-  local offset, writes_steps = args_read, false
-  for _ = 1, count do
-    local max_lines, counts = ARGV[offset + 4], ARGV[offset + 5]
-    local line_count, checkpoint_count, chunk_count = string.match(counts or '', UPDATE_COUNTS)
-    if not line_count or not tonumber(max_lines) then error({ err = 'HOLDFAST_ARGUMENTS invalid job update' }) end
-    offset = offset + ArgCount.UPDATE_HEADER + line_count
-    if checkpoint_count ~= '' then
-      check_checkpoints(ARGV, offset + 1, checkpoint_count)
-      offset, writes_steps = offset + checkpoint_count * ArgCount.CHECKPOINT, true
-    end
-    for _ = 1, tonumber(chunk_count) or 0 do
-      offset, writes_steps = offset + 1, true
-      local chunk_end = string.match(ARGV[offset] or '', '^(%d+) ')
-      if not chunk_end or #chunk_end > 16 then error({ err = 'HOLDFAST_ARGUMENTS invalid chunk of live output' }) end
-    end
+  check_checkpoints(ARGV, first_checkpoint, checkpoint_count)
+  for index = first_chunk, last_arg do
+    local chunk_end = string.match(ARGV[index] or '', '^(%d+) ') -- a chunk is `<end> <data>`
+    if not chunk_end or #chunk_end > 16 then error({ err = 'HOLDFAST_ARGUMENTS invalid chunk of live output' }) end
   end
-  return offset - args_read, writes_steps
+  local update = {
+    id = id,
+    token = token,
+    progress = progress, -- empty if unchanged
+    lines = line_count > 0 and { first = first_line, count = line_count, retained_max = tonumber(max_lines) },
+    checkpoints = checkpoint_count > 0 and { first = first_checkpoint, count = checkpoint_count },
+    chunks = chunk_count > 0 and { first = first_chunk, count = chunk_count },
+  }
+  return update, last_arg
 end
 
--- Returns the lines that are not stored yet. A resent line is recognised by its epoch and number.
-local function unstored_lines(first_arg, count, stored_epoch, stored_number)
+-- Decodes the updates after position `args_read`, which it advances. Also returns whether any writes to `Key.steps`.
+local function read_updates(count)
+  local updates, writes_steps = {}, false
+  for index = 1, count do
+    updates[index], args_read = read_update(args_read)
+    if updates[index].checkpoints or updates[index].chunks then writes_steps = true end
+  end
+  return updates, writes_steps
+end
+
+-- Appends lines to a job's log, and drops the oldest lines over the limit. A line is identified by its lease epoch and
+-- its number. The log's header has those of its last line, so resent lines are skipped.
+local function append_log(id, lines)
+  local log = redis.call('HGET', Key.logs, id) or ''
+  local stored_epoch, stored_number, stored_count, body_start = Log.header_and_body_start(log)
   local new_lines, last_line_id = {}, nil
-  for index = first_arg, first_arg + count - 1 do
-    local line_epoch, number = Log.line_id(ARGV[index])
-    if line_epoch and not (line_epoch == stored_epoch and tonumber(number) <= stored_number) then
+  for index = lines.first, lines.first + lines.count - 1 do
+    local epoch, number = Log.line_id(ARGV[index])
+    if epoch and (epoch ~= stored_epoch or tonumber(number) > tonumber(stored_number)) then
       new_lines[#new_lines + 1] = ARGV[index]
-      last_line_id = line_epoch .. ' ' .. number
+      last_line_id = epoch .. ' ' .. number
     end
   end
-  return new_lines, last_line_id
-end
+  if not last_line_id then return end
 
--- Returns the log with the lines at `first_arg` appended, trimmed to the newest `max_lines`. Returns nil if no line is
--- new.
-local function append_log_lines(stored_log, first_arg, count, max_lines)
-  local stored_epoch, stored_number, stored_count, body = '', 0, 0, ''
-  if stored_log then
-    local epoch, number, line_count, body_start = Log.header_and_body_start(stored_log)
-    if epoch then
-      stored_epoch, stored_number, stored_count = epoch, tonumber(number), tonumber(line_count)
-      body = string.sub(stored_log, body_start)
+  local new_count = math.min(#new_lines, lines.retained_max)
+  local old_count = math.min(stored_count or 0, lines.retained_max - new_count)
+  local old_text, new_text = '', ''
+  if old_count > 0 then
+    for _ = 1, stored_count - old_count do
+      body_start = string.find(log, '\n', body_start, true) + 1
     end
+    old_text = string.sub(log, body_start)
   end
-  local new_lines, last_line_id = unstored_lines(first_arg, count, stored_epoch, stored_number)
-  if not last_line_id then return nil end
-
-  -- Drop the oldest lines: first the stored lines, then new lines if there are still too many.
-  local surplus, retained_start = stored_count + #new_lines - max_lines, 1
-  if surplus >= stored_count then
-    body = ''
-    for _ = 1, surplus - stored_count do
-      table.remove(new_lines, 1)
-    end
-    stored_count = 0
-  else
-    for _ = 1, surplus do
-      retained_start = string.find(body, '\n', retained_start, true) + 1
-    end
-    stored_count = stored_count - math.max(0, surplus)
-  end
-  -- The empty element makes the last line end with a line feed.
-  new_lines[#new_lines + 1] = ''
-  local log_header = last_line_id .. ' ' .. (stored_count + #new_lines - 1) .. '\n'
-  return log_header .. string.sub(body, retained_start) .. table.concat(new_lines, '\n')
+  if new_count > 0 then new_text = table.concat(new_lines, '\n', #new_lines - new_count + 1) .. '\n' end
+  redis.call('HSET', Key.logs, id, last_line_id .. ' ' .. (old_count + new_count) .. '\n' .. old_text .. new_text)
 end
 
 -- Applies each update whose token holds the lease. Returns an `AckCode` per update.
-local function apply_updates(count)
+local function apply_updates(updates)
   local codes, progress_fields = {}, {}
-  for index = 1, count do
-    local id, token, progress_value, max_lines, counts = unpack(ARGV, args_read + 1, args_read + ArgCount.UPDATE_HEADER)
-    local first_line_arg = args_read + (ArgCount.UPDATE_HEADER + 1)
-    local line_count, checkpoint_count, chunk_count = string.match(counts, UPDATE_COUNTS)
-    local first_chunk_arg = first_line_arg + line_count + (tonumber(checkpoint_count) or 0) * ArgCount.CHECKPOINT
-    args_read = first_chunk_arg + (tonumber(chunk_count) or 0) - 1
-
+  for index, update in ipairs(updates) do
+    local id, checkpoints, chunks = update.id, update.checkpoints, update.chunks
     local run_record = redis.call('HGET', Key.runs, id)
-    if run_record and holds_lease(run_record, token) then
+    if run_record and holds_lease(run_record, update.token) then
       codes[index] = AckCode.APPLIED
-      if checkpoint_count ~= '' then
-        get_step_store().record(id, ARGV, first_line_arg + line_count, checkpoint_count)
-      end
-      if chunk_count ~= '' then get_step_store().append_output(id, run_record, ARGV, first_chunk_arg, chunk_count) end
-      if progress_value ~= '' then add_pair(progress_fields, id, progress_value) end
-      if line_count ~= '0' then
-        local stored_log = redis.call('HGET', Key.logs, id)
-        local log = append_log_lines(stored_log, first_line_arg, tonumber(line_count), tonumber(max_lines))
-        if log then redis.call('HSET', Key.logs, id, log) end
-      end
+      if checkpoints then get_step_store().record(id, ARGV, checkpoints.first, checkpoints.count) end
+      if chunks then get_step_store().append_output(id, run_record, ARGV, chunks.first, chunks.count) end
+      if update.progress ~= '' then add_pair(progress_fields, id, update.progress) end
+      if update.lines then append_log(id, update.lines) end
     else
-      codes[index] = (run_record or redis.call('HEXISTS', Key.definitions, id) == 1) and AckCode.LEASE_LOST
-        or AckCode.GONE
+      local job_exists = run_record or redis.call('HEXISTS', Key.definitions, id) == 1
+      codes[index] = job_exists and AckCode.LEASE_LOST or AckCode.GONE
     end
   end
   if step_store then step_store.save() end

@@ -1,4 +1,5 @@
--- Applies final job updates and acks, then claims jobs. A busy worker needs only this call.
+-- Stores the last updates of a worker's jobs, acknowledges (acks) how their attempts ended, and claims new jobs. A busy
+-- worker needs only this call. Redis does not roll back a script that fails, so all checks come before the first write.
 --
 --! keys: JOB_KEYS key_order key_state key_expiry
 --! args:
@@ -31,24 +32,42 @@
 --@include jobs/claim/claim_and_reply
 --@end
 
--- Validate all arguments before any write. `args_read` is the number of arguments that the decoders have consumed.
-local update_arguments = update_count ~= '0' and count_update_arguments(tonumber(update_count)) or 0
-local other_acks_offset = args_read + update_arguments + unretained_count * ArgCount.UNRETAINED_ACK
-for _ = 1, tonumber(retained_groups) do
-  -- The header of a group ends with its number of jobs.
-  other_acks_offset = other_acks_offset
-    + ArgCount.GROUP_HEADER
-    + ArgCount.RETAINED_ACK * ARGV[other_acks_offset + ArgCount.GROUP_HEADER]
+-- Returns the position of the last argument of the completions, which follow position `offset`.
+local function skip_completions(offset)
+  offset = offset + unretained_count * ArgCount.UNRETAINED_ACK
+  for _ = 1, tonumber(retained_groups) do
+    offset = offset + ArgCount.GROUP_HEADER
+    local job_count = ARGV[offset] -- the last field of the header
+    offset = offset + job_count * ArgCount.RETAINED_ACK
+  end
+  return offset
 end
-if #ARGV ~= other_acks_offset + other_count * ArgCount.OTHER_ACK then
+
+-- Returns an `AckCode` per ack. The completions read their own arguments, and add their codes to `ack_results`.
+local function apply_acks(other_acks)
+  if unretained_count ~= '0' then ack_unretained(tonumber(unretained_count)) end
+  for _ = 1, tonumber(retained_groups) do
+    ack_retained()
+  end
+  for _, ack in ipairs(other_acks) do
+    ack_results[#ack_results + 1] = ack_other(ack)
+  end
+  -- Jobs may have been put back into the queue, so the claim cannot skip the keys that were empty before.
+  if #other_acks > 0 or dedupe_state.has_released then
+    has_secondary_sets, has_ready = true, true
+  end
+  return table.concat(ack_results)
+end
+
+-- Decode the arguments.
+local updates = read_updates(tonumber(update_count))
+local completions_end = skip_completions(args_read)
+if #ARGV ~= completions_end + other_count * ArgCount.OTHER_ACK then
   return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim')
 end
-local updates_offset = args_read
-args_read = other_acks_offset
-local other_acks = read_other_acks(tonumber(other_count))
-args_read = updates_offset
+local other_acks = read_other_acks(completions_end)
 
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
+-- Check the queue. This also sets `has_ready`, `has_secondary_sets` and `has_steps`, which say what keys exist.
 local paused, placeholder_count, limits_text, awaited_until = check_keys_and_read_meta()
 --@if dependencies
 -- A queue that has only the feed takes unretained completions. They lack the output that a parent must store for its
@@ -63,23 +82,14 @@ if limits_text then limited_claims(limits_text) end
 local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
 check_permissions(Key.meta, is_plain_fifo and PLAIN_MOVE_COMMANDS or MOVE_COMMANDS)
 
-if update_arguments > 0 then apply_updates(tonumber(update_count)) end
--- The updates may have consumed signals, and the acks may delete the rest.
+-- Write. Unread signals are collected after the updates, which consume signals, and before the acks, which delete them.
+if #updates > 0 then apply_updates(updates) end
 local unread_signals = has_steps and find_unread_signals()
-ack_unretained(tonumber(unretained_count))
-for _ = 1, tonumber(retained_groups) do
-  ack_retained()
-end
-for _, ack in ipairs(other_acks) do
-  ack_results[#ack_results + 1] = ack_other(ack)
-end
-
--- These acks may have put jobs back into any of the waiting keys.
-if #other_acks > 0 or dedupe_state.has_released then
-  has_secondary_sets, has_ready = true, true
-end
-local reply = claim_and_reply(table.concat(ack_results), paused, placeholder_count, limits_text)
+local ack_codes = apply_acks(other_acks)
+local reply = claim_and_reply(ack_codes, paused, placeholder_count, limits_text)
 batch_write('ZREM', Key.leases, completed_leases)
+
+-- Add the effects of the acks to the reply.
 if awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
 if dedupe_state.has_released then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
 if unread_signals and #unread_signals > 0 then

@@ -8,8 +8,9 @@
 --! flags: allow-oom
 --@include jobs/ack/apply_updates lib/permissions
 
-local update_arguments, writes_steps = count_update_arguments(tonumber(update_count))
-if #ARGV ~= args_read + update_arguments then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
+local updates, writes_steps = read_updates(tonumber(update_count))
+if #ARGV ~= args_read then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
+-- Redis does not roll back a script that fails, so check the keys before the first write.
 AssertType.hash(Key.definitions)
 AssertType.hash(Key.runs)
 AssertType.hash(Key.progress)
@@ -19,4 +20,4 @@ if writes_steps then
   AssertType.sorted_set(Key.step_index)
   check_permissions(Key.definitions, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
 end
-return apply_updates(tonumber(update_count))
+return apply_updates(updates)

@@ -10,28 +10,34 @@
 --! flags: no-writes
 --@include lib/now limits/pause_end
 
--- Returns the lowest score of a set, if any. Blocked jobs have the score `Time.NEVER`, and do not count.
-local function earliest_time(key)
-  local score = redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]
-  return score ~= Time.NEVER and tonumber(score)
+local KEYS_PER_QUEUE = 8
+-- The score of a job that waits for another job. Here it also stands for "no such time".
+local NEVER = tonumber(Time.NEVER)
+
+local function earliest_time(set)
+  return SortedSet.lowest_score(set) or NEVER
+end
+
+local function ms_until(time)
+  return time == NEVER and '' or Format.integer(time - now)
+end
+
+-- Returns whether a claim has work now, when that may next change, and when the first lease expires.
+local function probe_queue(meta, fifo, ready, scheduled, retrying, leases, deadlines, parked)
+  local pause = redis.call('HGET', meta, Meta.PAUSE)
+  local due_at = math.min(earliest_time(scheduled), earliest_time(retrying))
+  local lease_expiry, deadline = earliest_time(leases), earliest_time(deadlines)
+  if is_pause_active(pause) then return false, parse_pause_end(pause) or NEVER, lease_expiry end
+  local has_runnable_jobs = redis.call('EXISTS', fifo, ready, parked) > 0
+  return has_runnable_jobs or due_at <= now or deadline <= now, due_at, lease_expiry
 end
 
 local reply = {}
--- The first key is the registry. Eight keys per queue follow.
-for first_key = 2, #KEYS, 8 do
-  local meta, fifo, ready, scheduled, retrying, leases, deadlines, parked = unpack(KEYS, first_key, first_key + 7)
-  local pause = redis.call('HGET', meta, Meta.PAUSE)
-  local is_paused = is_pause_active(pause)
-  local scheduled_at, retry_at = earliest_time(scheduled), earliest_time(retrying)
-  local lease_expiry, deadline = earliest_time(leases), earliest_time(deadlines)
-  local next_due = scheduled_at or retry_at
-  if scheduled_at and retry_at then next_due = math.min(scheduled_at, retry_at) end
-  if is_paused then next_due = parse_pause_end(pause) end
-  local has_due = (next_due and next_due <= now) or (deadline and deadline <= now)
-  local is_ready = not is_paused and (redis.call('EXISTS', fifo, ready, parked) > 0 or has_due)
-  reply[#reply + 1] = is_ready and 1 or 0
-  reply[#reply + 1] = next_due and Format.integer(next_due - now) or ''
-  reply[#reply + 1] = lease_expiry and Format.integer(lease_expiry - now) or ''
+for first_key = 2, #KEYS, KEYS_PER_QUEUE do -- the first key is the registry
+  local is_ready, due_at, lease_expiry = probe_queue(unpack(KEYS, first_key, first_key + KEYS_PER_QUEUE - 1))
+  table.insert(reply, is_ready and 1 or 0)
+  table.insert(reply, ms_until(due_at))
+  table.insert(reply, ms_until(lease_expiry))
 end
 
 local latest_registration = redis.call('ZREVRANGEBYSCORE', Key.queues, '+inf', '-inf', 'WITHSCORES', 'LIMIT', 0, 1)[2]

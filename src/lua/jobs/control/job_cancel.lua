@@ -12,42 +12,44 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
 
+local dead_letter_code = string.match(force, '^1=(.+)$')
+local is_forced = force == Flag.ON or dead_letter_code ~= nil
+
+-- Returns the job's `CancelCode`.
+local function cancel_job(id)
+  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
+  if not definition then return CancelCode.NOT_FOUND end
+  local header, stored_run = parse_header(definition), run_record and parse_run(run_record)
+  if not header or (run_record and not stored_run) then return CancelCode.CORRUPT end
+  if run_record and RunRecord.is_finished(run_record) then return CancelCode.ALREADY_FINISHED end
+
+  local job = stored_run or first_run(header)
+  local is_running = run_record and RunRecord.is_running(run_record)
+  if not is_running then
+    remove_waiting(id, header, stored_run)
+  elseif is_forced then
+    redis.call('ZREM', Key.leases, id)
+    add_attempt(id, job, dead_letter_code and 'failed' or 'cancelled', '', failure)
+  else
+    -- The worker sees this state when it next renews the lease.
+    redis.call('HSET', Key.runs, id, RunState.CANCELLING .. RunRecord.without_state(run_record))
+    return CancelCode.REQUESTED
+  end
+  -- @guard redis-force-cancel-clears-token
+  job.token = revoked_token(job.token)
+  if dead_letter_code then
+    redis.call('HSET', Key.failures, id, failure)
+    finish(id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = dead_letter_code })
+  else
+    finish(id, job, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = retention_ms, code = '' })
+  end
+  return CancelCode.CANCELLED
+end
+
 check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
-
-local codes, dead_letter_code = {}, string.match(force, '^1=(.+)$')
+local codes = {}
 for arg_index = args_read + 1, #ARGV do
-  local id = ARGV[arg_index]
-  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
-  local state = run_record and RunRecord.state(run_record) or RunState.QUEUED
-  local is_running = state == RunState.RUNNING or state == RunState.CANCELLING
-  if not definition then
-    codes[#codes + 1] = CancelCode.NOT_FOUND
-  elseif not parse_header(definition) or (run_record and not parse_run(run_record)) then
-    codes[#codes + 1] = CancelCode.CORRUPT
-  elseif state == RunState.COMPLETED or state == RunState.CANCELLED or state == RunState.DEAD then
-    codes[#codes + 1] = CancelCode.ALREADY_FINISHED
-  elseif is_running and force ~= Flag.ON and not dead_letter_code then
-    redis.call('HSET', Key.runs, id, RunState.CANCELLING .. RunRecord.without_state(run_record))
-    codes[#codes + 1] = CancelCode.REQUESTED
-  else
-    local header = parse_header(definition)
-    local job = run_record and parse_run(run_record) or first_run(header)
-    if is_running then
-      redis.call('ZREM', Key.leases, id)
-      add_attempt(id, job, dead_letter_code and 'failed' or 'cancelled', '', failure)
-    else
-      remove_waiting(id, header, run_record and job)
-    end
-    -- @guard redis-force-cancel-clears-token
-    job.token = revoked_token(job.token)
-    if dead_letter_code then
-      redis.call('HSET', Key.failures, id, failure)
-      finish(id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = dead_letter_code })
-    else
-      finish(id, job, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = retention_ms, code = '' })
-    end
-    codes[#codes + 1] = CancelCode.CANCELLED
-  end
+  table.insert(codes, cancel_job(ARGV[arg_index]))
 end
 return table.concat(codes) .. released_suffix()

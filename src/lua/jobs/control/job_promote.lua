@@ -7,6 +7,28 @@
 --! flags: allow-oom
 --@include lib/now streams/feed_moves jobs/waiting/add_waiting steps/step_store lib/permissions
 
+-- Returns the job's `PromoteCode`.
+local function promote_job(id)
+  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
+  if not definition then return PromoteCode.NOT_FOUND end
+  local header, stored_run = parse_header(definition), run_record and parse_run(run_record)
+  if not header or (run_record and not stored_run) then return PromoteCode.CORRUPT end
+
+  local member = delayed_member(id, header)
+  local scheduled_at = redis.call('ZSCORE', Key.scheduled, member)
+  -- A job with this score waits for another job to finish, not for a time.
+  if scheduled_at == Time.NEVER then return PromoteCode.INVALID_STATE end
+  local removed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
+  if removed_count == 0 then return PromoteCode.INVALID_STATE end
+
+  local job = stored_run or first_run(header)
+  -- A job that is suspended in a sleep or wait step gets a signal with an empty name, which ends that step.
+  local is_suspended = scheduled_at and job.state == RunState.WAITING
+  if is_suspended then get_step_store().signal(step_store.open(id), '""\n' .. Encoding.UNDEFINED) end
+  make_due(id, header, job)
+  return PromoteCode.PROMOTED
+end
+
 for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines, Key.step_index }) do
   AssertType.sorted_set(set)
 end
@@ -15,31 +37,7 @@ check_permissions(Key.definitions, MOVE_COMMANDS)
 
 local codes = {}
 for index, id in ipairs(ARGV) do
-  local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
-  if not definition then
-    codes[index] = PromoteCode.NOT_FOUND
-  elseif not parse_header(definition) or (run_record and not parse_run(run_record)) then
-    codes[index] = PromoteCode.CORRUPT
-  else
-    local header = parse_header(definition)
-    local member = delayed_member(id, header)
-    local scheduled_at, removed_count = redis.call('ZSCORE', Key.scheduled, member), 0
-    -- A job with the score `Time.NEVER` waits for its parents or its deduplication key, and cannot be promoted.
-    if scheduled_at ~= Time.NEVER then
-      removed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
-    end
-    if removed_count == 0 then
-      codes[index] = PromoteCode.INVALID_STATE
-    else
-      local job = run_record and parse_run(run_record) or first_run(header)
-      -- A suspended job gets a signal with an empty name, which ends its first wait.
-      if scheduled_at and job.state == RunState.WAITING then
-        get_step_store().signal(step_store.open(id), '""\n' .. Encoding.UNDEFINED)
-      end
-      make_due(id, header, job)
-      codes[index] = PromoteCode.PROMOTED
-    end
-  end
+  codes[index] = promote_job(id)
 end
 -- `step_store` is nil unless `get_step_store` was called above.
 if step_store then step_store.save() end

@@ -15,7 +15,7 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 
 local function is_selected(id, definition, run_record)
   if states == '*' then return true end
-  if is_running(run_record) or RunRecord.is_finished(run_record or '') then return false end
+  if run_record and (RunRecord.is_running(run_record) or RunRecord.is_finished(run_record)) then return false end
   local header = definition and parse_header(definition)
   return not header or string.find(states, waiting_state(id, header), 1, true)
 end
@@ -26,9 +26,10 @@ for index = 1, #ARGV - args_read do
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
   if not is_selected(id, definition, run_record) then
     codes[index] = RemoveCode.NOT_FOUND
-  elseif definition and is_running(run_record) then
+  elseif definition and RunRecord.is_running(run_record or '') then
     codes[index] = RemoveCode.RUNNING
   elseif definition and RunRecord.is_finished(run_record or '') and has_pending_trigger(id) then
+    -- The job's failure hook or its caller still needs the record.
     codes[index] = RemoveCode.TRIGGER_PENDING
   else
     codes[index] = definition and RemoveCode.REMOVED or RemoveCode.NOT_FOUND

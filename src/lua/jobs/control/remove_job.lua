@@ -1,18 +1,13 @@
 -- Removes one job with all of its data, for job_remove and queue_purge.
---@include jobs/waiting/remove_waiting jobs/ack/finish
+--@include jobs/waiting/remove_waiting jobs/ack/finish jobs/read/read_states
 
-local function is_running(run_record)
-  return run_record and RunRecord.is_running(run_record) ~= nil
-end
-
+-- Returns the `StateCode` of a job that is neither running nor finished.
 local function waiting_state(id, header)
-  local member = delayed_member(id, header)
-  local due_at = redis.call('ZSCORE', Key.scheduled, member)
-  if due_at then return due_at == Time.NEVER and StateCode.BLOCKED or StateCode.SCHEDULED end
-  return redis.call('ZSCORE', Key.retrying, member) and StateCode.RETRYING or StateCode.QUEUED
+  return state_of_member(delayed_member(id, header))
 end
 
--- Returns whether a hook or caller trigger of a job has not been confirmed. Such a trigger needs the job's record.
+-- A trigger is an action that follows a job's finish: enqueueing its failure hook, or resuming the job that called it.
+-- It is stored like a child of the job, and needs the job's record until it has run.
 local function has_pending_trigger(id)
 --@if dependencies
   for _, trigger in ipairs({ ChildMember.HOOK, ChildMember.CALLER }) do

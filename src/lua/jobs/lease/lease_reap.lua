@@ -1,5 +1,5 @@
--- Applies the reaper's decisions to leases that are still expired, then returns more expired leases. It also repairs
--- leases whose job is corrupt or was changed by hand.
+-- Recovers jobs whose worker stopped renewing their leases. The reaper calls this script twice: first to list the
+-- expired leases, and then to apply its decision about each job, such as to queue it again.
 --
 --! keys: JOB_KEYS
 --! args:
@@ -24,59 +24,60 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/ack/ack_other lib/check_keys lib/permissions
 
-if #ARGV ~= args_read + decision_count * ArgCount.OTHER_ACK then
-  return redis.error_reply('HOLDFAST_ARGUMENTS lease_reap')
-end
-local decisions = read_other_acks(tonumber(decision_count))
-check_keys_and_read_meta()
-check_permissions(Key.meta, MOVE_COMMANDS)
-for _, ack in ipairs(decisions) do
-  ack.is_reaped = true
-  ack_results[#ack_results + 1] = ack_other(ack)
-end
-
 local CORRUPT_LEASE_EXTENSION_MS = 3600000
-local expired_leases = {}
-if limit ~= '0' then
-  expired_leases = redis.call('ZRANGEBYSCORE', Key.leases, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
-end
-local expired_ids, ids, expiries, definitions, runs = {}, {}, {}, {}, {}
-local extended_leases, not_running_ids, deleted_ids = {}, {}, {}
-for index = 1, #expired_leases, 2 do
-  expired_ids[#expired_ids + 1] = expired_leases[index]
-end
-local all_definitions = batch_read('HMGET', Key.definitions, expired_ids)
-local all_runs = batch_read('HMGET', Key.runs, expired_ids)
-for index, id in ipairs(expired_ids) do
-  local definition, run_record, position = all_definitions[index], all_runs[index], #ids + 1
-  local job = definition and run_record and parse_header(definition) and parse_run(run_record)
-  if job and job.state ~= RunState.RUNNING and job.state ~= RunState.CANCELLING then
-    not_running_ids[#not_running_ids + 1] = id
-  elseif not definition then
-    deleted_ids[#deleted_ids + 1] = id
-  elseif not run_record and parse_header(definition) then
-    -- The run record was deleted by hand, so queue the job again.
-    add_ready(id, parse_header(definition), now)
-    not_running_ids[#not_running_ids + 1] = id
-  elseif job then
-    ids[position], expiries[position], runs[position] = id, expired_leases[index * 2], run_record
-    definitions[position] = Definition.without_payload(definition)
+
+-- Handles an expired lease that the reaper cannot decide on, because its job is corrupt or was changed by hand.
+local function repair_lease(id, header, run_record, job)
+  if header and not run_record then
+    add_ready(id, header, now)
+    redis.call('ZREM', Key.leases, id)
+  elseif job then -- it is not running
+    redis.call('ZREM', Key.leases, id)
   else
-    -- The job is corrupt. Extend its lease, so that it does not hide other expired leases.
-    add_pair(extended_leases, Format.integer(now + CORRUPT_LEASE_EXTENSION_MS), id)
+    -- Extend the lease of a corrupt job, so that it does not hide other expired leases.
+    redis.call('ZADD', Key.leases, Format.integer(now + CORRUPT_LEASE_EXTENSION_MS), id)
   end
 end
 
-batch_write('ZADD', Key.leases, extended_leases)
-batch_write('ZREM', Key.leases, not_running_ids)
-batch_write('ZREM', Key.leases, deleted_ids)
-delete_jobs(deleted_ids)
-return {
-  table.concat(ack_results) .. released_suffix(),
-  Format.integer(now),
-  ids,
-  expiries,
-  definitions,
-  runs,
-  batch_read('HMGET', Key.retry_settings, ids),
-}
+-- Returns the running jobs with expired leases, as the lists of the reply.
+local function find_expired()
+  local expired = { ids = {}, expiries = {}, definitions = {}, runs = {} }
+  if limit == '0' then return expired end
+  local ids, expiry_by_id, deleted_ids = {}, {}, {}
+  for id, expiry in each_pair(redis.call('ZRANGEBYSCORE', Key.leases, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)) do
+    table.insert(ids, id)
+    expiry_by_id[id] = expiry
+  end
+  local definitions, run_records = batch_read('HMGET', Key.definitions, ids), batch_read('HMGET', Key.runs, ids)
+  for index, id in ipairs(ids) do
+    local definition, run_record = definitions[index], run_records[index]
+    local header = definition and parse_header(definition)
+    local job = header and run_record and parse_run(run_record)
+    if job and RunRecord.is_running(run_record) then
+      local row = #expired.ids + 1
+      expired.ids[row], expired.expiries[row] = id, expiry_by_id[id]
+      expired.definitions[row], expired.runs[row] = Definition.without_payload(definition), run_record
+    elseif definition then
+      repair_lease(id, header, run_record, job)
+    else
+      table.insert(deleted_ids, id)
+    end
+  end
+  batch_write('ZREM', Key.leases, deleted_ids)
+  delete_jobs(deleted_ids)
+  return expired
+end
+
+if #ARGV ~= args_read + decision_count * ArgCount.OTHER_ACK then
+  return redis.error_reply('HOLDFAST_ARGUMENTS lease_reap')
+end
+local decisions = read_other_acks(args_read)
+check_keys_and_read_meta()
+check_permissions(Key.meta, MOVE_COMMANDS)
+for index, ack in ipairs(decisions) do
+  ack_results[index] = ack_other(ack, true)
+end
+local expired = find_expired()
+local codes = table.concat(ack_results) .. released_suffix()
+local retry_settings = batch_read('HMGET', Key.retry_settings, expired.ids)
+return { codes, now_text, expired.ids, expired.expiries, expired.definitions, expired.runs, retry_settings }

@@ -10,22 +10,22 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/lease/lease_token
 
-local ids, renewed, codes = {}, {}, {}
-local expires_at = Format.integer(now + lease_ms)
+local ids, tokens = {}, {}
 for arg_index = args_read + 1, #ARGV, 2 do
-  ids[#ids + 1] = ARGV[arg_index]
+  table.insert(ids, ARGV[arg_index])
+  table.insert(tokens, ARGV[arg_index + 1])
 end
-local run_records = batch_read('HMGET', Key.runs, ids)
-for index, id in ipairs(ids) do
-  local run_record, token = run_records[index], ARGV[args_read + index * 2]
+
+local expires_at, renewed, codes = Format.integer(now + lease_ms), {}, {}
+for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
   -- @guard redis-renew-checks-token
-  if run_record and holds_lease(run_record, token) then
-    codes[index] = string.byte(run_record, 1) == RunRecord.CANCELLING_BYTE and RenewCode.CANCEL_REQUESTED
-      or RenewCode.RENEWED
-    add_pair(renewed, expires_at, id)
+  if run_record and holds_lease(run_record, tokens[index]) then
+    local is_cancelling = RunRecord.state(run_record) == RunState.CANCELLING
+    codes[index] = is_cancelling and RenewCode.CANCEL_REQUESTED or RenewCode.RENEWED
+    add_pair(renewed, expires_at, ids[index])
   else
-    codes[index] = (run_record or redis.call('HEXISTS', Key.definitions, id) == 1) and RenewCode.LEASE_LOST
-      or RenewCode.GONE
+    local job_exists = run_record or redis.call('HEXISTS', Key.definitions, ids[index]) == 1
+    codes[index] = job_exists and RenewCode.LEASE_LOST or RenewCode.GONE
   end
 end
 batch_write('ZADD', Key.leases, renewed)

@@ -17,136 +17,134 @@
 --!   last_created_at  an upper bound on the creation time of the remaining jobs
 --!   scanned          the number of jobs scanned
 --! flags: no-writes
---@include jobs/read/newest_first
+--@include jobs/read/newest_first jobs/read/read_states
 
-local CANDIDATES_MAX = 1000
-
--- Lists the jobs of `Key.waiting_index` that are in the given states, newest first, when there are few of them. Reading
--- each state's own set avoids scanning thousands of jobs in other states. Returns nil if there are too many, or if the
--- queue is a topic, whose runnable jobs are in partition queues.
-local function list_rare_states(states, before)
-  local scheduled_count, retry_count = redis.call('ZCARD', Key.scheduled), redis.call('ZCARD', Key.retrying)
-  local queued_count, jobs = redis.call('ZCARD', Key.waiting_index) - scheduled_count - retry_count, {}
-  local wants_scheduled = string.find(states, '[' .. StateCode.SCHEDULED .. StateCode.BLOCKED .. ']')
-  local wants_retries = string.find(states, StateCode.RETRYING)
-  local wants_queued = string.find(states, StateCode.QUEUED)
-  local candidate_count = (wants_scheduled and scheduled_count or 0)
-    + (wants_retries and retry_count or 0)
-    + (wants_queued and queued_count or 0)
-  if candidate_count > CANDIDATES_MAX then return nil end
-
-  local function collect(sequence, id)
-    sequence = tonumber(sequence)
-    sequence = sequence and mirror_sequence(sequence)
-    if sequence and sequence < before then jobs[#jobs + 1] = { id = id, sequence = sequence } end
-  end
-  if wants_queued and queued_count > 0 then
-    if redis.call('ZCARD', Key.ready) + redis.call('ZCARD', Key.parked) ~= queued_count then return nil end
-    for _, entry in ipairs(redis.call('ZRANGE', Key.ready, 0, CANDIDATES_MAX)) do
-      collect(Entry.sequence(entry), Entry.id(entry))
-    end
-    for _, member in ipairs(redis.call('ZRANGE', Key.parked, 0, CANDIDATES_MAX)) do
-      collect(Parked.sequence(member), Parked.id(member))
-    end
-  end
-  for _, member in ipairs(wants_retries and redis.call('ZRANGE', Key.retrying, 0, CANDIDATES_MAX) or {}) do
-    collect(Delayed.sequence_and_id(member))
-  end
-  local scheduled_members = wants_scheduled and redis.call('ZRANGE', Key.scheduled, 0, CANDIDATES_MAX, 'WITHSCORES')
-    or {}
-  for index = 1, #scheduled_members, 2 do
-    local state = scheduled_members[index + 1] == Time.NEVER and StateCode.BLOCKED or StateCode.SCHEDULED
-    if string.find(states, state) then collect(Delayed.sequence_and_id(scheduled_members[index])) end
-  end
-  return flatten_newest_first(jobs)
-end
-
+local FEW_JOBS_MAX = 1000
 -- Bounds the bytes that one call reads, because definitions include their payloads.
 local BYTES_MAX = 1048576 -- 1 MiB
-local SETS = {
-  [Source.WAITING_INDEX] = Key.waiting_index,
-  [Source.COMPLETED] = Key.completed,
-  [Source.CANCELLED] = Key.cancelled,
-  [Source.DLQ] = Key.dlq,
-}
+local SETS = { [Source.COMPLETED] = Key.completed, [Source.CANCELLED] = Key.cancelled, [Source.DLQ] = Key.dlq }
 before, since, limit, scan_max = tonumber(before), tonumber(since), tonumber(limit), tonumber(scan_max)
 
-local function matches_filter(job, definition)
-  if type ~= '' and Definition.job_type(definition) ~= type then return false end
-  if states == '' or not job.needs_state_check then return true end
-  local priority = Definition.priority(definition) or ''
-  local member = Delayed.member(Format.sequence(mirror_sequence(job.sequence)), priority, job.id)
-  local due_at = redis.call('ZSCORE', Key.scheduled, member)
-  local state = StateCode.QUEUED
-  if due_at then
-    state = due_at == Time.NEVER and StateCode.BLOCKED or StateCode.SCHEDULED
-  elseif redis.call('ZSCORE', Key.retrying, member) then
-    state = StateCode.RETRYING
-  end
+local function wants(state)
   return string.find(states, state, 1, true) ~= nil
 end
 
--- Read each source as a flat list of ids and sequences, then merge the lists by sequence.
-local lists = {}
-for source in string.gmatch(sources, '.') do
-  if source == Source.LEASES then
-    lists[#lists + 1] = { rows = running_before(Key.leases, Key.runs, before) }
-  elseif source == Source.FIFO then
-    lists[#lists + 1] = { rows = fifo_before(Key.fifo, before, scan_max) }
-  else
-    local rare_rows = source == Source.WAITING_INDEX and states ~= '' and list_rare_states(states, before)
-    lists[#lists + 1] = {
-      rows = rare_rows or indexed_before(SETS[source], before, scan_max),
-      needs_state_check = not rare_rows and source == Source.WAITING_INDEX,
-    }
+-- `Key.waiting_index` mixes jobs of all waiting states. If few jobs are in the wanted states, it is faster to read each
+-- state's own set. Returns those sets, or nil if the index must be scanned.
+local function sets_of_wanted_states()
+  local sets, job_count = {}, 0
+  local scheduled_count, retry_count = redis.call('ZCARD', Key.scheduled), redis.call('ZCARD', Key.retrying)
+  local queued_count = redis.call('ZCARD', Key.waiting_index) - scheduled_count - retry_count
+  if wants(StateCode.QUEUED) and queued_count > 0 then
+    -- The counts differ in a topic, which has its runnable jobs in other keys.
+    if redis.call('ZCARD', Key.ready) + redis.call('ZCARD', Key.parked) ~= queued_count then return nil end
+    sets, job_count = { Key.ready, Key.parked }, queued_count
   end
+  if wants(StateCode.RETRYING) then
+    table.insert(sets, Key.retrying)
+    job_count = job_count + retry_count
+  end
+  if wants(StateCode.SCHEDULED) or wants(StateCode.BLOCKED) then
+    table.insert(sets, Key.scheduled)
+    job_count = job_count + scheduled_count
+  end
+  return job_count <= FEW_JOBS_MAX and sets or nil
 end
 
-local jobs = {}
-while #jobs < scan_max do
-  local newest_list, newest_sequence = nil, 0
-  for _, list in ipairs(lists) do
-    local sequence = list.rows[(list.consumed or 0) + 2]
-    if sequence and sequence > newest_sequence then
-      newest_list, newest_sequence = list, sequence
-    end
-  end
-  if not newest_list then break end
-  newest_list.consumed = (newest_list.consumed or 0) + 2
-  jobs[#jobs + 1] = {
-    id = newest_list.rows[newest_list.consumed - 1],
-    sequence = newest_sequence,
-    needs_state_check = newest_list.needs_state_check,
-  }
+-- Returns the state, sequence and id of a member of one of those sets.
+local function parse_member(set, member, score)
+  if set == Key.ready then return StateCode.QUEUED, Entry.sequence(member), Entry.id(member) end
+  if set == Key.parked then return StateCode.QUEUED, Parked.sequence(member), Parked.id(member) end
+  if set == Key.retrying then return StateCode.RETRYING, Delayed.sequence_and_id(member) end
+  return score == Time.NEVER and StateCode.BLOCKED or StateCode.SCHEDULED, Delayed.sequence_and_id(member)
 end
 
--- Read the definitions in batches, and apply the filters.
-local ids, sequences, creation_times, sizes = {}, {}, {}, {}
-local scanned, bytes, last_created_at = 0, 0, 0
-local function reply(continue_before)
-  return { ids, sequences, creation_times, sizes, continue_before, last_created_at, scanned }
-end
-while scanned < #jobs and bytes < BYTES_MAX do
-  -- The first 20 definitions give an average size. Each later batch aims at a quarter of BYTES_MAX, up to 500 jobs.
-  local batch_ids, batch_size = {}, 20
-  if scanned > 0 then batch_size = math.ceil(math.min(500, BYTES_MAX / 4 * scanned / (bytes + 1))) end
-  for index = scanned + 1, math.min(scanned + batch_size, #jobs) do
-    batch_ids[#batch_ids + 1] = jobs[index].id
-  end
-  for _, definition in ipairs(redis.call('HMGET', Key.definitions, unpack(batch_ids))) do
-    local job = jobs[scanned + 1]
-    local created_at = definition and tonumber(Definition.created(definition))
-    created_at = created_at and mirror_time(created_at)
-    last_created_at = created_at or last_created_at
-    if created_at and created_at < since then return reply(job.sequence + 1) end
-    scanned, bytes = scanned + 1, bytes + #(definition or '')
-    if definition and matches_filter(job, definition) then
-      local position = #ids + 1
-      ids[position], sequences[position] = job.id, job.sequence
-      creation_times[position], sizes[position] = last_created_at, #definition
-      if #ids == limit then return reply(job.sequence) end
+local function read_whole_sets(sets)
+  local jobs = {}
+  for _, set in ipairs(sets) do
+    for member, score in each_pair(redis.call('ZRANGE', set, 0, FEW_JOBS_MAX, 'WITHSCORES')) do
+      local state, digits, id = parse_member(set, member, score)
+      local sequence = tonumber(digits) and mirror_sequence(tonumber(digits))
+      if sequence and sequence < before and wants(state) then jobs[#jobs + 1] = { id = id, sequence = sequence } end
     end
   end
+  return sort_newest_first(jobs)
 end
-local is_exhausted = #jobs < scan_max and scanned == #jobs
-return reply(is_exhausted and 0 or jobs[scanned].sequence)
+
+-- Returns the jobs of one source, newest first, and whether they may include jobs in unwanted states.
+local function read_source(source)
+  if source == Source.LEASES then return running_before(Key.leases, Key.runs, before) end
+  if source == Source.FIFO then return fifo_before(Key.fifo, before, scan_max) end
+  if source ~= Source.WAITING_INDEX then return indexed_before(SETS[source], before, scan_max) end
+  local sets = states ~= '' and sets_of_wanted_states()
+  if sets then return read_whole_sets(sets) end
+  return indexed_before(Key.waiting_index, before, scan_max), states ~= ''
+end
+
+-- Returns the newest `scan_max` jobs of all sources.
+local function merge_sources()
+  local cursors, merged = {}, {}
+  for source in string.gmatch(sources, '.') do
+    local jobs, needs_state_check = read_source(source)
+    table.insert(cursors, { jobs = jobs, position = 1, needs_state_check = needs_state_check })
+  end
+  while #merged < scan_max do
+    local newest_cursor, newest_sequence = nil, 0
+    for _, cursor in ipairs(cursors) do
+      local job = cursor.jobs[cursor.position]
+      if job and job.sequence > newest_sequence then
+        newest_cursor, newest_sequence = cursor, job.sequence
+      end
+    end
+    if not newest_cursor then break end
+    local job = newest_cursor.jobs[newest_cursor.position]
+    if newest_cursor.needs_state_check then job.needs_state_check = true end
+    merged[#merged + 1] = job
+    newest_cursor.position = newest_cursor.position + 1
+  end
+  return merged
+end
+
+local function matches_filters(job, definition)
+  if type ~= '' and Definition.job_type(definition) ~= type then return false end
+  if not job.needs_state_check then return true end
+  local sequence, priority = Format.sequence(mirror_sequence(job.sequence)), Definition.priority(definition) or ''
+  return wants(state_of_member(Delayed.member(sequence, priority, job.id)))
+end
+
+-- The first 20 definitions give an average size. Each later read aims at a quarter of BYTES_MAX, up to 500 jobs.
+local function read_next_definitions(page, jobs)
+  local ids, count = {}, 20
+  if page.scanned > 0 then count = math.ceil(math.min(500, BYTES_MAX / 4 * page.scanned / (page.bytes + 1))) end
+  for index = page.scanned + 1, math.min(page.scanned + count, #jobs) do
+    ids[#ids + 1] = jobs[index].id
+  end
+  return redis.call('HMGET', Key.definitions, unpack(ids))
+end
+
+-- Adds the matching jobs to the page. Returns the `before` of the next page, or 0 if no job remains.
+local function fill_page(page, jobs)
+  while page.scanned < #jobs and page.bytes < BYTES_MAX do
+    for _, definition in ipairs(read_next_definitions(page, jobs)) do
+      local job = jobs[page.scanned + 1]
+      local created_at = definition and tonumber(Definition.created(definition))
+      if created_at then
+        page.last_created_at = mirror_time(created_at)
+        if page.last_created_at < since then return job.sequence + 1 end
+      end
+      page.scanned, page.bytes = page.scanned + 1, page.bytes + #(definition or '')
+      if definition and matches_filters(job, definition) then
+        local row = #page.ids + 1
+        page.ids[row], page.sequences[row] = job.id, job.sequence
+        page.times[row], page.sizes[row] = page.last_created_at, #definition
+        if row == limit then return job.sequence end
+      end
+    end
+  end
+  local is_exhausted = #jobs < scan_max and page.scanned == #jobs
+  return is_exhausted and 0 or jobs[page.scanned].sequence
+end
+
+local page = { ids = {}, sequences = {}, times = {}, sizes = {}, scanned = 0, bytes = 0, last_created_at = 0 }
+local continue_before = fill_page(page, merge_sources())
+return { page.ids, page.sequences, page.times, page.sizes, continue_before, page.last_created_at, page.scanned }

@@ -5,7 +5,7 @@
 --!   detail  a `ReadDetail`
 --! args per job:
 --!   id
---! returns: per job, nil if it does not exist, or the row at the end of this script
+--! returns: per job, nil if it does not exist, or the row that `read_job` builds
 --! flags: no-writes
 
 -- Returns the job's attempts in order, and how many were ever written to the ring. The first attempts share one field.
@@ -28,44 +28,44 @@ local function deduplication_key_owner(id)
   return owner ~= id and owner or false
 end
 
-local reply = {}
-local has_dependencies = detail == ReadDetail.VALUES and redis.call('HEXISTS', Key.meta, Meta.HAS_DEPENDENCIES)
-for arg_index = args_read + 1, #ARGV do
-  local id = ARGV[arg_index]
-  local definition = redis.call('HGET', Key.definitions, id)
-  if definition then
-    local sequence, priority = Definition.sequence(definition), Definition.priority_at_offset(definition) or ''
-    local member = Delayed.member(sequence, priority, id)
-    local scheduled_at = redis.call('ZSCORE', Key.scheduled, member)
-    local retry_at = not scheduled_at and redis.call('ZSCORE', Key.retrying, member)
-    local waiting_state = StateCode.QUEUED
-    if scheduled_at then
-      waiting_state = StateCode.SCHEDULED
-    elseif retry_at then
-      waiting_state = StateCode.RETRYING
-    end
-    if detail ~= ReadDetail.VALUES then definition = Definition.without_payload(definition) end
-    local attempts, ring_count = '', 0
-    if detail == ReadDetail.HISTORY then
-      attempts, ring_count = read_attempts(id)
-    end
-    reply[#reply + 1] = {
-      definition,
-      redis.call('HGET', Key.runs, id),
-      waiting_state, -- a `StateCode`, which applies unless the job is running or finished
-      scheduled_at or retry_at or '', -- the due time
-      redis.call('ZSCORE', Key.leases, id), -- the lease expiry
-      redis.call('HGET', Key.failures, id),
-      redis.call('HGET', Key.retry_settings, id),
-      detail == ReadDetail.VALUES and redis.call('HGET', Key.outputs, id),
-      redis.call('HGET', Key.progress, id),
-      attempts,
-      ring_count,
-      has_dependencies, -- 1 if the queue has dependencies
-      scheduled_at == Time.NEVER and deduplication_key_owner(id),
-    }
-  else
-    reply[#reply + 1] = false
-  end
+-- Returns the `StateCode` and due time that apply unless the job is running or finished.
+local function read_wait(id, definition)
+  local member = Delayed.member(Definition.sequence(definition), (Definition.priority_at_offset(definition) or ''), id)
+  local scheduled_at = redis.call('ZSCORE', Key.scheduled, member)
+  if scheduled_at then return StateCode.SCHEDULED, scheduled_at end
+  local retry_at = redis.call('ZSCORE', Key.retrying, member)
+  if retry_at then return StateCode.RETRYING, retry_at end
+  return StateCode.QUEUED, ''
 end
-return reply
+
+local function read_job(id, queue_has_dependencies)
+  local definition = redis.call('HGET', Key.definitions, id)
+  if not definition then return false end
+  local waiting_state, due_at = read_wait(id, definition)
+  local attempts, ring_count = '', 0
+  if detail == ReadDetail.HISTORY then
+    attempts, ring_count = read_attempts(id)
+  end
+  return {
+    detail == ReadDetail.VALUES and definition or Definition.without_payload(definition),
+    redis.call('HGET', Key.runs, id),
+    waiting_state,
+    due_at,
+    redis.call('ZSCORE', Key.leases, id), -- the lease expiry
+    redis.call('HGET', Key.failures, id),
+    redis.call('HGET', Key.retry_settings, id),
+    detail == ReadDetail.VALUES and redis.call('HGET', Key.outputs, id),
+    redis.call('HGET', Key.progress, id),
+    attempts,
+    ring_count,
+    queue_has_dependencies,
+    due_at == Time.NEVER and deduplication_key_owner(id),
+  }
+end
+
+local has_dependencies = detail == ReadDetail.VALUES and redis.call('HEXISTS', Key.meta, Meta.HAS_DEPENDENCIES)
+local rows = {}
+for arg_index = args_read + 1, #ARGV do
+  table.insert(rows, read_job(ARGV[arg_index], has_dependencies))
+end
+return rows

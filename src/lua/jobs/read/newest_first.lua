@@ -1,9 +1,11 @@
--- Lists a queue's jobs before a given sequence, newest first, as a flat list of ids and sequences.
--- If the script's `order` is 'oldest', all sequences and creation times are mirrored, in arguments and in replies. The
--- oldest job then looks like the newest, so the callers need no second code path.
+-- Lists the jobs in one Redis key that arrived before a given job, newest first. A job is `{ id, sequence }`, where the
+-- sequence is its number in the queue's order of arrival.
+--
+-- If the script's `order` argument is 'oldest', all sequences, times and list indexes are mirrored: counted from the
+-- other end. The oldest job then looks like the newest, so the callers need no second code path.
 --@include lib/batch
 
-local RUNNING_MAX = 10000
+local RUNNING_MAX, FIFO_PAGE_SIZE = 10000, 500
 local is_mirrored = order == 'oldest'
 
 -- Each function is its own inverse. A sequence has 14 digits, and a time has 13.
@@ -23,15 +25,11 @@ local function fifo_sequence(entry)
   return mirror_sequence(tonumber(Entry.sequence(entry)) or 0)
 end
 
-local function flatten_newest_first(jobs)
+local function sort_newest_first(jobs)
   table.sort(jobs, function(a, b)
     return a.sequence > b.sequence
   end)
-  local rows = {}
-  for _, job in ipairs(jobs) do
-    add_pair(rows, job.id, job.sequence)
-  end
-  return rows
+  return jobs
 end
 
 -- Leases are not ordered by sequence. There are only as many as workers have slots, so all are read, up to a bound.
@@ -42,41 +40,49 @@ local function running_before(leases, runs, before)
     sequence = sequence and mirror_sequence(sequence)
     if sequence and sequence < before then jobs[#jobs + 1] = { id = ids[index], sequence = sequence } end
   end
-  return flatten_newest_first(jobs)
+  return sort_newest_first(jobs)
 end
 
--- `Key.fifo` is ordered by sequence. This finds `before` by bisection, then reads backwards in pages.
-local function fifo_before(fifo, before, limit)
-  local low, high, rows = 0, redis.call('LLEN', fifo), {}
+-- Binary search: returns the first index from `low` at which `value_at` reaches `bound`, or `high` if there is none.
+local function bisect(low, high, bound, value_at)
   while low < high do
     local middle = math.floor((low + high) / 2)
-    if fifo_sequence(redis.call('LINDEX', fifo, mirror_index(middle))) >= before then
+    if value_at(middle) >= bound then
       high = middle
     else
       low = middle + 1
     end
   end
-  -- `rows` has two values per job. Each page has up to 500 entries.
-  while high > 0 and #rows < limit * 2 do
-    local from = math.max(0, high - 500)
-    local first, last = mirror_index(from), mirror_index(high - 1)
+  return low
+end
+
+-- `fifo` is a list in sequence order. This finds `before`, then reads backwards in pages.
+local function fifo_before(fifo, before, limit)
+  local jobs = {}
+  local page_end = bisect(0, redis.call('LLEN', fifo), before, function(index)
+    return fifo_sequence(redis.call('LINDEX', fifo, mirror_index(index)))
+  end)
+  while page_end > 0 do
+    local page_start = math.max(0, page_end - FIFO_PAGE_SIZE)
+    local first, last = mirror_index(page_start), mirror_index(page_end - 1)
     local entries = redis.call('LRANGE', fifo, math.min(first, last), math.max(first, last))
     for index = 1, #entries do
       local entry = entries[is_mirrored and index or #entries + 1 - index]
-      if Entry.has_job(entry) and #rows < limit * 2 then add_pair(rows, Entry.id(entry), fifo_sequence(entry)) end
+      if Entry.has_job(entry) then jobs[#jobs + 1] = { id = Entry.id(entry), sequence = fifo_sequence(entry) } end
+      if #jobs >= limit then return jobs end
     end
-    high = from
+    page_end = page_start
   end
-  return rows
+  return jobs
 end
 
 -- `set` is scored by sequence.
 local function indexed_before(set, before, limit)
-  local bound = string.format('(%.0f', mirror_sequence(before))
-  local rows = is_mirrored and redis.call('ZRANGEBYSCORE', set, bound, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
+  local bound, jobs = '(' .. Format.integer(mirror_sequence(before)), {}
+  local scored_ids = is_mirrored and redis.call('ZRANGEBYSCORE', set, bound, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
     or redis.call('ZREVRANGEBYSCORE', set, bound, '-inf', 'WITHSCORES', 'LIMIT', 0, limit)
-  for index = 2, #rows, 2 do
-    rows[index] = mirror_sequence(tonumber(rows[index]))
+  for id, sequence in each_pair(scored_ids) do
+    jobs[#jobs + 1] = { id = id, sequence = mirror_sequence(tonumber(sequence)) }
   end
-  return rows
+  return jobs
 end

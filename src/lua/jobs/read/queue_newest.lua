@@ -1,4 +1,5 @@
 -- Finds the newest job before a given time in many queues on one server, so that a listing can skip most queues.
+-- A job is identified by its sequence: its number in the queue's order of arrival.
 --
 --! keys per queue: definitions runs fifo waiting_index leases completed cancelled dlq
 --! args:
@@ -10,6 +11,8 @@
 --! flags: no-writes
 --@include jobs/read/newest_first
 
+local KEYS_PER_QUEUE = 8
+
 -- Returns the creation time from a definition or from an entry of `Key.fifo`, which both start with it.
 local function time_in(text)
   local time = tonumber(Definition.created(text))
@@ -20,23 +23,14 @@ local function created_at(hash, id)
   return time_in(redis.call('HGET', hash, id) or '')
 end
 
--- Returns the index of the newest job created before `created_before`. Creation times follow the sequence order, so
--- this is an exponential search from the newest job, followed by bisection.
+-- Returns the index of the newest job created before `created_before`, or -1. That job is usually near the end, so the
+-- search steps back from there in doubling steps before it bisects.
 local function search_newest(count, created_before, time_of)
   local high, low, step = count, count - 1, 1
   while low >= 0 and time_of(low) >= created_before do
     high, low, step = low, low - step, step * 2
   end
-  low = math.max(low, -1)
-  while high - low > 1 do
-    local middle = math.floor((low + high) / 2)
-    if time_of(middle) >= created_before then
-      high = middle
-    else
-      low = middle
-    end
-  end
-  return low
+  return bisect(math.max(low + 1, 0), high, created_before, time_of) - 1
 end
 
 -- Each `newest_` function returns a sequence and a creation time, or 0 and 0.
@@ -61,39 +55,40 @@ local function newest_in_fifo(fifo, created_before)
 end
 
 local function newest_running(leases, definitions, runs, created_before)
-  local rows = redis.call('EXISTS', leases) == 1 and running_before(leases, runs, math.huge) or {}
-  for index = 1, #rows, 2 do
-    local created = created_at(definitions, rows[index])
-    if created < created_before then return rows[index + 1], created end
+  for _, job in ipairs(running_before(leases, runs, math.huge)) do
+    local created = created_at(definitions, job.id)
+    if created < created_before then return job.sequence, created end
   end
   return 0, 0
 end
 
-local reply = {}
-for queue_index = 1, #KEYS / 8 do -- 8 keys per queue
+local function newest_in_queue(first_key, created_before)
   local definitions, runs, fifo, waiting_index, leases, completed, cancelled, dlq =
-    unpack(KEYS, queue_index * 8 - 7, queue_index * 8)
+    unpack(KEYS, first_key, first_key + KEYS_PER_QUEUE - 1)
   local sets = {
     [Source.WAITING_INDEX] = waiting_index,
     [Source.COMPLETED] = completed,
     [Source.CANCELLED] = cancelled,
     [Source.DLQ] = dlq,
   }
-  local created_before = tonumber(ARGV[args_read + queue_index])
+  local function newest_in(source)
+    if source == Source.FIFO then return newest_in_fifo(fifo, created_before) end
+    if source == Source.LEASES then return newest_running(leases, definitions, runs, created_before) end
+    return newest_in_set(sets[source], definitions, created_before)
+  end
   local newest_sequence, newest_created = 0, 0
   for source in string.gmatch(sources, '.') do
-    local sequence, created = 0, 0
-    if source == Source.FIFO then
-      sequence, created = newest_in_fifo(fifo, created_before)
-    elseif source == Source.LEASES then
-      sequence, created = newest_running(leases, definitions, runs, created_before)
-    else
-      sequence, created = newest_in_set(sets[source], definitions, created_before)
-    end
+    local sequence, created = newest_in(source)
     if sequence > newest_sequence then
       newest_sequence, newest_created = sequence, created
     end
   end
-  add_pair(reply, newest_sequence, newest_created)
+  return newest_sequence, newest_created
+end
+
+local reply = {}
+for first_key = 1, #KEYS, KEYS_PER_QUEUE do
+  args_read = args_read + 1
+  add_pair(reply, newest_in_queue(first_key, tonumber(ARGV[args_read])))
 end
 return reply

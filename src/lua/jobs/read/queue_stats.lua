@@ -12,6 +12,8 @@
 --! flags: no-writes
 --@include lib/now lib/count_due limits/pause_end
 
+local KEYS_PER_QUEUE = 11
+-- These bound the search for the oldest runnable job.
 local PRIORITIES_MAX, PARKED_GROUPS_MAX = 100, 500
 
 local function oldest_in_fifo(key)
@@ -29,11 +31,11 @@ end
 
 -- Within each priority, the first entry is the oldest.
 local function oldest_in_ready(set, oldest)
-  local first = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')
+  local entry, score = unpack(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES'))
   for _ = 1, PRIORITIES_MAX do
-    if not first[1] then break end
-    oldest = earlier(oldest, Entry.run_at(first[1]))
-    first = redis.call('ZRANGEBYSCORE', set, '(' .. first[2], '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
+    if not entry then break end
+    oldest = earlier(oldest, Entry.run_at(entry))
+    entry, score = unpack(redis.call('ZRANGEBYSCORE', set, '(' .. score, '+inf', 'WITHSCORES', 'LIMIT', 0, 1))
   end
   return oldest
 end
@@ -52,10 +54,9 @@ local function oldest_in_parked(set, oldest)
   return oldest
 end
 
-local reply = {}
-for first_key = 1, #KEYS, 11 do -- 11 keys per queue
+local function read_stats(first_key)
   local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, blocked_children =
-    unpack(KEYS, first_key, first_key + 10)
+    unpack(KEYS, first_key, first_key + KEYS_PER_QUEUE - 1)
   local pause, placeholder_count, orphan_count, follow_up_count =
     unpack(redis.call('HMGET', meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.FOLLOW_UP_COUNT))
   local parked_count = redis.call('ZCARD', parked)
@@ -63,24 +64,39 @@ for first_key = 1, #KEYS, 11 do -- 11 keys per queue
   if parked_count > 0 then oldest = oldest_in_parked(parked, oldest) end
   local due_counts = {}
   for _, set in ipairs({ scheduled, retrying }) do
-    local first_due_at = tonumber(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2])
+    local first_due_at = SortedSet.lowest_score(set)
     if first_due_at and first_due_at <= now then
       due_counts[set] = count_due(set, now)
       oldest = earlier(oldest, Format.time(first_due_at))
     end
   end
 
-  reply[#reply + 1] = is_pause_active(pause) and 1 or 0 -- paused
-  reply[#reply + 1] = tonumber(orphan_count or 0) or 0
-  local fifo_count = redis.call('LLEN', fifo) - (tonumber(placeholder_count or 0) or 0)
-  reply[#reply + 1] = fifo_count + redis.call('ZCARD', ready) + parked_count -- queued
-  for _, set in ipairs({ scheduled, retrying, leases, completed, cancelled, dlq }) do
-    reply[#reply + 1] = redis.call('ZCARD', set)
+  local fifo_count = redis.call('LLEN', fifo) - (tonumber(placeholder_count) or 0)
+  local queued_count = fifo_count + redis.call('ZCARD', ready) + parked_count
+  -- A follow-up is a debounced job that waits for another job with its key.
+  local blocked_count = redis.call('HLEN', blocked_children) + (tonumber(follow_up_count) or 0)
+  return {
+    is_pause_active(pause) and 1 or 0,
+    tonumber(orphan_count) or 0,
+    queued_count,
+    redis.call('ZCARD', scheduled),
+    redis.call('ZCARD', retrying),
+    redis.call('ZCARD', leases),
+    redis.call('ZCARD', completed),
+    redis.call('ZCARD', cancelled),
+    redis.call('ZCARD', dlq),
+    oldest or '',
+    now_text,
+    blocked_count,
+    due_counts[scheduled] or 0,
+    due_counts[retrying] or 0,
+  }
+end
+
+local reply = {}
+for first_key = 1, #KEYS, KEYS_PER_QUEUE do
+  for _, value in ipairs(read_stats(first_key)) do
+    reply[#reply + 1] = value
   end
-  reply[#reply + 1] = oldest or ''
-  reply[#reply + 1] = now_text
-  reply[#reply + 1] = redis.call('HLEN', blocked_children) + (tonumber(follow_up_count or 0) or 0) -- blocked
-  reply[#reply + 1] = due_counts[scheduled] or 0
-  reply[#reply + 1] = due_counts[retrying] or 0
 end
 return reply

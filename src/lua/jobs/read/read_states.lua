@@ -10,32 +10,31 @@ local CODE_BY_RUN_STATE = {
   [RunState.DEAD] = StateCode.DEAD,
 }
 
+-- Returns the state of a waiting job, given the member that it would have in the sets of delayed jobs.
+local function state_of_member(member, has_never_run)
+  if not has_never_run and redis.call('ZSCORE', Key.retrying, member) then return StateCode.RETRYING end
+  local due_at = redis.call('ZSCORE', Key.scheduled, member)
+  if due_at == Time.NEVER then return StateCode.BLOCKED end -- it waits for another job to finish
+  return due_at and StateCode.SCHEDULED or StateCode.QUEUED
+end
+
+local function state_of_job(id, run_record)
+  local code = run_record and CODE_BY_RUN_STATE[RunRecord.state(run_record)]
+  if code then return code end
+  local has_never_run = not run_record or RunRecord.is_unclaimed(run_record)
+  if has_never_run and not redis.call('ZSCORE', Key.waiting_index, id) then
+    -- The job is in `Key.fifo`, if it exists. Its definition includes the payload, so avoid reading it.
+    return redis.call('HEXISTS', Key.definitions, id) == 1 and StateCode.QUEUED or StateCode.NOT_FOUND
+  end
+  local header = parse_header(redis.call('HGET', Key.definitions, id) or '')
+  return header and state_of_member(delayed_member(id, header), has_never_run) or StateCode.NOT_FOUND
+end
+
 -- Returns a `StateCode` per id.
 local function read_states(ids)
   local codes = {}
   for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
-    -- A job that was moved before its first claim has a run without a token.
-    if run_record and RunRecord.is_unclaimed(run_record) then run_record = nil end
-    local code = run_record and CODE_BY_RUN_STATE[RunRecord.state(run_record)]
-    if not code and not run_record and not redis.call('ZSCORE', Key.waiting_index, ids[index]) then
-      -- The job is in `Key.fifo`, if it exists. Its definition includes the payload, so avoid reading it.
-      code = redis.call('HEXISTS', Key.definitions, ids[index]) == 1 and StateCode.QUEUED or StateCode.NOT_FOUND
-    elseif not code then
-      local header = parse_header(redis.call('HGET', Key.definitions, ids[index]) or '')
-      local member = header and delayed_member(ids[index], header)
-      local is_retry = header and run_record and redis.call('ZSCORE', Key.retrying, member)
-      local due_at = header and not is_retry and redis.call('ZSCORE', Key.scheduled, member)
-      if not header then
-        code = StateCode.NOT_FOUND
-      elseif is_retry then
-        code = StateCode.RETRYING
-      elseif due_at then
-        code = due_at == Time.NEVER and StateCode.BLOCKED or StateCode.SCHEDULED
-      else
-        code = StateCode.QUEUED
-      end
-    end
-    codes[index] = code
+    codes[index] = state_of_job(ids[index], run_record)
   end
   return codes
 end

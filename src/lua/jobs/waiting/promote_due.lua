@@ -1,4 +1,5 @@
 -- Makes delayed jobs runnable when they are due. `set` is `Key.scheduled` or `Key.retrying`.
+-- `move_feed` records state changes for the job event feed, unless it is nil.
 --@include lib/batch lib/move_hook
 
 --@if topic
@@ -8,11 +9,7 @@ local function promote_due(set, limit)
   local due_members, ids = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'LIMIT', 0, limit), {}
   for index, member in ipairs(due_members) do
     ids[index] = Delayed.id(member) or ''
-  end
-  if move_feed then
-    for _, id in ipairs(ids) do
-      move_feed.add_move(id, FeedState.QUEUED)
-    end
+    if move_feed then move_feed.add_move(ids[index], FeedState.QUEUED) end
   end
   for _, placement in ipairs(batch_read('HMGET', Key.placements, ids)) do
     if placement then partitions_needing_head[Placement.partition(placement)] = true end
@@ -26,13 +23,13 @@ end
 local function promote_due(set, limit)
   local due_members = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
   local removed_members, ready_members = {}, {}
-  for index = 1, #due_members, 2 do
-    local sequence, priority, id = Delayed.fields(due_members[index])
-    removed_members[#removed_members + 1] = due_members[index]
+  for member, due_at in each_pair(due_members) do
+    local sequence, priority, id = Delayed.fields(member)
+    removed_members[#removed_members + 1] = member
     -- The length check rejects a corrupt priority that ZADD might not accept as a score.
     if sequence and #priority <= 16 then
       -- The score in `Key.ready` is the negated priority. Ties sort by member: first the due time, then the sequence.
-      add_pair(ready_members, -priority, Format.time(due_members[index + 1]) .. sequence .. id)
+      add_pair(ready_members, -priority, Format.time(due_at) .. sequence .. id)
       if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
     end
   end

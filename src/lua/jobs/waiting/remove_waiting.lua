@@ -1,41 +1,27 @@
--- Removes a waiting job from its queue, before it is cancelled, moved or deleted.
---
--- A job that is removed from `Key.fifo` leaves a placeholder there: its entry without the id.
+-- Removes a waiting job from its queue, before it is cancelled, moved or deleted. Nothing records which key a job waits
+-- in, so `remove_waiting` builds the member that the job would have in each, and tries them in turn.
 --@include lib/job_record limits/parked_member
 --@if topic
 --@include limits/type_label
--- Removes a job from the keys in which it waits. It leaves its partition queue only when it finishes.
-local function remove_waiting(id, header)
-  local member = delayed_member(id, header)
-  redis.call('ZREM', Key.scheduled, member)
-  redis.call('ZREM', Key.retrying, member)
-  redis.call('ZREM', Key.waiting_index, id)
-  redis.call('ZREM', Key.deadlines, id)
+
+-- In a topic, only the head (first job) of each partition is runnable. A job leaves its partition when it finishes.
+local function remove_head(id, header)
   local placement = redis.call('HGET', Key.placements, id)
   if not placement then return end
   redis.call('ZREM', Key.heads, head_member(placement, id))
+  -- A head is also in `Key.parked`, under its type, if a worker had no handler for it.
   if redis.call('EXISTS', Key.parked) == 0 then return end
   local job_type = parse_job_type(redis.call('HGET', Key.definitions, id) or '') or ''
-  -- The first job of a partition is parked when no worker handles its type.
   local entry = Placement.run_at(placement) .. header.sequence .. id
   redis.call('ZREM', Key.parked, parked_member(type_label(job_type), 0, entry))
 end
 --@else
--- Deletes `Key.fifo` if it holds only placeholders, so that an existing `Key.fifo` always has a runnable job.
-local function delete_fifo_if_empty()
-  local placeholder_count = tonumber(redis.call('HGET', Key.meta, Meta.PLACEHOLDER_COUNT) or 0)
-  if placeholder_count == 0 then return end
-  if placeholder_count >= redis.call('LLEN', Key.fifo) then
-    redis.call('DEL', Key.fifo)
-    redis.call('HDEL', Key.meta, Meta.PLACEHOLDER_COUNT)
-  end
-end
 
 -- The number of interpolated probes before the search falls back to bisection.
 local INTERPOLATED_PROBES_MAX = 8
 
--- Finds an entry in `Key.fifo`. Redis walks a list to reach an index, so this uses as few probes as it can. Sequences
--- grow about evenly, so interpolating from the last two probes usually hits the entry at once.
+-- Finds an entry in the sorted list `Key.fifo` by interpolation search, because each probe makes Redis walk the list.
+-- It probes both ends first. Sequence numbers grow about evenly, so the third probe usually hits the entry.
 local function index_in_fifo(entry)
   local sort_key, target_sequence = Entry.without_id(entry), tonumber(Entry.sequence(entry)) or 0
   local low, high = 0, redis.call('LLEN', Key.fifo) - 1
@@ -54,9 +40,11 @@ local function index_in_fifo(entry)
     if probes == 1 then
       guess = high
     elseif probes <= INTERPOLATED_PROBES_MAX and sequence ~= previous_sequence then
-      guess = index + (target_sequence - sequence) * (index - previous_index) / (sequence - previous_sequence)
+      local entries_per_sequence = (index - previous_index) / (sequence - previous_sequence)
+      guess = index + (target_sequence - sequence) * entries_per_sequence
     end
-    previous_index, previous_sequence, index = index, sequence, math.max(low, math.min(high, math.floor(guess + 0.5)))
+    previous_index, previous_sequence = index, sequence
+    index = math.max(low, math.min(high, math.floor(guess + 0.5)))
   end
 end
 
@@ -65,30 +53,36 @@ local function remove_from_fifo(entry)
   local index = index_in_fifo(entry)
   if not index then return end
   redis.call('LSET', Key.fifo, index, Entry.without_id(entry))
-  redis.call('HINCRBY', Key.meta, Meta.PLACEHOLDER_COUNT, 1)
-  delete_fifo_if_empty()
+  local placeholder_count = redis.call('HINCRBY', Key.meta, Meta.PLACEHOLDER_COUNT, 1)
+  if placeholder_count < redis.call('LLEN', Key.fifo) then return end
+  -- A list of only placeholders would look like runnable work.
+  redis.call('DEL', Key.fifo)
+  redis.call('HDEL', Key.meta, Meta.PLACEHOLDER_COUNT)
 end
 
--- Removes a job from `Key.parked`, where runnable jobs wait while a limit blocks them. Returns whether it was there.
-local function unpark(id, header, entry)
-  if redis.call('EXISTS', Key.parked) == 0 then return false end
-  local key = redis.call('HGET', Key.concurrency_keys, id) or ''
-  return redis.call('ZREM', Key.parked, parked_member(key, header.priority, entry)) == 1
+-- A runnable job is in `Key.ready`, in `Key.parked` if a claim had to skip it, or in `Key.fifo`.
+local function remove_runnable(id, header, job)
+  local run_at = job and job.run_at or header.run_at
+  if run_at == '' then run_at = header.created end
+  local entry = ready_entry(id, header, run_at)
+  if redis.call('ZREM', Key.ready, entry) == 1 then return end
+  if redis.call('EXISTS', Key.parked) == 1 then
+    local key = redis.call('HGET', Key.concurrency_keys, id) or ''
+    if redis.call('ZREM', Key.parked, parked_member(key, header.priority, entry)) == 1 then return end
+  end
+  remove_from_fifo(entry)
 end
+--@end
 
--- Removes a job from whichever key it waits in. `job` is nil for a job that never ran.
+-- `header` is the parsed header of the job's definition. `job` is its parsed run record, if it has one.
 local function remove_waiting(id, header, job)
   local member = delayed_member(id, header)
   local delayed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
-  if delayed_count == 0 then
-    local run_at = job and job.run_at or header.run_at
-    if run_at == '' then run_at = header.created end
-    local entry = ready_entry(id, header, run_at)
-    local is_removed = redis.call('ZREM', Key.ready, entry) == 1
-    if not is_removed then is_removed = unpark(id, header, entry) end
-    if not is_removed then remove_from_fifo(entry) end
-  end
+--@if topic
+  remove_head(id, header)
+--@else
+  if delayed_count == 0 then remove_runnable(id, header, job) end
+--@end
   redis.call('ZREM', Key.waiting_index, id)
   redis.call('ZREM', Key.deadlines, id)
 end
---@end
