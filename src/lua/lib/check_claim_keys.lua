@@ -1,11 +1,16 @@
--- Checks the keys that a claim writes, so that a wrong type or a malformed counter fails the call before any write.
--- `Key.definitions` and `Key.fifo` need no check, because a claim reads them first. Also notes which keys can be
--- skipped later.
+-- Checks the keys that a claim writes. Redis does not roll back a script that fails, so a key of the wrong type or a
+-- malformed counter must fail the call before any write. Keys that a claim reads first need no check.
 --@include lib/now
 
 local SECONDARY_SETS = { Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines }
 -- Whether any of `SECONDARY_SETS` exists, and whether `Key.ready` has members. Both are false in a plain FIFO queue.
 local has_secondary_sets, has_ready = false, false
+
+-- Fails for a value that HINCRBY would reject.
+local function check_counter(text)
+  if #text <= Counter.LENGTH_MAX and Counter.is_integer(text) then return end
+  error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' })
+end
 
 -- Checks the keys, sets the two flags above, and returns these fields of `Key.meta`:
 -- - paused: true, false, or the end time of a timed pause.
@@ -22,19 +27,15 @@ local function check_claim_keys_and_read_meta()
       AssertType.sorted_set(set)
     end
   end
-  -- If all jobs wait in `Key.fifo`, the first write goes to `Key.runs`, so a wrong type fails in time without this
-  -- check.
+  -- In a plain FIFO queue, `Key.runs` gets the first write, which is check enough.
   if has_secondary_sets or has_ready then AssertType.hash(Key.runs) end
 
   local pause, placeholders, orphans, limits_text, awaited_until, has_dependencies = unpack(redis.call(
     'HMGET', Key.meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.LIMITS, Meta.AWAITED_UNTIL,
     Meta.HAS_DEPENDENCIES
   ))
-  -- A claim may increment both counters. `orphans` counts the entries that were dropped because their job did not
-  -- exist.
-  local is_damaged = (placeholders and (#placeholders > Counter.LENGTH_MAX or not Counter.is_integer(placeholders)))
-    or (orphans and (#orphans > Counter.LENGTH_MAX or not Counter.is_integer(orphans)))
-  if is_damaged then error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' }) end
+  if placeholders then check_counter(placeholders) end
+  if orphans then check_counter(orphans) end
 
   -- This repeats pause_end.lua, which is not included because every claim would pay for creating its functions.
   local pause_end = pause and tonumber(Pause.end_time(pause) or '')

@@ -8,6 +8,7 @@ local OPTIONAL_HASHES = {
 }
 local OPTIONAL_SETS =
   { Key.completed, Key.cancelled, Key.dlq, Key.job_expiry, Key.output_expiry, Key.parked, Key.step_index }
+-- Whether any job has checkpoints, signals or live output.
 local has_steps = false
 
 -- Sends a read command to each key, which fails for a key of another type. Also notes whether two of the keys exist.

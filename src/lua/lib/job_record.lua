@@ -1,4 +1,5 @@
--- Parses and formats a job's records: the header of its `Definition`, and its `RunRecord`.
+-- Parses and formats a job's two records. The header of its `Definition` says when and at what priority it was
+-- enqueued. Its `RunRecord` has its state, fencing token and attempt count. key-map/records.ts shows both formats.
 --
 -- Both parsers return nil for a malformed record. They limit the length of each number, so that no later Redis command
 -- can reject it after the script has started to write.

@@ -80,7 +80,7 @@ end
 -- Parse the limits now, so that corrupt limits fail the call before any write.
 if limits_text then limited_claims(limits_text) end
 local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
-check_permissions(Key.meta, is_plain_fifo and PLAIN_MOVE_COMMANDS or MOVE_COMMANDS)
+check_permissions(Key.meta, is_plain_fifo and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' } or MOVE_COMMANDS)
 
 -- Write. Unread signals are collected after the updates, which consume signals, and before the acks, which delete them.
 if #updates > 0 then apply_updates(updates) end

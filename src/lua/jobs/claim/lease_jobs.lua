@@ -1,4 +1,5 @@
--- Leases the jobs that a claim has chosen. It reads the script's `worker`, `nonce`, `ordinal` and `lease_ms` arguments.
+-- Leases the jobs that a claim has chosen: marks them as running, and removes them from the queue. Each lease has a
+-- fencing token, `<epoch>:<worker>:<nonce>.<ordinal>`, whose last three parts come from the script's arguments.
 --
 -- Every kind of claim describes its choice as a `claimable` table:
 -- - entries, ids, definitions, runs: the jobs, by position. Only jobs that have run or moved before have a run record.
@@ -9,17 +10,11 @@
 -- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
 --@include jobs/claim/ready_order lib/permissions lib/move_hook
 
--- A lease epoch is the server's time in microseconds. It exceeds the previous epoch even if the clock went backwards.
-local function epoch_after(token)
-  local previous_epoch = tonumber(string.match(token, '^(%d+)') or 0)
-  return Format.integer(math.max(previous_epoch + 1, now_us))
-end
-
 -- Returns the previous runs by position, and the ids of the jobs from `Key.ready`. Only those can have run before.
 local function previous_runs(ids, is_ready, count)
   local ready_ids, positions, runs = {}, {}, {}
-  -- The loop is skipped if no job comes from `Key.ready`.
-  for index = 1, next(is_ready) and count or 0 do
+  if not next(is_ready) then return runs, ready_ids end
+  for index = 1, count do
     if is_ready[index] then
       ready_ids[#ready_ids + 1] = ids[index]
       positions[#positions + 1] = index
@@ -53,69 +48,68 @@ local function read_claimable(limit, placeholder_count)
   }
 end
 
+-- Returns the epoch and the `|<attempts>|<crashes>|` of a job's next run. The epoch is the server's time in
+-- microseconds, but exceeds the previous epoch even if the clock went backwards.
+local function next_attempt(previous_run)
+  local previous_epoch = tonumber(string.match(previous_run.token, '^(%d+)') or 0)
+  local epoch = Format.integer(math.max(previous_epoch + 1, now_us))
+  return epoch, '|' .. (previous_run.attempts + 1) .. '|' .. previous_run.crashes .. '|'
+end
+
+-- Builds the run record and the lease of each job. An entry whose definition was deleted by hand is skipped.
+local function prepare_leases(claimable)
+  local leases = { ids = {}, definitions = {}, previous_records = {}, runs = {}, members = {}, has_run = false }
+  local first_epoch, expires_at = Format.integer(now_us), Format.integer(now + lease_ms)
+  local claim_name, times = ':' .. worker .. ':' .. nonce .. '.', '|' .. now_text .. ',' .. now_text .. ','
+  local count, next_ordinal, sub, format = 0, tonumber(ordinal), string.sub, string.format
+  for index = 1, #claimable.definitions do
+    local id, entry, definition = claimable.ids[index], claimable.entries[index], claimable.definitions[index]
+    if definition then
+      local previous_record = claimable.runs[index]
+      local previous_run = previous_record and parse_run(previous_record)
+      local epoch, counts = first_epoch, RunRecord.FIRST_ATTEMPT_COUNTS
+      if previous_run then
+        epoch, counts = next_attempt(previous_run)
+        leases.has_run = true
+      end
+      -- Building the record directly is faster than `format_run`.
+      local sequence, run_at = sub(entry, Entry.SEQUENCE_START, Entry.SEQUENCE_END), sub(entry, 1, Entry.RUN_AT_END)
+      local run_record = RunState.RUNNING .. epoch .. claim_name .. format('%d', next_ordinal) .. counts .. sequence
+        .. times .. run_at
+      count, next_ordinal = count + 1, next_ordinal + 1
+      leases.ids[count], leases.definitions[count] = id, definition
+      leases.previous_records[count] = previous_record or ''
+      add_pair(leases.runs, id, run_record)
+      add_pair(leases.members, expires_at, id)
+    end
+  end
+  return leases
+end
+
 -- Leases the jobs. Returns their ids, definitions, previous runs and retry settings, all in the same order. The last
 -- two lists are empty if no job has run before.
 local function lease_jobs(claimable, placeholder_count)
   if move_feed then move_feed.flush_moves() end
-  local expires_at, times_text = Format.integer(now + lease_ms), '|' .. now_text .. ',' .. now_text .. ','
-  local first_epoch, claim_identity = Format.integer(now_us), ':' .. worker .. ':' .. nonce .. '.'
-  local ids, definitions, previous_records, run_fields, lease_members, has_run = {}, {}, {}, {}, {}, false
-  local DIGITS = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }
-  local leased_count, sub, ordinal_base, token_prefix = 0, string.sub, ordinal - 1, nil
+  local has_other_writes = placeholder_count > 0 or claimable.update_parked
+  if #claimable.definitions == 0 and not has_other_writes then return {}, {}, {}, {} end
+  local leases = prepare_leases(claimable)
+  local ids = leases.ids
+  local retry_settings = leases.has_run and batch_read('HMGET', Key.retry_settings, ids) or {}
+  local uses_only_fifo = not (has_secondary_sets or has_ready or has_other_writes)
+  check_permissions(Key.meta, uses_only_fifo and { 'ZADD', 'LTRIM' } or MOVE_COMMANDS)
 
-  for index = 1, #claimable.definitions do
-    local definition = claimable.definitions[index]
-    if definition then
-      leased_count = leased_count + 1
-      local id, entry = claimable.ids[index], claimable.entries[index]
-      local epoch, counts_text = first_epoch, RunRecord.FIRST_ATTEMPT_COUNTS
-      -- Lua formats numbers as floats, which is the slowest step here, so only one in ten ordinals is formatted.
-      local last_digit = (ordinal_base + leased_count) % 10
-      if last_digit == 0 or not token_prefix then
-        local tens = (ordinal_base + leased_count - last_digit) / 10
-        token_prefix = tens == 0 and claim_identity or claim_identity .. tens
-      end
-      ids[leased_count], definitions[leased_count] = id, definition
-      previous_records[leased_count] = claimable.runs[index] or ''
-      local previous_run = claimable.runs[index] and parse_run(claimable.runs[index])
-      if previous_run then
-        has_run, epoch = true, epoch_after(previous_run.token)
-        counts_text = '|' .. (previous_run.attempts + 1) .. '|' .. previous_run.crashes .. '|'
-      end
-      local pair_end = leased_count * 2
-      run_fields[pair_end - 1] = id
-      -- Build the `RunRecord` directly, which is faster than `format_run`.
-      run_fields[pair_end] = RunState.RUNNING .. epoch .. token_prefix .. DIGITS[last_digit + 1] .. counts_text
-        .. sub(entry, Entry.SEQUENCE_START, Entry.SEQUENCE_END) .. times_text .. sub(entry, 1, Entry.RUN_AT_END)
-      lease_members[pair_end - 1], lease_members[pair_end] = expires_at, id
-    end
-  end
-
-  local retry_settings = has_run and batch_read('HMGET', Key.retry_settings, ids) or {}
-  local claimed_count = #claimable.definitions
-  if claimed_count == 0 and placeholder_count == 0 and not claimable.update_parked then
-    return ids, definitions, {}, {}
-  end
-  local is_plain_fifo = not (has_secondary_sets or has_ready or placeholder_count > 0 or claimable.update_parked)
-  -- After its first write, a plain claim sends only ZADD and LTRIM, the first two of `PLAIN_MOVE_COMMANDS`.
-  if is_plain_fifo then
-    check_permissions(Key.meta, PLAIN_MOVE_COMMANDS, 2)
-  else
-    check_permissions(Key.meta, MOVE_COMMANDS)
-  end
-
-  batch_write('HSET', Key.runs, run_fields)
+  batch_write('HSET', Key.runs, leases.runs)
   remove_claimed(claimable.taken, claimable.placeholders_taken, placeholder_count)
   if claimable.update_parked then claimable.update_parked(claimable) end
-  -- An orphan is an entry whose definition was deleted by hand.
-  if claimed_count > #ids then redis.call('HINCRBY', Key.meta, Meta.ORPHAN_COUNT, claimed_count - #ids) end
+  local skipped_count = #claimable.definitions - #ids
+  if skipped_count > 0 then redis.call('HINCRBY', Key.meta, Meta.ORPHAN_COUNT, skipped_count) end
   batch_write('ZREM', Key.waiting_index, claimable.ready_ids)
   if has_secondary_sets and redis.call('EXISTS', Key.deadlines) == 1 then batch_write('ZREM', Key.deadlines, ids) end
-  batch_write('ZADD', Key.leases, lease_members)
+  batch_write('ZADD', Key.leases, leases.members)
   if move_feed then
     for _, id in ipairs(ids) do
       move_feed.add_move(id, FeedState.RUNNING)
     end
   end
-  return ids, definitions, has_run and previous_records or {}, retry_settings
+  return ids, leases.definitions, leases.has_run and leases.previous_records or {}, retry_settings
 end

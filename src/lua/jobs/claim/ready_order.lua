@@ -1,9 +1,8 @@
--- The order in which jobs are claimed: first `Key.ready` above priority 0, then `Key.ready` at priority 0 merged with
--- `Key.fifo` by time and sequence, then the rest. A claim reads first, and then removes the claimed jobs from the front
--- of both.
--- `has_ready` and `has_secondary_sets` come from check_claim_keys.lua, and say which keys may have jobs.
+-- Finds the jobs that are next in line. Runnable jobs are in two keys: the list `Key.fifo` has new jobs of priority 0,
+-- and the sorted set `Key.ready` has all others. A claim merges the two by priority, and then by age.
 --
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
+-- A job that is removed from `Key.fifo` leaves a placeholder there, which a claim skips.
+-- `has_ready` and `has_secondary_sets` (see check_claim_keys.lua) save reading keys that are known to be empty.
 --@include jobs/waiting/promote_due jobs/claim/read_definitions jobs/claim/remove_claimed
 
 -- These bound the work of one claim: due jobs to promote per set, and placeholders of removed jobs to skip.
@@ -11,7 +10,7 @@ local PROMOTE_MAX = 250
 local PLACEHOLDERS_SKIPPED_MAX = 1000
 
 local function first_score(set)
-  return tonumber(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2])
+  return SortedSet.lowest_score(set)
 end
 
 -- Returns when the next scheduled job or retry is due, or nil.
@@ -20,6 +19,13 @@ local function next_due()
   local scheduled_at, retry_at = first_score(Key.scheduled), first_score(Key.retrying)
   if scheduled_at and retry_at then return math.min(scheduled_at, retry_at) end
   return scheduled_at or retry_at
+end
+
+-- Returns whether an entry of `Key.ready` comes before the rest of `Key.fifo`. Older entries sort first as text.
+local function is_ready_first(entry, priority, fifo_entry, is_fifo_fully_read)
+  if priority > 0 then return true end
+  if fifo_entry then return priority == 0 and entry < fifo_entry end
+  return is_fifo_fully_read
 end
 
 -- Reads the first runnable jobs without removing them. Returns:
@@ -35,7 +41,7 @@ local function first_waiting(limit, placeholder_count)
     return fifo_entries, {}, {}, { ready = 0, fifo = #fifo_entries }
   end
 
-  -- Merge the two lists. `ready_entries` alternates entries and scores.
+  -- Merge the two lists. `ready_entries` alternates entries and scores, which are negated priorities.
   local is_fifo_fully_read = #fifo_entries < window
   local entries, ready_scores, fifo_taken, ready_index, fifo_index = {}, {}, {}, 1, 1
   while #entries < limit do
@@ -45,18 +51,7 @@ local function first_waiting(limit, placeholder_count)
     local entry, score = ready_entries[ready_index], tonumber(ready_entries[ready_index + 1])
     local fifo_entry = fifo_entries[fifo_index]
     local position = #entries + 1
-    -- The score is the negated priority. Jobs in `Key.fifo` have priority 0, and ties go to the older entry.
-    local is_ready_first
-    if not entry then
-      is_ready_first = false
-    elseif score < 0 then
-      is_ready_first = true
-    elseif fifo_entry then
-      is_ready_first = score == 0 and entry < fifo_entry
-    else
-      is_ready_first = is_fifo_fully_read
-    end
-    if is_ready_first then
+    if entry and is_ready_first(entry, -score, fifo_entry, is_fifo_fully_read) then
       ready_index = ready_index + 2
       entries[position], ready_scores[position] = entry, score
     elseif fifo_entry then
