@@ -87,24 +87,8 @@ export const SCRIPT_NAMES = [
 export type ScriptName = (typeof SCRIPT_NAMES)[number]
 export type LuaCatalog = Readonly<Record<ScriptName, LuaScript>>
 
-/** Scripts that have a variant for topics. Every other script runs on a topic unchanged, or not at all. */
-const WITH_TOPIC_VARIANT = [
-  'job_cancel',
-  'job_edit',
-  'job_promote',
-  'job_remove',
-  'job_signal',
-  'job_ack_and_claim',
-  'queue_expire_deadlines',
-  'queue_maintain',
-  'queue_purge',
-  'queue_trim',
-  'queue_types',
-  'lease_reap',
-] as const satisfies readonly ScriptName[]
-
-/** Scripts that finish jobs. In a queue with dependencies, a variant runs that also notifies children. */
-const WITH_DEPENDENCY_VARIANT = [
+/** Scripts that finish jobs. They have variants for topics, and for queues whose jobs have children to notify. */
+const FINISHING: readonly ScriptName[] = [
   'job_cancel',
   'job_remove',
   'job_ack_and_claim',
@@ -114,8 +98,10 @@ const WITH_DEPENDENCY_VARIANT = [
   'queue_trim',
   'queue_types',
   'lease_reap',
-  'dependency_notify',
-] as const satisfies readonly ScriptName[]
+]
+/** Every other script runs on a topic unchanged, or not at all. */
+const WITH_TOPIC_VARIANT: readonly ScriptName[] = [...FINISHING, 'job_edit', 'job_promote', 'job_signal']
+const WITH_DEPENDENCY_VARIANT: readonly ScriptName[] = [...FINISHING, 'dependency_notify']
 
 /** Variants that run in place of the script with the same name. */
 export type VariantCatalog = ReadonlyMap<ScriptName, LuaScript>

@@ -20,7 +20,7 @@
 import { createHash } from 'node:crypto'
 import { JOB_KEYS } from './key-map/keys.ts'
 import type { LuaScript } from './script.ts'
-import { keyLocal, loaderError, lookUp, substitute } from './substitute.ts'
+import { KEY_MAP, keyLocal, loaderError, lookUp, substitute } from './substitute.ts'
 import { TEXTS } from './texts.js'
 
 const HEADER =
@@ -68,10 +68,6 @@ const words = (text: string | undefined): readonly string[] =>
 /** Returns the first word of each line. A line that is indented further continues a description. */
 const argumentNamesIn = (text = ''): readonly string[] => text.match(/(?<=^--! {3})\w+/gm) ?? []
 
-/** Returns `...3` for a repeated group of three, `...` for a group of one, and nothing for an empty group. */
-const repetition = ({ length }: readonly string[]): readonly string[] =>
-  length === 0 ? [] : [`...${length === 1 ? '' : length}`]
-
 /** Resolves conditionals, then inserts each include that is not yet in `included`. Includes may name other includes. */
 function expand(text: string, variant: Variant, included: Set<string>): string {
   const include = (path: string): string => {
@@ -86,39 +82,34 @@ function expand(text: string, variant: Variant, included: Set<string>): string {
     .replace(INCLUDE, (_line, paths: string) => words(paths).map(include).join('\n'))
 }
 
-/** Returns the names in a header line, and a Lua condition that is true when `count` does not match them. */
-function parseNames(listed: readonly string[], count: string): readonly [names: readonly string[], mismatch: string] {
-  const last = listed.at(-1) ?? ''
-  if (last.endsWith('?'))
-    return [
-      [...listed.slice(0, -1), last.slice(0, -1)],
-      `${count} < ${listed.length - 1} or ${count} > ${listed.length}`,
-    ]
-  const variadic = /^\.\.\.(\d*)$/.exec(last)
-  if (variadic === null) return [listed, `${count} ~= ${listed.length}`]
-  const names = listed.slice(0, -1)
-  const isUneven = variadic[1] === '' ? '' : ` or (${count} - ${names.length}) % ${variadic[1]} ~= 0`
-  return [names, `${count} < ${names.length}${isUneven}`]
+/** The keys or the arguments that a script takes. */
+interface Signature {
+  readonly names: readonly string[]
+  /** One more name that a call may omit. */
+  readonly optional?: string | undefined
+  /** The size of a group that may follow any number of times, or 0. */
+  readonly groupSize: number
 }
 
-const rejectIf = (name: string, mismatch: string): string =>
-  `if ${mismatch} then return redis.error_reply('HOLDFAST_ARGUMENTS ${name}') end`
+/** Lists the names, followed by `...3` for a repeated group of three, or by `...` for a group of one. */
+const listed = ({ names, groupSize }: Signature): readonly string[] =>
+  groupSize === 0 ? names : [...names, `...${groupSize === 1 ? '' : groupSize}`]
 
-function locals(keys: readonly string[], args: readonly string[]): string {
-  const [argumentNames] = parseNames(args, '')
-  const [keyNames] = parseNames(keys, '')
+/** Returns a Lua condition that is true if `count` does not fit the signature. */
+function mismatch(count: string, { names: { length }, optional, groupSize }: Signature): string {
+  if (optional !== undefined) return `${count} < ${length} or ${count} > ${length + 1}`
+  if (groupSize === 0) return `${count} ~= ${length}`
+  return `${count} < ${length} or (${count} - ${length}) % ${groupSize} ~= 0`
+}
+
+/** Rejects the call if the Lua condition `isInvalid` holds, and declares a local for each key and argument. */
+function preamble(name: string, isInvalid: string, keys: readonly string[], args: readonly string[]): string {
   return [
-    ...keyNames.map((key, index) => `local ${keyLocal(key)} = KEYS[${index + 1}]`),
-    ...argumentNames.map((arg, index) => `local ${arg} = ARGV[${index + 1}]`),
-    `local args_read = ${argumentNames.length}`,
+    `if ${isInvalid} then return redis.error_reply('HOLDFAST_ARGUMENTS ${name}') end`,
+    ...keys.map((key, index) => `local ${keyLocal(key)} = KEYS[${index + 1}]`),
+    ...args.map((arg, index) => `local ${arg} = ARGV[${index + 1}]`),
+    `local args_read = ${args.length}`,
   ].join('\n')
-}
-
-/** Rejects a call with the wrong number of keys or arguments, and declares a local for each name. */
-function preamble(name: string, keys: readonly string[], args: readonly string[]): string {
-  const [, keysWrong] = parseNames(keys, '#KEYS')
-  const [, argsWrong] = parseNames(args, '#ARGV')
-  return `${rejectIf(name, `${keysWrong} or ${argsWrong}`)}\n${locals(keys, args)}`
 }
 
 const wrap = (wrapper: keyof typeof WRAPPERS, text: string): string =>
@@ -137,52 +128,69 @@ export function loadScript(name: string, variant: Variant = {}): LuaScript {
   return parseScript(name, text, variant)
 }
 
+type Header = ReadonlyMap<string, string>
+
+function declaredKeys(header: Header, { deduplication }: Variant): Signature {
+  const names = [
+    ...words(deduplication ? header.get('deduplication_keys') : ''),
+    ...words(header.get('keys')?.replace('JOB_KEYS', JOB_KEYS)),
+  ]
+  const optional = names.at(-1)?.endsWith('?') ? names.pop()?.slice(0, -1) : undefined
+  return { names, optional, groupSize: words(header.get('keys per')).length }
+}
+
+const declaredArguments = (header: Header): Signature => ({
+  names: argumentNamesIn(header.get('args')),
+  groupSize: header.has('more args') ? 1 : argumentNamesIn(header.get('args per')).length,
+})
+
+/** Adds the keys of the variant's wrappers. Those for dependencies take the position of an optional key. */
+function withVariantKeys(keys: Signature, { topic, dependencies }: Variant): Signature {
+  const names = [...keys.names, ...(topic ? TOPIC_KEYS : []), ...(dependencies ? DEPENDENCY_KEYS[dependencies] : [])]
+  return { ...keys, names, optional: dependencies ? undefined : keys.optional }
+}
+
+/** Puts the script's code inside the wrappers of its variant. */
+function wrapBody(name: string, code: string, header: Header, variant: Variant): string {
+  const inTopic = (body: string): string => (variant.topic ? wrap('topic', body) : body)
+  if (variant.dependencies === undefined) return inTopic(code)
+  // A Lua function has at most 60 upvalues, so keys and arguments are declared inside this wrapper.
+  const [keys, args] = [declaredKeys(header, variant), declaredArguments(header)]
+  const locals = preamble(name, mismatch('#ARGV', args), keys.names, args.names)
+  const omitted = keys.optional === undefined ? '' : `local ${keyLocal(keys.optional)} = nil\n`
+  return wrap(variant.dependencies, inTopic(`${locals}\n${omitted}${code}`))
+}
+
 /** Throws INTERNAL if the header is incomplete, or if an include or a name of the key map does not exist. */
 export function parseScript(name: string, text: string, variant: Variant = {}): LuaScript {
-  const { topic = false, dependencies } = variant
-  const header = new Map([...text.matchAll(HEADER)].map(([, field = '', value = '']) => [field, value]))
+  const header: Header = new Map([...text.matchAll(HEADER)].map(([, field = '', value = '']) => [field, value]))
   if (!header.has('keys') && !header.has('keys per')) throw loaderError(name, "no 'keys' in the header")
   if (!header.has('returns')) throw loaderError(name, "no 'returns' in the header")
-  const storedName = (key: string): string => (key.startsWith('...') ? key : String(lookUp(name, `Key.${key}`)))
-  const declared = [
-    ...words(variant.deduplication ? header.get('deduplication_keys') : ''),
-    ...words(header.get('keys')?.replace('JOB_KEYS', JOB_KEYS)),
-    ...repetition(words(header.get('keys per'))),
-  ]
-  const args = [
-    ...argumentNamesIn(header.get('args')),
-    ...(header.has('more args') ? ['...'] : repetition(argumentNamesIn(header.get('args per')))),
-  ]
+  const keys = withVariantKeys(declaredKeys(header, variant), variant)
+  const args = declaredArguments(header)
   const flags = words(header.get('flags'))
-  const required = declared.filter((role) => !role.endsWith('?'))
-  const optionalKey = declared.find((role) => role.endsWith('?'))?.slice(0, -1) ?? null
 
-  let keys = [...(dependencies === undefined ? declared : required), ...(topic ? TOPIC_KEYS : [])]
-  let body = substitute(name, text.replace(HEADER, ''))
-  if (dependencies !== undefined) {
-    keys = [...keys, ...DEPENDENCY_KEYS[dependencies]]
-    // A Lua function has at most 60 upvalues, so keys and arguments are declared again inside the wrapper.
-    // The wrapper's keys take the position of an optional key, which is therefore always nil.
-    const omitted = optionalKey === null ? '' : `local ${keyLocal(optionalKey)} = nil\n`
-    body = `${rejectIf(name, parseNames(args, '#ARGV')[1])}\n${locals(required, args)}\n${omitted}${body}`
-  }
-  if (topic) body = wrap('topic', body)
-  if (dependencies !== undefined) body = wrap(dependencies, body)
-
+  // A dependency wrapper may take arguments of its own, so the check outside it accepts any number.
+  const outerArgs = variant.dependencies ? { names: [], groupSize: 1 } : args
+  const isInvalid = `${mismatch('#KEYS', keys)} or ${mismatch('#ARGV', outerArgs)}`
+  const fastPathFile = variant.topic && !variant.dependencies ? header.get('topic_fast_path') : undefined
   const included = new Set<string>()
-  const fastPathFile = topic && dependencies === undefined ? header.get('topic_fast_path') : undefined
   const source = [
     `#!lua${flags.length === 0 ? '' : ` flags=${flags.join(',')}`}`,
-    preamble(name, keys, dependencies === undefined ? args : ['...']),
-    (fastPathFile === undefined ? '' : fastPath(fastPathFile, included)) + expand(body, variant, included),
+    preamble(name, isInvalid, keys.names.concat(keys.optional ?? []), outerArgs.names),
+    fastPathFile === undefined ? '' : fastPath(fastPathFile, included),
+    expand(wrapBody(name, substitute(name, text.replace(HEADER, '')), header, variant), variant, included),
   ].join('\n')
+
+  const storedName = (key: string): string => String(lookUp(name, `Key.${key}`))
   return {
     name,
     source,
     sha1: createHash('sha1').update(source).digest('hex'),
-    keys: keys.filter((role) => !role.endsWith('?')).map(storedName),
-    optionalKey: dependencies === undefined && optionalKey !== null ? storedName(optionalKey) : null,
-    args,
+    keys: listed({ ...keys, names: keys.names.map(storedName) }),
+    repeatedKeys: words(header.get('keys per')).map((key) => String(KEY_MAP.get(`Key.${key}`) ?? key)),
+    optionalKey: keys.optional === undefined ? null : storedName(keys.optional),
+    args: listed(args),
     isWriting: !flags.includes('no-writes'),
   }
 }

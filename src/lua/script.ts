@@ -7,6 +7,8 @@ export interface LuaScript {
   readonly sha1: string
   /** The roles of the keys in order, as values of `Key`. A final `...8` stands for any number of groups of eight. */
   readonly keys: readonly string[]
+  /** The roles of the keys in each such group. */
+  readonly repeatedKeys: readonly string[]
   /** The role of an optional key that may follow the others. */
   readonly optionalKey: string | null
   readonly args: readonly string[]

@@ -4,6 +4,7 @@
  * nonce, in case only the reply was lost.
  */
 import { AckCode, ClaimFlag, ClaimLimit, ThrottleCode } from '../../../lua/key-map/codes.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
 import type {
   AckResult,
   Claim,
@@ -22,7 +23,6 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 import {
-  ACK_RESULTS,
   AckSections,
   ackAndClaimArguments,
   ackBytes,
@@ -33,10 +33,10 @@ import {
   NO_CLAIM,
   sendOtherAcks,
 } from './ack.ts'
-import { type ClaimReply, ClaimState, type QueueResult, readClaimReply, readLeasedJob } from './claim.ts'
-import { probe } from './lease.ts'
+import { type ClaimReply, ClaimState, type QueueResult, readClaimReply, readLeasedJobs } from './claim.ts'
+import { nonEmptyQueues, probe } from './lease.ts'
 import { type MixedQueues, refundTokens, releaseJobs, unhandledIn } from './mixed-queues.ts'
-import { nonEmptyQueues, WAITING } from './non-empty-queues.ts'
+import { ACK_RESULTS } from './update.ts'
 
 /** A claim on one queue. `ordinal` numbers the token of its first job. */
 interface QueueClaim {
@@ -238,7 +238,7 @@ export class AckAndClaimCall {
   private async claimQueues(queues: readonly string[], state: ClaimState): Promise<void> {
     for (let from = 0, size = FIRST_GROUP_SIZE; from < queues.length; from += size, size *= 4) {
       for (const queue of await this.withRunnableJobs(queues.slice(from, from + size), state)) {
-        if (state.isFull) return state.markQueueSkipped()
+        if (state.isFull) return state.addRemainingWork(true, null)
         await this.claimQueue(queue, state, null)
       }
     }
@@ -247,7 +247,7 @@ export class AckAndClaimCall {
   /** Probes several queues on one server in one call, and returns those that have runnable jobs. */
   private async withRunnableJobs(candidates: readonly string[], state: ClaimState): Promise<readonly string[]> {
     if (candidates.length < 2 || state.isFull || this.session.servers.facts().isCluster) return candidates
-    const queues = await nonEmptyQueues(this.session, candidates, WAITING)
+    const queues = await nonEmptyQueues(this.session, candidates, [Key.fifo, Key.waiting_index])
     if (queues.length === 0) return queues
     const { probes } = await probe(this.session, queues)
     return queues.filter((_queue, index) => {
@@ -263,8 +263,7 @@ export class AckAndClaimCall {
     for (let round = 0; ; round += 1) {
       const limit = Math.min(state.remaining, BATCH.claimJobs)
       result ??= await this.runScript(queue, [], { claim: state.claim, queue, limit, ordinal: state.count })
-      state.add(result.jobs)
-      state.addLimits(queue, result)
+      state.add(queue, result)
       const { hasPassedDeadline, hasDueBacklog, more, dueInMs } = result
       result = null
       if (hasPassedDeadline) {
@@ -286,19 +285,9 @@ export class AckAndClaimCall {
     const leasedJobs: ClaimedJob[] = []
     for (const queue of queues) {
       for (let firstRank = 0; ; firstRank += BATCH.leases) {
-        const reply = await this.session.run('lease_find', queue, [owner, firstRank, BATCH.leases])
-        const [nowUs, scannedCount, ...columns] = listOf(reply)
-        const nowMs = Math.floor(numberOf(nowUs) / 1000)
-        const [ids = [], definitions, runs, terms, hasSteps] = columns.map(listOf)
-        ids.forEach((id, index) => {
-          leasedJobs.push(
-            readLeasedJob([id, definitions?.[index] ?? null, runs?.[index] ?? null, terms?.[index] ?? null], {
-              queue,
-              nowMs,
-              isResumed: hasSteps?.[index] !== null,
-            }),
-          )
-        })
+        const reply = listOf(await this.session.run('lease_find', queue, [owner, firstRank, BATCH.leases]))
+        leasedJobs.push(...readLeasedJobs(reply, queue))
+        const [, scannedCount] = reply
         // @guard redis-resent-claim-reads-all-leases
         if (numberOf(scannedCount) < BATCH.leases) break
       }

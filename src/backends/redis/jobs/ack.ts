@@ -4,15 +4,12 @@
  * results in section order, and `AckSections.order` maps them back.
  */
 
-import type { Payload } from '../../../core/job.ts'
-import { AckCode } from '../../../lua/key-map/codes.ts'
-import { Encoding } from '../../../lua/key-map/records.ts'
-import type { Ack, AckResult, JobUpdate } from '../../protocol/index.ts'
+import type { Ack } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, textOf } from '../reply.ts'
 import { BATCH, type RedisSession } from '../session.ts'
 import { outcomeOf, termsText } from './record.ts'
-import { updateArguments, updateBytes } from './update.ts'
+import { updateArguments, updateBytes, valueArgument } from './update.ts'
 
 /** An ack with its job's id within the queue (`local`), and its index in the request. */
 export interface LocalAck {
@@ -21,31 +18,14 @@ export interface LocalAck {
   readonly index: number
 }
 
-export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
-  [AckCode.APPLIED]: 'applied',
-  [AckCode.ALREADY_APPLIED]: 'alreadyApplied',
-  [AckCode.CANCELLED]: 'cancelled',
-  [AckCode.LEASE_LOST]: 'leaseLost',
-  [AckCode.GONE]: 'gone',
-}
-
 /** The failure of a job whose deadline passed while it waited. */
 const DEADLINE_PASSED = JSON.stringify({
   code: 'DEADLINE_EXCEEDED',
   message: 'the deadline passed while the job was waiting to start or resume',
 })
 
-const numberOrEmpty = (value: number | null): RedisArgument => (value === null ? '' : value)
-
 type Completion = Extract<Ack, { kind: 'complete' }>
 type OtherAck = Exclude<Ack, Completion>
-
-/** Encodes an output as `=`, its encoding and the data. */
-function outputArgument(output: Payload | null): RedisArgument {
-  if (output === null) return ''
-  if (typeof output === 'string') return output === '' ? `=${Encoding.UNDEFINED}` : `=${Encoding.JSON}${output}`
-  return Buffer.concat([Buffer.from(`=${Encoding.BYTES}`), output])
-}
 
 /** The cost of an ack other than a completion, expressed in bytes of output. */
 const OTHER_ACK_BYTES = BATCH.bytes / BATCH.otherAcks
@@ -79,20 +59,20 @@ export class AckSections {
     readonly hasDependencies: boolean,
   ) {
     for (const { item, local, index } of acks) {
-      if (item.update !== undefined) this.addUpdate(item, item.update, local)
-      if (item.kind !== 'complete') this.addOther(item, local, index)
-      else if (item.retentionMs === 0 && !hasDependencies) {
+      if (item.update !== undefined) {
+        this.updates.push(...updateArguments(item.update, { local, token: item.token }))
+        this.updateCount += 1
+      }
+      if (item.kind !== 'complete') {
+        this.others.push(...otherAckArguments(item, local))
+        this.othersOrder.push(index)
+      } else if (item.retentionMs === 0 && !hasDependencies) {
         this.unretained.push(local, item.token)
         this.order.push(index)
       } else this.addRetained(item, local, index)
     }
     for (const { items } of this.retained.values()) for (const { index } of items) this.order.push(index)
     this.order.push(...this.othersOrder)
-  }
-
-  private addUpdate({ token }: Ack, update: JobUpdate, local: string): void {
-    this.updates.push(...updateArguments(update, { local, token }))
-    this.updateCount += 1
   }
 
   private addRetained(ack: Completion, local: string, index: number): void {
@@ -106,11 +86,6 @@ export class AckSections {
     group.items.push({ ack, local, index })
   }
 
-  private addOther(item: OtherAck, local: string, index: number): void {
-    this.others.push(...otherAckArguments(item, local))
-    this.othersOrder.push(index)
-  }
-
   /** The size of each section: updates, unretained completions, groups of retained completions, other acks. */
   get counts(): readonly [number, number, number, number] {
     return [this.updateCount, this.unretained.length / 2, this.retained.size, this.othersOrder.length]
@@ -119,14 +94,14 @@ export class AckSections {
   get arguments(): readonly RedisArgument[] {
     if (this.retained.size === 0 && this.others.length === 0 && this.updateCount === 0) return this.unretained
     const retained = [...this.retained.values()].flatMap(({ retentionMs, outputRetentionMs, items }) => [
-      numberOrEmpty(retentionMs),
-      numberOrEmpty(outputRetentionMs),
+      retentionMs ?? '',
+      outputRetentionMs ?? '',
       items.length,
       ...items.flatMap(({ ack: { token, durationMs, output }, local }) => [
         local,
         token,
         durationMs,
-        outputArgument(outputRetentionMs === 0 && !this.hasDependencies ? null : output),
+        output === null || (outputRetentionMs === 0 && !this.hasDependencies) ? '' : valueArgument(output, '='),
       ]),
     ])
     return [...this.updates, ...this.unretained, ...retained, ...this.others]
@@ -154,7 +129,7 @@ export function ackAndClaimArguments(claim: ClaimArguments, acks: AckSections): 
   return [...claimArguments(claim), ...acks.counts, ...acks.arguments]
 }
 
-/** Applies acks that the backend makes by itself, and ignores their results. */
+/** Applies acks that come from the backend and not from a worker, and ignores their results. */
 export async function sendOtherAcks(session: RedisSession, queue: string, acks: readonly OtherAck[]): Promise<void> {
   const items = acks.map((item, index) => ({ item, local: item.id.slice(queue.length + 1), index }))
   const args = ackAndClaimArguments(NO_CLAIM, new AckSections(items, false))
@@ -167,7 +142,7 @@ export async function expireDeadlines(
   queue: string,
   retentionMs: number | null,
 ): Promise<string[]> {
-  const args = [BATCH.deadLetters, numberOrEmpty(retentionMs), DEADLINE_PASSED]
+  const args = [BATCH.deadLetters, retentionMs ?? '', DEADLINE_PASSED]
   const ids = await session.runFinishing('queue_expire_deadlines', queue, args)
   return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
 }
@@ -193,7 +168,7 @@ export function otherAckArguments(item: OtherAck, local: string): readonly Redis
     item.kind,
     local,
     item.token,
-    numberOrEmpty(item.retentionMs),
+    item.retentionMs ?? '',
     item.durationMs,
     outcomeOf(item),
     'crashes' in item ? item.crashes : '',

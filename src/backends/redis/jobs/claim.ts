@@ -10,7 +10,7 @@ import { ByteLimit } from '../../shared/claim-limits.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
 import { type ClaimedDefinition, NEVER, unpackClaimed } from './definition.ts'
-import { parseRun, parseTerms, type Run, type Terms } from './record.ts'
+import { parseRun, readTerms, type Terms } from './record.ts'
 
 /** The parts of a lease token that the claim chose. */
 interface Claimant {
@@ -21,12 +21,7 @@ interface Claimant {
   readonly ordinal: number
 }
 
-interface LeaseDetails {
-  readonly id: string
-  readonly queue: string
-  readonly token: string
-  readonly attempt: number
-  readonly crashes: number
+interface LeaseDetails extends Pick<ClaimedJob, 'id' | 'queue' | 'token' | 'attempt' | 'crashes'> {
   readonly terms: Terms | null
   readonly nowMs: number
   readonly startedAt: number
@@ -113,29 +108,24 @@ export function readClaimReply(reply: readonly RedisReply[], claimant: Claimant)
   return { jobs, corruptJobs, nowMs, flags: textOf(flags), nextDueAt, throttle: optionalText(throttle) }
 }
 
-function readTerms(reply: RedisReply | undefined): Terms | null {
-  const text = optionalText(reply)
-  return text === null ? null : parseTerms(text)
-}
-
-/** Decodes a job that an earlier claim already leased. */
-export function readLeasedJob(
-  parts: readonly [id: RedisReply, definition: RedisReply, run: RedisReply, terms: RedisReply],
-  context: { readonly queue: string; readonly nowMs: number; readonly isResumed: boolean },
-): ClaimedJob {
-  const [id, definition, runText, terms] = parts
-  const run: Run = parseRun(textOf(runText))
-  return toClaimedJob(unpackClaimed(bufferOf(definition)), {
-    id: `${context.queue}/${textOf(id)}`,
-    queue: context.queue,
-    token: run.token,
-    attempt: run.attempts,
-    crashes: run.crashes,
-    terms: readTerms(terms),
-    nowMs: context.nowMs,
-    startedAt: run.startedAt ?? context.nowMs,
-    runAt: run.runAt,
-    isResumed: context.isResumed,
+/** Decodes the reply of `lease_find.lua`: the jobs that an earlier claim already leased. */
+export function readLeasedJobs([nowUs, , ...columns]: readonly RedisReply[], queue: string): readonly ClaimedJob[] {
+  const nowMs = Math.floor(numberOf(nowUs) / 1000)
+  const [ids = [], definitions, runs, terms, hasSteps] = columns.map(listOf)
+  return ids.map((id, index) => {
+    const run = parseRun(textOf(runs?.[index]))
+    return toClaimedJob(unpackClaimed(bufferOf(definitions?.[index])), {
+      id: `${queue}/${textOf(id)}`,
+      queue,
+      token: run.token,
+      attempt: run.attempts,
+      crashes: run.crashes,
+      terms: readTerms(terms?.[index]),
+      nowMs,
+      startedAt: run.startedAt ?? nowMs,
+      runAt: run.runAt,
+      isResumed: hasSteps?.[index] !== null,
+    })
   })
 }
 
@@ -183,12 +173,9 @@ export class ClaimState {
     return this.remaining <= 0
   }
 
-  add(jobs: readonly ClaimedJob[]): void {
+  add(queue: string, { jobs, isLimited, throttle }: QueueResult): void {
     this.jobs.push(...jobs)
     for (const { payload } of jobs) this.load.add(payload.length)
-  }
-
-  addLimits(queue: string, { isLimited, throttle }: QueueResult): void {
     if (isLimited) this.limited.add(queue)
     if (throttle !== null) this.throttled.push(throttle)
   }
@@ -200,11 +187,6 @@ export class ClaimState {
 
   addDueBacklog(queue: string): void {
     this.dueBacklogs.push(queue)
-    this.more = true
-  }
-
-  /** Records that a queue was skipped, so more jobs may be available. */
-  markQueueSkipped(): void {
     this.more = true
   }
 

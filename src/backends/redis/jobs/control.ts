@@ -1,8 +1,8 @@
 /** Operator and maintenance requests: cancel, promote, remove, purge, maintain and health. */
 
 import { HoldfastError } from '../../../core/errors.ts'
-import type { Failure, JobId, JobState } from '../../../core/job.ts'
-import { CancelCode, PromoteCode, RemoveCode, Source } from '../../../lua/key-map/codes.ts'
+import type { JobId, JobState } from '../../../core/job.ts'
+import { CancelCode, Flag, PromoteCode, RemoveCode, Source } from '../../../lua/key-map/codes.ts'
 import {
   type CancelOutcome,
   DEFERRED_TYPES_MAX,
@@ -16,7 +16,6 @@ import {
 import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/cursor.ts'
 import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import { missingRights } from '../connection/rights.ts'
-import type { RedisArgument } from '../connection/servers.ts'
 import { registryKey } from '../key.ts'
 import { KEYSPACE_VERSION } from '../keyspace.ts'
 import { maintainKeys } from '../limits/maintain-keys.ts'
@@ -40,7 +39,7 @@ const PROMOTE_OUTCOMES: Readonly<Record<string, PromoteOutcome | 'damaged'>> = {
   [PromoteCode.NOT_FOUND]: 'not_found',
   [PromoteCode.CORRUPT]: 'damaged',
 }
-const FORCE_CANCEL_FAILURE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by force while it ran' })
+const FORCE_CANCEL_FAILURE = { code: 'CANCELLED', message: 'cancelled by force while it ran' }
 
 export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobId): T {
   if (outcome !== 'damaged') return outcome as T
@@ -49,13 +48,6 @@ export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobI
   })
 }
 
-/** Builds the arguments that make `job_cancel.lua` dead-letter the jobs. `1=CODE` means by force, with that code. */
-const deadLetterArguments = (dead: Failure, retentionMs: number | null): readonly RedisArgument[] => [
-  `1=${dead.code}`,
-  retentionMs ?? '',
-  JSON.stringify(dead),
-]
-
 /** Calls `onReady` if a cancellation freed a concurrency slot, topic partition or debounce key for another job. */
 export async function cancel(
   session: RedisSession,
@@ -63,10 +55,9 @@ export async function cancel(
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.cancel'>> {
   const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
-  const cancelArguments =
-    dead === undefined
-      ? [force ? 1 : 0, retentionMs ?? '', FORCE_CANCEL_FAILURE]
-      : deadLetterArguments(dead, retentionMs)
+  // `1=CODE` makes `job_cancel.lua` dead-letter the jobs by force, with that error code.
+  const mode = dead === undefined ? (force ? Flag.ON : Flag.OFF) : `1=${dead.code}`
+  const cancelArguments = [mode, retentionMs ?? '', JSON.stringify(dead ?? FORCE_CANCEL_FAILURE)]
   for (const { queue, chunk, locals } of moveBatches(ids)) {
     const letters = textOf(await session.runOnJobs('job_cancel', queue, [...cancelArguments, ...locals], hasMissing))
     if (((force || session.isTopic(queue)) && letters.includes(CancelCode.CANCELLED)) || hasReleased(letters))
@@ -125,7 +116,7 @@ export async function maintain(
     total.more ||= hasMore || promoted >= PROMOTED_MAX
     if (promoted > 0 || hasReleasedFollowUp) onReady(queue)
     const trimLimit = Math.min(remainingLimit - pruned - outputsDropped, BATCH.acks)
-    const trimmed = await trim(session, queue, { counts: countsIn(retentionCounts, queue), limit: trimLimit })
+    const trimmed = await trim(session, queue, countsIn(retentionCounts, queue), trimLimit)
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= trimLimit
     if (hasPassedDeadline) {
@@ -160,12 +151,7 @@ export async function maintain(
 const repairTopic = async (session: RedisSession, topic: string): Promise<boolean> =>
   numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
 
-interface TrimOptions {
-  readonly counts: StateCounts | null
-  readonly limit: number
-}
-
-async function trim(session: RedisSession, queue: string, { counts, limit }: TrimOptions): Promise<number> {
+async function trim(session: RedisSession, queue: string, counts: StateCounts | null, limit: number): Promise<number> {
   if (counts === null || limit <= 0) return 0
   const { completed, cancelled, dlq } = counts
   if (completed === null && cancelled === null && dlq === null) return 0

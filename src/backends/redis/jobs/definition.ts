@@ -4,11 +4,10 @@
  * with a letter for its kind.
  */
 
-import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, Payload } from '../../../core/job.ts'
 import { Encoding, Time } from '../../../lua/key-map/records.ts'
 import { type FieldsWith, JOB_FIELD_LIST, JOB_FIELDS, type StoredJob } from '../../protocol/index.ts'
-import type { RedisArgument } from '../connection/servers.ts'
+import { corruptRecordError, parseJson } from './record.ts'
 
 /** The fields that differ from their defaults. */
 type Options = Partial<Pick<JobDefinition, FieldsWith<{ redis: object }>>> & {
@@ -40,7 +39,7 @@ function packOptions(job: JobDefinition): string {
 }
 
 /** Encodes the definition without its header line, which the script adds. */
-export function packDefinition(job: JobDefinition): RedisArgument {
+export function packDefinition(job: JobDefinition): Payload {
   const { type, payload } = job
   const lines = `${type}\n${packOptions(job)}\n`
   if (typeof payload === 'string') return payload === '' ? lines + Encoding.UNDEFINED : lines + Encoding.JSON + payload
@@ -82,20 +81,13 @@ interface StoredDefinition extends ClaimedDefinition {
 const NO_OPTIONS: Options = Object.freeze({})
 const NEWLINE = 10
 
-function damaged(cause?: unknown): HoldfastError {
-  return new HoldfastError('STORE_CORRUPT', 'The definition of a job in Redis is corrupt', {
-    details: { outcome: 'refused' },
-    cause,
-  })
-}
-
 function payloadOf(bytes: Buffer, from: number): Payload {
   const kind = bytes[from]
   if (kind === Encoding.JSON.charCodeAt(0)) return bytes.toString('utf8', from + 1)
   if (kind === Encoding.BYTES.charCodeAt(0)) return Uint8Array.from(bytes.subarray(from + 1))
   // Listings omit the payload.
   if (kind === Encoding.UNDEFINED.charCodeAt(0) || kind === undefined) return ''
-  throw damaged()
+  throw corruptRecordError('definition')
 }
 
 const optional = (text: string | undefined): number | null => (text === undefined || text === '' ? null : Number(text))
@@ -115,7 +107,7 @@ function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
   if (head === null || text[head[0].length] !== Encoding.JSON) return null
   const [, createdAt, runAt, type = '', optionsJson] = head
   if (type !== lastType) lastType = type
-  const options = optionsJson ? readOptions(optionsJson) : NO_OPTIONS
+  const options = optionsJson ? parseJson<Options>(optionsJson, 'definition') : NO_OPTIONS
   return {
     runAt: Number(runAt || createdAt),
     deadlineAt: null,
@@ -134,12 +126,12 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
   const first = bytes.indexOf(NEWLINE)
   const second = bytes.indexOf(NEWLINE, first + 1)
   const third = bytes.indexOf(NEWLINE, second + 1)
-  if (first === -1 || second === -1 || third === -1) throw damaged()
+  if (first === -1 || second === -1 || third === -1) throw corruptRecordError('definition')
   const header = bytes.toString('latin1', 0, first)
   const createdAt = Number.parseInt(header, 10)
-  if (Number.isNaN(createdAt)) throw damaged()
+  if (Number.isNaN(createdAt)) throw corruptRecordError('definition')
   const json = third - second > 1 ? bytes.toString('utf8', second + 1, third) : ''
-  const options = json === '' ? NO_OPTIONS : readOptions(json)
+  const options = json === '' ? NO_OPTIONS : parseJson<Options>(json, 'definition')
   // The last two fields are almost always empty, and then the split can be skipped.
   const [, , , deadline, runAt] = header.endsWith('  ') ? [] : header.split(' ')
   return {
@@ -157,21 +149,7 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
 export function unpackDefinition(bytes: Buffer): StoredDefinition {
   const claimed = unpackClaimed(bytes)
   const header = bytes.toString('latin1', 0, bytes.indexOf(NEWLINE))
-  const [created = '', sequence = '', priority = ''] = header.split(' ')
-  const createdAt = Number(created)
-  if (Number.isNaN(createdAt)) throw damaged()
-  return {
-    ...claimed,
-    createdAt,
-    sequence: Number(sequence),
-    priority: Number(priority),
-  }
-}
-
-function readOptions(json: string): Options {
-  try {
-    return JSON.parse(json) as Options
-  } catch (cause) {
-    throw damaged(cause)
-  }
+  const [createdAt = 0, sequence = 0, priority = 0] = header.split(' ').map(Number)
+  if (Number.isNaN(createdAt)) throw corruptRecordError('definition')
+  return { ...claimed, createdAt, sequence, priority }
 }

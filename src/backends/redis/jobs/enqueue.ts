@@ -1,7 +1,7 @@
 /** Enqueues jobs, queue by queue. Enqueues are idempotent by job id, so a partly failed call can be resent. */
 
 import { HoldfastError } from '../../../core/errors.ts'
-import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
+import type { JobDefinition, JobId, JobState, Payload } from '../../../core/job.ts'
 import { EnqueueCode, EnqueueFlag } from '../../../lua/key-map/codes.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { awaitAll } from '../combined-call.ts'
@@ -11,7 +11,7 @@ import { packRule } from '../deduplication/keys.ts'
 import { dependencyArguments, hasDependencies, hasParents, STATES } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, localId, type QueueGroup, type RedisSession } from '../session.ts'
 import { packDefinition, packSpec } from './definition.ts'
 
@@ -62,162 +62,123 @@ async function enqueueMany(
   }
   const results: PendingResult[] = jobs.map(() => null)
   const calls = groupByQueue(jobs, ({ id }) => id).flatMap(({ queue, items }) => {
-    const writes: Promise<void>[] = []
+    const writer = new QueueWriter(context, queue, results)
     const topicJobs = items.filter(({ item }) => item.keyHash !== undefined)
     const queueJobs = topicJobs.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
     const chunks = splitIntoChunks(queueJobs, resend)
-    if (queueJobs.some(({ item }) => hasDebounce(item)))
-      writes.push(storeSequentially(context, queue, chunks, { jobs, results }))
-    else for (const chunk of chunks) writes.push(storeBatch(context, queue, { chunk, jobs, results }))
-    if (topicJobs.length > 0)
-      writes.push(
-        storeTopicJobs(context, queue, { chunk: topicJobs.map((each) => packJob(each, resend)), jobs, results }),
-      )
+    const writes = queueJobs.some(({ item }) => hasDebounce(item))
+      ? [writer.storeSequentially(chunks)]
+      : Array.from(chunks, (chunk) => writer.store(chunk))
+    if (topicJobs.length > 0) writes.push(writer.storeInTopic(topicJobs.map((each) => packJob(each, resend))))
     return writes
   })
   await awaitAll(calls)
   return { results: results.every(isFinal) ? results : await withExistingJobs(context, results, jobs) }
 }
 
-/** The jobs of one script call (`chunk`). Each has its index in the request's `jobs` and `results`. */
-interface Batch {
-  readonly chunk: readonly PackedJob[]
-  readonly jobs: readonly JobDefinition[]
-  readonly results: PendingResult[]
-}
+/** Stores the jobs of one queue, and fills in their part of the request's `results`. */
+class QueueWriter {
+  constructor(
+    private readonly context: EnqueueContext,
+    private readonly queue: string,
+    private readonly results: PendingResult[],
+  ) {}
 
-/** Runs the enqueue script. If any job has dependencies, it first registers the queue so that polling finds it. */
-async function runEnqueueScript(
-  { session, registry }: EnqueueContext,
-  queue: string,
-  {
-    jobs,
-    args,
-    wakeKey,
-  }: {
-    readonly jobs: readonly JobDefinition[]
-    readonly args: readonly RedisArgument[]
-    readonly wakeKey: string | null
-  },
-): Promise<RedisReply> {
-  const dependencies = jobs.some(hasDependencies) ? dependencyArguments(jobs) : null
-  const hasDeduplication = jobs.some(({ deduplication }) => deduplication !== undefined)
-  if (dependencies === null && hasDeduplication) return session.enqueueWithKeys(queue, args, wakeKey)
-  if (dependencies === null)
+  async store(chunk: readonly PackedJob[]): Promise<void> {
+    const { queue } = this
+    const { session, registry, queues } = this.context
+    if (session.isTopic(queue)) return this.reportMisplaced(chunk, true)
+    const registering = registry.register(queue)
+    if (registering !== null) await registering
+    const wakeKey = chunk.some(({ job }) => hasDependencies(job)) ? null : queues.listFor(queue)
+    let flags: string
+    try {
+      flags = this.readReply(chunk, await this.runScript(chunk, [], wakeKey))
+    } catch (error) {
+      if (replyWordOf(error) !== 'HOLDFAST_TOPIC') throw error
+      session.markTopic(queue)
+      return this.reportMisplaced(chunk, true)
+    }
+    if (wakeKey === null && flags.includes(EnqueueFlag.WAKE_WORKER)) queues.ready(queue)
+    if (flags.includes(EnqueueFlag.FIRST_JOB)) await registry.onFirstJob(queue)
+  }
+
+  /** Stores one batch after the other, because the last input of a debounce key must be applied last. */
+  async storeSequentially(chunks: Iterable<readonly PackedJob[]>): Promise<void> {
+    for (const chunk of chunks) await this.store(chunk)
+  }
+
+  /** Stores the jobs of a topic one batch at a time, to preserve their order. */
+  async storeInTopic(jobs: readonly PackedJob[]): Promise<void> {
+    if (!(await this.context.session.detectTopic(this.queue))) return this.reportMisplaced(jobs, false)
+    for (const chunk of chunksOf(jobs, BATCH.enqueueJobs, estimateBytes)) {
+      // Per job, topic_enqueue.lua takes the hash of its ordering key and the position of a replay.
+      const topicArguments = chunk.flatMap(({ job }) => [job.keyHash ?? 0, job.position ?? ''])
+      const flags = this.readReply(chunk, await this.runScript(chunk, topicArguments, null))
+      if (flags.includes(EnqueueFlag.WAKE_WORKER)) this.context.queues.ready(this.queue)
+    }
+  }
+
+  /** If any job has dependencies, this first registers the queue so that polling finds it. */
+  private async runScript(
+    chunk: readonly PackedJob[],
+    topicArguments: readonly RedisArgument[],
+    wakeKey: string | null,
+  ): Promise<RedisReply> {
+    const { queue } = this
+    const { session, registry } = this.context
+    // A loop, because `flatMap` took a tenth of the time of a bulk enqueue.
+    const args: RedisArgument[] = []
+    for (const { local, spec, body } of chunk) args.push(local, spec, body)
+    args.push(...topicArguments)
+    const jobs = chunk.map(({ job }) => job)
+    const hasDeduplication = jobs.some(({ deduplication }) => deduplication !== undefined)
+    if (jobs.some(hasDependencies)) {
+      const registering = registry.registerDependencies(queue)
+      if (registering !== null) await registering
+      return session.enqueueWithDependencies(queue, [...args, ...dependencyArguments(jobs)], hasDeduplication)
+    }
+    if (hasDeduplication) return session.enqueueWithKeys(queue, args, wakeKey)
     return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
-  const registering = registry.registerDependencies(queue)
-  if (registering !== null) await registering
-  return session.enqueueWithDependencies(queue, [...args, ...dependencies], hasDeduplication)
-}
-
-const chunkJobs = ({ chunk, jobs }: Batch): readonly JobDefinition[] =>
-  chunk.map(({ index }) => jobs[index] as JobDefinition)
-
-/** A loop, because `flatMap` took a tenth of the time of a bulk enqueue. */
-function chunkArguments(chunk: readonly PackedJob[]): readonly RedisArgument[] {
-  const args: RedisArgument[] = []
-  for (const { local, spec, body } of chunk) args.push(local, spec, body)
-  return args
-}
-
-/** Stores one batch. Results for jobs that already existed are filled in later, because their states must be read. */
-async function storeBatch(context: EnqueueContext, queue: string, batch: Batch): Promise<void> {
-  const { session, registry, queues } = context
-  if (session.isTopic(queue)) return reportMisplaced(context, batch, { isTopic: true })
-  const registering = registry.register(queue)
-  if (registering !== null) await registering
-  const args = chunkArguments(batch.chunk)
-  const batchJobs = chunkJobs(batch)
-  const wakeKey = batchJobs.some(hasDependencies) ? null : queues.listFor(queue)
-  let reply: readonly RedisReply[]
-  try {
-    reply = listOf(await runEnqueueScript(context, queue, { jobs: batchJobs, args, wakeKey }))
-  } catch (error) {
-    if (replyWordOf(error) !== 'HOLDFAST_TOPIC') throw error
-    session.markTopic(queue)
-    return reportMisplaced(context, batch, { isTopic: true })
   }
-  readEnqueueReply(reply, queue, batch)
-  const flags = textOf(reply[2])
-  if (wakeKey === null && flags.includes(EnqueueFlag.WAKE_WORKER)) queues.ready(queue)
-  if (flags.includes(EnqueueFlag.FIRST_JOB)) await registry.onFirstJob(queue)
-}
 
-/** Stores one batch after the other, because the last input of a debounce key must be applied last. */
-async function storeSequentially(
-  context: EnqueueContext,
-  queue: string,
-  chunks: Iterable<readonly PackedJob[]>,
-  request: Omit<Batch, 'chunk'>,
-): Promise<void> {
-  for (const chunk of chunks) await storeBatch(context, queue, { ...request, chunk })
-}
+  /** Reports jobs as sent to the wrong kind of queue. A resent job that is already stored keeps its normal result. */
+  private async reportMisplaced(chunk: readonly PackedJob[], isTopic: boolean): Promise<void> {
+    const states = await this.context.statesOf(chunk.map(({ job }) => job.id))
+    for (const [position, { index, job }] of chunk.entries())
+      if (states[position] === null) this.results[index] = { outcome: 'misplaced', id: job.id, isTopic }
+  }
 
-/** Stores the jobs of a topic one batch at a time, to preserve their order. */
-async function storeTopicJobs(context: EnqueueContext, queue: string, all: Batch): Promise<void> {
-  const { session, queues } = context
-  const { jobs, results } = all
-  for (const chunk of chunksOf(all.chunk, BATCH.enqueueJobs, estimateBytes)) {
-    if (!(await session.detectTopic(queue))) return reportMisplaced(context, all, { isTopic: false })
-    // Per job, topic_enqueue.lua takes the hash of its ordering key and the position of a replay.
-    const topicArguments = chunk.flatMap(({ index }) => {
-      const { keyHash = 0, position = '' } = jobs[index] ?? {}
-      return [keyHash, position]
+  /** Fills in the results from the reply, which job_enqueue.lua describes. Returns the reply's flags. */
+  private readReply(chunk: readonly PackedJob[], reply: RedisReply): string {
+    const [codeText, ownerIds, flags, retryAfterMs, ownerStates] = listOf(reply)
+    const codes = textOf(codeText)
+    const states = optionalText(ownerStates)
+    const owners = listOf(ownerIds).map((local, position): PendingResult => {
+      const id = `${this.queue}/${textOf(local)}`
+      if (states === null) return { outcome: 'unread', id }
+      return { outcome: 'deduplicated', id, state: meaningOf(STATES, states[position]) ?? 'completed' }
     })
-    const args = chunkArguments(chunk)
-    const batchJobs = chunkJobs({ ...all, chunk })
-    const reply = listOf(
-      await runEnqueueScript(context, queue, { jobs: batchJobs, args: [...args, ...topicArguments], wakeKey: null }),
-    )
-    readEnqueueReply(reply, queue, { chunk, jobs, results })
-    if (textOf(reply[2]).includes(EnqueueFlag.WAKE_WORKER)) queues.ready(queue)
+    chunk.forEach(({ index, job }, position) => {
+      const code = codes[position]
+      this.results[index] =
+        code === EnqueueCode.DEDUPLICATED ? (owners.shift() ?? null) : resultOf(job, code, retryAfterMs)
+    })
+    return textOf(flags)
   }
 }
 
-/** Reports jobs as sent to the wrong kind of queue. A resent job that is already stored keeps its normal result. */
-async function reportMisplaced(
-  { statesOf }: EnqueueContext,
-  batch: Batch,
-  { isTopic }: { readonly isTopic: boolean },
-): Promise<void> {
-  const { chunk, jobs, results } = batch
-  const ids = chunk.map(({ index }) => jobs[index]?.id ?? '')
-  const states = await statesOf(ids)
-  chunk.forEach(({ index }, position) => {
-    if (states[position] === null) results[index] = { outcome: 'misplaced', id: ids[position] ?? '', isTopic }
-  })
-}
-
-function createdState(letter: string, job: JobDefinition | undefined): JobState {
-  if (letter === EnqueueCode.QUEUED) return 'queued'
-  return letter === EnqueueCode.FOLLOW_UP || (job !== undefined && hasParents(job)) ? 'waiting' : 'scheduled'
-}
-
-/** Fills in `results` from the reply, which job_enqueue.lua describes. A job whose id exists stays null. */
-function readEnqueueReply(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Batch): void {
-  const [letterText, ownerList, , retryAfterMs, ownerStates] = reply
-  const letters = textOf(letterText)
-  const owners = listOf(ownerList)
-  const states = ownerStates === undefined ? null : textOf(ownerStates)
-  let ownerIndex = 0
-  chunk.forEach(({ index }, position) => {
-    const id = jobs[index]?.id ?? ''
-    const letter = letters[position]
-    if (letter === EnqueueCode.STORED_WITH_PARENTS)
-      results[index] = { outcome: 'created', id, state: 'waiting', isStoredWithParents: true }
-    else if (letter === EnqueueCode.QUEUED || letter === EnqueueCode.SCHEDULED || letter === EnqueueCode.FOLLOW_UP)
-      results[index] = { outcome: 'created', id, state: createdState(letter, jobs[index]) }
-    else if (letter === EnqueueCode.DEDUPLICATED) {
-      const ownerId = `${queue}/${textOf(owners[ownerIndex])}`
-      results[index] =
-        states === null
-          ? { outcome: 'unread', id: ownerId }
-          : { outcome: 'deduplicated', id: ownerId, state: meaningOf(STATES, states[ownerIndex]) ?? 'completed' }
-      ownerIndex += 1
-    } else if (letter === EnqueueCode.NOT_A_TOPIC) results[index] = { outcome: 'misplaced', id, isTopic: false }
-    else if (letter === EnqueueCode.RATE_LIMITED)
-      results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(retryAfterMs) }
-  })
+/** Returns null for a job whose id already exists. */
+function resultOf(job: JobDefinition, code: string | undefined, retryAfterMs: RedisReply | undefined): PendingResult {
+  const { id } = job
+  if (code === EnqueueCode.QUEUED) return { outcome: 'created', id, state: 'queued' }
+  if (code === EnqueueCode.SCHEDULED)
+    return { outcome: 'created', id, state: hasParents(job) ? 'waiting' : 'scheduled' }
+  if (code === EnqueueCode.FOLLOW_UP) return { outcome: 'created', id, state: 'waiting' }
+  if (code === EnqueueCode.STORED_WITH_PARENTS)
+    return { outcome: 'created', id, state: 'waiting', isStoredWithParents: true }
+  if (code === EnqueueCode.NOT_A_TOPIC) return { outcome: 'misplaced', id, isTopic: false }
+  return code === EnqueueCode.RATE_LIMITED ? { outcome: 'refused', id, retryAfterMs: numberOf(retryAfterMs) } : null
 }
 
 const isFinal = (result: PendingResult): result is EnqueueResult => result !== null && result.outcome !== 'unread'
@@ -228,18 +189,16 @@ async function withExistingJobs(
   results: readonly PendingResult[],
   jobs: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
-  const existing = results.map((result, index) => {
-    if (result === null) return { outcome: 'created' as const, id: jobs[index]?.id ?? '' }
-    return result.outcome === 'unread' ? { outcome: 'deduplicated' as const, id: result.id } : null
-  })
-  const existingIds = existing.flatMap((each) => each?.id ?? [])
-  const states = await statesOf(existingIds)
+  const idAt = (index: number): JobId => results[index]?.id ?? jobs[index]?.id ?? ''
+  const states = await statesOf(results.flatMap((result, index) => (isFinal(result) ? [] : idAt(index))))
   let next = 0
-  return results.flatMap((result, index) => {
-    const each = existing[index]
-    if (each === null || each === undefined) return isFinal(result) ? result : []
-    next += 1
-    return { ...each, state: states[next - 1] ?? 'completed' }
+  return results.map((result, index) => {
+    if (isFinal(result)) return result
+    return {
+      outcome: result === null ? 'created' : 'deduplicated',
+      id: idAt(index),
+      state: states[next++] ?? 'completed',
+    }
   })
 }
 
@@ -248,13 +207,11 @@ async function withExistingJobs(
 // it is full, so that the server works on it while the next one is encoded.
 
 interface PackedJob {
+  readonly job: JobDefinition
   readonly index: number
   readonly local: string
   readonly spec: string
-  readonly body: RedisArgument
-  /** The number of parent and child ids that are sent with the job. */
-  readonly dependencies: number
-  readonly isDebounced: boolean
+  readonly body: Payload
 }
 
 /** The cost of one parent or child id, expressed in bytes of payload. */
@@ -263,14 +220,17 @@ const DEPENDENCY_BYTES = 100
 /** A debounced job takes about 15 commands of its own, so a batch has at most about 100 of them. */
 const DEBOUNCE_BYTES = 5_000
 
-const estimateBytes = ({ body, dependencies, isDebounced }: PackedJob): number =>
-  (typeof body === 'number' ? 8 : body.length) + dependencies * DEPENDENCY_BYTES + (isDebounced ? DEBOUNCE_BYTES : 0)
+function estimateBytes({ job, body }: PackedJob): number {
+  const dependencyCount = (job.after?.parents.length ?? 0) + (job.children?.length ?? 0)
+  return body.length + dependencyCount * DEPENDENCY_BYTES + (hasDebounce(job) ? DEBOUNCE_BYTES : 0)
+}
 
 type Items = QueueGroup<JobDefinition>['items']
 
 const hasDebounce = ({ deduplication }: JobDefinition): boolean => deduplication?.kind === 'debounce'
 
 const packJob = ({ item, local, index }: Items[number], mayBeResent: boolean): PackedJob => ({
+  job: item,
   index,
   local,
   spec:
@@ -278,8 +238,6 @@ const packJob = ({ item, local, index }: Items[number], mayBeResent: boolean): P
       ? packSpec(item)
       : packRule(item.type, item.deduplication, mayBeResent, packSpec(item)),
   body: packDefinition(item),
-  dependencies: (item.after?.parents.length ?? 0) + (item.children?.length ?? 0),
-  isDebounced: hasDebounce(item),
 })
 
 /** The jobs for one call, and their size. */

@@ -7,23 +7,13 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import {
-  bufferOf,
-  hasGoneFlag,
-  hasReleased,
-  listOf,
-  meaningOf,
-  numberOf,
-  optionalNumber,
-  optionalText,
-  textOf,
-} from '../reply.ts'
+import { bufferOf, hasGoneFlag, hasReleased, listOf, meaningOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
-import { ACK_RESULTS, otherAckArguments } from './ack.ts'
+import { otherAckArguments } from './ack.ts'
 import type { ControlContext } from './control.ts'
 import { unpackClaimed } from './definition.ts'
-import { nonEmptyQueues } from './non-empty-queues.ts'
-import { parseRun, parseTerms } from './record.ts'
+import { parseRun, readTerms } from './record.ts'
+import { ACK_RESULTS } from './update.ts'
 
 const RENEW_OUTCOMES: Readonly<Record<string, RenewOutcome>> = {
   [RenewCode.RENEWED]: 'renewed',
@@ -52,7 +42,7 @@ function reapArguments(limit: number, decisions: readonly Decision[]): readonly 
   return [limit, decisions.length, ...decisions.flatMap(({ item, local }) => otherAckArguments(item, local))]
 }
 
-/** Applies the reaper's decisions, then looks for expired leases in all queues of the namespace. */
+/** Applies the reaper's decisions, then finds expired leases in all queues of the namespace. */
 export async function reap(
   { session, registry, onReady }: ControlContext,
   { decisions, limit }: Request<'lease.reap'>,
@@ -89,31 +79,44 @@ export async function reap(
 /** On a single server, one probe finds the queues with expired leases, and detects newly registered queues. */
 async function expiredQueues(session: RedisSession, registry: QueueRegistry): Promise<readonly string[]> {
   if (session.servers.facts().isCluster) return registry.list()
-  const { queues, probes } = await probeAll(session, registry)
-  return queues.filter((_queue, index) => {
-    const expiresInMs = probes[index]?.expiresInMs ?? null
-    return expiresInMs !== null && expiresInMs <= 0
-  })
-}
-
-interface ProbedQueues {
-  readonly queues: readonly string[]
-  readonly probes: readonly QueueProbe[]
-}
-
-/** The registry version is read before the queue list, so a list that misses a queue has an outdated version. */
-async function probeAll(session: RedisSession, registry: QueueRegistry): Promise<ProbedQueues> {
   const { cachedList } = registry
-  const cachedResult = await probeLeased(session, cachedList?.queues ?? [])
-  if (cachedList !== null && cachedList.version === cachedResult.version) return cachedResult
+  const { expired, version } = await probeLeases(session, cachedList?.queues ?? [])
+  if (cachedList?.version === version) return expired
+  // The version was read before the list, so a list that misses a queue has an outdated version.
   const queues = await registry.list()
-  registry.cachedList = { queues, version: cachedResult.version }
-  return probeLeased(session, queues)
+  registry.cachedList = { queues, version }
+  return (await probeLeases(session, queues)).expired
 }
 
-async function probeLeased(session: RedisSession, candidates: readonly string[]): Promise<ProbedQueues & ProbeResult> {
+async function probeLeases(
+  session: RedisSession,
+  candidates: readonly string[],
+): Promise<{ readonly expired: readonly string[]; readonly version: string }> {
   const queues = await nonEmptyQueues(session, candidates, [Key.leases])
-  return { queues, ...(await probe(session, queues)) }
+  const { probes, version } = await probe(session, queues)
+  const expiresInMs = (index: number): number => probes[index]?.expiresInMs ?? Number.POSITIVE_INFINITY
+  return { expired: queues.filter((_queue, index) => expiresInMs(index) <= 0), version }
+}
+
+const QUEUES_PER_GROUP = 32
+
+/**
+ * Drops the groups of queues that have none of these keys, and keeps the order. Topics are never dropped. It cannot be
+ * used on a cluster, because the keys span hash slots. One EXISTS costs a twentieth of probing a whole group.
+ */
+export async function nonEmptyQueues(
+  session: RedisSession,
+  queues: readonly string[],
+  roles: readonly string[],
+): Promise<readonly string[]> {
+  if (queues.length <= QUEUES_PER_GROUP) return queues
+  const groups = chunksOf(queues, QUEUES_PER_GROUP).map(async (group) => {
+    const keys: string[] = []
+    for (const queue of group) for (const role of roles) keys.push(session.keys(queue).key(role))
+    const existingKeyCount = numberOf(await session.servers.command('EXISTS', keys[0] ?? '', keys))
+    return existingKeyCount > 0 ? group : group.filter((queue) => session.isTopic(queue))
+  })
+  return (await Promise.all(groups)).flat()
 }
 
 export interface QueueProbe {
@@ -122,21 +125,11 @@ export interface QueueProbe {
   readonly expiresInMs: number | null
 }
 
-const KEY_ROLES = [
-  Key.meta,
-  Key.fifo,
-  Key.ready,
-  Key.scheduled,
-  Key.retrying,
-  Key.leases,
-  Key.deadlines,
-  Key.parked,
-] as const
 const QUEUES_PER_PROBE = 200
 
 /** For a topic, the runnable jobs are in `heads`. */
-const keysToProbe = (keys: QueueKeys): readonly string[] =>
-  KEY_ROLES.map((role) => keys.key(role === Key.ready && keys.isTopic ? Key.heads : role))
+const keysToProbe = (keys: QueueKeys, roles: readonly string[]): readonly string[] =>
+  roles.map((role) => keys.key(role === Key.ready && keys.isTopic ? Key.heads : role))
 
 export interface ProbeResult {
   readonly probes: readonly QueueProbe[]
@@ -150,7 +143,7 @@ export async function probe(session: RedisSession, queues: readonly string[]): P
   let version = ''
   const chunks = queues.length === 0 ? [[]] : chunksOf(queues, QUEUES_PER_PROBE)
   for (const chunk of chunks) {
-    const keys = chunk.flatMap((queue) => keysToProbe(session.keys(queue)))
+    const keys = chunk.flatMap((queue) => keysToProbe(session.keys(queue), session.scripts.queue_probe.repeatedKeys))
     const reply = listOf(
       await session.servers.run(session.scripts.queue_probe, [registryKey(session.namespace), ...keys], []),
     )
@@ -172,13 +165,12 @@ function readExpired(reply: readonly RedisReply[], queue: string): readonly Expi
     try {
       const { maxAttempts, maxCrashes } = unpackClaimed(bufferOf(definitions?.[index]))
       const run = parseRun(textOf(runs?.[index]))
-      const termsText = optionalText(terms?.[index])
       return {
         id: `${queue}/${textOf(id)}`,
         token: run.token,
         workerId: run.workerId ?? '',
         attempt: run.attempts,
-        maxAttempts: termsText === null ? maxAttempts : parseTerms(termsText).maxAttempts,
+        maxAttempts: readTerms(terms?.[index])?.maxAttempts ?? maxAttempts,
         crashes: run.crashes,
         maxCrashes,
         cancelRequested: run.state === RunState.CANCELLING,

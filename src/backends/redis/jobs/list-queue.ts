@@ -7,7 +7,6 @@
 import { invalidArgument } from '../../../core/errors.ts'
 import type { JobState } from '../../../core/job.ts'
 import { Source, StateCode } from '../../../lua/key-map/codes.ts'
-import { Key } from '../../../lua/key-map/keys.ts'
 import type { Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
@@ -94,13 +93,12 @@ export async function openScans(
     return queues.map((queue) => fullScan(queue, Number.MAX_SAFE_INTEGER))
   if (cursorPosition !== null && 'queues' in cursorPosition)
     return queues.map((queue) => fullScan(queue, cursorPosition.queues.get(queue) ?? 0))
+  const script = session.scripts.queue_newest
   const queuesPerCall = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
   const calls = chunksOf(queues, queuesPerCall).map(async (chunk) => {
-    const keys = chunk.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
+    const keys = chunk.flatMap((queue) => script.repeatedKeys.map((role) => session.keys(queue).key(role)))
     const times = chunk.map((queue) => createdBeforeIn(queue, cursorPosition))
-    const newestJobs = listOf(
-      await session.servers.run(session.scripts.queue_newest, keys, [sources, order, ...times]),
-    ).map(numberOf)
+    const newestJobs = listOf(await session.servers.run(script, keys, [sources, order, ...times])).map(numberOf)
     return chunk.map((queue, index): QueueScan => {
       if (queue === cursorPosition?.queue)
         return { queue, matches: [], before: cursorPosition.before, createdBy: cursorPosition.createdBy }
@@ -110,17 +108,6 @@ export async function openScans(
   })
   return (await Promise.all(calls)).flat()
 }
-
-const KEY_ROLES = [
-  Key.definitions,
-  Key.runs,
-  Key.fifo,
-  Key.waiting_index,
-  Key.leases,
-  Key.completed,
-  Key.cancelled,
-  Key.dlq,
-] as const
 
 /** The remaining jobs of a queue were created before this time. Ties are listed in the order of queue names. */
 const createdBeforeIn = (queue: string, cursorPosition: Exclude<CursorPosition, { queues: unknown }> | null): number =>

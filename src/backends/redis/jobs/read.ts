@@ -10,7 +10,7 @@ import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, hasNone, listOf, numberOf, optionalNumber, optionalText, storedValue, textOf } from '../reply.ts'
 import { BATCH, localId, mapInBatches, type RedisSession } from '../session.ts'
 import { NEVER, unpackDefinition } from './definition.ts'
-import { parseAttempts, parseFailure, parseRun, parseTerms, type Run } from './record.ts'
+import { parseAttempts, parseFailure, parseRun, type Run, readTerms } from './record.ts'
 
 /** A job and its attempts, read atomically. */
 export interface JobView {
@@ -64,9 +64,8 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
   const dueAt = optionalNumber(dueTime)
   const state = stateOf(run, textOf(waitingState), dueAt)
   const failureText = optionalText(failure)
-  const termsText = optionalText(terms)
   const stored = unpackDefinition(bufferOf(definition))
-  const retryTerms = termsText === null ? null : parseTerms(termsText)
+  const retryTerms = readTerms(terms)
   const { options } = stored
   const followedId = optionalText(followedReply)
   // A follow-up waits for the job that holds its deduplication key. Its due time is NEVER, so use the definition's.
@@ -165,7 +164,7 @@ export function readJobs(
     const readRows = async (): Promise<readonly RedisReply[]> =>
       listOf(await session.runOnJobs('job_read', queue, [letter, ...locals], hasNone))
     let rows = await readRows()
-    const placements = session.isTopic(queue) ? await readPlacements(session, queue, locals) : []
+    const placements = session.isTopic(queue) ? await readFields(session, queue, Key.placements, chunk) : []
     // A job that was deleted between the two reads must not be returned, because its replay would have no position.
     if (placements.some((placement, index) => placement === null && rows[index] !== null)) {
       const remaining = await readRows()
@@ -173,7 +172,7 @@ export function readJobs(
     }
     return chunk.map(({ item: id }, position) => {
       const row = rows[position] ?? null
-      return row === null ? null : decodeJob({ id, queue, placement: placements[position] ?? null }, listOf(row))
+      return row === null ? null : decodeJob({ id, queue, placement: optionalText(placements[position]) }, listOf(row))
     })
   })
 }
@@ -181,10 +180,8 @@ export function readJobs(
 /** The caller limits the number of large outputs. An output of `undefined` is stored as a mark in the run record. */
 export function readOutputs(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
   return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.reads, fallback: null }, async (queue, chunk) => {
-    const readFields = async (key: string): Promise<readonly RedisReply[]> =>
-      listOf(await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)]))
-    const keys = session.keys(queue)
-    const [runs, outputs] = await Promise.all([readFields(keys.key(Key.runs)), readFields(keys.key(Key.outputs))])
+    const read = (role: string): Promise<readonly RedisReply[]> => readFields(session, queue, role, chunk)
+    const [runs, outputs] = await Promise.all([read(Key.runs), read(Key.outputs)])
     return outputs.map((output, position) => {
       const runText = output === null ? optionalText(runs[position]) : null
       return runText !== null && parseRun(runText).finishDetails?.isOutputUndefined === true ? '' : storedValue(output)
@@ -192,13 +189,15 @@ export function readOutputs(session: RedisSession, ids: readonly JobId[]): Promi
   })
 }
 
-async function readPlacements(
+/** Reads the fields of some jobs from one hash of their queue. */
+export async function readFields(
   session: RedisSession,
   queue: string,
-  locals: readonly string[],
-): Promise<readonly (string | null)[]> {
-  const key = session.keys(queue).key(Key.placements)
-  return listOf(await session.servers.command('HMGET', key, [key, ...locals])).map(optionalText)
+  role: string,
+  jobs: readonly { readonly local: string }[],
+): Promise<readonly RedisReply[]> {
+  const key = session.keys(queue).key(role)
+  return listOf(await session.servers.command('HMGET', key, [key, ...jobs.map(({ local }) => local)]))
 }
 
 // Finds the queue position of a job. Only the front of the queue is read, so the cost is bounded.

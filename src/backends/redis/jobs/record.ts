@@ -4,6 +4,8 @@ import { HoldfastError } from '../../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, JobRecord, RetryPolicy } from '../../../core/job.ts'
 import { FinishFlag, type RunState } from '../../../lua/key-map/records.ts'
 import type { Ack } from '../../protocol/index.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import { optionalText } from '../reply.ts'
 
 export interface Run
   extends Pick<JobRecord, 'leaseEpoch' | 'workerId' | 'attempts' | 'crashes' | 'startedAt' | 'updatedAt' | 'runAt'> {
@@ -23,9 +25,10 @@ export interface FinishDetails {
   readonly dlqCode: string | null
 }
 
-function corruptRecordError(subject: string): HoldfastError {
+export function corruptRecordError(subject: string, cause?: unknown): HoldfastError {
   return new HoldfastError('STORE_CORRUPT', `A job in Redis has a corrupt ${subject} record`, {
     details: { outcome: 'refused' },
+    cause,
   })
 }
 
@@ -70,14 +73,18 @@ export function termsText({ retry, maxAttempts }: Terms): string {
   return JSON.stringify({ retry, maxAttempts })
 }
 
-export const parseTerms = (text: string): Terms => parseJson<Terms>(text, 'terms')
+export function readTerms(reply: RedisReply | undefined): Terms | null {
+  const text = optionalText(reply)
+  return text === null ? null : parseJson<Terms>(text, 'terms')
+}
+
 export const parseFailure = (text: string): Failure => parseJson<Failure>(text, 'failure')
 
 export function parseJson<T>(text: string, subject: string): T {
   try {
     return JSON.parse(text) as T
-  } catch {
-    throw corruptRecordError(subject)
+  } catch (cause) {
+    throw corruptRecordError(subject, cause)
   }
 }
 

@@ -1,6 +1,5 @@
 /** Counts the jobs of queues from the sizes of their sets. On a single server, one call covers many queues. */
 
-import { Key } from '../../../lua/key-map/keys.ts'
 import type { QueueStats, Reply, Request } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -25,20 +24,6 @@ async function recountIfTopic(session: RedisSession, stats: QueueStats): Promise
   return topicStats(session, queue)
 }
 
-/** The keys of each queue, in the order that `queue_stats.lua` takes them. */
-const KEY_ROLES = [
-  Key.meta,
-  Key.fifo,
-  Key.ready,
-  Key.scheduled,
-  Key.retrying,
-  Key.leases,
-  Key.completed,
-  Key.cancelled,
-  Key.dlq,
-  Key.parked,
-  Key.blocked_children,
-]
 const QUEUES_PER_CALL = 100
 const VALUES_PER_QUEUE = 14
 
@@ -49,7 +34,9 @@ async function countJobs(session: RedisSession, queues: readonly string[]): Prom
   const ordinary = queues.filter((queue) => !session.isTopic(queue))
   await Promise.all([
     ...chunksOf(ordinary, queuesPerCall).map(async (chunk) => {
-      const keys = chunk.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
+      const keys = chunk.flatMap((queue) =>
+        scripts.queue_stats.repeatedKeys.map((role) => session.keys(queue).key(role)),
+      )
       const counts = listOf(await servers.run(scripts.queue_stats, keys, []))
       for (const [index, queue] of chunk.entries()) {
         const start = index * VALUES_PER_QUEUE

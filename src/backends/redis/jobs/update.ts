@@ -8,24 +8,17 @@ import type { JobId, JobState, Payload } from '../../../core/job.ts'
 import { AckCode } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { Encoding } from '../../../lua/key-map/records.ts'
-import type {
-  AckResult,
-  Checkpoint,
-  JobUpdate,
-  LogQuery,
-  OutputChunk,
-  Reply,
-  Request,
-  StoredLogLine,
-} from '../../protocol/index.ts'
+import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
-import { readOutputs } from './read.ts'
+import { readFields, readOutputs } from './read.ts'
 
-const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = {
+export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
   [AckCode.APPLIED]: 'applied',
+  [AckCode.ALREADY_APPLIED]: 'alreadyApplied',
+  [AckCode.CANCELLED]: 'cancelled',
   [AckCode.LEASE_LOST]: 'leaseLost',
   [AckCode.GONE]: 'gone',
 }
@@ -63,7 +56,7 @@ export function updateArguments(
     ...lines.map(({ number, text }) => `${epoch} ${number} ${text}`),
   ]
   for (const step of steps) args.push(...stepArguments(step))
-  for (const chunk of emitted) args.push(chunkArgument(chunk))
+  for (const { end, data } of emitted) args.push(valueArgument(data, `${end} `))
   return args
 }
 
@@ -72,24 +65,17 @@ function countsArgument(lines: number, steps: number, chunks: number): RedisArgu
   return steps === 0 ? lines : `${lines}+${steps}`
 }
 
-function chunkArgument({ end, data }: OutputChunk): RedisArgument {
-  const stored = valueArgument(data)
-  return typeof stored === 'string' ? `${end} ${stored}` : Buffer.concat([Buffer.from(`${end} `), stored])
-}
-
 export const stepBytes = ({ head, value }: Checkpoint): number => head.length + value.length
 
 /** Encodes one checkpoint as the arguments that `step_store.lua` decodes. */
 export function stepArguments({ number, takes, head, value }: Checkpoint): readonly RedisArgument[] {
-  const stored = valueArgument(value)
-  const text = typeof stored === 'string' ? `${head}\n${stored}` : Buffer.concat([Buffer.from(`${head}\n`), stored])
-  return [number, takes ?? '', text]
+  return [number, takes ?? '', valueArgument(value, `${head}\n`)]
 }
 
-/** Prefixes a value with its encoding. */
-export function valueArgument(value: string | Uint8Array): string | Uint8Array {
-  if (typeof value === 'string') return value === '' ? Encoding.UNDEFINED : Encoding.JSON + value
-  return Buffer.concat([Buffer.from(Encoding.BYTES), value])
+/** Encodes a value as the prefix, a letter for its `Encoding`, and the data. */
+export function valueArgument(value: Payload, prefix = ''): Payload {
+  if (typeof value === 'string') return value === '' ? prefix + Encoding.UNDEFINED : prefix + Encoding.JSON + value
+  return Buffer.concat([Buffer.from(prefix + Encoding.BYTES), value])
 }
 
 export async function applyUpdates(
@@ -104,7 +90,7 @@ export async function applyUpdates(
       for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
       const letters = textOf(await session.runOnJobs('job_update', queue, args, hasGoneFlag))
       chunk.forEach(({ index }, position) => {
-        ackResults[index] = meaningOf(UPDATE_RESULTS, letters[position])
+        ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
       })
     }),
   )
@@ -166,9 +152,7 @@ export async function states(
 }
 
 function readProgress(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
-  return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.values, fallback: null }, async (queue, chunk) => {
-    const key = session.keys(queue).key(Key.progress)
-    const values = await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)])
-    return listOf(values).map(storedValue)
-  })
+  return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.values, fallback: null }, async (queue, chunk) =>
+    (await readFields(session, queue, Key.progress, chunk)).map(storedValue),
+  )
 }
