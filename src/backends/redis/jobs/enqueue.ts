@@ -133,10 +133,11 @@ class QueueWriter {
     args.push(...topicArguments)
     const jobs = chunk.map(({ job }) => job)
     const hasDeduplication = jobs.some(({ deduplication }) => deduplication !== undefined)
-    if (jobs.some(hasDependencies)) {
+    const dependencies = jobs.some(hasDependencies) ? dependencyArguments(jobs) : null
+    if (dependencies !== null) {
       const registering = registry.registerDependencies(queue)
       if (registering !== null) await registering
-      return session.enqueueWithDependencies(queue, [...args, ...dependencyArguments(jobs)], hasDeduplication)
+      return session.enqueueWithDependencies(queue, [...args, ...dependencies], hasDeduplication)
     }
     if (hasDeduplication) return session.enqueueWithKeys(queue, args, wakeKey)
     return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
