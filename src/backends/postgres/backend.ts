@@ -25,12 +25,12 @@ import { openDatabase, openedInTime, wiringOf } from './connection/connect.ts'
 import type { PostgresDatabase } from './connection/database.ts'
 import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { durabilityOf } from './connection/server-facts.ts'
-import { PostgresDeduplication } from './deduplication/deduplication.ts'
 import { withBatches } from './jobs/batch-lease/batch-choice.ts'
 import { spillExpired } from './jobs/batch-lease/spill.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
 import { ScanPositions } from './jobs/claim/scan-position.ts'
+import { DeferredReleases } from './jobs/deferred-releases.ts'
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
 import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
 import { archiveKeyStatus } from './maintenance/archive-key.ts'
@@ -71,7 +71,7 @@ interface BackendParts {
   readonly wake: Wake
   readonly finishNotifications: FinishNotifications
   readonly transactional: PostgresTransactional
-  readonly deduplication: PostgresDeduplication
+  readonly deferred: DeferredReleases
   readonly maintenance: Maintenance
   readonly options: PostgresBackendOptions
   readonly leases: Leases | null
@@ -146,13 +146,13 @@ export class PostgresBackend implements Backend {
       const { wake, finishNotifications } = await openWake(db, options)
       const notify = (queue: string): void => wake.ready(queue)
       const notifyPublished = (hint: string): void => finishNotifications.published(hint)
-      const deduplication = new PostgresDeduplication(runner, notify)
-      const keysUnlocked = (): void => deduplication.releaseInBackground()
-      const callbacks = { notify, notifyPublished, keysUnlocked }
+      const deferred = new DeferredReleases(runner, notify)
+      const releaseDeferred = (): void => deferred.releaseInBackground()
+      const callbacks = { notify, notifyPublished, releaseDeferred }
       const transactional = new PostgresTransactional({ statements, mark, server, ...callbacks })
       const { schema } = location
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
-      const services = { wake, finishNotifications, transactional, deduplication, maintenance, options, leases }
+      const services = { wake, finishNotifications, transactional, deferred, maintenance, options, leases }
       return new PostgresBackend({ db, runner, schema, schemaVersion: version, ...services })
     } catch (error) {
       await db.close()
@@ -170,7 +170,7 @@ export class PostgresBackend implements Backend {
 
   /** Executes a request, then notifies the workers and clients that may be waiting for its effects. */
   private async runAndNotify<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
-    if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deduplication.release()
+    if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deferred.release()
     const enqueueStartedAt = type === 'job.enqueue' ? this.parts.options.clock.monotonic() : undefined
     const reply = await this.run(type as PlannedType, request)
     const { wake, finishNotifications } = this.parts
@@ -198,8 +198,10 @@ export class PostgresBackend implements Backend {
   }
 
   private enqueue(request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
-    const { runner, deduplication } = this.parts
-    return request.jobs.some(isDeduplicated) ? deduplication.enqueue(request) : runEnqueue(runner, request)
+    const { runner, deferred } = this.parts
+    const enqueued = runEnqueue(runner, request)
+    // An ack may have skipped a deduplication key while this enqueue had it locked.
+    return request.jobs.some(isDeduplicated) ? enqueued.finally(() => deferred.releaseInBackground()) : enqueued
   }
 
   private async maintain(request: Request<'store.maintain'>): Promise<Reply<'store.maintain'>> {

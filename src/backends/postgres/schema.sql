@@ -76,14 +76,16 @@ CREATE TABLE holdfast.job (
   -- The order within the partition queue. NULL means `seq`.
   position bigint,
   key_hash bigint,
-  -- The job is a parent or a child, or has a deduplication key. Other jobs finish without reading those tables.
+  -- The job is a parent or a child, or has a deduplication or sequence key. Other jobs finish in one statement.
   has_dependencies boolean,
   -- The number of signals that the job was ever sent.
   signals integer,
   -- The names of the signals that resume the job, as JSON. NULL until the job is first suspended.
   awaits text,
   -- The kind and key of a unique or debounced job, as JSON.
-  deduplication text
+  deduplication text,
+  -- Jobs with the same queue and sequence key run one at a time. All but one of them are `waiting`.
+  sequence text COLLATE "C"
 ) WITH (
   autovacuum_vacuum_scale_factor = 0.02,
   autovacuum_vacuum_threshold = 5000,
@@ -109,6 +111,8 @@ CREATE UNIQUE INDEX job_started ON holdfast.job (namespace_id, queue, partition_
   WHERE partition_queue IS NOT NULL AND lease_epoch > 0;
 -- Finds the few jobs in one of these states among any number in the other.
 CREATE INDEX job_timed ON holdfast.job (namespace_id, state, queue) WHERE state IN ('scheduled', 'retry_wait');
+CREATE INDEX job_sequence ON holdfast.job (namespace_id, queue, sequence, seq)
+  WHERE sequence IS NOT NULL AND state = 'waiting';
 
 -- One row leases all jobs of a large claim, and their own rows stay `queued`. `jobs/batch-lease/token.ts` states the
 -- invariant.
@@ -199,6 +203,7 @@ CREATE TABLE holdfast.archive (
   -- The job's checkpoints and signals, and the replays that continue it.
   steps json,
   deduplication text,
+  sequence text COLLATE "C",
   -- `id` is first, so that the planner never prefers an index that starts with `namespace_id` for a lookup by id.
   PRIMARY KEY (id, seq, expiry_day)
 ) PARTITION BY RANGE (expiry_day);
@@ -532,6 +537,54 @@ CREATE TABLE holdfast.schedule (
   PRIMARY KEY (namespace_id, id)
 );
 CREATE INDEX schedule_check ON holdfast.schedule (namespace_id, check_at) WHERE check_at IS NOT NULL;
+
+-- Sequences and entities
+-- ======================
+
+-- The sequences that have unfinished jobs. Locking a row serializes the releases of its jobs.
+CREATE TABLE holdfast.sequence (
+  -- The job that was released last. It is the head until it finishes.
+  head_seq bigint,
+  namespace_id integer NOT NULL,
+  queue text COLLATE "C" NOT NULL,
+  key text COLLATE "C" NOT NULL,
+  PRIMARY KEY (namespace_id, queue, key)
+) WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
+
+-- Sequences that may lack a head, because the application's transaction added a job, or the next job was locked.
+CREATE TABLE holdfast.sequence_deferred (
+  seq bigint GENERATED ALWAYS AS IDENTITY,
+  namespace_id integer NOT NULL,
+  queue text COLLATE "C" NOT NULL,
+  key text COLLATE "C" NOT NULL,
+  PRIMARY KEY (namespace_id, queue, seq)
+) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 1000, autovacuum_vacuum_cost_delay = 0);
+
+-- The number of the last job that each client has created in a queue, so that a resend cannot repeat a deleted job.
+CREATE TABLE holdfast.enqueue_receipt (
+  number bigint NOT NULL,
+  updated_at bigint NOT NULL,
+  namespace_id integer NOT NULL,
+  queue text COLLATE "C" NOT NULL,
+  sender text COLLATE "C" NOT NULL,
+  PRIMARY KEY (sender, queue, namespace_id)
+) WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 1000);
+CREATE INDEX enqueue_receipt_age ON holdfast.enqueue_receipt (namespace_id, updated_at);
+
+-- The state of each entity. Only the transaction that completes a job writes it.
+CREATE TABLE holdfast.entity (
+  updated_at bigint NOT NULL,
+  namespace_id integer NOT NULL,
+  queue text COLLATE "C" NOT NULL,
+  name text COLLATE "C" NOT NULL,
+  key text COLLATE "C" NOT NULL,
+  written_by text COLLATE "C" NOT NULL,
+  -- The version and the timers, as JSON. The store does not interpret it.
+  header text NOT NULL,
+  state text,
+  state_bytes bytea,
+  PRIMARY KEY (namespace_id, queue, name, key)
+) WITH (fillfactor = 70, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 
 -- Streams
 -- =======

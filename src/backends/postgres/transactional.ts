@@ -38,8 +38,8 @@ export interface PostgresTransactionalOptions {
   readonly notify: (queue: string) => void
   /** Wakes waiting consumers in this process or another. */
   readonly notifyPublished: (hint: string) => void
-  /** Called when a transaction that locked deduplication keys has ended. */
-  readonly keysUnlocked: () => void
+  /** Called when a transaction that locked deduplication keys or deferred a sequence has ended. */
+  readonly releaseDeferred: () => void
 }
 
 export class PostgresTransactional implements TransactionalEnqueue {
@@ -89,7 +89,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
    * workers find the job by polling.
    */
   written(job: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
-    if (job.deduplication !== undefined) onEnd?.(this.options.keysUnlocked)
+    if (job.deduplication !== undefined || job.sequence !== undefined) onEnd?.(this.options.releaseDeferred)
     if (wakesWorkers(job, result)) onEnd?.(this.notifierFor(job.queue, this.options.notify))
   }
 
@@ -117,6 +117,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
     if (step.kind === 'atomic') return { value: yield* this.execute(step.plan()) }
+    // Acks would wait for this transaction if it locked a sequence. `job_enqueue_tx` has deferred the sequence instead.
+    if (step.name === 'sequence_join') return []
     const { statements, mark } = this.options
     const statement = statements.get(isSingleInsert(step) ? 'job_enqueue_one' : step.name)
     const [, ...values] = valuesFor(statement, 0, step)

@@ -69,7 +69,7 @@ export const JOB_FIELDS = {
   keyHash:          { sql: SEPARATE,                                  bulk: 'unset', redis: { default: undefined }, isRead: true },
   position:         { sql: SEPARATE,                                  bulk: 'unset', redis: SEPARATE,               isRead: true },
   deduplication:    { sql: { param: 'deduplication', type: 'json' },  bulk: 'unset', redis: SEPARATE,               isRead: false },
-  sequence:         { sql: SEPARATE,                                  bulk: 'unset', redis: { default: undefined }, isRead: true },
+  sequence:         { sql: nullable('sequence', 'text'),              bulk: 'unset', redis: { default: undefined }, isRead: true },
   after:            { sql: SEPARATE,                                  bulk: 'unset', redis: SEPARATE,               isRead: false },
   children:         { sql: SEPARATE,                                  bulk: 'unset', redis: SEPARATE,               isRead: false },
   steps:            { sql: SEPARATE,                                  bulk: 'unset', redis: SEPARATE,               isRead: false },

@@ -27,6 +27,8 @@ import { Trim } from './maintenance/retention-by-count.ts'
 import { heartbeat, listSeries, workers } from './maintenance/workers.ts'
 import type { Plan } from './plan.ts'
 import { changeSchedules, listSchedules } from './schedules/schedule.ts'
+import { getEntities, listEntities, listEntityKinds } from './sequences/entities.ts'
+import { getSequence } from './sequences/sequences.ts'
 import { signal, steps } from './steps/checkpoints.ts'
 import { changeGroups, prune } from './streams/group.ts'
 import { deleteStream, describeStreams, readEvents } from './streams/stream.ts'
@@ -45,10 +47,6 @@ export interface Dialect {
    */
   readonly fence: (() => Plan<unknown>) | null
   readonly clock: Pick<Clock, 'monotonic'>
-}
-
-function unsupported(): never {
-  throw new Error('this store does not support sequences and entities')
 }
 
 export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planned {
@@ -77,10 +75,10 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.position': positions,
     'job.list': (request) => list(request, clock),
     'job.history': history,
-    'sequence.get': unsupported,
-    'entity.get': unsupported,
-    'entity.list': unsupported,
-    'entity.kinds': unsupported,
+    'sequence.get': getSequence,
+    'entity.get': getEntities,
+    'entity.list': listEntities,
+    'entity.kinds': listEntityKinds,
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
     'key.change': (request) => changeKeys(request, fence),

@@ -69,7 +69,7 @@ CREATE TABLE holdfast_job (
   partition_queue INTEGER,
   position INTEGER,
   key_hash INTEGER,
-  -- The job is a parent or a child, or has a deduplication key. Other jobs finish without reading those tables.
+  -- The job is a parent or a child, or has a deduplication or sequence key. Other jobs finish in one statement.
   has_dependencies INTEGER,
   -- The number of signals that the job was ever sent.
   signals INTEGER,
@@ -77,6 +77,8 @@ CREATE TABLE holdfast_job (
   awaits TEXT,
   -- The kind and key of a unique or debounced job, as JSON.
   deduplication TEXT,
+  -- Jobs with the same queue and sequence key run one at a time. All but one of them are `waiting`.
+  sequence TEXT,
   CHECK (state IN ('waiting', 'scheduled', 'queued', 'running', 'retry_wait'))
 ) STRICT;
 CREATE UNIQUE INDEX holdfast_job_id ON holdfast_job (namespace_id, id);
@@ -98,6 +100,10 @@ CREATE UNIQUE INDEX holdfast_job_started ON holdfast_job (namespace_id, queue, p
   WHERE partition_queue IS NOT NULL AND lease_epoch > 0;
 -- Finds the few jobs in one of these states among any number in the other.
 CREATE INDEX holdfast_job_timed ON holdfast_job (namespace_id, state, queue) WHERE state IN ('scheduled', 'retry_wait');
+CREATE INDEX holdfast_job_sequence ON holdfast_job (namespace_id, queue, sequence)
+  WHERE sequence IS NOT NULL AND state = 'waiting';
+CREATE UNIQUE INDEX holdfast_job_sequence_head ON holdfast_job (namespace_id, queue, sequence)
+  WHERE sequence IS NOT NULL AND state <> 'waiting';
 
 -- Finished jobs, until their retention ends. Claims never read this table. See `holdfast_job` for the columns that both
 -- have.
@@ -149,6 +155,7 @@ CREATE TABLE holdfast_archive (
   -- The completed replay whose output replaces that of this failed job.
   resolved_by TEXT,
   deduplication TEXT,
+  sequence TEXT,
   CHECK (state IN ('completed', 'cancelled', 'dlq'))
 ) STRICT;
 CREATE UNIQUE INDEX holdfast_archive_id ON holdfast_archive (namespace_id, id);
@@ -443,6 +450,34 @@ CREATE TABLE holdfast_schedule (
   PRIMARY KEY (namespace_id, id)
 ) STRICT;
 CREATE INDEX holdfast_schedule_check ON holdfast_schedule (namespace_id, check_at) WHERE check_at IS NOT NULL;
+
+-- Sequences and entities
+-- ======================
+
+-- The number of the last job that each client has created in a queue, so that a resend cannot repeat a deleted job.
+CREATE TABLE holdfast_enqueue_receipt (
+  namespace_id INTEGER NOT NULL,
+  queue TEXT NOT NULL,
+  sender TEXT NOT NULL,
+  number INTEGER NOT NULL,
+  updated_at INTEGER NOT NULL,
+  PRIMARY KEY (namespace_id, queue, sender)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX holdfast_enqueue_receipt_age ON holdfast_enqueue_receipt (namespace_id, updated_at);
+
+-- The state of each entity. Only the transaction that completes a job writes it.
+CREATE TABLE holdfast_entity (
+  namespace_id INTEGER NOT NULL,
+  queue TEXT NOT NULL,
+  name TEXT NOT NULL,
+  key TEXT NOT NULL,
+  written_by TEXT NOT NULL,
+  updated_at INTEGER NOT NULL,
+  -- The version and the timers, as JSON. The store does not interpret it.
+  header TEXT NOT NULL,
+  state ANY NOT NULL
+) STRICT;
+CREATE UNIQUE INDEX holdfast_entity_key ON holdfast_entity (namespace_id, queue, name, key);
 
 -- Streams
 -- =======

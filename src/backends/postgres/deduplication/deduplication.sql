@@ -96,6 +96,9 @@ WHERE @key_by_name
 
 -- name: deduplication_any_deferred (PostgreSQL only)
 -- Returns a row if any key is deferred.
+@first_deferred_key
+
+-- fragment: first_deferred_key
 SELECT seq
 FROM holdfast.deduplication_deferred
 WHERE namespace_id = :ns

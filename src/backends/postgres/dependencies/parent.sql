@@ -48,14 +48,15 @@ ON CONFLICT DO NOTHING
 
 -- name: parent_find
 -- Locks unfinished jobs whose outcome affects other jobs, because they have dependencies or a deduplication key, or are
--- replays. It also locks jobs with signals. The SQL does not use `token`, but rows that have one are sorted before they
--- are sent, which prevents deadlocks (see `lock-order.ts`).
---! rows: id text, token text
+-- replays. It also locks jobs with signals, a sequence or completion effects. The SQL does not use `token`, but rows
+-- that have one are sorted before they are sent, which prevents deadlocks (see `lock-order.ts`).
+--! rows: id text, token text, has_effects integer
 SELECT
-  job.id, job.replay_of, job.queue, job.type, job.deduplication, job.seq, job.signals,
+  job.id, job.replay_of, job.queue, job.type, job.deduplication, job.sequence, job.seq, job.signals,
   EXISTS (SELECT FROM holdfast.parent AS parent WHERE @parent_by_id)::integer AS is_parent
 FROM :input_rows
-JOIN holdfast.job AS job ON (job.has_dependencies OR job.replay_of IS NOT NULL OR job.signals IS NOT NULL)
+JOIN holdfast.job AS job
+  ON (job.has_dependencies OR job.replay_of IS NOT NULL OR job.signals IS NOT NULL OR input.has_effects = 1)
   AND @job_by_id
 FOR UPDATE OF job
 

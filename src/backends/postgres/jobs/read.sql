@@ -89,6 +89,14 @@ candidates AS MATERIALIZED (
     ORDER BY child.queue
     LIMIT :limit
   )
+  UNION ALL
+  (
+    SELECT seq
+    FROM holdfast.job
+    WHERE @lists_state(waiting) AND @in_queue_range(job) AND @waits_in_sequence
+    ORDER BY queue, sequence
+    LIMIT :limit
+  )
   LIMIT :limit
 )
 SELECT CASE

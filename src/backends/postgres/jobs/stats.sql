@@ -19,6 +19,7 @@ requested_queue AS MATERIALIZED (
 ),
 delayed_queue AS MATERIALIZED (@queues_to_count(holdfast.job, state IN ('scheduled', 'retry_wait'))),
 waiting_queue AS MATERIALIZED (@queues_to_count(holdfast.child, true)),
+sequence_queue AS MATERIALIZED (@queues_to_count(holdfast.job, @waits_in_sequence)),
 batch_leased AS MATERIALIZED (@batch_leased_jobs),
 ready_queue AS MATERIALIZED (@queues_to_count(holdfast.job, state = 'queued' AND NOT parked)),
 parked_queue AS MATERIALIZED (@queues_to_count(holdfast.job, state = 'queued' AND parked)),
@@ -32,6 +33,7 @@ UNION ALL @count_parked
 UNION ALL @count_delayed
 UNION ALL @count_due
 UNION ALL @count_waiting
+UNION ALL @count_waiting_in_sequences
 UNION ALL @count_running
 UNION ALL @recount_batch_leased
 UNION ALL @count_finished
@@ -149,10 +151,17 @@ CROSS JOIN LATERAL (
 ) AS totals
 
 -- fragment: count_waiting
--- Each job that waits for other jobs has a row in `child`.
+-- Each waiting job has a row in `child`, unless it is in a sequence.
 SELECT waiting_queue.queue, 'waiting', totals.jobs, NULL, 0
 FROM waiting_queue
 CROSS JOIN LATERAL (@count_to_limit(child, child.namespace_id = :ns AND child.queue = waiting_queue.queue)) AS totals
+
+-- fragment: count_waiting_in_sequences
+SELECT sequence_queue.queue, 'waiting', totals.jobs, NULL, 0
+FROM sequence_queue
+CROSS JOIN LATERAL (
+  @count_to_limit(job, namespace_id = :ns AND queue = sequence_queue.queue AND @waits_in_sequence ORDER BY sequence)
+) AS totals
 
 -- fragment: count_running
 -- Running jobs are always few, so they are counted in full.

@@ -41,9 +41,11 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body
 DECLARE
   target_id integer := TG_ARGV[NEW.seq % TG_NARGS];
 BEGIN
-  -- A job with parents is inserted like any other and set to `waiting` in the same transaction. Its first state was
-  -- never visible, so that event is deleted.
-  IF NEW.state = 'waiting' THEN
+  -- A job with parents is inserted like any other and set to `waiting` in the same transaction. The first job of a
+  -- sequence does the reverse. In both cases the first state was never visible, so that event is deleted.
+  IF TG_OP = 'UPDATE' AND (
+    NEW.state = 'waiting' OR (OLD.state = 'waiting' AND NEW.sequence IS NOT NULL AND OLD.xmin = NEW.xmin)
+  ) THEN
     DELETE FROM holdfast.event_waiting WHERE partition_id = target_id AND seq = (
       SELECT seq FROM holdfast.event_waiting WHERE partition_id = target_id AND key = NEW.id ORDER BY seq DESC LIMIT 1
     );

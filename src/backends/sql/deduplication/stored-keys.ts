@@ -5,8 +5,8 @@
  * Finishing a job never waits for a key, because the application's transaction may hold its lock. On PostgreSQL such a
  * key is recorded as deferred, and `releaseDeferred` updates it once the lock is free.
  */
-import type { JobId } from '../../../core/job.ts'
-import type { Reply, Request } from '../../protocol/index.ts'
+import type { JobDefinition, JobId } from '../../../core/job.ts'
+import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { type JobRow, readObject, type StoredDeduplication } from '../jobs/row.ts'
 import { atomically, change, type Plan, type Row, read } from '../plan.ts'
 import { Key, type KeyRow, keyName } from './key.ts'
@@ -107,6 +107,23 @@ interface DeferredRow {
   readonly name: string
   /** 0 if the key no longer exists. */
   readonly is_locked: number
+}
+
+/** Returns an enqueue result for each job whose key is held. It neither locks nor takes a key. */
+export function* findKeyHolders(jobs: readonly JobDefinition[]): Plan<ReadonlyMap<JobDefinition, EnqueueResult>> {
+  const keyedJobs = jobs.flatMap((job) => {
+    const { queue, type, deduplication: rule } = job
+    return rule === undefined ? [] : [{ job, name: keyName({ queue, type, key: rule.key }, rule.kind) }]
+  })
+  const rows = yield* findKeys(keyedJobs.map(({ name }) => name))
+  const holders = new Map(rows.map((row) => [row.name, new Key(row).holders.at(-1)]))
+  const results = new Map<JobDefinition, EnqueueResult>()
+  for (const { job, name } of keyedJobs) {
+    const holder = holders.get(name)
+    if (holder === undefined) continue
+    results.set(job, { outcome: holder.id === job.id ? 'created' : 'deduplicated', id: holder.id, state: holder.state })
+  }
+  return results
 }
 
 export function* keyHolders(key: Request<'job.keyHolders'>): Plan<Reply<'job.keyHolders'>> {

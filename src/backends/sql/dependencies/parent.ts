@@ -2,6 +2,7 @@
  * Finishes jobs. Most jobs need a single statement. That statement skips *related* jobs, which need further work:
  * - A parent must notify its children.
  * - A job with a deduplication key must free the key.
+ * - A job in a sequence must release the next job.
  * - A replay that completes must resolve its source, the failed job that it reran.
  * - A job with signals must report the unread ones when it completes.
  *
@@ -32,6 +33,7 @@ import {
   type Written,
   write,
 } from '../plan.ts'
+import { advanceSequences, isSequenced } from '../sequences/sequences.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
 
 /**
@@ -68,23 +70,36 @@ export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> 
   const firstWrite = yield* write('job_finish', finishRows)
   const skipped = unwrittenItems(finishes, firstWrite)
   if (skipped.length === 0) return { ...firstWrite, finishedParents: [] }
-  const { appliedFinishes, finishedParents, freed, signals } = yield* atomically(function* () {
-    const rows = yield* lockRelated(skipped)
-    const relatedFinishes = skipped.filter(({ id }) => rows.has(id))
+  const related = yield* finishInTransaction(skipped)
+  const unfinished = new Set(unwrittenItems(skipped, related))
+  return { ...related, now: firstWrite.now, written: finishes.map((jobFinish) => !unfinished.has(jobFinish)) }
+}
+
+/**
+ * Finishes the related jobs among `finishes`. With `applyEffects`, it finishes all jobs, and passes those that it has
+ * finished to that plan in the same transaction. The plan returns the jobs that it has inserted.
+ */
+export function* finishInTransaction(
+  finishes: readonly JobFinish[],
+  applyEffects?: (applied: readonly JobFinish[]) => Plan<readonly JobDefinition[]>,
+): Plan<FinishResult> {
+  const { appliedFinishes, finishedParents, signals, hasDeferred, readyIds } = yield* atomically(function* () {
+    const rows = yield* lockRelated(finishes, applyEffects !== undefined)
+    const relatedFinishes = finishes.filter(({ id }) => rows.has(id))
     const signals = yield* signalsOfCompleting(relatedFinishes, rows)
     const finished = yield* finishRelated(relatedFinishes, rows)
-    return {
-      ...finished,
-      signals,
-      freed: yield* freeKeys(finished.appliedFinishes.flatMap(({ id }) => rows.get(id) ?? [])),
-    }
+    const finishedRows = finished.appliedFinishes.flatMap(({ id }) => rows.get(id) ?? [])
+    const { released: followUps, hasDeferred } = yield* freeKeys(finishedRows)
+    const newJobs = applyEffects === undefined ? [] : yield* applyEffects(finished.appliedFinishes)
+    const heads = yield* advanceSequences([...finishedRows, ...newJobs])
+    const unsequencedIds = newJobs.filter((job) => !isSequenced(job)).map(({ id }) => id)
+    return { ...finished, signals, hasDeferred, readyIds: [...followUps, ...heads, ...unsequencedIds] }
   })
-  const released = freed.hasDeferred ? [...freed.released, ...(yield* releaseDeferred())] : freed.released
-  const finished = new Set(appliedFinishes)
-  const written = finishes.map((jobFinish, index) => firstWrite.written[index] === true || finished.has(jobFinish))
+  const released = hasDeferred ? [...readyIds, ...(yield* releaseDeferred())] : readyIds
+  const applied = new Set(appliedFinishes)
   return {
-    ...firstWrite,
-    written,
+    now: 0,
+    written: finishes.map((jobFinish) => applied.has(jobFinish)),
     unreadSignals: appliedFinishes.flatMap(({ id }) => signals.get(id) ?? []),
     finishedParents: [...finishedParents, ...releasedJobsEntry(appliedFinishes[0]?.id ?? '', released)],
   }
@@ -102,6 +117,7 @@ interface SourceRow extends Replay {
 interface RelatedRow extends Replay, KeyedJobRow {
   readonly is_parent: number
   readonly seq: number
+  readonly sequence: string | null
   readonly signals: number | null
 }
 
@@ -122,14 +138,18 @@ function* signalsOfCompleting(
  * A job can become a parent while the first statement waits for its lock, and that statement does not see the change.
  * The other jobs are therefore read again. A trigger never polls its job, so it would be lost otherwise.
  */
-function* lockRelated(finishes: readonly JobFinish[]): Plan<ReadonlyMap<JobId, RelatedRow>> {
+function* lockRelated(finishes: readonly JobFinish[], hasEffects: boolean): Plan<ReadonlyMap<JobId, RelatedRow>> {
+  const has_effects = Number(hasEffects)
   // The tokens only determine the lock order.
   const locked = yield* read<RelatedRow>(
     'parent_find',
-    finishes.map(({ id, token }) => ({ id, token })),
+    finishes.map(({ id, token }) => ({ id, token, has_effects })),
   )
   const childless = locked.filter(({ is_parent }) => is_parent === 0)
-  const rechecked = yield* read<RelatedRow>('parent_find', byId(childless.map(({ id }) => id)))
+  const rechecked = yield* read<RelatedRow>(
+    'parent_find',
+    childless.map(({ id }) => ({ id, has_effects })),
+  )
   return new Map([...locked, ...rechecked].map((row) => [row.id, row]))
 }
 

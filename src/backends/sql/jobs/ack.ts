@@ -6,7 +6,7 @@
 import type { Ack, AckResult, ClaimResult, FinishedParent, Reply, UnreadSignal } from '../../protocol/index.ts'
 import { statesAfter } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
-import { finishJobs } from '../dependencies/parent.ts'
+import { finishInTransaction, finishJobs } from '../dependencies/parent.ts'
 import {
   atomically,
   byId,
@@ -19,6 +19,7 @@ import {
   write,
   writtenItems,
 } from '../plan.ts'
+import { applyEffects } from '../sequences/effects.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState, writeObject } from './row.ts'
 import { storeFinalUpdates } from './update.ts'
@@ -172,6 +173,8 @@ const isAlreadyApplied = (ack: Ack, { state }: FoundRow): boolean => statesAfter
 
 /** Completes jobs. In a queue that retains nothing, the first statement deletes most of them. */
 function* complete(acks: readonly Complete[]): Plan<GroupResult> {
+  if (acks.some(({ effects }) => effects !== undefined))
+    return yield* finishInTransaction(acks.map(completedFinish), applyEffects)
   const unretained = acks.filter(({ retentionMs }) => retentionMs === 0)
   const deleted = yield* write('job_delete', unretained.map(deletionRow))
   const deletedAcks = new Set(writtenItems(unretained, deleted))
@@ -189,7 +192,8 @@ function finishFields({ id, token, retentionMs, durationMs }: Ack, to: JobFinish
 }
 
 function completedFinish(ack: Complete): JobFinish {
-  return { ...finishFields(ack, 'completed'), output: ack.output, outputRetentionMs: ack.outputRetentionMs }
+  const { output, outputRetentionMs, effects } = ack
+  return { ...finishFields(ack, 'completed'), output, outputRetentionMs, effects }
 }
 
 function deadLetterFinish(ack: AckOfKind<'dead'>, ifExpired: boolean): JobFinish {

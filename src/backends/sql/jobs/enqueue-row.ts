@@ -10,9 +10,9 @@ interface Created {
   readonly state: JobState
 }
 
-/** Returns the enqueue result for a job that was inserted at store time `now`. */
+/** Returns the enqueue result for a job that was inserted at store time `now`. See also `joinSequences`. */
 export function createdAs(job: JobDefinition, now: number): Created {
-  if (isWaiting(job)) return { outcome: 'created', id: job.id, state: 'waiting' }
+  if (isWaiting(job) || job.sequence !== undefined) return { outcome: 'created', id: job.id, state: 'waiting' }
   return { outcome: 'created', id: job.id, state: runAtOf(job, now) > now ? 'scheduled' : 'queued' }
 }
 

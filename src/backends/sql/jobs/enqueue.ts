@@ -6,6 +6,8 @@ import { childBlockRow, isWaiting } from '../dependencies/child.ts'
 import { registerChildren } from '../dependencies/parent.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
 import { atomically, byId, change, type Plan, type Row, read, unwrittenItems, write, writtenItems } from '../plan.ts'
+import { enqueueOnce } from '../sequences/receipts.ts'
+import { isSequenced, joinSequences } from '../sequences/sequences.ts'
 import { continueSources } from '../steps/checkpoints.ts'
 import { createdAs, enqueueRow } from './enqueue-row.ts'
 import { FINISH_DEFAULTS, finishRow } from './finish.ts'
@@ -16,6 +18,17 @@ const TRIES_MAX = 10
 
 /** `isAdmitted` bypasses the enqueue rate limit. An enqueue inside the caller's transaction sets it. */
 export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false } = {}): Plan<Reply<'job.enqueue'>> {
+  const { jobs, order } = request
+  if (order === undefined && !jobs.some(isSequenced)) return { results: yield* enqueueBatch(request, isAdmitted) }
+  const enqueueNew = (newJobs: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> =>
+    enqueueBatch({ ...request, jobs: newJobs }, isAdmitted)
+  return yield* atomically(function* () {
+    const results = yield* order ? enqueueOnce(jobs, order, { enqueue: enqueueNew, findExisting }) : enqueueNew(jobs)
+    return { results: yield* joinSequences(jobs, results) }
+  })
+}
+
+function* enqueueBatch(request: Request<'job.enqueue'>, isAdmitted: boolean): Plan<readonly EnqueueResult[]> {
   const { jobs, resend, skipLocked: skipsLocked = false } = request
   const options = { mayBeResend: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
   const insert = (batch: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueInOrder(batch, options)
@@ -23,10 +36,10 @@ export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false }
     ? (batch) => deduplicate(batch, { mayBeResend: options.mayBeResend, skipsLocked, insert })
     : insert
   // If an id occurs twice, the jobs are enqueued one by one, so that the second result reflects the first.
-  if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return { results: yield* run(jobs) }
+  if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return yield* run(jobs)
   const results: EnqueueResult[] = []
   for (const job of jobs) results.push(...(yield* run([job])))
-  return { results }
+  return results
 }
 
 interface EnqueueOptions {
@@ -48,13 +61,13 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
   }
   if (mayBeResend) addResults(yield* findResent('archive_find', jobs))
   const newJobs = jobs.filter((job) => !results.has(job))
-  const { created, notInserted } = yield* store(newJobs, { isAdmitted })
+  const { created, notInserted } = yield* storeJobs(newJobs, { isAdmitted })
   addResults(created)
   if (mayBeResend) addResults(yield* deleteCopies([...created.keys()]))
   addResults(yield* findExisting(notInserted))
-  // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `store`).
+  // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `storeJobs`).
   const jobsToAdmit = notInserted.filter((job) => !results.has(job))
-  if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store, findExisting, mayBeResend }))
+  if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store: storeJobs, findExisting, mayBeResend }))
   // The job that had the idempotency key may have finished and been deleted between two steps.
   const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job) && job.idempotencyKey !== null)
   if (jobsWithFreedKeys.length > 0 && triesLeft > 0)
@@ -66,7 +79,10 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
  * Inserts new jobs. `notInserted` lists the others: duplicates, jobs for a queue with an enqueue rate limit, and
  * misplaced jobs (a topic job for a plain queue, or the reverse).
  */
-function store(jobs: readonly JobDefinition[], { isAdmitted }: Pick<EnqueueOptions, 'isAdmitted'>): Plan<Stored> {
+export function storeJobs(
+  jobs: readonly JobDefinition[],
+  { isAdmitted }: Pick<EnqueueOptions, 'isAdmitted'>,
+): Plan<Stored> {
   return jobs.some(hasRelations) ? atomically(() => storeWithRelations(jobs, isAdmitted)) : insertJobs(jobs, isAdmitted)
 }
 

@@ -4,6 +4,7 @@
  * the full expected token.
  */
 import type { AttemptOutcome, Failure, JobId, Payload, TerminalState } from '../../../core/job.ts'
+import type { CompletionEffects } from '../../protocol/index.ts'
 import type { Row } from '../plan.ts'
 import { writeObject } from './row.ts'
 
@@ -31,6 +32,8 @@ export interface JobFinish {
   readonly ifExpired: boolean
   /** The job is being removed, so it is deleted even if children wait for it. */
   readonly isRemoval?: true
+  /** The changes that must commit together with the completion. */
+  readonly effects?: CompletionEffects | undefined
 }
 
 /** Default values for a `JobFinish`. */

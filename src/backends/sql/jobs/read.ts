@@ -24,8 +24,8 @@ export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'jo
     const job = jobs.get(id)
     const children = childrenById.get(id)
     if (job === undefined || (state !== 'waiting' && children === undefined)) continue
-    // A follow-up (a debounced job that waits for its predecessor) is also `waiting`, but has no parents.
-    const waitsForParents = state === 'waiting' && job.followUpOf === undefined
+    // A debounced follow-up and a job in a sequence also wait, but have no parents.
+    const waitsForParents = state === 'waiting' && job.followUpOf === undefined && job.sequence === undefined
     const blockingParents = waitsForParents && { blockingParents: parseBlockingParents(waits, id) }
     jobs.set(id, { ...job, ...blockingParents, ...(children !== undefined && { children }) })
   }

@@ -78,6 +78,7 @@ export interface JobRow {
   readonly position: number | null
   readonly key_hash: number | null
   readonly deduplication: string | null
+  readonly sequence: string | null
 }
 
 export interface AttemptRow {
@@ -140,7 +141,7 @@ export interface ClaimLease {
 export function readClaimed(row: ClaimRow, { token, attempt, now }: ClaimLease): ClaimedJob {
   const [, id, type, queue, payload, , crashes, , , runAt, hasHistory, concurrencyKey] = row
   const deadlineAt = row[OPTION_COLUMN.deadlineAt] as number | null
-  const job: ClaimedJob & { concurrencyKey?: string } = {
+  const job: ClaimedJob & { concurrencyKey?: string; sequence?: string } = {
     id,
     type,
     queue,
@@ -161,6 +162,8 @@ export function readClaimed(row: ClaimRow, { token, attempt, now }: ClaimLease):
     waitedMs: Math.max(0, now - runAt),
   }
   if (concurrencyKey !== null) job.concurrencyKey = concurrencyKey
+  const sequence = row[OPTION_COLUMN.sequence] as string | null
+  if (sequence !== null) job.sequence = sequence
   return hasHistory === 1 ? { ...job, resumed: true } : job
 }
 
@@ -198,6 +201,7 @@ export function readJob(row: JobRow): StoredJob {
     partition: row.partition_queue === null ? null : partitionOfQueue(row.partition_queue),
     ...(row.key_hash !== null && { keyHash: row.key_hash, position: row.position ?? row.seq }),
     ...(row.deduplication !== null && readDeduplication(row)),
+    ...(row.sequence !== null && { sequence: row.sequence }),
     workerId: row.worker_id,
     leaseEpoch: row.lease_epoch === 0 ? null : row.lease_epoch,
     leaseExpiresAt: row.state === 'running' ? row.lease_expires_at : null,

@@ -27,8 +27,9 @@ export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'
     if (due > 0) dueByQueue.set(queue, { scheduled: 0, retry_wait: 0, ...dueByQueue.get(queue), [state]: due })
     if (oldest_ms !== null) oldestAgeByQueue.set(queue, Math.max(oldest_ms, oldestAgeByQueue.get(queue) ?? oldest_ms))
   }
-  // Parked jobs are counted separately from the other queued jobs, so the sum may exceed the cap.
-  for (const stateCounts of countsByQueue.values()) stateCounts.queued = Math.min(stateCounts.queued, maxCount)
+  // Queued jobs and waiting jobs are each counted in two indexes, so their sums may exceed the cap.
+  for (const stateCounts of countsByQueue.values())
+    for (const state of ['queued', 'waiting'] as const) stateCounts[state] = Math.min(stateCounts[state], maxCount)
   // In a topic only the partition heads can start, and `stats_count` does not report their age.
   for (const [queue, { queued }] of countsByQueue) {
     if ((queued === 0 && !dueByQueue.has(queue)) || oldestAgeByQueue.has(queue)) continue

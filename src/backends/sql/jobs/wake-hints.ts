@@ -39,7 +39,7 @@ function queuesWithNewWork<T extends MessageType>(
     return firedQueues(request as Request<'schedule.change'>, reply as Reply<'schedule.change'>)
   if (type === 'dependency.notify')
     return queuesOfNotifiedChildren(request as Request<'dependency.notify'>, reply as Reply<'dependency.notify'>)
-  if ('promoted' in reply && reply.promoted > 0) return ANY_QUEUE
+  if (type === 'store.maintain') return maintainedQueues(reply as Reply<'store.maintain'>)
   if (type === 'queue.policy') {
     const { changes } = request as Request<'queue.policy'>
     return changes.filter(mayUnblock).map(({ queue }) => queue)
@@ -49,6 +49,12 @@ function queuesWithNewWork<T extends MessageType>(
     return changes.some(mayUnblock) ? [queue] : []
   }
   return []
+}
+
+/** A job that maintenance has dead-lettered may have been the head of a sequence. */
+function maintainedQueues(reply: Reply<'store.maintain'>): readonly (string | null)[] {
+  const { promoted, deadlinedIds = [], unknownTypeIds = [] } = reply
+  return promoted > 0 ? ANY_QUEUE : [...new Set([...deadlinedIds, ...unknownTypeIds].map(queueOf))]
 }
 
 /** A timed pause may replace a longer one, so idle workers must learn its end. */

@@ -3,7 +3,14 @@
  * worker handles.
  */
 import type { JobId } from '../../../core/job.ts'
-import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type TypeReport } from '../../protocol/index.ts'
+import {
+  DEFERRED_TYPES_MAX,
+  type QueueType,
+  RECEIPT_RETENTION_MS,
+  type Reply,
+  type Request,
+  type TypeReport,
+} from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
 import { finishJobs, withDeadParents } from '../dependencies/parent.ts'
@@ -53,9 +60,11 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const unknownTypeIds = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
   const hasMoreFeedEvents = yield* pruneFeed()
   const expiredKeys = yield* change('deduplication_prune', [{ limit }])
+  const expiredReceipts = yield* change('enqueue_receipt_prune', [{ keep_ms: RECEIPT_RETENTION_MS, limit }])
   const more =
     hasMoreFeedEvents ||
     hasMoreKeys ||
+    expiredReceipts >= limit ||
     [pruned + outputsDropped, promoted, deadlined, unknownTypeIds.length, expiredKeys].some((count) => count >= limit)
   const reply: Reply<'store.maintain'> = {
     pruned,

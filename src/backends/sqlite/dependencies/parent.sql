@@ -32,14 +32,15 @@ WHERE namespace_id = :ns AND id = :id
 
 -- name: parent_find
 -- Finds an unfinished job whose outcome affects other jobs: a job with dependencies or a deduplication key, or a
--- replay. It also finds a job with signals.
+-- replay. It also finds a job with signals, a sequence or completion effects.
+--! positional
 SELECT
-  id, replay_of, queue, type, deduplication, seq, signals,
+  id, replay_of, queue, type, deduplication, sequence, seq, signals,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_job
 WHERE namespace_id = :ns
   AND id = :id
-  AND (has_dependencies = 1 OR replay_of IS NOT NULL OR signals IS NOT NULL)
+  AND (has_dependencies = 1 OR replay_of IS NOT NULL OR signals IS NOT NULL OR :has_effects)
 
 -- name: parent_states
 -- Returns the status of a parent. `is_registered` is 1 if the unfinished job or its archived record is registered as a

@@ -15,21 +15,25 @@ INSERT INTO holdfast_job (
 )
 SELECT
   max(coalesce((SELECT max(seq) FROM holdfast_job), 0), coalesce((SELECT max(seq) FROM holdfast_archive), 0)) + 1,
-  :ns, :id, :queue, :key,
-  CASE WHEN new_job.run_at > new_job.now THEN 'scheduled' ELSE 'queued' END,
+  new_job.ns, :id, new_job.queue, :key,
+  CASE
+    WHEN new_job.sequence IS NOT NULL AND @sequence_has_jobs THEN 'waiting'
+    WHEN new_job.run_at > new_job.now THEN 'scheduled'
+    ELSE 'queued'
+  END,
   :type, :priority, new_job.now, new_job.now, new_job.run_at, @each_option(:{column}), :replay_of, :concurrency_key,
-  :payload, 0, 0, 0, 0, 0, new_job.deduplication, iif(new_job.deduplication IS NULL, NULL, 1)
+  :payload, 0, 0, 0, 0, 0, new_job.deduplication, iif(coalesce(new_job.deduplication, new_job.sequence) IS NULL, NULL, 1)
 FROM (
-  SELECT now, coalesce(:run_at, now + :delay_ms) AS run_at, deduplication
-  FROM (SELECT :now AS now, :deduplication AS deduplication)
+  SELECT *, coalesce(:run_at, now + :delay_ms) AS run_at
+  FROM (SELECT :ns AS ns, :queue AS queue, :now AS now, :deduplication AS deduplication, :sequence AS sequence)
 ) AS new_job
 WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key)
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_enqueue_limiter
-    WHERE namespace_id = :ns
-      AND queue = :queue
+    WHERE namespace_id = new_job.ns
+      AND queue = new_job.queue
       AND (topic = 1 OR :admitted = 0 AND rate_limit > 0)
   )
 ON CONFLICT DO NOTHING
@@ -52,4 +56,11 @@ FROM (
     FROM holdfast_enqueue_limiter
     WHERE namespace_id = :ns AND queue = :queue AND topic = 1
   ) AS is_topic
+)
+
+-- fragment: sequence_has_jobs
+-- A completion inserts its new jobs before it releases the next head, so a sequence can have only waiting jobs here.
+(
+  EXISTS (SELECT 1 FROM @head_of_sequence(new_job.ns, new_job.queue, new_job.sequence))
+  OR EXISTS (SELECT 1 FROM @waiting_in_sequence(new_job.ns, new_job.queue, new_job.sequence))
 )

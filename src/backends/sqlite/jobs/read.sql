@@ -77,6 +77,11 @@ matching (seq) AS MATERIALIZED (
   CROSS JOIN holdfast_child AS child INDEXED BY holdfast_child_queue
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_id
   WHERE requested.state = 'waiting' AND @in_queue_range(child) AND job.namespace_id = :ns AND job.id = child.id
+  UNION ALL
+  SELECT seq
+  FROM requested
+  CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_sequence
+  WHERE requested.state = 'waiting' AND @in_queue_range(job) AND job.state = 'waiting' AND sequence IS NOT NULL
   LIMIT :limit
 )
 SELECT CASE

@@ -14,6 +14,7 @@ WITH RECURSIVE ready_queue AS MATERIALIZED (@queues_to_count(@job_index(ready), 
 parked_queue AS MATERIALIZED (@queues_to_count(@job_index(parked), state = 'queued' AND parked = 1)),
 priority_level (queue, priority, level_number) AS (@highest_priorities),
 delayed_queue AS MATERIALIZED (@queues_to_count(@job_index(due), state IN ('scheduled', 'retry_wait'))),
+sequence_queue AS MATERIALIZED (@queues_to_count(@job_index(sequence), @waits_in_sequence)),
 waiting_queue AS MATERIALIZED (@queues_to_count(holdfast_child INDEXED BY holdfast_child_queue, true)),
 archive_queue AS MATERIALIZED (@queues_to_count(@archive_by_queue, true))
 @count_ready
@@ -21,6 +22,7 @@ UNION ALL @age_of_ready
 UNION ALL @count_parked
 UNION ALL @count_delayed
 UNION ALL @count_waiting
+UNION ALL @count_waiting_in_sequences
 UNION ALL @count_finished
 UNION ALL @count_running
 
@@ -87,12 +89,19 @@ CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
 @job_index(due) WHERE @is_delayed_in({queue}) AND run_at <= :now ORDER BY run_at
 
 -- fragment: count_waiting
--- Each job that waits for other jobs has a row in `holdfast_child`.
+-- Each waiting job has a row in `holdfast_child`, unless it is in a sequence.
 SELECT
   queue, 'waiting',
   @count_to_limit(holdfast_child INDEXED BY holdfast_child_queue, namespace_id = :ns AND queue = waiting_queue.queue),
   NULL, 0
 FROM waiting_queue
+
+-- fragment: count_waiting_in_sequences
+SELECT
+  queue, 'waiting',
+  @count_to_limit(@job_index(sequence), namespace_id = :ns AND queue = sequence_queue.queue AND @waits_in_sequence),
+  NULL, 0
+FROM sequence_queue
 
 -- fragment: count_finished
 SELECT

@@ -15,7 +15,8 @@ export interface Acknowledged extends AppliedAcks {
   readonly hasReleasedAfterClaim: boolean
 }
 
-const isPlainCompletion = (ack: Ack): ack is Complete => ack.kind === 'complete' && !hasProgressOrSteps(ack)
+const isPlainCompletion = (ack: Ack): ack is Complete =>
+  ack.kind === 'complete' && ack.effects === undefined && !hasProgressOrSteps(ack)
 const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
 const isMember = ({ token }: Ack): boolean => batchMemberOf(token) !== null
 

@@ -44,6 +44,8 @@ export interface ClaimStatement {
   readonly separate: readonly string[]
   /** The queues in `separate` that have no limits and are not served by key. */
   readonly shared: readonly string[]
+  /** Queues with deferred sequences, which block the claim like due jobs. */
+  readonly deferred: readonly string[]
   readonly result: QueueClaimOutcome
 }
 
@@ -83,6 +85,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimSta
     limited: summary.limited ?? [],
     separate: summary.separate ?? [],
     shared: summary.shared ?? [],
+    deferred: summary.deferred ?? [],
     result: {
       jobs,
       more: summary.more === true,

@@ -179,11 +179,16 @@ claimable_queue AS MATERIALIZED (
   WHERE unpaused.queue NOT IN (SELECT policy.queue FROM policy)
     AND (unpaused.i > (@first_separate_position)) IS NOT TRUE
 ),
+-- The first job of a deferred sequence counts as due. The caller releases it and claims again (see sequences.sql).
+deferred_queue AS MATERIALIZED (
+  SELECT unpaused.queue FROM unpaused WHERE (SELECT deferred.seq FROM @deferred_in(unpaused.queue) LIMIT 1) IS NOT NULL
+),
 -- The end of a timed pause counts as a due time. The caller then resumes the queue and claims again.
 next_times AS MATERIALIZED (
   SELECT
     least(
       (SELECT min(policy.pause_until) FROM policy WHERE policy.paused),
+      (SELECT clock.now FROM clock WHERE EXISTS (SELECT FROM deferred_queue)),
       (@earliest_time(run_at, job.state IN ('scheduled', 'retry_wait')))
     ) AS due_at,
     (@earliest_time(deadline_at, job.deadline_at IS NOT NULL AND job.state <> 'running')) AS next_deadline_at

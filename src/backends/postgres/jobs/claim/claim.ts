@@ -17,6 +17,7 @@ import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import type { QueueClaimResult } from '../../../sql/limits/queue-claim.ts'
 import { atomically, byQueue, change, groupBy, type Plan, type Row, read } from '../../../sql/plan.ts'
 import { requestedPartitions } from '../../../sql/topics/heads.ts'
+import { advanceDeferred } from '../../sequences/deferred.ts'
 import { awaitOriginal, type BatchingClaim, withoutWait } from '../batch-lease/batch-choice.ts'
 import { spillHeldBy } from '../batch-lease/spill.ts'
 import { type Acknowledged, acknowledge, isPlainClaim } from './ack.ts'
@@ -104,6 +105,7 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
 
 /** Handles the due and expired jobs that blocked the claim's first statement, and claims again. */
 function* claimAfterDueJobs(claim: Claim, first: ClaimStatement): Plan<QueueClaimOutcome> {
+  yield* advanceDeferred(first.deferred)
   // Paused queues are skipped: nothing in them is promoted or expired.
   const rows = yield* read<QueueRow>('queue_list', [{}])
   yield* endPauses(rows)

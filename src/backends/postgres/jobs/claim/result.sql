@@ -25,6 +25,7 @@ SELECT
     'limited', ARRAY(SELECT queue FROM policy WHERE has_limits AND NOT paused),
     'separate', ARRAY(SELECT queue FROM policy WHERE is_separate),
     'shared', ARRAY(SELECT queue FROM policy WHERE is_separate AND NOT (has_limits OR by_key)),
+    'deferred', ARRAY(SELECT queue FROM deferred_queue),
     'mixed', picked_total.other_types_queue,
     'isBlocked', status.is_blocked,
     'hasLockTimedOut', claim_lock.result = 'timeout',

@@ -8,7 +8,7 @@
 
 -- name: job_enqueue
 -- Inserts jobs. Idempotency keys are inserted first, and a job whose key is taken is skipped. Keys are sorted so that
--- concurrent calls cannot deadlock.
+-- concurrent calls cannot deadlock. A job with a sequence waits until `sequence_join` or a later ack releases it.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint
 --! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
 --! rows: deduplication json, is_parent integer
@@ -18,7 +18,7 @@ input AS MATERIALIZED (
     input.*,
     coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
     clock.now,
-    input.queue = ANY (ARRAY(
+    input.sequence IS NULL AND input.queue = ANY (ARRAY(
       SELECT limiter.queue
       FROM holdfast.enqueue_limiter AS limiter
       WHERE limiter.namespace_id = :ns AND limiter.fair
@@ -39,7 +39,7 @@ inserted_keys AS (
   FROM input
   WHERE key IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id)
-  ORDER BY queue, key
+  ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
 ),
@@ -50,10 +50,10 @@ inserted_jobs AS (
   )
   SELECT
     :ns, id, queue, key,
-    CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
+    CASE WHEN sequence IS NOT NULL THEN 'waiting' WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
     type, priority, now, now, eligible_at, @each_option({column}::{column_type}), replay_of, @value_if_json(payload),
     @value_if_bytes(payload), deduplication,
-    CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
+    CASE WHEN deduplication IS NOT NULL OR sequence IS NOT NULL OR is_parent = 1 THEN true END,
     -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs.
     coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN @placeholder_key END),
     is_fair AND eligible_at <= now

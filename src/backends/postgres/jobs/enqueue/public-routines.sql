@@ -18,7 +18,8 @@ CREATE OR REPLACE FUNCTION holdfast.enqueue(
   metadata jsonb DEFAULT NULL,
   trace_id text DEFAULT NULL,
   namespace text DEFAULT 'default',
-  notify boolean DEFAULT true
+  notify boolean DEFAULT true,
+  sequence text DEFAULT NULL
 ) RETURNS text
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off AS $body$
 #variable_conflict use_variable
@@ -76,6 +77,7 @@ BEGIN
     PERFORM holdfast.enqueue_check_text('idempotency_key', idempotency_key, 512);
   END IF;
   IF trace_id IS NOT NULL THEN PERFORM holdfast.enqueue_check_text('trace_id', trace_id, 128); END IF;
+  IF sequence IS NOT NULL THEN PERFORM holdfast.enqueue_check_text('sequence', sequence, 512); END IF;
   IF concurrency_key IS NOT NULL THEN
     PERFORM holdfast.enqueue_check_text('concurrency_key', concurrency_key, 256);
     IF octet_length(convert_to(concurrency_key, 'UTF8')) > 256 THEN
@@ -107,20 +109,27 @@ BEGIN
   END IF;
   -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
   -- 0x01 replaces a missing key. `key_hint_add` tells claims about the key.
-  is_parked := settings.fair IS TRUE AND run_at_ms <= now_ms;
+  is_parked := settings.fair IS TRUE AND run_at_ms <= now_ms AND sequence IS NULL;
   stored_key := coalesce(concurrency_key, CASE WHEN is_parked THEN chr(1) END);
   -- 7 attempts and 3 crashes are the client's defaults.
   INSERT INTO holdfast.job AS job (
     namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
-    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, metadata, trace_id, payload, concurrency_key, parked
+    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, metadata, trace_id, payload, concurrency_key, parked,
+    sequence, has_dependencies
   ) VALUES (
-    space, job_id, queue, idempotency_key, CASE WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END, type,
+    space, job_id, queue, idempotency_key,
+    CASE WHEN sequence IS NOT NULL THEN 'waiting' WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END, type,
     coalesce(priority, 0), now_ms, now_ms, run_at_ms, deadline_ms, attempt_timeout_ms,
     coalesce(max_attempts, 7), max_attempts IS NOT NULL, 3, stored_metadata,
-    coalesce(trace_id, holdfast.enqueue_trace_id(metadata, input)), stored_input, stored_key, is_parked
+    coalesce(trace_id, holdfast.enqueue_trace_id(metadata, input)), stored_input, stored_key, is_parked,
+    sequence, CASE WHEN sequence IS NOT NULL THEN true END
   )
   RETURNING job.seq INTO job_seq;
   IF is_parked THEN PERFORM holdfast.key_hint_add(space, queue, stored_key, job_seq); END IF;
+  -- After the commit, a claim releases the job if it is the first of its sequence (see sequences.sql).
+  IF sequence IS NOT NULL THEN
+    INSERT INTO holdfast.sequence_deferred (namespace_id, queue, key) VALUES (space, queue, sequence);
+  END IF;
   IF notify IS NOT FALSE THEN PERFORM holdfast.enqueue_notify(namespace, queue); END IF;
   RETURN job_id;
 END

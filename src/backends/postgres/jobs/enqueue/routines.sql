@@ -10,7 +10,7 @@ CREATE OR REPLACE FUNCTION holdfast.job_enqueue_tx(
   in_delay_ms bigint, in_deadline_at bigint, in_timeout_ms bigint, in_max_attempts integer,
   in_max_attempts_fixed integer, in_max_crashes integer, in_retry text, in_metadata text, in_trace_id text,
   in_replay_of text, in_keep_result_ms bigint, in_payload text, in_concurrency_key text, in_deduplication text,
-  in_is_parent integer
+  in_is_parent integer, in_sequence text DEFAULT NULL
 ) RETURNS SETOF bigint LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 DECLARE
   now_ms bigint := floor(extract(epoch FROM clock_timestamp()) * 1000);
@@ -41,24 +41,30 @@ BEGIN
 
   -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
   -- 0x01 replaces a missing key.
-  is_parked := target.fair IS TRUE AND run_at_ms <= now_ms;
+  is_parked := target.fair IS TRUE AND run_at_ms <= now_ms AND in_sequence IS NULL;
   stored_key := coalesce(in_concurrency_key, CASE WHEN is_parked THEN chr(1) END);
   INSERT INTO holdfast.job (
     namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
     @each_option({column}), replay_of, payload, payload_bytes, deduplication, has_dependencies, concurrency_key, parked
   ) VALUES (
     target.namespace_id, in_id, in_queue, in_key,
-    CASE WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END, in_type,
+    CASE WHEN in_sequence IS NOT NULL THEN 'waiting' WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END, in_type,
     in_priority, now_ms, now_ms, run_at_ms, @each_option(in_{column}::{column_type}), in_replay_of,
     -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(in_payload, 2) <> E'\\x' THEN in_payload END::json,
     CASE WHEN left(in_payload, 2) = E'\\x' THEN decode(substr(in_payload, 3), 'hex') END,
-    in_deduplication, CASE WHEN in_deduplication IS NOT NULL OR in_is_parent = 1 THEN true END, stored_key, is_parked
+    in_deduplication,
+    CASE WHEN in_deduplication IS NOT NULL OR in_sequence IS NOT NULL OR in_is_parent = 1 THEN true END,
+    stored_key, is_parked
   )
   ON CONFLICT (namespace_id, id) DO NOTHING
   RETURNING seq INTO job_seq;
   IF NOT FOUND THEN RETURN; END IF;
   IF is_parked THEN PERFORM holdfast.key_hint_add(target.namespace_id, in_queue, stored_key, job_seq); END IF;
+  IF in_sequence IS NOT NULL THEN
+    INSERT INTO holdfast.sequence_deferred (namespace_id, queue, key)
+    VALUES (target.namespace_id, in_queue, in_sequence);
+  END IF;
   RETURN NEXT now_ms;
 END
 $body$;

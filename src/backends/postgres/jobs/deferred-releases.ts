@@ -1,14 +1,22 @@
 /**
- * Runs the enqueues that lock deduplication keys. An ack does not wait for a locked key, but records it as deferred.
- * This class updates those keys afterwards, which releases their follow-ups: debounced jobs that waited for the ack.
+ * Releases the waiting jobs that a transaction has left for later, so that it did not have to wait for a lock:
+ * - The follow-up of a deduplication key that was locked when its job finished (see `stored-keys.ts`).
+ * - The first job of a deferred sequence (see sequences.sql).
  */
-import type { Reply, Request } from '../../protocol/index.ts'
+import type { JobId } from '../../../core/job.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { releaseDeferred } from '../../sql/deduplication/stored-keys.ts'
-import { runEnqueue } from '../jobs/enqueue/enqueue.ts'
+import { type Plan, read } from '../../sql/plan.ts'
 import type { Runner } from '../runner.ts'
+import { advanceDeferred } from '../sequences/deferred.ts'
 
-export class PostgresDeduplication {
+function* releaseAll(): Plan<readonly JobId[]> {
+  const [work] = yield* read<{ has_keys: number; sequence_queues: string }>('deferred_work', [{}])
+  const followUps = work?.has_keys === 1 ? yield* releaseDeferred() : []
+  return [...followUps, ...(yield* advanceDeferred(JSON.parse(work?.sequence_queues ?? '[]')))]
+}
+
+export class DeferredReleases {
   private isReleasing = false
   private mustReleaseAgain = false
 
@@ -18,13 +26,9 @@ export class PostgresDeduplication {
     private readonly notify: (queue: string) => void,
   ) {}
 
-  enqueue(request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
-    return runEnqueue(this.runner, request).finally(() => this.releaseInBackground())
-  }
-
-  /** Updates the deferred keys, and wakes workers for the follow-ups that this releases. */
+  /** Releases the jobs, and wakes workers for them. */
   async release(): Promise<void> {
-    const released = await this.runner.run(releaseDeferred)
+    const released = await this.runner.run(releaseAll)
     for (const queue of new Set(released.map(queueOf))) this.notify(queue)
   }
 

@@ -1,0 +1,76 @@
+-- The records of entities. A queue and a `name` identify a kind of entity, and `key` one entity of that kind.
+--
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+
+-- name: entity_get
+-- Returns one row per input row, whether or not the record exists. It omits a state that the job `known_writer` wrote.
+--! rows: queue text, name text, key text, known_writer text
+SELECT
+  entity.key, header, written_by, updated_at,
+  CASE WHEN written_by IS DISTINCT FROM input.known_writer THEN @value_as_text(state) END AS state, @now_ms AS now
+FROM :input_rows
+LEFT JOIN LATERAL (SELECT * FROM holdfast.entity AS entity WHERE @entity_by_key LIMIT 1) AS entity ON true
+ORDER BY input.i
+
+-- name: entity_set
+-- Creates or replaces records. Only the head of an entity's sequence writes its record, so no lock order is needed.
+--! rows: queue text, name text, key text, written_by text, header text, state value
+INSERT INTO holdfast.entity (namespace_id, queue, name, key, written_by, updated_at, header, state, state_bytes)
+SELECT
+  :ns, queue, name, key, written_by, @now_ms, header, CASE WHEN left(state, 2) <> E'\\x' THEN state END,
+  @value_if_bytes(state)
+FROM :input_rows
+ON CONFLICT (namespace_id, queue, name, key) DO UPDATE SET
+  written_by = excluded.written_by,
+  updated_at = excluded.updated_at,
+  header = excluded.header,
+  state = excluded.state,
+  state_bytes = excluded.state_bytes
+
+-- name: entity_drop
+-- Deletes records.
+--! rows: queue text, name text, key text
+DELETE FROM holdfast.entity AS entity
+USING :input_rows
+WHERE @entity_by_key
+
+-- name: entity_list
+-- Lists one page of records in key order. It starts at `prefix`, or after the key `after` if that is later.
+--! args: queue text, name text, prefix text, after text, limit bigint
+SELECT key, header, written_by, updated_at
+FROM @entities_in(:queue)
+  AND name = :name
+  AND key >= greatest(:prefix COLLATE "C", :after)
+  AND key IS DISTINCT FROM :after
+ORDER BY key
+LIMIT :limit
+
+-- name: entity_kinds
+-- Counts the records of each kind, up to `limit`. It skips from name to name with one index lookup each.
+--! args: limit bigint
+WITH RECURSIVE kind (queue, name) AS (
+  SELECT queue, (@next_entity_name(queues.queue, ''))
+  FROM (@scan_queues(holdfast.entity, true)) AS queues
+  UNION ALL
+  SELECT queue, (@next_entity_name(kind.queue, kind.name))
+  FROM kind
+  WHERE name IS NOT NULL
+)
+SELECT
+  queue, name,
+  (
+    SELECT count(*)
+    FROM (SELECT 1 FROM @entities_in(kind.queue) AND entity.name = kind.name ORDER BY entity.key LIMIT :limit) AS capped
+  ) AS count
+FROM kind
+WHERE name IS NOT NULL
+
+-- fragment: next_entity_name(queue, after)
+SELECT entity.name FROM @entities_in({queue}) AND entity.name > {after} ORDER BY entity.name LIMIT 1
+
+-- fragment: entities_in(queue)
+holdfast.entity AS entity WHERE entity.namespace_id = :ns AND entity.queue = {queue}
+
+-- fragment: entity_by_key
+@lookup_namespace(entity) AND entity.queue = input.queue AND entity.name = input.name AND entity.key = input.key

@@ -1,0 +1,71 @@
+-- Releases the first waiting job of each sequence that has no head, and returns the first job of every sequence.
+-- `queues` and `keys` list distinct sequences. Unlike a statement, a function sees the jobs that were committed while
+-- it waited for its locks. The SET clauses make every query read an index, whatever the table statistics are.
+CREATE OR REPLACE FUNCTION holdfast.sequence_advance(in_ns integer, queues text[], keys text[], now_ms bigint)
+RETURNS TABLE (id text, state text) LANGUAGE plpgsql
+SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off SET jit = off
+SET enable_hashjoin = off SET enable_mergejoin = off SET plan_cache_mode = force_generic_plan AS $body$
+BEGIN
+  -- Lock the sequences in sorted order, which prevents deadlocks. `WHERE false` locks a row without writing it.
+  INSERT INTO holdfast.sequence (namespace_id, queue, key)
+  SELECT in_ns, input.queue, input.key FROM unnest(queues, keys) AS input (queue, key)
+  ORDER BY input.queue COLLATE "C", input.key COLLATE "C"
+  ON CONFLICT (namespace_id, queue, key) DO UPDATE SET head_seq = NULL WHERE false;
+
+  RETURN QUERY
+  WITH locked AS MATERIALIZED (
+    SELECT input.queue, input.key, stored.row_id, stored.head_seq IS NULL AS is_new, head.id, head.state
+    FROM unnest(queues, keys) AS input (queue, key)
+    CROSS JOIN LATERAL (
+      SELECT ctid AS row_id, head_seq FROM holdfast.sequence
+      WHERE namespace_id = in_ns AND queue = input.queue AND key = input.key
+      LIMIT 1
+    ) AS stored
+    LEFT JOIN LATERAL (SELECT job.id, job.state FROM holdfast.job WHERE seq = stored.head_seq LIMIT 1) AS head ON true
+  ),
+  headless AS MATERIALIZED (
+    SELECT
+      locked.queue, locked.key, locked.row_id, locked.is_new, next_job.id AS next_id,
+      -- NULL if the job is locked. Waiting could deadlock with a cancellation, which locks the job before its sequence.
+      (SELECT seq FROM holdfast.job WHERE seq = next_job.seq FOR NO KEY UPDATE SKIP LOCKED) AS next_seq
+    FROM locked
+    LEFT JOIN LATERAL (
+      SELECT job.seq, job.id FROM holdfast.job
+      WHERE namespace_id = in_ns AND queue = locked.queue AND job.state = 'waiting'
+        -- With `=`, the planner could get the order from the primary key, and scan all jobs.
+        AND sequence BETWEEN locked.key AND locked.key
+      ORDER BY sequence, seq
+      LIMIT 1
+    ) AS next_job ON true
+    WHERE locked.id IS NULL
+  ),
+  released AS (
+    UPDATE holdfast.job AS job
+    SET
+      -- `now_ms` was read before the wait for the locks, so the job can be newer.
+      state = CASE WHEN job.run_at > greatest(job.updated_at, now_ms) THEN 'scheduled' ELSE 'queued' END,
+      -- The first job of a sequence has not waited for another job, so it keeps its place in the queue.
+      run_at = CASE WHEN headless.is_new THEN job.run_at ELSE greatest(job.run_at, now_ms) END,
+      updated_at = greatest(job.updated_at, now_ms)
+    FROM headless
+    WHERE job.seq = ANY (ARRAY[headless.next_seq])
+    RETURNING job.id, job.state
+  ),
+  new_heads AS (
+    UPDATE holdfast.sequence AS sequence SET head_seq = headless.next_seq
+    FROM headless
+    WHERE sequence.ctid = headless.row_id AND headless.next_seq IS NOT NULL
+  ),
+  emptied AS (
+    DELETE FROM holdfast.sequence WHERE ctid = ANY (ARRAY(SELECT row_id FROM headless WHERE next_id IS NULL))
+  ),
+  blocked AS (SELECT queue, key, next_id FROM headless WHERE next_id IS NOT NULL AND next_seq IS NULL),
+  deferred AS (INSERT INTO holdfast.sequence_deferred (namespace_id, queue, key) SELECT in_ns, queue, key FROM blocked)
+  SELECT locked.id, locked.state FROM locked WHERE locked.id IS NOT NULL
+  UNION ALL
+  SELECT released.id, released.state FROM released
+  UNION ALL
+  SELECT next_id, 'waiting' FROM blocked;
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.sequence_advance TO PUBLIC;

@@ -1,0 +1,37 @@
+/** Writes the `CompletionEffects` of jobs, in the transaction that completes them. */
+import type { JobDefinition, JobId } from '../../../core/job.ts'
+import type { CompletionEffects } from '../../protocol/index.ts'
+import { asTopicJob } from '../../rules.ts'
+import { queueOf } from '../../shared/retention.ts'
+import { storeJobs } from '../jobs/enqueue.ts'
+import { change, type Plan, type Row } from '../plan.ts'
+
+interface Completion {
+  readonly id: JobId
+  readonly effects?: CompletionEffects | undefined
+}
+
+/** Returns the new jobs. The caller must advance their sequences. */
+export function* applyEffects(completions: readonly Completion[]): Plan<readonly JobDefinition[]> {
+  yield* writeEntities(completions)
+  const jobs = completions.flatMap(({ effects }) => effects?.jobs ?? [])
+  const inQueues = yield* storeJobs(jobs, { isAdmitted: true })
+  // These jobs have new ids and no keys, so only a topic rejects them.
+  const inTopics = yield* storeJobs(inQueues.notInserted.map(asTopicJob), { isAdmitted: true })
+  return [...inQueues.created.keys(), ...inTopics.created.keys()]
+}
+
+function* writeEntities(completions: readonly Completion[]): Plan<void> {
+  // One statement cannot write a row twice, so only the last write of each entity is sent.
+  const writes = new Map<string, Row>()
+  for (const { id, effects } of completions) {
+    if (!effects?.entity) continue
+    const { name, key, content } = effects.entity
+    const queue = queueOf(id)
+    writes.set(`${queue}\n${name}\n${key}`, { queue, name, key, written_by: id, ...content })
+  }
+  const replacements = [...writes.values()].filter(({ header }) => header !== undefined)
+  const deletions = [...writes.values()].filter(({ header }) => header === undefined)
+  yield* change('entity_set', replacements)
+  yield* change('entity_drop', deletions)
+}

@@ -1,0 +1,70 @@
+/**
+ * Sequences on the SQL stores. `sequence-messages.ts` states the rules. A transaction that adds or finishes jobs of a
+ * sequence ends by *advancing* it: if the sequence has no head, its first waiting job is released. Every job in a
+ * sequence is marked `has_dependencies`, so it cannot finish in any other way.
+ *
+ * On PostgreSQL, advancing locks the sequences. A transaction must therefore advance all of them in one call, after
+ * every statement that can wait for another lock. That prevents deadlocks, and waits for the application's transaction.
+ */
+import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
+import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
+import { type Plan, type Row, read } from '../plan.ts'
+
+interface SequenceMember {
+  readonly queue: string
+  readonly sequence?: string | null
+}
+
+interface HeadRow {
+  readonly id: JobId
+  readonly state: JobState
+}
+
+export const isSequenced = ({ sequence }: JobDefinition): boolean => sequence !== undefined
+
+/** Returns one parameter row for each sequence of these jobs. */
+function bySequence(jobs: readonly SequenceMember[]): readonly Row[] {
+  const rows = new Map<string, Row>()
+  for (const { queue, sequence: key = null } of jobs) if (key !== null) rows.set(`${queue}\n${key}`, { queue, key })
+  return [...rows.values()]
+}
+
+/** Advances the sequences of jobs that were added or have finished. Returns the heads that need a worker. */
+export function* advanceSequences(jobs: readonly SequenceMember[]): Plan<readonly JobId[]> {
+  const heads = yield* read<HeadRow>('sequence_advance', bySequence(jobs))
+  return heads.filter(({ state }) => state !== 'running').map(({ id }) => id)
+}
+
+/** Ends an enqueue, whose results still report every new job of a sequence as `waiting`. Returns the final results. */
+export function* joinSequences(
+  jobs: readonly JobDefinition[],
+  results: readonly EnqueueResult[],
+): Plan<readonly EnqueueResult[]> {
+  const created = jobs.filter((_, index) => results[index]?.outcome === 'created')
+  const heads = yield* read<HeadRow>('sequence_join', bySequence(created))
+  const headStates = new Map(heads.map(({ id, state }) => [id, state]))
+  return results.map((result) =>
+    'state' in result ? { ...result, state: headStates.get(result.id) ?? result.state } : result,
+  )
+}
+
+interface SequenceRow {
+  readonly head_id: JobId | null
+  /** A JSON array with the first waiting jobs. */
+  readonly waiting_ids: string
+  readonly waiting: number
+  /** The number of waiting jobs ahead of the requested job. Null unless that job waits in this sequence. */
+  readonly waiting_ahead: number | null
+}
+
+export function* getSequence({ queue, key, limit, id }: Request<'sequence.get'>): Plan<Reply<'sequence.get'>> {
+  const [row] = yield* read<SequenceRow>('sequence_get', [{ queue, key, limit, id: id ?? null }])
+  if (row === undefined) return { ids: [], length: 0, position: null }
+  const head = row.head_id === null ? [] : [row.head_id]
+  const waitingPosition = row.waiting_ahead === null ? null : head.length + row.waiting_ahead
+  return {
+    ids: [...head, ...(JSON.parse(row.waiting_ids) as JobId[])].slice(0, limit),
+    length: head.length + row.waiting,
+    position: row.head_id === id ? 0 : waitingPosition,
+  }
+}
