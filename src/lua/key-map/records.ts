@@ -52,6 +52,12 @@ export const AssertType = {
   stream: call('redis.call', 'XLEN'),
 }
 
+/** Sets pair number `position` of a flat list. In a hot loop, this is faster than calling `add_pair`. */
+export const Pairs = {
+  set: (list: string, position: string, first: string, second: string): string =>
+    `${list}[(${position}) * 2 - 1] = ${first}; ${list}[(${position}) * 2] = ${second}`,
+}
+
 /** The lowest score of an empty set is nil. */
 export const SortedSet = {
   lowest_score: (key: string): string => `tonumber(redis.call('ZRANGE', ${key}, 0, 0, 'WITHSCORES')[2])`,

@@ -43,19 +43,22 @@ end
 -- Completes and deletes jobs that are not retained. These are the first acks of a call. Their arguments are pairs of
 -- id and token that follow position `args_read`, which this function advances.
 local function ack_unretained(count)
-  local args, ids, tokens = ARGV, {}, {}
+  local args, ids = ARGV, {}
   for index = 1, count do
-    ids[index], tokens[index] = args[args_read + 1], args[args_read + 2]
-    args_read = args_read + ArgCount.UNRETAINED_ACK
+    ids[index] = args[args_read + index * ArgCount.UNRETAINED_ACK - 1]
   end
   local run_records = batch_read('HMGET', Key.runs, ids)
   local completed_runs, completed_count = {}, 0
   for index = 1, count do
-    local id, token, run_record = ids[index], tokens[index], run_records[index]
+    args_read = args_read + ArgCount.UNRETAINED_ACK
+    local id, token, run_record = ids[index], args[args_read], run_records[index]
     if run_record and holds_lease(run_record, token) then
       ack_results[index] = AckCode.APPLIED
       completed_count = completed_count + 1
-      completed_leases[completed_count], completed_runs[completed_count] = id, run_record
+      completed_leases[completed_count] = id
+--@if dependencies
+      completed_runs[completed_count] = run_record
+--@end
     else
       ack_results[index] = unapplied_result(id, run_record, token, 'complete')
     end

@@ -40,9 +40,10 @@ local function add_completed(writes, group, id, run_record, duration, output)
   -- Replace the record's state and update time, and append the fields of a finished job.
   local completed_record = RunState.COMPLETED .. RunningRecord.between_state_and_updated(run_record) .. now_text
     .. RunningRecord.after_updated(run_record) .. '|' .. flags .. duration .. '|'
-  add_pair(writes.runs, id, completed_record)
-  add_pair(writes.completed, RunningRecord.sequence(run_record), id)
-  if group.expires_at then add_pair(writes.job_expiry, group.expires_at, id) end
+  writes.count = writes.count + 1
+  Pairs.set(writes.runs, writes.count, id, completed_record)
+  Pairs.set(writes.completed, writes.count, RunningRecord.sequence(run_record), id)
+  if group.expires_at then Pairs.set(writes.job_expiry, writes.count, group.expires_at, id) end
 end
 
 -- Applies the next group of acks, and appends to `ack_results` and `completed_leases` (see ack.lua).
@@ -58,7 +59,7 @@ local function ack_retained()
     end
   end
 --@end
-  local writes = { runs = {}, outputs = {}, completed = {}, job_expiry = {}, output_expiry = {} }
+  local writes = { count = 0, runs = {}, outputs = {}, completed = {}, job_expiry = {}, output_expiry = {} }
   local completed_ids, next_arg = {}, group.first_arg
   for _, run_record in ipairs(batch_read('HMGET', Key.runs, group.ids)) do
     local id, token, duration, output = unpack(ARGV, next_arg, next_arg + ArgCount.RETAINED_ACK - 1)

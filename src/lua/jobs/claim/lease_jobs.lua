@@ -79,8 +79,8 @@ local function prepare_leases(claimable)
       count, next_ordinal = count + 1, next_ordinal + 1
       leases.ids[count], leases.definitions[count] = id, definition
       leases.previous_records[count] = previous_record or ''
-      add_pair(leases.runs, id, run_record)
-      add_pair(leases.members, expires_at, id)
+      Pairs.set(leases.runs, count, id, run_record)
+      Pairs.set(leases.members, count, expires_at, id)
     end
   end
   return leases

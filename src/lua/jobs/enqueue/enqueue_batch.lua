@@ -94,13 +94,14 @@ end
 local function write_batch(batch)
   local writes = batch.writes
   batch_write('HSET', Key.definitions, writes.definitions)
+--@if deduplication
+  dedupe_keys.save()
+--@end
+  if not next(batch.specs) then return end
   batch_write('ZADD', Key.scheduled, writes.scheduled)
   batch_write('ZADD', Key.waiting_index, writes.waiting_index)
   batch_write('ZADD', Key.deadlines, writes.deadlines)
   batch_write('HSET', Key.idempotency_owners, writes.idempotency_owners)
   batch_write('HSET', Key.idempotency_keys, writes.idempotency_keys)
   batch_write('HSET', Key.concurrency_keys, writes.concurrency_keys)
---@if deduplication
-  dedupe_keys.save()
---@end
 end

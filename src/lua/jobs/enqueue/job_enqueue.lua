@@ -167,12 +167,32 @@ local function enqueue(batch, queue)
   return { table.concat(batch.codes), batch.owner_ids, flags, retry_after_ms, owner_states }
 end
 --@else
+-- The usual bulk enqueue: no job has options, and no rate limit applies. This loop inlines `admit` and `add_job`.
+local function add_plain_jobs(admission, batch, queue)
+  local args, ids, codes, is_stored = ARGV, batch.ids, batch.codes, batch.is_stored
+  local definitions, fifo, count = batch.writes.definitions, queue.fifo, 0
+  for index = 1, #ids do
+    local id = ids[index]
+    if not is_stored[id] or admit(admission, batch, index) then
+      local sequence, definition = format_sequence(admission.last_sequence + index), EnqueueArgs.definition(args, index)
+      codes[index], is_stored[id] = EnqueueCode.QUEUED, true
+      count = count + 1
+      Pairs.set(definitions, count, id, now_text .. ' ' .. sequence .. Definition.DEFAULT_HEADER_END .. definition)
+      fifo[count] = now_text .. sequence .. id
+    end
+  end
+end
+
 local function enqueue(batch, queue)
   check_permissions(Key.meta, next(batch.specs) and { 'RPUSH', 'HSET', 'ZADD' } or { 'RPUSH', 'HSET' })
   local admission = begin_admission(batch)
-  for index = 1, #batch.ids do
-    if admit(admission, batch, index) then
-      batch.codes[index] = add_job(batch, queue, index, format_sequence(admission.last_sequence + index))
+  if not next(batch.specs) and not admission.limiter then
+    add_plain_jobs(admission, batch, queue)
+  else
+    for index = 1, #batch.ids do
+      if admit(admission, batch, index) then
+        batch.codes[index] = add_job(batch, queue, index, format_sequence(admission.last_sequence + index))
+      end
     end
   end
   local should_wake = store_jobs(batch, queue)
