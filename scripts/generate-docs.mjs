@@ -30,7 +30,7 @@ const MEANING = {
 
 const STATES = {
   waiting:
-    'The job has a [dependency](../guides/dependencies.md) that has not finished, or is a [follow-up](../guides/unique-jobs.md#debounce).',
+    'The job has a [dependency](../guides/dependencies.md) that has not finished, is behind the head of its [sequence](../guides/sequences.md), or is a [follow-up](../guides/unique-jobs.md#debounce).',
   scheduled: 'The job is delayed, or is suspended in a [sleep or a wait for a signal](../guides/steps.md).',
   queued: 'The job is ready for a worker to claim.',
   running: 'A worker has claimed the job and holds its lease.',

@@ -38,6 +38,7 @@ const PAGES = [
     'Unique and debounced jobs, and updating a job',
     /^(client\/deduplication\/|definitions\/deduplication)/,
   ],
+  ['entities', 'Entities', 'A stored state per key', /^((client\/)?entities\/|definitions\/entity)/],
   ['topics', 'Topics', 'Jobs that run in order by key', /^(client\/topics\/|definitions\/topic)/],
   [
     'streams',

@@ -41,6 +41,7 @@ describe('examples', () => {
       ],
     ],
     ['tenant-api-client.mjs', [/acme: 12 synced, [1-9]\d* rejected/, /globex: 4 synced, 0 rejected/, /16 of 16 jobs/]],
+    ['accounts.mjs', [/transfers: accepted, declined/, /checking has 30/, /savings has 70/]],
     ['ordered-orders.mjs', [/was killed in the middle/, /8 of 8 customers in order/]],
   ])(
     '%s',

@@ -41,6 +41,7 @@ export function entityMessagesSuite({ harness }: SuiteContext): void {
       expect([await ref.state(), (await hf.entities(list)).keys]).toEqual([undefined, []])
     })
 
+    // Guarantees: Y4.
     it('applies the state and the sends together, and only if the handler succeeds', async () => {
       const hf = await harness().connect({ keepCompleted: 0 })
       const ref = hf.entity(list, 'from')
@@ -52,6 +53,7 @@ export function entityMessagesSuite({ harness }: SuiteContext): void {
       expect(states).toEqual([[], undefined, [...'abc']])
     })
 
+    // Guarantees: Y6.
     it('fires overdue timers in the order of their times, and never a replaced one', async () => {
       const hf = await harness().connect()
       const ref = hf.entity(list, 'k')

@@ -63,6 +63,7 @@ export function entityStoreSuite({ harness }: SuiteContext): void {
   })
 
   describe('the effects of a completion', () => {
+    // Guarantees: Y5.
     it('are refused after the lease was lost or the job was cancelled by force', async () => {
       const raw = await harness().raw()
       const effects = { entity: writing('1'), jobs: [definition()] }

@@ -18,6 +18,7 @@ const runNext = async (raw: Backend) => {
 
 export function sequenceStoreSuite({ harness }: SuiteContext): void {
   describe('a sequence', () => {
+    // Guarantees: Y1.
     it('offers only its head, whatever the type and priority of the other jobs', async () => {
       const raw = await harness().raw()
       const jobs = [
@@ -49,6 +50,7 @@ export function sequenceStoreSuite({ harness }: SuiteContext): void {
       ])
     })
 
+    // Guarantees: Y2.
     it('releases the next job however the head finishes', async () => {
       const raw = await harness().raw()
       for (const [name, end] of Object.entries(ENDINGS)) {
@@ -127,6 +129,7 @@ export function sequenceStoreSuite({ harness }: SuiteContext): void {
   describe('a numbered enqueue', () => {
     const order = { sender: 'sender01', firstNumber: 1 }
 
+    // Guarantees: Y3.
     it('does not repeat a job that was deleted before the resend', async () => {
       const raw = await harness().raw()
       const jobs = [sequenced(), sequenced()]
