@@ -43,6 +43,13 @@ const ALSO = {
   emit: { p99: 'p99 # ms' },
   viewers: { reads: '# reads', readsOfOne: '# for one viewer', p50: 'p50 # ms' },
   fair: { percentOfPlain: '# % of a plain queue' },
+  sequence: {
+    percentOfPlain: '# % of a plain queue',
+    entity: 'entity messages #',
+    entityPercent: '# % of a plain queue',
+  },
+  'blocked-keys': { p50: 'p50 # ms' },
+  'long-entity': { rate: '# messages/s' },
   'thread-batch': { speedup: '# × single jobs' },
   ordered: { ofUnordered: '# × unordered', one: 'one partition #' },
   flow: { added: 'enqueued #', worked: 'processed #', startMs: 'start # ms' },

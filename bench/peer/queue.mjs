@@ -52,6 +52,9 @@ const scenarios = {
     return { value: perSecond(options.jobs, ended.elapsed), extra }
   },
 
+  // The adapter gives each job its key.
+  sequence: (queue, options) => scenarios.process(queue, options),
+
   async 'threads-noop'(queue, { concurrency, jobs, payloadBytes }) {
     const worker = await queue.workInSandbox(concurrency, SANDBOX)
     const warm = completed(worker, concurrency * 50)

@@ -5,6 +5,7 @@
 // retained in its table.
 import pg from 'pg'
 import { PgBoss } from 'pg-boss'
+import { keyOf } from '../scenario/sequences/sequence.mjs'
 import { peerVersion } from '../setup.mjs'
 
 export const name = 'pg-boss'
@@ -22,13 +23,14 @@ export async function open({ url, scenario }) {
   const boss = new PgBoss({ connectionString: url, supervise: false, schedule: false, useListenNotify: notify })
   boss.on('error', (error) => console.error('pg-boss:', error))
   await boss.start()
-  await boss.createQueue(QUEUE, { notify })
+  const isOrdered = scenario === 'sequence'
+  await boss.createQueue(QUEUE, { notify, ...(isOrdered && { policy: 'key_strict_fifo' }) })
   return {
     add: (input) => boss.send(QUEUE, input),
     addMany: (inputs) =>
       boss.insert(
         QUEUE,
-        inputs.map((data) => ({ data })),
+        inputs.map((data) => (isOrdered ? { data, singletonKey: keyOf(data) } : { data })),
       ),
     waiting: () => count(boss),
     work: async (concurrency, handler) => work(boss, concurrency, handler),
