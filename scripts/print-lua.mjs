@@ -3,19 +3,24 @@
 import { parseArgs } from 'node:util'
 import {
   loadCatalog,
-  loadDeduplicatingEnqueue,
   loadDependencyCatalog,
+  loadEnqueue,
   loadTopicCatalog,
   SCRIPT_NAMES,
 } from '../dist/src/lua/catalog.js'
 
-const USAGE = `Usage: node scripts/print-lua.mjs SCRIPT [--topic] [--dependencies] [--deduplication]\nScripts: ${SCRIPT_NAMES.join(' ')}`
+const USAGE = `Usage: node scripts/print-lua.mjs SCRIPT [--topic] [--dependencies] [--deduplication] [--ordered]\nScripts: ${SCRIPT_NAMES.join(' ')}`
 
 const { values, positionals } = parseArgs({
   strict: false,
-  options: { topic: { type: 'boolean' }, dependencies: { type: 'boolean' }, deduplication: { type: 'boolean' } },
+  options: {
+    topic: { type: 'boolean' },
+    dependencies: { type: 'boolean' },
+    deduplication: { type: 'boolean' },
+    ordered: { type: 'boolean' },
+  },
 })
-const { topic, dependencies, deduplication, ...unknown } = values
+const { topic, dependencies, deduplication, ordered, ...unknown } = values
 const name = SCRIPT_NAMES.find((each) => each === positionals[0])
 if (name === undefined || positionals.length > 1 || Object.keys(unknown).length > 0) {
   console.error(USAGE)
@@ -28,6 +33,10 @@ if (dependencies || name === 'dependency_notify') {
   const { ending, enqueue } = loadDependencyCatalog(topic === true || name === 'topic_enqueue')
   script = enqueue.name === name ? enqueue : (ending.get(name) ?? script)
 }
-if (deduplication && name.endsWith('_enqueue'))
-  script = loadDeduplicatingEnqueue(name === 'topic_enqueue', dependencies === true)
+if ((deduplication || ordered) && name.endsWith('_enqueue'))
+  script = loadEnqueue(name === 'topic_enqueue', {
+    deduplication,
+    dependencies: dependencies && 'enqueue',
+    ordered: ordered && 'client',
+  })
 process.stdout.write(script.source)

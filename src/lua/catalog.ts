@@ -1,8 +1,9 @@
 /** Lists every Lua script by name, and loads each variant once. A test checks that this list matches the files. */
-import { loadScript } from './loader.ts'
+import { loadScript, type Variant } from './loader.ts'
 import type { LuaScript } from './script.ts'
 
 export const SCRIPT_NAMES = [
+  'entity_read',
   'feed_relay',
   'job_add',
   'job_cancel',
@@ -28,6 +29,8 @@ export const SCRIPT_NAMES = [
   'key_paused',
   'key_refund',
   'keyspace_step',
+  'outbox_read',
+  'outbox_trim',
   'queue_expire_deadlines',
   'queue_drop',
   'queue_feed',
@@ -59,6 +62,8 @@ export const SCRIPT_NAMES = [
   'schedule_confirm',
   'schedule_left',
   'schedule_list',
+  'sequence_maintain',
+  'sequence_read',
   'series_add',
   'series_read',
   'signal_finished',
@@ -115,7 +120,7 @@ export interface DependencyCatalog {
 let loaded: LuaCatalog | null = null
 let loadedForTopics: VariantCatalog | null = null
 const loadedForDependencies = new Map<boolean, DependencyCatalog>()
-const loadedForDeduplication = new Map<string, LuaScript>()
+const loadedEnqueues = new Map<string, LuaScript>()
 
 function lazyScript(name: ScriptName): PropertyDescriptor {
   let script: LuaScript | null = null
@@ -151,21 +156,21 @@ export function loadDependencyCatalog(isForTopic: boolean): DependencyCatalog {
       ending: new Map(
         WITH_DEPENDENCY_VARIANT.map((name) => [name, loadScript(name, { topic: isForTopic, dependencies: 'finish' })]),
       ),
-      enqueue: loadScript(isForTopic ? 'topic_enqueue' : 'job_enqueue', { dependencies: 'enqueue' }),
+      enqueue: loadEnqueue(isForTopic, { dependencies: 'enqueue' }),
     }
     loadedForDependencies.set(isForTopic, catalog)
   }
   return catalog
 }
 
-/** Returns the script that enqueues a batch in which some jobs are unique or debounced. It is built on first use. */
-export function loadDeduplicatingEnqueue(isForTopic: boolean, hasDependencies: boolean): LuaScript {
+/** Returns the script that enqueues a batch with the features of `variant`. It is built on first use. */
+export function loadEnqueue(isForTopic: boolean, variant: Omit<Variant, 'topic'>): LuaScript {
   const name = isForTopic ? 'topic_enqueue' : 'job_enqueue'
-  const label = hasDependencies ? `${name} with dependencies` : name
-  let script = loadedForDeduplication.get(label)
+  const label = `${name} ${variant.dependencies} ${variant.deduplication === true} ${variant.ordered}`
+  let script = loadedEnqueues.get(label)
   if (script === undefined) {
-    script = loadScript(name, { deduplication: true, ...(hasDependencies && { dependencies: 'enqueue' }) })
-    loadedForDeduplication.set(label, script)
+    script = loadScript(name, variant)
+    loadedEnqueues.set(label, script)
   }
   return script
 }

@@ -10,11 +10,12 @@
  * - A header value continues on lines that start with `--!` and three spaces.
  * - Names such as `RunState.RUNNING` and `Entry.id(entry)` come from `key-map/`. See `substitute.ts`.
  * - `--@include lib/now jobs/ack/finish` inserts each file where it is first named.
- * - `--@if topic`, `--@if dependencies`, `--@if deduplication` (or `--@if not …`), `--@else` and `--@end` select the
- *   lines of a variant. The loader resolves them, so a queue pays nothing for features that it does not use. They do
- *   not nest.
+ * - `--@if topic`, `--@if dependencies`, `--@if deduplication`, `--@if ordered` (or `--@if not …`), `--@else` and `--@end`
+ *   select the lines of a variant. The loader resolves them, so a queue pays nothing for features that it does not use.
+ *   They do not nest.
  * - The topic and dependency variants run inside a wrapper file, in place of the wrapper's `--@script` line.
  * - `--! deduplication_keys: dedupe` names the keys that only the deduplication variant of an enqueue script takes.
+ *   `--! ordered_keys:` does the same for the ordered variant, which also takes more arguments (see send_order.lua).
  * - `--! topic_fast_path: FILE` names code that the topic variant tries first, and that may return the reply.
  */
 import { createHash } from 'node:crypto'
@@ -24,10 +25,10 @@ import { KEY_MAP, keyLocal, loaderError, lookUp, substitute } from './substitute
 import { TEXTS } from './texts.js'
 
 const HEADER =
-  /^--! (keys|keys per|deduplication_keys|args|args per|more args|flags|returns|topic_fast_path)(?:(?<=per) [\w ]+)?: *(.*(?:\r?\n--! {3}.*)*)$/gm
+  /^--! (keys|keys per|deduplication_keys|ordered_keys|args|args per|more args|flags|returns|topic_fast_path)(?:(?<=per) [\w ]+)?: *(.*(?:\r?\n--! {3}.*)*)$/gm
 const INCLUDE = /^--@include (.+)$/gm
 const CONDITIONAL =
-  /^--@if (not )?(topic|dependencies|deduplication)\r?\n([\s\S]*?)(?:^--@else\r?\n([\s\S]*?))?^--@end\r?\n/gm
+  /^--@if (not )?(topic|dependencies|deduplication|ordered)\r?\n([\s\S]*?)(?:^--@else\r?\n([\s\S]*?))?^--@end\r?\n/gm
 
 export const WRAPPERS = {
   topic: 'topics/topic_wrapper',
@@ -48,6 +49,11 @@ export interface Variant {
   readonly dependencies?: 'enqueue' | 'finish'
   /** Set to enqueue a batch in which some jobs are unique or debounced. */
   readonly deduplication?: boolean
+  /**
+   * Set to enqueue a batch that is numbered, or in which some jobs have a sequence. A relay only moves jobs out of an
+   * outbox, so it also runs when memory is full.
+   */
+  readonly ordered?: 'client' | 'relay'
 }
 
 /** Most includes are part of many programs, so their names are substituted only once. */
@@ -130,18 +136,19 @@ export function loadScript(name: string, variant: Variant = {}): LuaScript {
 
 type Header = ReadonlyMap<string, string>
 
-function declaredKeys(header: Header, { deduplication }: Variant): Signature {
+function declaredKeys(header: Header, { deduplication, ordered }: Variant): Signature {
   const names = [
     ...words(deduplication ? header.get('deduplication_keys') : ''),
+    ...words(ordered ? header.get('ordered_keys') : ''),
     ...words(header.get('keys')?.replace('JOB_KEYS', JOB_KEYS)),
   ]
   const optional = names.at(-1)?.endsWith('?') ? names.pop()?.slice(0, -1) : undefined
   return { names, optional, groupSize: words(header.get('keys per')).length }
 }
 
-const declaredArguments = (header: Header): Signature => ({
+const declaredArguments = (header: Header, { ordered }: Variant): Signature => ({
   names: argumentNamesIn(header.get('args')),
-  groupSize: header.has('more args') ? 1 : argumentNamesIn(header.get('args per')).length,
+  groupSize: header.has('more args') || ordered ? 1 : argumentNamesIn(header.get('args per')).length,
 })
 
 /** Adds the keys of the variant's wrappers. Those for dependencies take the position of an optional key. */
@@ -153,9 +160,11 @@ function withVariantKeys(keys: Signature, { topic, dependencies }: Variant): Sig
 /** Puts the script's code inside the wrappers of its variant. */
 function wrapBody(name: string, code: string, header: Header, variant: Variant): string {
   const inTopic = (body: string): string => (variant.topic ? wrap('topic', body) : body)
-  if (variant.dependencies === undefined) return inTopic(code)
-  // A Lua function has at most 60 upvalues, so keys and arguments are declared inside this wrapper.
-  const [keys, args] = [declaredKeys(header, variant), declaredArguments(header)]
+  // A Lua function has at most 60 upvalues, so a wrapper declares the arguments again. One for dependencies also
+  // declares the keys.
+  const [keys, args] = [declaredKeys(header, variant), declaredArguments(header, variant)]
+  if (variant.dependencies === undefined)
+    return variant.topic ? inTopic(`${preamble(name, mismatch('#ARGV', args), [], args.names)}\n${code}`) : code
   const locals = preamble(name, mismatch('#ARGV', args), keys.names, args.names)
   const omitted = keys.optional === undefined ? '' : `local ${keyLocal(keys.optional)} = nil\n`
   return wrap(variant.dependencies, inTopic(`${locals}\n${omitted}${code}`))
@@ -167,8 +176,8 @@ export function parseScript(name: string, text: string, variant: Variant = {}): 
   if (!header.has('keys') && !header.has('keys per')) throw loaderError(name, "no 'keys' in the header")
   if (!header.has('returns')) throw loaderError(name, "no 'returns' in the header")
   const keys = withVariantKeys(declaredKeys(header, variant), variant)
-  const args = declaredArguments(header)
-  const flags = words(header.get('flags'))
+  const args = declaredArguments(header, variant)
+  const flags = variant.ordered === 'relay' ? ['allow-oom'] : words(header.get('flags'))
 
   // A dependency wrapper may take arguments of its own, so the check outside it accepts any number.
   const outerArgs = variant.dependencies ? { names: [], groupSize: 1 } : args

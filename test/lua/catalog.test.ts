@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import {
   loadCatalog,
-  loadDeduplicatingEnqueue,
   loadDependencyCatalog,
+  loadEnqueue,
   loadTopicCatalog,
   SCRIPT_NAMES,
 } from '#dist/src/lua/catalog.js'
@@ -34,8 +34,10 @@ const isNamed = (code: string, name: string): boolean => new RegExp(`(?<![\\w.])
 
 const catalog = Object.values(loadCatalog())
 
-const deduplicating = [false, true].flatMap((isTopic) =>
-  [false, true].map((hasDependencies) => loadDeduplicatingEnqueue(isTopic, hasDependencies)),
+const enqueueVariants = [false, true].flatMap((isTopic) =>
+  ([{ deduplication: true }, { ordered: 'relay' }, { deduplication: true, ordered: 'client' }] as const).flatMap(
+    (variant) => [loadEnqueue(isTopic, variant), loadEnqueue(isTopic, { ...variant, dependencies: 'enqueue' })],
+  ),
 )
 
 /** The local that the loader declares for each key, by its stored name. */
@@ -54,6 +56,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   key_maintain: 'removes the state of idle keys, and indexes jobs so that workers can reach them',
   key_refund: 'is part of a claim; updates records in place',
   keyspace_step: 'a started migration must finish; writes one number',
+  outbox_trim: 'removes relayed jobs',
   queue_expire_deadlines: 'finishes jobs',
   queue_drop: 'deletes the keys of an empty queue',
   queue_feed: 'two fields',
@@ -73,6 +76,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   dependency_notified: 'one letter in place',
   schedule_confirm: 'removes pending jobs that were enqueued',
   schedule_left: 'updates the score of existing pending jobs',
+  sequence_maintain: 'removes receipts, and a sequence without a head could never drain',
   stream_group: 'acknowledged events can be pruned; writes one position per group and partition',
   stream_join: 'removing a group unblocks pruning; writes one line per group',
   stream_leave: 'removes the position of a group',
@@ -160,7 +164,7 @@ describe('names', () => {
     ...catalog.map((script) => [script.name, script] as const),
     ...forTopics,
     ...forDependencies,
-    ...deduplicating.map((script) => [`${script.name} with deduplication`, script] as const),
+    ...enqueueVariants.map((script) => [`${script.name} with deduplication or order`, script] as const),
   ]
   test.each(each)('%s uses every name that it declares, and no undeclared key', (_name, script) => {
     const code = withoutTexts(codeOf(bodyOf(script.source)))
@@ -233,7 +237,7 @@ test('the loader resolves every directive', () => {
   const variants = [false, true]
     .map(loadDependencyCatalog)
     .flatMap(({ ending, enqueue }) => [...ending.values(), enqueue])
-  for (const { name, source } of [...catalog, ...loadTopicCatalog().values(), ...variants, ...deduplicating])
+  for (const { name, source } of [...catalog, ...loadTopicCatalog().values(), ...variants, ...enqueueVariants])
     expect(source, name).not.toMatch(/^\s*--[@!]/m)
 })
 

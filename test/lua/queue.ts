@@ -1,9 +1,10 @@
 /** A test fixture that drives one queue on a private server through the raw scripts, with a job in every state. */
+import { createHash } from 'node:crypto'
 import { Redis } from 'ioredis'
 import { packRule } from '#dist/src/backends/redis/deduplication/keys.js'
 import { NEVER } from '#dist/src/backends/redis/jobs/definition.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
-import { loadCatalog, loadDeduplicatingEnqueue, loadDependencyCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
+import { loadCatalog, loadDependencyCatalog, loadEnqueue, type ScriptName } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { RedisServer } from '../support/servers/redis-server.ts'
 
@@ -180,9 +181,20 @@ export class Queue {
     await this.redis.hset(this.key('dedupe'), 's1', 'u\ntype\nkey', 'u\ntype\nkey', 's1 u  ')
     const debounce = { kind: 'debounce', key: 'key', waitMs: 0, maxWaitMs: null, sender: 'sender00' } as const
     const throttle = { kind: 'throttle', key: 'key', forMs: 60_000 } as const
-    const script = loadDeduplicatingEnqueue(false, false)
+    const script = loadEnqueue(false, { deduplication: true })
     const args = ['u2', packRule('type', debounce, false), 't\n\nu', 'u3', packRule('type', throttle, false), 't\n\nu']
     await this.call(script, args, this.keys.of(script))
+    await this.fillSequence()
+  }
+
+  /** Makes `r1` the head of a sequence in which `q2` waits, and saves a job in the outbox. */
+  private async fillSequence(): Promise<void> {
+    const position = createHash('sha1').update('key').digest('hex').slice(0, 20) + '1'.padStart(14, '0')
+    await this.redis.zadd(this.key('sequences'), 0, `${position}r1`)
+    await this.redis.hset(this.key('sequence_positions'), 'r1', position)
+    const script = loadEnqueue(false, { ordered: 'client' })
+    await this.call(script, ['q2', '', 't\n\nu', 1, 'key', 'sender00'], this.keys.of(script))
+    await this.redis.zadd(this.key('outbox'), 0, 'far 0000000000000001 []')
   }
 
   /** `l1` waits for jobs in other queues. `l2` to `l5` wait for `o1`, which was cancelled. `o2` is a pinned parent. */
@@ -273,6 +285,11 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     other('release', 'x1', of('x1')),
   ]
   const calls: Record<ScriptName, readonly Argument[]> = {
+    entity_read: [1000, 'cart\nk', ''],
+    outbox_read: ['far', 10, 1000],
+    outbox_trim: ['far', 1],
+    sequence_maintain: [10, 1000],
+    sequence_read: ['key', 10, 'q2'],
     feed_relay: [QUEUE, '1', 'completed\nmail/a', 'j{}', '2', 'dlq\nmail/b', 'j{}'],
     job_add: ['n9', 't\n\nu'],
     job_cancel: [1, '', '{}', ...everyId],
@@ -314,6 +331,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       ...['r1', of('r1')],
       ...['3600000', '60000', 1, 'r2', of('r2'), 3, '=j2'],
       ...acks.flat(),
+      ...[1, 'cart\nk', ' default/r1\n{}', 'j1', 2, 'far', 'enqueue', '[]'],
     ],
     key_change: ['a', 2, '5 1000 5', 3, 1, '[null,null]', 1000, '', 'b', '', '', '', 0, '[null,null]', '', ''],
     key_list: [10, '', 10_000],

@@ -507,6 +507,25 @@ export const MUTANTS = [
     test: 'job_ack_and_claim a retry ack cancels a job whose cancellation was requested',
   },
   {
+    guard: 'redis-receipt-stops-resend',
+    change: 'false',
+    file: 'test/redis/sequences.test.ts',
+    test: 'stops at a failure, and its resend stores only the rest',
+  },
+  {
+    guard: 'redis-releases-only-blocked-head',
+    change: 'true',
+    file: 'test/redis/sequences.test.ts',
+    test: 'keeps a sequence blocked while its head runs, even if the head is deleted by hand',
+  },
+  {
+    guard: 'redis-effects-need-applied-ack',
+    change: 'true',
+    file: 'test/conformance/entities/entities.test.ts',
+    store: 'redis',
+    test: 'are refused after the lease was lost or the job was cancelled by force',
+  },
+  {
     guard: 'redis-frees-only-own-key',
     change: 'true',
     file: 'test/redis/deduplication.test.ts',

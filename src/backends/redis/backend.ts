@@ -118,6 +118,7 @@ export class RedisBackend implements Backend {
       clock,
       timers,
       queues: wake,
+      warn: options.warn,
       onFinished: (queue) => finishNotifications.ended(queue),
       onOutput: (hints) => finishNotifications.outputStored(hints),
     })
@@ -152,6 +153,7 @@ export class RedisBackend implements Backend {
   async close(): Promise<void> {
     this.isClosed = true
     this.parts.wake.close()
+    this.parts.store.outbox.close()
     this.parts.finishNotifications.close()
     await Promise.all([this.parts.leases?.close(), this.parts.servers.close()])
   }

@@ -14,6 +14,8 @@ export const registryKey = (namespace: string): string => `${PREFIX}{${namespace
 export const topicsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.topics}`
 /** The queues that contain a parent or child job. */
 export const dependencyQueuesKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.dependency_queues}`
+/** The queues that may have entities or an outbox. */
+export const effectQueuesKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.effect_queues}`
 /** The partition count, retention and consumer groups of each stream. */
 export const streamsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.streams}`
 /** Contains a `FeedSetting` while the job event feed is enabled. */
@@ -48,6 +50,15 @@ export const keyPatterns = (namespace: string): readonly string[] => [
 /** The channel pattern that an ACL user needs: `&hf:{NAMESPACE}:*`. */
 export const channelPattern = (namespace: string): string => `${PREFIX}{${namespace}}:*`
 
+/** These keys keep their names when a queue becomes a topic, so a reader does not need to know which it is. */
+const SHARED_WITH_TOPIC: readonly string[] = [
+  Key.receipts,
+  Key.receipt_times,
+  Key.entities,
+  Key.entity_index,
+  Key.outbox,
+]
+
 /**
  * The keys of one queue, by role. The key list of each script is cached. A topic has separate keys under the same hash
  * tag, so a release without topic support sees an empty queue.
@@ -61,18 +72,18 @@ export class QueueKeys {
     readonly queue: string,
     readonly isTopic = false,
   ) {
-    this.prefix = `${PREFIX}{${namespace}:${queue}}:${isTopic ? 'topic:' : ''}`
+    this.prefix = `${PREFIX}{${namespace}:${queue}}:`
   }
 
   /** `role` is a value of `Key`. */
   key(role: string): string {
-    return this.prefix + role
+    return this.isTopic && !SHARED_WITH_TOPIC.includes(role) ? `${this.prefix}topic:${role}` : this.prefix + role
   }
 
   of(script: LuaScript): readonly string[] {
     let list = this.keysByScript.get(script)
     if (list === undefined) {
-      list = script.keys.map((role) => this.prefix + role)
+      list = script.keys.map((role) => this.key(role))
       this.keysByScript.set(script, list)
     }
     return list

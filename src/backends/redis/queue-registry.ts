@@ -10,7 +10,7 @@ import type { Clock } from '../../core/clock.ts'
 import { FeedMode, Flag } from '../../lua/key-map/codes.ts'
 import { FeedSetting, Key, Meta } from '../../lua/key-map/keys.ts'
 import type { RedisReply } from './connection/servers.ts'
-import { dependencyQueuesKey, feedKey, registryKey, topicsKey } from './key.ts'
+import { dependencyQueuesKey, effectQueuesKey, feedKey, registryKey, topicsKey } from './key.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
 import type { RedisSession } from './session.ts'
 
@@ -36,6 +36,9 @@ export class QueueRegistry {
   dependencyQueues: readonly string[] = []
   /** When this process registered each queue that has job dependencies. */
   private readonly dependenciesRegisteredAt = new Map<string, number>()
+  /** The queues that may have entities or an outbox, as of the last call to `list`. None is ever removed. */
+  effectQueues: readonly string[] = []
+  private readonly registeredForEffects = new Set<string>()
 
   constructor(
     private readonly session: RedisSession,
@@ -84,6 +87,7 @@ export class QueueRegistry {
   forget(): void {
     this.registeredAt.clear()
     this.dependenciesRegisteredAt.clear()
+    this.registeredForEffects.clear()
     this.lastListing = ''
     this.cachedList = null
   }
@@ -125,7 +129,19 @@ export class QueueRegistry {
     this.dependenciesRegisteredAt.set(queue, startedAt)
   }
 
-  /** Returns all queues sorted by name, and refreshes the lists of topics and of queues with dependencies. */
+  /** Registers a queue before its first ack with effects. The write order is the same as for topics. */
+  async registerEffects(queue: string): Promise<void> {
+    if (this.registeredForEffects.has(queue)) return
+    await this.addMember(effectQueuesKey(this.session.namespace), queue)
+    await this.writeRegistration(queue)
+    this.registeredForEffects.add(queue)
+  }
+
+  async readEffectQueues(): Promise<readonly string[]> {
+    return (await this.readWithTimes(effectQueuesKey(this.session.namespace))).filter(isName)
+  }
+
+  /** Returns all queues sorted by name, and refreshes the lists of topics and of queues with dependencies or effects. */
   async list(): Promise<readonly string[]> {
     const queues = await this.readWithTimes(this.key)
     const listing = queues.join()
@@ -134,6 +150,7 @@ export class QueueRegistry {
       for (const topic of names) this.session.markTopic(topic)
       this.topicNames = names.sort()
       this.dependencyQueues = (await this.readWithTimes(dependencyQueuesKey(this.session.namespace))).filter(isName)
+      this.effectQueues = await this.readEffectQueues()
       this.lastListing = listing
     }
     return queues.filter(isName).sort()

@@ -7,13 +7,14 @@ import { chunksOf as inChunks } from '../../core/values/chunks.ts'
 import {
   type LuaCatalog,
   loadCatalog,
-  loadDeduplicatingEnqueue,
   loadDependencyCatalog,
+  loadEnqueue,
   loadTopicCatalog,
   type ScriptName,
 } from '../../lua/catalog.ts'
 import { ScriptError } from '../../lua/key-map/codes.ts'
 import { Key, Meta } from '../../lua/key-map/keys.ts'
+import type { Variant } from '../../lua/loader.ts'
 import type { LuaScript } from '../../lua/script.ts'
 import { replyWordOf } from './connection/errors.ts'
 import type { RedisArgument, RedisReply, RedisServers } from './connection/servers.ts'
@@ -36,6 +37,8 @@ export const BATCH = {
   /** Children that are notified of a finished parent, each of which may change state. */
   notifications: 100,
   reads: 100,
+  /** Sequences that one round of maintenance checks. */
+  sequences: 250,
   /** Jobs that are read with their payloads, logs or progress. */
   values: 20,
   bytes: 524_288,
@@ -136,18 +139,16 @@ export class RedisSession {
     return this.servers.run(script, extraKey === null ? keys : [...keys, extraKey], args)
   }
 
-  /** Enqueues a batch in which some jobs have dependencies. The dependency arguments follow the job arguments. */
-  enqueueWithDependencies(queue: string, args: readonly RedisArgument[], hasKeys: boolean): Promise<RedisReply> {
+  /** Runs a variant of the enqueue script. The variants for topics and dependencies take no `wakeKey`. */
+  enqueue(
+    queue: string,
+    variant: Variant,
+    args: readonly RedisArgument[],
+    wakeKey: string | null,
+  ): Promise<RedisReply> {
     const keys = this.keys(queue)
-    const script = hasKeys ? loadDeduplicatingEnqueue(keys.isTopic, true) : loadDependencyCatalog(keys.isTopic).enqueue
-    this.dependencyQueues.add(queue)
-    return this.servers.run(script, keys.of(script), args)
-  }
-
-  /** Enqueues a batch without dependencies in which some jobs are unique or debounced. */
-  enqueueWithKeys(queue: string, args: readonly RedisArgument[], wakeKey: string | null): Promise<RedisReply> {
-    const keys = this.keys(queue)
-    const script = loadDeduplicatingEnqueue(keys.isTopic, false)
+    const script = loadEnqueue(keys.isTopic, variant)
+    if (variant.dependencies !== undefined) this.dependencyQueues.add(queue)
     return this.servers.run(script, wakeKey === null ? keys.of(script) : [...keys.of(script), wakeKey], args)
   }
 

@@ -1,6 +1,7 @@
 /** Maps each protocol message to its Redis handler. A handler runs one or a few atomic scripts in the queue's slot. */
 
 import type { Clock, Timers } from '../../core/clock.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
 import { outputsWritten } from '../shared/finish-listeners.ts'
 import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
@@ -25,6 +26,9 @@ import { heartbeat, listWorkers } from './maintenance/workers.ts'
 import type { QueueListener } from './notify/wake.ts'
 import { QueueRegistry } from './queue-registry.ts'
 import { changeSchedules, listSchedules, type ScheduleContext } from './schedules/schedule.ts'
+import { getEntities, listEntities, readEntityKinds } from './sequences/entities.ts'
+import { hasEffects, Outbox } from './sequences/outbox.ts'
+import { readSequence } from './sequences/sequences.ts'
 import type { RedisSession } from './session.ts'
 import { enqueueWithSteps, inheritsSteps, signal, steps } from './steps/checkpoints.ts'
 import { Streams } from './streams/streams.ts'
@@ -41,10 +45,7 @@ export interface RedisStoreOptions {
   readonly onFinished: (queue: string) => void
   /** Called with the hints of the jobs whose live output was extended. */
   readonly onOutput?: (hints: readonly string[]) => void
-}
-
-function unsupported(): never {
-  throw new Error('this store does not support sequences and entities')
+  readonly warn?: Warn
 }
 
 type HandlerContext = RedisStoreOptions & ScheduleContext & { readonly onReady: (queue: string) => void }
@@ -52,6 +53,7 @@ type HandlerContext = RedisStoreOptions & ScheduleContext & { readonly onReady: 
 export class RedisStore {
   readonly registry: QueueRegistry
   readonly streams: Streams
+  readonly outbox: Outbox
   private readonly context: HandlerContext
   private readonly claimListener: ClaimListener
 
@@ -63,6 +65,7 @@ export class RedisStore {
     this.registry = new QueueRegistry(session, clock)
     this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onFinished })
     this.context = { ...options, session, registry: this.registry, statesOf: this.statesOf, onReady: this.onReady }
+    this.outbox = new Outbox(this.context)
     this.claimListener = {
       onWorkRemaining: (queue, isClaimed) => queues.workRemains(queue, isClaimed),
       onJobUnblocked: (queue) => queues.ready(queue),
@@ -88,13 +91,21 @@ export class RedisStore {
       // After a server change, leases must be renewed before any job is claimed.
       // @guard redis-renews-before-claiming
       if (request.claims.length > 0) await this.session.servers.settled()
-      const reply = await new AckAndClaimCall(this.session, request, this.claimListener).run()
+      const run = () => new AckAndClaimCall(this.session, request, this.claimListener).run()
+      const reply = await (request.acks.some(hasEffects) ? this.outbox.withEffects(request.acks, run) : run())
       for (const topic of topicsToHandOver(request, reply)) this.onReady(topic)
       this.announceOutput(outputsWritten('job.ackAndClaim', request))
       return reply
     },
     'lease.renew': (request) => renew(this.session, request),
-    'lease.reap': (request) => reap(this.context, request),
+    'lease.reap': async (request) => {
+      try {
+        return await reap(this.context, request)
+      } finally {
+        // Reaping fails while any node of a cluster is unavailable, which must not stop relays between the others.
+        await this.outbox.relayAll()
+      }
+    },
     'job.update': async (request) => {
       const reply = await applyUpdates(this.session, request)
       this.announceOutput(outputsWritten('job.update', request))
@@ -119,10 +130,10 @@ export class RedisStore {
     'job.history': async ({ ids }) => ({
       attempts: (await readJobs(this.session, ids, 'attempts')).map((view) => view?.attempts ?? []),
     }),
-    'sequence.get': unsupported,
-    'entity.get': unsupported,
-    'entity.list': unsupported,
-    'entity.kinds': unsupported,
+    'sequence.get': (request) => readSequence(this.session, request),
+    'entity.get': (request) => getEntities(this.session, request),
+    'entity.list': (request) => listEntities(this.session, request),
+    'entity.kinds': async (request) => readEntityKinds(this.session, request, await this.registry.readEffectQueues()),
     'queue.stats': (request) => readStats(this.context, request),
     'queue.policy': (request) => policy(this.context, request),
     'queue.restrictions': (request) => readRestrictions(this.session, request),

@@ -1,13 +1,18 @@
 -- Frees the unique and debounce keys of jobs that finish or are deleted. A key has up to two holders: the job that owns
 -- it, and a follow-up, which is a debounced job that waits for the owner to finish. When the owner leaves, the
--- follow-up is released and becomes the owner.
+-- follow-up is released and becomes the owner. A sequence key is passed on in the same way, to any number of jobs.
 --@include lib/batch jobs/waiting/add_waiting
 
--- `check_keys_and_read_meta` sets `exists` if the queue has deduplication keys. `has_released` tells the client to wake
--- a worker.
-local dedupe_state = { exists = false, has_released = false }
+-- `check_keys_and_read_meta` sets `exists` if the queue has deduplication keys, and `has_sequences`. `has_released`
+-- tells the client to wake a worker.
+local dedupe_state = { exists = false, has_sequences = false, has_released = false }
 
 local function free_dedupe_keys(ids)
+  if dedupe_state.has_sequences then
+    -- Included here, so that other queues do not pay for creating its functions.
+--@include sequences/advance_sequences
+    if leave_sequences(ids) then dedupe_state.has_released = true end
+  end
   if not dedupe_state.exists then return end
   -- Defines `parse_holders` and `leave_shared_key` only now, so that queues without such keys do not pay for them.
 --@include deduplication/follow_ups

@@ -13,6 +13,8 @@ export const ArgCount = {
   UPDATE_HEADER: 5,
   CHECKPOINT: 3,
   NOTIFICATION: 7,
+  SEND_ORDER: 2,
+  EFFECT: 4,
 } as const
 
 /** Positions in the reply of an enqueue, counted from 1. A claim has its codes and flags at the same positions. */
@@ -24,7 +26,7 @@ export const ReplyIndex = {
   UNREAD_SIGNALS: 10,
 } as const
 
-/** A job's state, as reads report it. A BLOCKED job waits for its parents or for its deduplication key. */
+/** A job's state, as reads report it. A BLOCKED job waits for its parents, deduplication key or sequence. */
 export const StateCode = {
   NOT_FOUND: 'n',
   BLOCKED: 'h',
@@ -46,7 +48,7 @@ export const ReadDetail = { PLAIN: '0', VALUES: '1', HISTORY: 'h' } as const
 export const EnqueueCode = {
   QUEUED: 'q',
   SCHEDULED: 's',
-  FOLLOW_UP: 'f', // waits for the owner of its debounce key
+  FOLLOW_UP: 'f', // waits for the owner of its debounce key, or for the earlier jobs of its sequence
   STORED_WITH_PARENTS: 'h', // the same call stored all of its parents
   ID_EXISTS: 'e',
   DEDUPLICATED: 'd', // another job owns its idempotency or deduplication key
@@ -78,7 +80,7 @@ export const ClaimFlag = {
   DUE_BACKLOG: 'b', // due jobs remain to be promoted
   HAS_PARKED_TYPES: 't', // jobs are parked for workers with other handlers
   NEW_PARKED_TYPE: 'a', // this call parked the first job of some type
-  JOB_UNBLOCKED: 'o', // a follow-up or the next job of a partition can now run
+  JOB_UNBLOCKED: 'o', // a follow-up or the next job of a partition or sequence can now run
   RESULTS_AWAITED: 'w', // a client waits for results from this queue
 } as const
 
@@ -103,6 +105,9 @@ export const ScheduleCode = { APPLIED: 'a', MUST_ENQUEUE: 'e', CONFLICT: 'c', PR
 
 /** Follows the codes of a script that finishes jobs. */
 export const ReplySuffix = { FOLLOW_UP_RELEASED: '!' } as const
+
+/** Takes the place of an entity's header in the arguments of an effect (see completion_effects.lua). */
+export const EffectCode = { DELETE_ENTITY: 'delete', ENQUEUE: 'enqueue' } as const
 
 export const ParentOutcome = { COMPLETED: 'w', FAILED: 'b', MISSING: 'u' } as const
 

@@ -60,6 +60,15 @@ export const Key = {
   parent_polls: 'questions', // sorted set: the ids of children, by when they next poll their parents
   released_children: 'released', // hash: id to `<full id> <pinned parent in this queue>...`
 
+  // Sequences and entities.
+  sequences: 'sequences', // sorted set: a `SequenceMember` per unfinished job that has a sequence key
+  sequence_positions: 'sequence_positions', // hash: id to its `SequenceMember`, without the id
+  receipts: 'receipts', // hash: `Sender` to the number of its last job that was created
+  receipt_times: 'receipt_times', // sorted set: the senders whose receipts expire, by last change
+  entities: 'entities', // hash: entity records (see `EntityField`)
+  entity_index: 'entity_index', // sorted set: `<name>\n<key>` per entity, with score 0
+  outbox: 'outbox', // sorted set: an `OutboxMember` per job that a completion has enqueued, until it is relayed
+
   // A topic has these instead of `fifo` and `ready`.
   partition_queues: 'line', // sorted set: a `PartitionMember` per unfinished job
   heads: 'heads', // sorted set: a `Head` per partition whose first job is runnable, by run time
@@ -78,6 +87,7 @@ export const Key = {
   queues: 'lanes', // sorted set: queue names, by last use
   topics: 'topics', // sorted set: topic names, by last use
   dependency_queues: 'linked', // sorted set: the queues that have dependencies, by last use
+  effect_queues: 'effect_queues', // sorted set: the queues that may have entities or an outbox
   wake: 'wake', // list: `wake:QUEUE` has a token that wakes one worker from BLPOP
   wake_interrupt: 'nudge', // list: `nudge:NAME` lets a process interrupt its own BLPOP
   workers: 'workers', // hash: worker id to its last heartbeat, as JSON
@@ -94,7 +104,7 @@ export const Key = {
 /** The keys that can hold a part of a job. A script that finishes or deletes jobs declares them as `JOB_KEYS`. */
 export const JOB_KEYS = `meta definitions runs fifo ready scheduled retrying waiting_index leases deadlines
   idempotency_owners idempotency_keys dedupe failures retry_settings history outputs progress logs steps step_index
-  completed cancelled dlq job_expiry output_expiry concurrency_keys parked`
+  completed cancelled dlq job_expiry output_expiry concurrency_keys parked sequences sequence_positions`
 
 /** The fields of a queue's `Key.meta`. */
 export const Meta = {
@@ -107,6 +117,9 @@ export const Meta = {
   UNHANDLED_TYPES: 'unknown', // a line `<since> <last reported> <type>` per type that no live worker handles
   HAS_DEPENDENCIES: 'linked', // present while jobs have dependencies, and while the feed is enabled
   HAS_FEED: 'feed',
+  HAS_SEQUENCES: 'has_sequences', // present while the queue may have sequences, or receipts that expire
+  REPAIR_CURSOR: 'repaired_until', // the digest of the last sequence that maintenance has checked
+  OUTBOX_NUMBER: 'outbox_number', // the number of the last job that was saved in `outbox`
   LIMITS: 'limits', // `Limits`
   START_BUCKET: 'starts', // the token bucket of the rate limit (see token_bucket.lua)
   ENQUEUE_RATE: 'gate', // `<limit> <period ms>`
@@ -147,6 +160,12 @@ export const StepField = {
   OUTPUT_HEADER: 'o', // see output_header.lua
   OUTPUT_CHUNK: 'c', // `c<number> <sequence>`: `<number of its last value> <data>`
   DELETED_OUTPUT: 'd', // `d<sequence>`: the output header of a deleted job, while chunks remain
+} as const
+
+/** The prefixes of the fields in `Key.entities`. Each field name ends with `<name>\n<key>`. */
+export const EntityField = {
+  HEADER: 'h', // an `EntityHeader`
+  STATE: 's', // a value that starts with its `Encoding`
 } as const
 
 /** The members of the namespace's `Key.feed`. */

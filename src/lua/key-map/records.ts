@@ -144,6 +144,8 @@ export const RunRecord = {
   CANCELLING_BYTE: RunState.CANCELLING.charCodeAt(0),
   SEPARATOR_BYTE: '|'.charCodeAt(0),
   FIRST_ATTEMPT_COUNTS: '|1|0|',
+  unclaimed: (sequence: string, updated: string, runAt: string): string =>
+    `('Q|0|0|' .. ${sequence} .. '|,' .. ${updated} .. ',' .. ${runAt})`,
   fields: capture('^([RXQWCKD])([^|]*)|(%d+)|(%d+)|(%d+)|(%d*),(%d+),(%-?%d+)(.*)$'),
   state: slice(1, 1),
   without_state: slice(2),
@@ -153,6 +155,7 @@ export const RunRecord = {
   unpadded_sequence: capture('^[^|]*|%d+|%d+|0*(%d+)|'),
   has_no_token: matches('^.|'),
   is_unclaimed: matches('^Q|'),
+  is_valid_unclaimed: matches('^Q|0|0|%d+|,%d+,%d+$'),
   is_running: matches('^[RX]'),
   is_unfinished: matches('^[RXQW]'),
   is_finished: matches('^[CKD]'),
@@ -410,6 +413,28 @@ export const ChildRecord = {
   around_priority: capture('^(%S+ %S+ %S+ )%S+ (%S+ %S+)(.*)$'), // the fields before it, the timing, and the rest
   is_valid: matches('^%d%d? '),
   runs_after_failure: matches('^%d+ r'),
+}
+
+// Sequences and entities
+
+/** `<digest of the sequence key 20><the job's sequence number in its queue 14><id>`, with score 0. */
+export const SequenceMember = {
+  digest: slice(1, 20),
+  number: slice(21, 34),
+  id: slice(35),
+  first: (set: string, digest: string): string =>
+    `redis.call('ZRANGEBYLEX', ${set}, '[' .. ${digest}, '(' .. ${digest} .. '${SortsAfter.DIGITS}', 'LIMIT', '0', '1')[1]`,
+}
+
+/** The name of a client, or RELAY_PREFIX and the queue from whose outbox the jobs come. */
+export const Sender = { RELAY_PREFIX: 'from ', is_relay: matches('^from ') }
+
+/** `<updated 13> <full id of the job that wrote the record>\n<version and timers as JSON>` */
+export const EntityHeader = { writer: capture('^%d+ ([^\n]+)') }
+
+/** `<target queue> <number 16> <a JSON list with the job>`, with score 0. */
+export const OutboxMember = {
+  prefix: (target: string, number: string): string => `(${target} .. string.format(' %016.0f', ${number}))`,
 }
 
 // Topics

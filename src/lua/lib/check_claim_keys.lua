@@ -18,6 +18,7 @@ end
 -- - limits_text: the queue's `Limits`, or false.
 -- - awaited_until: until when a client waits for results, or 0.
 -- - has_dependencies: set if jobs have dependencies or the feed is enabled.
+-- - has_sequences: set if the queue may have sequences or receipts.
 local function check_claim_keys_and_read_meta()
   AssertType.sorted_set(Key.leases)
   has_ready = redis.call('ZCARD', Key.ready) > 0
@@ -30,9 +31,9 @@ local function check_claim_keys_and_read_meta()
   -- In a plain FIFO queue, `Key.runs` gets the first write, which is check enough.
   if has_secondary_sets or has_ready then AssertType.hash(Key.runs) end
 
-  local pause, placeholders, orphans, limits_text, awaited_until, has_dependencies = unpack(redis.call(
+  local pause, placeholders, orphans, limits_text, awaited_until, has_dependencies, has_sequences = unpack(redis.call(
     'HMGET', Key.meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.LIMITS, Meta.AWAITED_UNTIL,
-    Meta.HAS_DEPENDENCIES
+    Meta.HAS_DEPENDENCIES, Meta.HAS_SEQUENCES
   ))
   if placeholders then check_counter(placeholders) end
   if orphans then check_counter(orphans) end
@@ -41,5 +42,6 @@ local function check_claim_keys_and_read_meta()
   local pause_end = pause and tonumber(Pause.end_time(pause) or '')
   local paused = pause and true
   if pause_end then paused = pause_end > now and pause_end end
-  return paused, tonumber(placeholders or 0), limits_text, tonumber(awaited_until or 0) or 0, has_dependencies
+  awaited_until = tonumber(awaited_until or 0) or 0
+  return paused, tonumber(placeholders or 0), limits_text, awaited_until, has_dependencies, has_sequences
 end

@@ -28,9 +28,17 @@ local function check_keys_and_read_meta()
   AssertType.list(Key.fifo)
   check_each('HLEN', OPTIONAL_HASHES)
   check_each('ZCARD', OPTIONAL_SETS)
-  local paused, placeholder_count, limits_text, awaited_until, has_dependencies = check_claim_keys_and_read_meta()
-  -- Finishing a job can release its follow-up, the job that waits to take over its deduplication key.
-  if dedupe_state.exists then check_permissions(Key.meta, MOVE_COMMANDS) end
+  local paused, placeholder_count, limits_text, awaited_until, has_dependencies, has_sequences =
+    check_claim_keys_and_read_meta()
+  if has_sequences then
+    AssertType.hash(Key.sequence_positions)
+    -- Releasing a job takes these two reads, so a user who may not send them must fail now.
+    redis.call('ZRANGEBYLEX', Key.sequences, '-', '-')
+    redis.call('ZSCORE', Key.sequences, '')
+    dedupe_state.has_sequences = true
+  end
+  -- Finishing a job can release the job that waits for its deduplication key, or the next job of its sequence.
+  if dedupe_state.exists or has_sequences then check_permissions(Key.meta, MOVE_COMMANDS) end
 --@if dependencies
   -- Finishing a parent can move its children, so this variant may send any command that moves a job.
   if has_dependencies then check_permissions(Key.meta, MOVE_COMMANDS) end

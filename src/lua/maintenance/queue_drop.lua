@@ -1,16 +1,19 @@
--- Deletes the remaining keys of an idle queue, unless the queue still has settings, job data or events.
+-- Deletes the remaining keys of an idle queue, unless the queue still has settings, job data, entities or events.
 --
---! keys: meta definitions parents blocked_children dedupe throttles step_index feed
+--! keys: meta definitions parents blocked_children dedupe throttles step_index feed sequences receipts entities outbox
 --! returns: 1 if the keys were deleted, else 0
 --! flags: allow-oom
 
 -- Only a topic has a `Meta.GENERATION`, which is its partition count.
-local pause, limits, enqueue_rate, is_topic =
-  unpack(redis.call('HMGET', Key.meta, Meta.PAUSE, Meta.LIMITS, Meta.ENQUEUE_RATE, Meta.GENERATION))
-if pause or limits or enqueue_rate or is_topic then return 0 end
+-- `Meta.OUTBOX_NUMBER` must never decrease, because other queues have receipts for it.
+local pause, limits, enqueue_rate, is_topic, outbox_number =
+  unpack(redis.call('HMGET', Key.meta, Meta.PAUSE, Meta.LIMITS, Meta.ENQUEUE_RATE, Meta.GENERATION, Meta.OUTBOX_NUMBER))
+if pause or limits or enqueue_rate or is_topic or outbox_number then return 0 end
 
-local has_job_data =
-  redis.call('EXISTS', Key.definitions, Key.parents, Key.blocked_children, Key.throttles, Key.step_index) > 0
+local has_job_data = redis.call(
+  'EXISTS', Key.definitions, Key.parents, Key.blocked_children, Key.throttles, Key.step_index, Key.sequences,
+  Key.receipts, Key.entities, Key.outbox
+) > 0
 if has_job_data then return 0 end
 
 local has_undelivered_events = redis.call('EXISTS', Key.feed) == 1 and redis.call('XLEN', Key.feed) > 0

@@ -6,6 +6,7 @@
 --! keys: meta definitions runs scheduled retrying waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys partition_queues heads placements feed
 --! deduplication_keys: dedupe throttles
+--! ordered_keys: receipts receipt_times
 --! args per job:
 --!   id
 --!   spec             its timing and keys (see enqueue_batch.lua)
@@ -105,7 +106,7 @@ local function add_job(batch, topic, index, sequence)
   return EnqueueCode.SCHEDULED
 end
 
-local count = #ARGV / 5 -- 5 arguments per job
+local count = count_jobs(ARGV, 5)
 local generation = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
 if not generation then return { string.rep(EnqueueCode.NOT_A_TOPIC, count), {}, '' } end
 local topic = { generation = generation, new_members = {}, new_placements = {} }

@@ -3,9 +3,9 @@ import type { Column } from '../dump.ts'
 
 type Columns = ReadonlyMap<string, Column>
 
-const NEVER = 9_999_999_999_999
+export const NEVER = 9_999_999_999_999
 
-function entriesOf(columns: Columns, role: string): ReadonlyMap<string, string> {
+export function entriesOf(columns: Columns, role: string): ReadonlyMap<string, string> {
   const column = columns.get(role)
   if (column?.type === 'zset') return new Map([...column.scores].map(([member, score]) => [member, String(score)]))
   return column?.type === 'hash' ? column.fields : new Map()

@@ -1,6 +1,6 @@
 /** Checks the consistency of a queue's dependency data, from its raw keys. */
 import type { Column } from '../dump.ts'
-import { followUpsIn } from './recount-deduplication.ts'
+import { entriesOf, followUpsIn } from './recount-deduplication.ts'
 
 type Columns = ReadonlyMap<string, Column>
 
@@ -36,11 +36,11 @@ export function dependencyFaults(columns: Columns): readonly string[] {
     ReadonlyMap<string, string>,
     ReadonlyMap<string, string>,
   ]
-  const followUps = followUpsIn(columns)
+  const blockedByKey = new Set([...followUpsIn(columns), ...entriesOf(columns, 'sequence_positions').keys()])
   const held = [...zset(columns, 'scheduled')]
     .filter(([, at]) => at === NEVER)
     .map(([member]) => member.split(':')[1] ?? '')
-    .filter((id) => !followUps.has(id))
+    .filter((id) => !blockedByKey.has(id))
   const same = (what: string, found: Iterable<unknown>): void => {
     if ([...found].sort().join() !== [...held].sort().join()) faults.push(`${what} are ${[...found]}, not ${held}`)
   }

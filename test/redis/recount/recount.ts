@@ -5,10 +5,11 @@
  */
 import { createHash } from 'node:crypto'
 import type { Column, Dump } from '../dump.ts'
-import { deduplicationFaults, followUpsIn } from './recount-deduplication.ts'
+import { deduplicationFaults, followUpsIn, NEVER } from './recount-deduplication.ts'
 import { dependencyFaults, LINK_TYPES } from './recount-dependencies.ts'
 import { KEY_META_FIELDS, KEY_TYPES, keyFaults } from './recount-keys.ts'
 import { scheduleFaults } from './recount-schedules.ts'
+import { SEQUENCE_META_FIELDS, SEQUENCE_TYPES, sequenceFaults } from './recount-sequences.ts'
 import { stepFaults } from './recount-steps.ts'
 import { streamFaults, streamKeyOf } from './recount-streams.ts'
 import { asOrdinary, partitionFaults } from './recount-topic.ts'
@@ -32,6 +33,7 @@ const TYPES: Readonly<Record<string, Column['type']>> = {
   ...{ dedupe: 'hash', throttles: 'zset' },
   ...LINK_TYPES,
   ...KEY_TYPES,
+  ...SEQUENCE_TYPES,
 }
 const META_FIELDS = [
   'sequence',
@@ -50,6 +52,7 @@ const META_FIELDS = [
   'before',
   'linked',
   ...KEY_META_FIELDS,
+  ...SEQUENCE_META_FIELDS,
   'follow_ups',
 ].concat(['I', 'R', 'K', 'E'].map((letter) => `held_${letter}`))
 /** The offset added to the sequence counter of a topic or a queue with an enqueue rate limit. */
@@ -99,7 +102,7 @@ export function recount(dump: Dump, namespace: string): readonly string[] {
     if (name.startsWith(`hf:{${namespace}}:`)) {
       if (column.type === 'zset' && name === `hf:{${namespace}}:lanes`) registry = column.scores
       else if (
-        !/:(keyspace(:lock)?|wake:[^:]*|nudge:[^:]*|workers|beats|series_names|series:\d+:\d+|topics|linked|streams|schedule[a-z_]*)$/.test(
+        !/:(keyspace(:lock)?|wake:[^:]*|nudge:[^:]*|workers|beats|series_names|series:\d+:\d+|topics|linked|effect_queues|streams|schedule[a-z_]*)$/.test(
           name,
         )
       )
@@ -167,6 +170,7 @@ class QueueCount {
     this.checkColumns()
     this.checkKeys()
     for (const fault of deduplicationFaults(this.columns)) this.report(fault)
+    for (const fault of sequenceFaults(this.columns)) this.report(fault)
     for (const fault of stepFaults(this.hash('steps'), this.zset('stepped'), this.jobs)) this.report(fault)
   }
 
@@ -225,7 +229,8 @@ class QueueCount {
     if (Number(meta.get('orphans') ?? 0) !== 0) this.report(`meta counts ${meta.get('orphans')} orphans`)
     const others = [...this.columns.keys()].filter(
       (role) =>
-        !['meta', 'dedupe', 'throttles'].includes(role) && !Object.hasOwn({ ...LINK_TYPES, ...KEY_TYPES }, role),
+        !['meta', 'dedupe', 'throttles'].includes(role) &&
+        !Object.hasOwn({ ...LINK_TYPES, ...KEY_TYPES, ...SEQUENCE_TYPES }, role),
     )
     if (this.hash('defs').size === 0 && others.length > 0) this.report(`without jobs, and yet it has ${others}`)
   }
@@ -291,7 +296,8 @@ class QueueCount {
       const job = this.jobs.get(id)
       if (job === undefined) continue
       if (sequence !== job.sequence || Number(priority) !== job.priority) this.report(`${set} has ${id} as ${entry}`)
-      if (score !== job.runAt && !followUps.has(id)) this.report(`${set} has ${id} at ${score}, not ${job.runAt}`)
+      const isBlocked = followUps.has(id) || (score === NEVER && this.hash('sequence_positions').has(id))
+      if (score !== job.runAt && !isBlocked) this.report(`${set} has ${id} at ${score}, not ${job.runAt}`)
     }
   }
 

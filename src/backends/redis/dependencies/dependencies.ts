@@ -171,6 +171,8 @@ export async function getJobs(
 
 const addDependencies = (job: StoredJob, [parents, count, children]: readonly RedisReply[]): StoredJob => ({
   ...job,
-  ...(job.state === 'waiting' && job.followUpOf === undefined && { blockingParents: listOf(parents).map(textOf) }),
+  ...(job.state === 'waiting' &&
+    job.followUpOf === undefined &&
+    job.sequence === undefined && { blockingParents: listOf(parents).map(textOf) }),
   ...(numberOf(count) > 0 && { children: { count: numberOf(count), ids: listOf(children).map(textOf) } }),
 })

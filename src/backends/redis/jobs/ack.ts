@@ -1,12 +1,13 @@
 /**
  * Encodes the arguments of `job_ack_and_claim.lua`. After the claim come the final job updates and three sections of
  * acks: completions that are not retained (the fast one), retained completions, and all other acks. The script returns
- * results in section order, and `AckSections.order` maps them back.
+ * results in section order, and `AckSections.order` maps them back. The effects of completions come last.
  */
 
 import type { Ack } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, textOf } from '../reply.ts'
+import { effectArguments, effectBytes } from '../sequences/entities.ts'
 import { BATCH, type RedisSession } from '../session.ts'
 import { outcomeOf, termsText } from './record.ts'
 import { updateArguments, updateBytes, valueArgument } from './update.ts'
@@ -34,7 +35,11 @@ const OTHER_ACK_BYTES = BATCH.bytes / BATCH.otherAcks
 export function ackBytes({ item }: LocalAck): number {
   const update = item.update === undefined ? 0 : updateBytes(item.update)
   if (item.kind !== 'complete') return OTHER_ACK_BYTES + update
-  return (item.output === null ? 0 : item.output.length) + update
+  return (
+    (item.output === null ? 0 : item.output.length) +
+    update +
+    (item.effects === undefined ? 0 : effectBytes(item.effects))
+  )
 }
 
 interface RetainedGroup {
@@ -46,6 +51,7 @@ interface RetainedGroup {
 /** Sorts acks into the script's sections. `order` gives the index in the request of each result. */
 export class AckSections {
   readonly order: number[] = []
+  readonly effects: RedisArgument[] = []
   private readonly updates: RedisArgument[] = []
   private updateCount = 0
   private readonly unretained: RedisArgument[] = []
@@ -73,6 +79,9 @@ export class AckSections {
     }
     for (const { items } of this.retained.values()) for (const { index } of items) this.order.push(index)
     this.order.push(...this.othersOrder)
+    for (const { item, index } of acks)
+      if (item.kind === 'complete' && item.effects !== undefined)
+        for (const arg of effectArguments(item.id, item.effects, this.order.indexOf(index) + 1)) this.effects.push(arg)
   }
 
   private addRetained(ack: Completion, local: string, index: number): void {
@@ -126,7 +135,7 @@ export function claimArguments({ limit, workerId, nonce, leaseMs, ordinal }: Cla
 }
 
 export function ackAndClaimArguments(claim: ClaimArguments, acks: AckSections): readonly RedisArgument[] {
-  return [...claimArguments(claim), ...acks.counts, ...acks.arguments]
+  return [...claimArguments(claim), ...acks.counts, ...acks.arguments, ...acks.effects]
 }
 
 /** Applies acks that come from the backend and not from a worker, and ignores their results. */

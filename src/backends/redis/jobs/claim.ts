@@ -34,7 +34,7 @@ interface LeaseDetails extends Pick<ClaimedJob, 'id' | 'queue' | 'token' | 'atte
 function toClaimedJob(definition: ClaimedDefinition, lease: LeaseDetails): ClaimedJob {
   const { options, deadlineAt } = definition
   const { terms } = lease
-  const job: ClaimedJob & { concurrencyKey?: string } = {
+  const job: ClaimedJob & { concurrencyKey?: string; sequence?: string } = {
     id: lease.id,
     type: definition.type,
     queue: lease.queue,
@@ -55,6 +55,7 @@ function toClaimedJob(definition: ClaimedDefinition, lease: LeaseDetails): Claim
     waitedMs: Math.max(0, lease.startedAt - (lease.runAt ?? definition.runAt)),
   }
   if (typeof options.concurrencyKey === 'string') job.concurrencyKey = options.concurrencyKey
+  if (options.sequence !== undefined) job.sequence = options.sequence
   return lease.isResumed || options.resumed === true ? { ...job, resumed: true } : job
 }
 

@@ -22,6 +22,7 @@ import { maintainKeys } from '../limits/maintain-keys.ts'
 import { maintainTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { hasMissing, hasReleased, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { maintainSequences } from '../sequences/sequences.ts'
 import { BATCH, chunksOf, groupByQueue, moveBatches, type RedisSession, serverTimeMs } from '../session.ts'
 import { expireDeadlines } from './ack.ts'
 import { WAITING_STATE_LETTERS } from './list-queue.ts'
@@ -109,7 +110,9 @@ export async function maintain(
     const previousDeadCount = deadlinedIds.length + unknownTypeIds.length
     const reply = await session.runFinishing('queue_maintain', queue, [Math.min(remainingLimit, BATCH.acks)])
     const [pruned = 0, outputsDropped = 0, promoted = 0, ...flags] = listOf(reply).map(numberOf)
-    const [hasMore, hasPassedDeadline, hasParked, isKeyed, hasReleasedFollowUp] = flags.map((flag) => flag === 1)
+    const [hasMore, hasPassedDeadline, hasParked, isKeyed, hasReleasedFollowUp, hasSequences] = flags.map(
+      (flag) => flag === 1,
+    )
     total.pruned += pruned
     total.outputsDropped += outputsDropped
     total.promoted += promoted
@@ -133,6 +136,7 @@ export async function maintain(
       total.more ||= unknown.dead.length >= BATCH.deadLetters
     }
     if (isKeyed && (await maintainKeys(session, queue))) total.more = true
+    if (hasSequences && (await maintainSequences(session, queue, onReady))) total.more = true
     // Dead-lettering a job can unblock the next job of its partition, or the follow-up with its debounce key.
     const hasDeadLettered = deadlinedIds.length + unknownTypeIds.length > previousDeadCount
     if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasDeadLettered) onReady(queue)

@@ -3,8 +3,10 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, JobId, JobState, Payload } from '../../../core/job.ts'
 import { EnqueueCode, EnqueueFlag } from '../../../lua/key-map/codes.ts'
+import { Sender } from '../../../lua/key-map/records.ts'
+import type { Variant } from '../../../lua/loader.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
-import { awaitAll } from '../combined-call.ts'
+import { asUnknownOutcome, awaitAll, isNotDone } from '../combined-call.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { packRule } from '../deduplication/keys.ts'
@@ -26,9 +28,20 @@ export interface EnqueueContext {
 /** The state of an existing job may still have to be read: the job itself (null), or the owner of its key (`unread`). */
 type PendingResult = EnqueueResult | { readonly outcome: 'unread'; readonly id: JobId } | null
 
+/** A `SendOrder` with a number for each job of the request, because the numbers of an outbox have gaps. */
+interface Numbering {
+  readonly sender: string
+  readonly numbers: readonly number[]
+}
+
 export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
-  const [job] = request.jobs
-  const isSingle = job !== undefined && request.jobs.length === 1 && job.deduplication === undefined
+  const { jobs, order } = request
+  if (order !== undefined) {
+    const numbers = jobs.map((_job, index) => order.firstNumber + index)
+    return enqueueMany(context, request, { sender: order.sender, numbers })
+  }
+  const [job] = jobs
+  const isSingle = job !== undefined && jobs.length === 1 && job.deduplication === undefined && !hasSequence(job)
   return isSingle ? enqueueOne(context, job) : enqueueMany(context, request)
 }
 
@@ -50,9 +63,10 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }
 
-async function enqueueMany(
+export async function enqueueMany(
   context: EnqueueContext,
   { jobs, resend = true }: Request<'job.enqueue'>,
+  numbering: Numbering | null = null,
 ): Promise<Reply<'job.enqueue'>> {
   for (const { id, queue } of jobs) {
     if (localId(id)?.queue !== queue)
@@ -62,12 +76,13 @@ async function enqueueMany(
   }
   const results: PendingResult[] = jobs.map(() => null)
   const calls = groupByQueue(jobs, ({ id }) => id).flatMap(({ queue, items }) => {
-    const writer = new QueueWriter(context, queue, results)
+    const writer = new QueueWriter(context, queue, results, numbering)
     const topicJobs = items.filter(({ item }) => item.keyHash !== undefined)
     const queueJobs = topicJobs.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
     const chunks = splitIntoChunks(queueJobs, resend)
-    const writes = queueJobs.some(({ item }) => hasDebounce(item))
-      ? [writer.storeSequentially(chunks)]
+    const isOrdered = numbering !== null || queueJobs.some(({ item }) => hasDebounce(item) || hasSequence(item))
+    const writes = isOrdered
+      ? [writer.storeSequentially(chunks, (chunk) => writer.store(chunk))]
       : Array.from(chunks, (chunk) => writer.store(chunk))
     if (topicJobs.length > 0) writes.push(writer.storeInTopic(topicJobs.map((each) => packJob(each, resend))))
     return writes
@@ -82,6 +97,7 @@ class QueueWriter {
     private readonly context: EnqueueContext,
     private readonly queue: string,
     private readonly results: PendingResult[],
+    private readonly numbering: Numbering | null,
   ) {}
 
   async store(chunk: readonly PackedJob[]): Promise<void> {
@@ -103,20 +119,38 @@ class QueueWriter {
     if (flags.includes(EnqueueFlag.FIRST_JOB)) await registry.onFirstJob(queue)
   }
 
-  /** Stores one batch after the other, because the last input of a debounce key must be applied last. */
-  async storeSequentially(chunks: Iterable<readonly PackedJob[]>): Promise<void> {
-    for (const chunk of chunks) await this.store(chunk)
+  /**
+   * Stores one batch after the other, because topics, sequences and debounce keys depend on the order. A numbered
+   * request stops at its first refusal: a later job would move the receipt past the refused ones.
+   */
+  async storeSequentially(
+    chunks: Iterable<readonly PackedJob[]>,
+    store: (chunk: readonly PackedJob[]) => Promise<void>,
+  ): Promise<void> {
+    let refusal: PendingResult | undefined
+    let hasStored = false
+    for (const chunk of chunks) {
+      if (refusal) {
+        for (const { index, job } of chunk) this.results[index] = { ...refusal, id: job.id }
+        continue
+      }
+      await store(chunk).catch((error: unknown) => {
+        throw hasStored && isNotDone(error) ? asUnknownOutcome(error) : error
+      })
+      hasStored = true
+      if (this.numbering !== null)
+        refusal = chunk.map(({ index }) => this.results[index]).find((result) => result?.outcome === 'refused')
+    }
   }
 
-  /** Stores the jobs of a topic one batch at a time, to preserve their order. */
   async storeInTopic(jobs: readonly PackedJob[]): Promise<void> {
     if (!(await this.context.session.detectTopic(this.queue))) return this.reportMisplaced(jobs, false)
-    for (const chunk of chunksOf(jobs, BATCH.enqueueJobs, estimateBytes)) {
+    await this.storeSequentially(chunksOf(jobs, BATCH.enqueueJobs, estimateBytes), async (chunk) => {
       // Per job, topic_enqueue.lua takes the hash of its ordering key and the position of a replay.
       const topicArguments = chunk.flatMap(({ job }) => [job.keyHash ?? 0, job.position ?? ''])
       const flags = this.readReply(chunk, await this.runScript(chunk, topicArguments, null))
       if (flags.includes(EnqueueFlag.WAKE_WORKER)) this.context.queues.ready(this.queue)
-    }
+    })
   }
 
   /** If any job has dependencies, this first registers the queue so that polling finds it. */
@@ -132,15 +166,19 @@ class QueueWriter {
     for (const { local, spec, body } of chunk) args.push(local, spec, body)
     args.push(...topicArguments)
     const jobs = chunk.map(({ job }) => job)
-    const hasDeduplication = jobs.some(({ deduplication }) => deduplication !== undefined)
-    const dependencies = jobs.some(hasDependencies) ? dependencyArguments(jobs) : null
-    if (dependencies !== null) {
-      const registering = registry.registerDependencies(queue)
-      if (registering !== null) await registering
-      return session.enqueueWithDependencies(queue, [...args, ...dependencies], hasDeduplication)
+    let variant: Variant = { deduplication: jobs.some(({ deduplication }) => deduplication !== undefined) }
+    if (this.numbering !== null || jobs.some(hasSequence)) {
+      // send_order.lua decodes these arguments.
+      const { sender = '', numbers = [] } = this.numbering ?? {}
+      for (const { index, job } of chunk) args.push(numbers[index] ?? '', job.sequence ?? '')
+      args.push(sender)
+      variant = { ...variant, ordered: sender.startsWith(Sender.RELAY_PREFIX) ? 'relay' : 'client' }
     }
-    if (hasDeduplication) return session.enqueueWithKeys(queue, args, wakeKey)
-    return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
+    const dependencies = jobs.some(hasDependencies) ? dependencyArguments(jobs) : null
+    if (dependencies === null) return session.enqueue(queue, variant, args, wakeKey)
+    const registering = registry.registerDependencies(queue)
+    if (registering !== null) await registering
+    return session.enqueue(queue, { ...variant, dependencies: 'enqueue' }, [...args, ...dependencies], null)
   }
 
   /** Reports jobs as sent to the wrong kind of queue. A resent job that is already stored keeps its normal result. */
@@ -228,6 +266,7 @@ function estimateBytes({ job, body }: PackedJob): number {
 
 type Items = QueueGroup<JobDefinition>['items']
 
+const hasSequence = ({ sequence }: JobDefinition): boolean => sequence !== undefined
 const hasDebounce = ({ deduplication }: JobDefinition): boolean => deduplication?.kind === 'debounce'
 
 const packJob = ({ item, local, index }: Items[number], mayBeResent: boolean): PackedJob => ({

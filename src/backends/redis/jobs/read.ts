@@ -68,8 +68,8 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
   const retryTerms = readTerms(terms)
   const { options } = stored
   const followedId = optionalText(followedReply)
-  // A follow-up waits for the job that holds its deduplication key. Its due time is NEVER, so use the definition's.
-  const runAt = run?.runAt ?? (followedId === null ? dueAt : null) ?? stored.runAt
+  // A blocked job has the due time NEVER, so use the definition's.
+  const runAt = run?.runAt ?? (dueAt === NEVER ? null : dueAt) ?? stored.runAt
   const job: StoredJob = {
     id,
     type: stored.type,
@@ -96,6 +96,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
     ...(options.keyHash !== undefined && { keyHash: options.keyHash }),
     ...(placement !== null && { position: positionOf(placement) }),
     ...(options.deduplication !== undefined && { deduplication: options.deduplication }),
+    ...(options.sequence !== undefined && { sequence: options.sequence }),
     ...(followedId !== null && { followUpOf: `${queue}/${followedId}` }),
     workerId: run?.workerId ?? null,
     leaseEpoch: run?.leaseEpoch ?? null,

@@ -7,7 +7,6 @@
 
 import type { Clock } from '../../../core/clock.ts'
 import type { JobDefinition } from '../../../core/job.ts'
-import { fromStored, type StoredWithLane, toStored } from '../../../core/lane-aliases.ts'
 import { ScheduleCode, ScheduleQuery } from '../../../lua/key-map/codes.ts'
 import type {
   Reply,
@@ -20,6 +19,7 @@ import type {
 import { batchesOf, filterSchedules } from '../../shared/schedule-requests.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
+import { decodeJobs, encodeJobs } from '../jobs/job-json.ts'
 import { valueArgument } from '../jobs/update.ts'
 import { bufferOf, listOf, meaningOf, numberOf, optionalNumber, storedValue, textOf } from '../reply.ts'
 import { chunksOf } from '../session.ts'
@@ -140,33 +140,6 @@ function decodeRecord([id, reply]: readonly RedisReply[]): StoredSchedule {
     revision: Buffer.from(record.toString('latin1', 0, revisionEnd), 'base64url').toString(),
     checkAt: checkAt === '' ? null : Number(checkAt),
     body: storedValue(record.subarray(checkAtEnd + 1)) ?? '',
-  }
-}
-
-/** A binary payload is stored in `base64` instead of `payload`. */
-type PackedJob = StoredWithLane<JobDefinition> & { readonly base64?: string }
-
-function encodeJobs(jobs: readonly JobDefinition[]): string {
-  if (jobs.length === 0) return ''
-  const packed = jobs.map(toStored).map((job): PackedJob => {
-    const { payload } = job
-    return typeof payload === 'string' ? job : { ...job, payload: '', base64: Buffer.from(payload).toString('base64') }
-  })
-  return JSON.stringify(packed)
-}
-
-/** Returns null if the data is corrupt. */
-function decodeJobs(text: string): readonly JobDefinition[] | null {
-  if (text === '') return []
-  try {
-    const packed = JSON.parse(text) as readonly PackedJob[]
-    return packed
-      .map(fromStored)
-      .map(({ base64, ...job }) =>
-        base64 === undefined ? job : { ...job, payload: Uint8Array.from(Buffer.from(base64, 'base64')) },
-      )
-  } catch {
-    return null
   }
 }
 

@@ -34,10 +34,10 @@ local function read_other_ack(offset)
   if is_valid and (retention_ms == '' or tonumber(retention_ms)) then return ack end
 end
 
--- Decodes all arguments after position `offset`. An invalid ack fails the call before any write.
-local function read_other_acks(offset)
+-- Decodes the arguments after position `offset`, up to `last`. An invalid ack fails the call before any write.
+local function read_other_acks(offset, last)
   local acks = {}
-  for ack_offset = offset, #ARGV - 1, ArgCount.OTHER_ACK do
+  for ack_offset = offset, last - 1, ArgCount.OTHER_ACK do
     acks[#acks + 1] = read_other_ack(ack_offset) or error({ err = 'HOLDFAST_ARGUMENTS invalid ack' })
   end
   return acks

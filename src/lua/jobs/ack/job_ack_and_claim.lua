@@ -1,7 +1,7 @@
 -- Stores the last updates of a worker's jobs, acknowledges (acks) how their attempts ended, and claims new jobs. A busy
 -- worker needs only this call. Redis does not roll back a script that fails, so all checks come before the first write.
 --
---! keys: JOB_KEYS key_order key_state key_expiry
+--! keys: JOB_KEYS key_order key_state key_expiry entities entity_index outbox
 --! args:
 --!   limit             the most jobs to claim (see `ClaimLimit`, and claim_heads.lua for a topic)
 --!   worker            the worker's id
@@ -12,7 +12,8 @@
 --!   unretained_count  the number of completions that delete their job (ack.lua)
 --!   retained_groups   the number of groups of retained completions (ack_retained.lua)
 --!   other_count       the number of other acks (ack_other.lua)
---! more args: those four sections, in that order. backends/redis/jobs/ack.ts encodes them
+--! more args: those four sections, in that order, then any effects (completion_effects.lua).
+--!   backends/redis/jobs/ack.ts encodes them
 --! returns:
 --!   ack_codes  an `AckCode` per ack
 --!   now_us     the server's time
@@ -62,10 +63,11 @@ end
 -- Decode the arguments.
 local updates = read_updates(tonumber(update_count))
 local completions_end = skip_completions(args_read)
-if #ARGV ~= completions_end + other_count * ArgCount.OTHER_ACK then
+local effects_offset = completions_end + other_count * ArgCount.OTHER_ACK
+if #ARGV < effects_offset or (#ARGV - effects_offset) % ArgCount.EFFECT ~= 0 then
   return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim')
 end
-local other_acks = read_other_acks(completions_end)
+local other_acks = read_other_acks(completions_end, effects_offset)
 
 -- Check the queue. This also sets `has_ready`, `has_secondary_sets` and `has_steps`, which say what keys exist.
 local paused, placeholder_count, limits_text, awaited_until = check_keys_and_read_meta()
@@ -77,6 +79,12 @@ if unretained_count ~= '0' and redis.call('EXISTS', Key.parents, Key.blocked_chi
   return redis.error_reply(ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies')
 end
 --@end
+local apply_effects = nil
+if #ARGV > effects_offset then
+  -- Included here, so that other calls do not pay for creating its functions.
+--@include entities/completion_effects
+  apply_effects = prepare_effects(effects_offset + 1)
+end
 -- Parse the limits now, so that corrupt limits fail the call before any write.
 if limits_text then limited_claims(limits_text) end
 local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
@@ -86,10 +94,11 @@ check_permissions(Key.meta, is_plain_fifo and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' 
 if #updates > 0 then apply_updates(updates) end
 local unread_signals = has_steps and find_unread_signals()
 local ack_codes = apply_acks(other_acks)
+if apply_effects then apply_effects(ack_results) end
 local reply = claim_and_reply(ack_codes, paused, placeholder_count, limits_text)
 batch_write('ZREM', Key.leases, completed_leases)
 
--- Add the effects of the acks to the reply.
+-- Add the consequences of the acks to the reply.
 if awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
 if dedupe_state.has_released then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
 if unread_signals and #unread_signals > 0 then

@@ -66,7 +66,10 @@ local function prepare_leases(claimable)
     local id, entry, definition = claimable.ids[index], claimable.entries[index], claimable.definitions[index]
     if definition then
       local previous_record = claimable.runs[index]
-      local previous_run = previous_record and parse_run(previous_record)
+      -- A job that its sequence has released has a record without attempts, which need not be parsed.
+      local is_first_claim = previous_record and RunRecord.is_valid_unclaimed(previous_record)
+      if is_first_claim then leases.has_run = true end
+      local previous_run = previous_record and not is_first_claim and parse_run(previous_record)
       local epoch, counts = first_epoch, RunRecord.FIRST_ATTEMPT_COUNTS
       if previous_run then
         epoch, counts = next_attempt(previous_run)

@@ -62,6 +62,10 @@ local function begin_admission(batch)
     if not is_loaded then abort_admission(batch, result) end
     limiter = result
   end
+--@if ordered
+  -- The completion that enqueued these jobs is final, so they cannot be refused.
+  if batch.order.is_relay then limiter = nil end
+--@end
   if counter < 0 or counter + #batch.ids > Sequence.MAX then
     abort_admission(batch, 'HOLDFAST_DAMAGED the sequence of the queue is out of range')
   end
@@ -79,10 +83,17 @@ local function admit(admission, batch, index, dedupe_owner_id)
   elseif owner_id then
     batch.codes[index] = EnqueueCode.DEDUPLICATED
     table.insert(batch.owner_ids, owner_id)
+--@if ordered
+  elseif index <= batch.order.received_count then
+    batch.codes[index] = EnqueueCode.ID_EXISTS
+--@end
   elseif admission.limiter and not admission.limiter.take_token() then
     batch.codes[index] = EnqueueCode.RATE_LIMITED
   else
     batch.is_stored[id] = true
+--@if ordered
+    batch.order.last_created = index
+--@end
     return true
   end
   return false

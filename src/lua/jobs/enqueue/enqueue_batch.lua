@@ -4,6 +4,9 @@
 --@if deduplication
 --@include deduplication/unique_rules
 --@end
+--@if ordered
+--@include sequences/send_order
+--@end
 
 -- A spec has the options of a job that the script needs, as encoded by `packSpec` in backends/redis/jobs/definition.ts:
 -- `[@<bytes> <concurrency key> ]<priority> <run_at> <delay_ms> <deadline> <idempotency key>`.
@@ -40,6 +43,16 @@ local function add_spec(batch, index, text)
   batch.idempotency_owners[key] = owner_id and redis.call('HEXISTS', Key.definitions, owner_id) == 1 and owner_id
 end
 
+local function count_jobs(args, args_per_job)
+--@if ordered
+  local count = (#args - 1) / (args_per_job + ArgCount.SEND_ORDER)
+  if count % 1 ~= 0 then error({ err = 'HOLDFAST_ARGUMENTS job_enqueue' }) end
+  return count
+--@else
+  return #args / args_per_job
+--@end
+end
+
 -- Reads `count` jobs from `args`, and writes nothing. With `skips_empty_specs`, a job that has only default options
 -- gets no spec, which saves a table per job.
 local function read_batch(args, count, skips_empty_specs)
@@ -72,6 +85,13 @@ local function read_batch(args, count, skips_empty_specs)
 --@end
     if needs_spec or text ~= '' then add_spec(batch, index, text) end
   end
+--@if ordered
+  batch.order = read_send_order(args, count)
+  local default_spec = parse_spec('')
+  for index = 1, count do
+    if batch.order.sequence_keys[index] then batch.specs[index] = batch.specs[index] or default_spec end
+  end
+--@end
   local stored_definitions = batch_read('HMGET', Key.definitions, ids)
   for index = 1, count do
     if stored_definitions[index] then batch.is_stored[ids[index]] = true end
@@ -104,4 +124,7 @@ local function write_batch(batch)
   batch_write('HSET', Key.idempotency_owners, writes.idempotency_owners)
   batch_write('HSET', Key.idempotency_keys, writes.idempotency_keys)
   batch_write('HSET', Key.concurrency_keys, writes.concurrency_keys)
+--@if ordered
+  save_send_order(batch.order)
+--@end
 end

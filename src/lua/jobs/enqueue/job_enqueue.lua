@@ -5,6 +5,7 @@
 --! keys: meta definitions fifo ready scheduled waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys parked key_order feed wake?
 --! deduplication_keys: runs retrying dedupe throttles
+--! ordered_keys: sequences sequence_positions receipts receipt_times
 --! args per job:
 --!   id
 --!   spec        its priority, timing and keys, or empty for all defaults (see enqueue_batch.lua)
@@ -20,6 +21,9 @@
 --@include streams/feed_moves limits/parked_member deduplication/unique_rules
 --@end
 --@include jobs/enqueue/enqueue_batch jobs/enqueue/admit_jobs jobs/enqueue/wake_worker
+--@if ordered
+--@include sequences/join_sequences
+--@end
 
 local function open_queue()
   local last_entry = redis.call('LINDEX', Key.fifo, -1)
@@ -68,10 +72,18 @@ local function add_job(batch, queue, index, sequence)
     return EnqueueCode.QUEUED
   end
 
-  local run_at, run_at_text = spec.run_at, Format.integer(spec.run_at)
+  local run_at, run_at_text = spec.run_at, spec.run_at == now and now_text or Format.integer(spec.run_at)
   local header = now_text .. ' ' .. sequence .. ' ' .. spec.priority .. ' ' .. spec.deadline .. ' ' .. run_at_text
   add_pair(writes.definitions, id, header .. '\n' .. definition)
   add_options(batch, id, spec)
+--@if ordered
+  local sequence_key = batch.order.sequence_keys[index]
+  if sequence_key and join_sequence(id, sequence_key, sequence) then
+    add_pair(writes.scheduled, Time.NEVER, Delayed.member(sequence, spec.priority, id))
+    add_pair(writes.waiting_index, sequence, id)
+    return EnqueueCode.FOLLOW_UP
+  end
+--@end
   if run_at > now then
     add_pair(writes.scheduled, run_at_text, Delayed.member(sequence, spec.priority, id))
     add_pair(writes.waiting_index, sequence, id)
@@ -106,6 +118,9 @@ local function store_jobs(batch, queue)
   end
   should_wake = should_wake or has_earlier_work(queue)
   write_batch(batch)
+--@if ordered
+  save_sequences()
+--@end
   batch_write('RPUSH', Key.fifo, queue.fifo)
   batch_write('ZADD', Key.ready, queue.ready)
   return should_wake
@@ -184,7 +199,7 @@ local function add_plain_jobs(admission, batch, queue)
 end
 
 local function enqueue(batch, queue)
-  check_permissions(Key.meta, next(batch.specs) and { 'RPUSH', 'HSET', 'ZADD' } or { 'RPUSH', 'HSET' })
+  check_permissions(Key.meta, (batch.order or next(batch.specs)) and { 'RPUSH', 'HSET', 'ZADD' } or { 'RPUSH', 'HSET' })
   local admission = begin_admission(batch)
   if not next(batch.specs) and not admission.limiter then
     add_plain_jobs(admission, batch, queue)
@@ -203,7 +218,7 @@ end
 --@end
 
 local queue = open_queue()
-local batch = read_batch(ARGV, #ARGV / ArgCount.NEW_JOB, queue.can_append)
+local batch = read_batch(ARGV, count_jobs(ARGV, ArgCount.NEW_JOB), queue.can_append)
 queue.is_fair = batch.has_concurrency_key and redis.call('HEXISTS', Key.meta, Meta.FAIR_SINCE) == 1
 check_key_types(batch, queue)
 return enqueue(batch, queue)

@@ -71,7 +71,7 @@ end
 if #ARGV ~= args_read + decision_count * ArgCount.OTHER_ACK then
   return redis.error_reply('HOLDFAST_ARGUMENTS lease_reap')
 end
-local decisions = read_other_acks(args_read)
+local decisions = read_other_acks(args_read, #ARGV)
 check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 for index, ack in ipairs(decisions) do

@@ -7,7 +7,7 @@
 --!   counts   seven values: queued, scheduled, retrying, running, completed, cancelled and dead
 --!   oldest   the run time of the oldest runnable job, or empty
 --!   now      the server's time
---!   blocked  the scheduled jobs that wait for parents or for their deduplication key
+--!   blocked  the scheduled jobs that wait for parents, their deduplication key or their sequence
 --!   due      two values: the scheduled jobs and the retries that are due
 --! flags: no-writes
 --@include lib/now lib/count_due limits/pause_end
@@ -57,8 +57,9 @@ end
 local function read_stats(first_key)
   local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, blocked_children =
     unpack(KEYS, first_key, first_key + KEYS_PER_QUEUE - 1)
-  local pause, placeholder_count, orphan_count, follow_up_count =
-    unpack(redis.call('HMGET', meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.FOLLOW_UP_COUNT))
+  local pause, placeholder_count, orphan_count, follow_up_count, has_sequences = unpack(redis.call(
+    'HMGET', meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.FOLLOW_UP_COUNT, Meta.HAS_SEQUENCES
+  ))
   local parked_count = redis.call('ZCARD', parked)
   local oldest = oldest_in_ready(ready, oldest_in_fifo(fifo))
   if parked_count > 0 then oldest = oldest_in_parked(parked, oldest) end
@@ -75,6 +76,8 @@ local function read_stats(first_key)
   local queued_count = fifo_count + redis.call('ZCARD', ready) + parked_count
   -- A follow-up is a debounced job that waits for another job with its key.
   local blocked_count = redis.call('HLEN', blocked_children) + (tonumber(follow_up_count) or 0)
+  -- Sequences have no counter, because an older release that cancels a waiting job would not update it.
+  if has_sequences then blocked_count = redis.call('ZCARD', scheduled) - count_due(scheduled, Time.NEVER - 1) end
   return {
     is_pause_active(pause) and 1 or 0,
     tonumber(orphan_count) or 0,

@@ -1,0 +1,28 @@
+/** Reads and maintains sequences. `advance_sequences.lua` explains how they are stored. */
+import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
+import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
+import { BATCH, localId, type RedisSession } from '../session.ts'
+
+export async function readSequence(session: RedisSession, query: SequenceQuery): Promise<StoredSequence> {
+  const { queue, key, limit, id = '' } = query
+  const job = localId(id)
+  const args = [key, limit, job?.queue === queue ? job.local : '']
+  const [ids, length, position] = listOf(await session.run('sequence_read', queue, args))
+  return {
+    ids: listOf(ids).map((local) => `${queue}/${textOf(local)}`),
+    length: numberOf(length),
+    position: optionalNumber(position),
+  }
+}
+
+/** Repairs one page of sequences, and deletes old receipts. Returns whether there may be more to do. */
+export async function maintainSequences(
+  session: RedisSession,
+  queue: string,
+  onReady: (queue: string) => void,
+): Promise<boolean> {
+  const reply = await session.run('sequence_maintain', queue, [BATCH.sequences, RECEIPT_RETENTION_MS])
+  const [hasReleased, hasMore] = listOf(reply)
+  if (hasReleased === 1) onReady(queue)
+  return hasMore === 1
+}

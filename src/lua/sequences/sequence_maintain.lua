@@ -1,0 +1,58 @@
+-- Deletes old receipts, and repairs one page of sequences. A sequence needs repair if its first job was deleted by
+-- hand, or was finished by a release that does not know sequences.
+--
+--! keys: meta definitions runs ready scheduled waiting_index leases sequences sequence_positions receipts receipt_times
+--!   feed
+--! args:
+--!   limit         the most sequences to check, and the most receipts to delete
+--!   retention_ms  how long to retain a receipt
+--! returns:
+--!   has_released  1 if a job was released
+--!   has_more      1 if another call is likely to find more work
+--! flags: allow-oom
+--@include lib/now lib/batch lib/permissions streams/feed_moves sequences/advance_sequences
+
+local page_size = tonumber(limit)
+
+-- Returns the digests of the sequences after the stored cursor.
+local function read_page()
+  local digests, cursor = {}, redis.call('HGET', Key.meta, Meta.REPAIR_CURSOR)
+  while #digests < page_size do
+    local from = cursor and '(' .. cursor .. SortsAfter.DIGITS or '-'
+    local member = redis.call('ZRANGEBYLEX', Key.sequences, from, '+', 'LIMIT', 0, 1)[1]
+    if not member then break end
+    cursor = SequenceMember.digest(member)
+    digests[#digests + 1] = cursor
+  end
+  return digests
+end
+
+-- After the last page, the next call starts again from the first.
+local function move_cursor_past(digests)
+  if #digests < page_size then return redis.call('HDEL', Key.meta, Meta.REPAIR_CURSOR) end
+  redis.call('HSET', Key.meta, Meta.REPAIR_CURSOR, digests[#digests])
+end
+
+-- Returns whether there may be more.
+local function expire_receipts()
+  local senders = redis.call('ZRANGEBYSCORE', Key.receipt_times, '-inf', now - retention_ms, 'LIMIT', 0, limit)
+  batch_write('HDEL', Key.receipts, senders)
+  batch_write('ZREM', Key.receipt_times, senders)
+  return #senders == page_size
+end
+
+for _, set in ipairs({ Key.ready, Key.scheduled, Key.waiting_index, Key.leases, Key.sequences }) do
+  AssertType.sorted_set(set)
+end
+for _, hash in ipairs({ Key.definitions, Key.runs, Key.sequence_positions, Key.receipts }) do
+  AssertType.hash(hash)
+end
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local digests = read_page()
+local has_more_receipts = expire_receipts()
+local has_released, lost_count = advance_sequences(digests)
+if lost_count < LOST_JOBS_MAX then move_cursor_past(digests) end
+if redis.call('EXISTS', Key.sequences, Key.receipt_times) == 0 then redis.call('HDEL', Key.meta, Meta.HAS_SEQUENCES) end
+feed_writer.write()
+return { has_released and 1 or 0, (has_more_receipts or lost_count > 0) and 1 or 0 }

@@ -1,0 +1,23 @@
+-- Reads the unfinished jobs of one sequence.
+--
+--! keys: sequences sequence_positions
+--! args:
+--!   sequence_key
+--!   limit  the most ids to return
+--!   id     the job whose position is wanted, or empty
+--! returns:
+--!   ids     the first jobs, in order
+--!   length  the number of jobs
+--!   ahead   the number of jobs before `id`, or nil if that job is not in this sequence
+--! flags: no-writes
+
+local digest = Digest.short(redis.sha1hex(sequence_key))
+local min, max = '[' .. digest, '(' .. digest .. SortsAfter.DIGITS
+local ids = {}
+for index, member in ipairs(redis.call('ZRANGEBYLEX', Key.sequences, min, max, 'LIMIT', 0, limit)) do
+  ids[index] = SequenceMember.id(member)
+end
+local position = redis.call('HGET', Key.sequence_positions, id)
+local is_member = position and SequenceMember.digest(position) == digest
+local ahead = is_member and redis.call('ZLEXCOUNT', Key.sequences, min, '(' .. position)
+return { ids, redis.call('ZLEXCOUNT', Key.sequences, min, max), ahead }
