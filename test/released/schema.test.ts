@@ -128,20 +128,30 @@ describe('PostgreSQL', () => {
       GRANT SELECT ON holdfast.jobs, holdfast.gate TO app;
       GRANT EXECUTE ON FUNCTION holdfast.enqueue, holdfast.job_insert TO app, PUBLIC;
       REVOKE ALL ON FUNCTION holdfast.job_insert FROM PUBLIC;
+      GRANT EXECUTE ON FUNCTION holdfast.enqueue TO app WITH GRANT OPTION;
+      CREATE VIEW producer AS SELECT holdfast.enqueue('task', queue => 'bound');
       CREATE VIEW report AS SELECT lane, state FROM holdfast.jobs;
       SELECT holdfast.enqueue('task', queue => 'before')`)
     const objects = `SELECT oid, relfilenode, relacl::text FROM pg_class
       WHERE relnamespace = 'holdfast'::regnamespace AND relname NOT IN ('archive_by_id', 'archive_rest_id_idx')
       UNION ALL
       SELECT oid, 0, proacl::text FROM pg_proc
-      WHERE pronamespace = 'holdfast'::regnamespace AND (proname, pronargs) <> ('event_write', 6)`
+      WHERE pronamespace = 'holdfast'::regnamespace AND (proname, pronargs) <> ('event_write', 6)
+        AND proname NOT IN ('enqueue', 'job_insert')`
+    // These functions get a new parameter, and therefore a new OID.
+    const replaced = `SELECT proowner, ARRAY(SELECT unnest(proacl)::text ORDER BY 1) AS privileges FROM pg_proc
+      WHERE oid IN ('holdfast.enqueue'::regproc, coalesce(to_regproc('holdfast.job_enqueue_tx'), 'holdfast.job_insert'))
+      ORDER BY proname`
+    const privileges = await query(replaced)
     const before = await query(objects)
     await migrate(url)
     expect(await query(objects)).toEqual(expect.arrayContaining([...before]))
-    await query("SELECT holdfast.enqueue('task', queue => 'after')")
+    expect(await query(replaced)).toEqual(privileges)
+    await query("SELECT holdfast.enqueue('task', queue => 'after'); SELECT * FROM producer")
     expect(await query('SELECT * FROM report ORDER BY lane')).toEqual([
       { lane: 'after', state: 'queued' },
       { lane: 'before', state: 'queued' },
+      { lane: 'bound', state: 'queued' },
     ])
   })
 })

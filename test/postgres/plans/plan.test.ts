@@ -48,6 +48,7 @@ const found = (index: number) => (index % 2 === 0 ? held(index) : over(index))
 const due = (index: number) => ({ id: `a/${JOBS - index}` })
 /** A child that waits for the archived job with the same number. */
 const waiting = (index: number) => ({ id: `d/${index + 1}` })
+const entity = (index: number) => ({ queue: 's', name: 'n', key: `s/${index + 1}` })
 const deduplicated = (index: number) => ({ name: `n${index + 1}` })
 /** Alternates between jobs that are leased in their rows and members of a batch. */
 const completed = (index: number) => ({
@@ -182,6 +183,15 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['deduplication_drop', deduplicated, undefined],
   ['deduplication_prune', () => ({}), { limit: BATCH }],
   ['deduplication_take_deferred', () => ({}), { limit: BATCH }],
+  ['sequence_get', () => ({}), { queue: 's', key: 'k7', id: 's/7', limit: BATCH }],
+  ['sequence_take_deferred', () => ({ queue: 's', limit: 1 }), undefined],
+  ['deferred_work', () => ({}), undefined],
+  ['enqueue_receipt_set', (index) => ({ queue: 's', sender: `s/${index + 1}`, number: 2 }), undefined],
+  ['enqueue_receipt_prune', () => ({}), { keep_ms: 1, limit: BATCH }],
+  ['entity_get', entity, undefined],
+  ['entity_drop', entity, undefined],
+  ['entity_list', () => ({}), { queue: 's', name: 'n', prefix: 's/', after: 's/4', limit: BATCH }],
+  ['entity_kinds', () => ({}), { limit: BATCH }],
   ['job_replace', (index) => ({ ...due(index), ...PLAIN, state: 'queued', updated_at: 1, run_at: 1 }), undefined],
   ['job_edit', () => ({}), { seq: JOBS / 2, priority: 1, sets_metadata: 0 }],
   ['job_park', (index) => ({ seq: JOBS / 2 + index }), undefined],
@@ -294,6 +304,17 @@ const fillDeduplication = () =>
     SELECT 1, 'n' || i, 'a/' || i, 'd/' || i, 'd/' || i, CASE WHEN i % 2 = 0 THEN i END FROM generate_series(1, ${2 * BATCH * BATCH}) AS i;
     INSERT INTO holdfast.deduplication_deferred (namespace_id, name) SELECT namespace_id, name FROM holdfast.deduplication`)
 
+/** Inserts waiting jobs in short sequences, and as many rows in each table of sequences and entities. */
+const fillSequences = () =>
+  admin.query(`WITH added AS (
+      INSERT INTO holdfast.job (created_at, updated_at, run_at, namespace_id, priority, max_attempts, max_crashes, max_attempts_fixed, id, queue, state, type, sequence)
+      SELECT 1, 1, 1, 1, 0, 7, 3, false, 's/' || i, 's', 'waiting', 't', 'k' || i % ${BATCH} FROM generate_series(1, ${2 * BATCH * BATCH}) AS i RETURNING id
+    ),
+    sequences AS (INSERT INTO holdfast.sequence SELECT 1, 1, 's', id FROM added),
+    deferred AS (INSERT INTO holdfast.sequence_deferred (namespace_id, queue, key) SELECT 1, 's', id FROM added),
+    receipts AS (INSERT INTO holdfast.enqueue_receipt SELECT 1, 1, 1, 's', id FROM added)
+    INSERT INTO holdfast.entity SELECT 1, 1, 's', 'n', id, id, '{}', '1' FROM added`)
+
 /** Inserts a batch lease for some queued jobs. */
 const fillBatch = () =>
   admin.query(`INSERT INTO holdfast.batch_lease
@@ -383,6 +404,7 @@ describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.k
       await fillLinks()
       await fillSeries()
       await fillDeduplication()
+      await fillSequences()
       await fillStreams()
       if (state === 'analysed') await admin.query('ANALYZE')
       const rowsLeft = new Map(Object.entries(VACUUMED)).get(state)
