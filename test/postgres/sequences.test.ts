@@ -183,7 +183,11 @@ it('releases a head without reading other jobs or sequences, whatever the statis
   const inSchema = "WHERE relnamespace = 'holdfast'::regnamespace"
   const rowsRead = async (): Promise<number> =>
     Number((await tx.query(`SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class ${inSchema}`)).rows[0].sum)
-  for (const statistics of ['', 'ANALYZE holdfast.job, holdfast.sequence', `UPDATE pg_class SET reltuples = 1 ${inSchema}`]) {
+  for (const statistics of [
+    '',
+    'ANALYZE holdfast.job, holdfast.sequence',
+    `UPDATE pg_class SET reltuples = 1 ${inSchema}`,
+  ]) {
     await tx.query(`${statistics}; DISCARD PLANS`)
     await tx.query('BEGIN')
     const before = await rowsRead()

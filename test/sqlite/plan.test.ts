@@ -142,7 +142,7 @@ test('skips from queue to queue in an index, and stops at the limit', () => {
     due_queues: 1,
     hint_queues: 1,
     occupied_queues: 4,
-    stats_count: 5,
+    stats_count: 6,
   }
   for (const [name, count] of Object.entries(scans)) {
     const plan = planOf(store, name as StatementName)

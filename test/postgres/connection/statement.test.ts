@@ -114,6 +114,7 @@ describe('PostgreSQL statements', () => {
       'replay_of',
       'admitted',
       'deduplication',
+      'sequence',
       'has_dependencies',
       'is_parent',
     ]
