@@ -111,10 +111,10 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(steps\/.*|errors|failure|clock|import-module|live-output|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|type-checks))\.ts$/
+      /^src\/core\/(steps\/.*|errors|failure|clock|call-order|import-module|live-output|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|type-checks))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
     const shared =
-      /^src\/(actors\/(attempt\/(handler-context|middleware-chain|pending-calls)|batches\/batch-arguments|pool\/run-message)|definitions\/(deduplication|input-validation|middleware))\.ts$/
+      /^src\/(actors\/(attempt\/(handler-context|middleware-chain|pending-calls)|batches\/batch-arguments|pool\/run-message)|definitions\/(deduplication|input-validation|middleware|sequence))\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random|runtime))/,

@@ -21,7 +21,7 @@ import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepCallRef, StepReply, ThreadStep } from './handler-protocol.ts'
 import type { MainChannel, StepInstruction, TaskScope } from './main-channel.ts'
-import { type CopyEnqueue, prepareSubJobs } from './thread-sub-jobs.ts'
+import { type CopyEnqueue, mayUseSequence, prepareSubJobs } from './thread-sub-jobs.ts'
 
 type StepFunction = (step: StepInfo) => unknown
 
@@ -57,6 +57,8 @@ export class ThreadSteps implements StepTransport {
   readonly #channel: MainChannel
   readonly #exports: TransactionExports
   readonly #copyEnqueue: CopyEnqueue
+  /** Sub-jobs in a sequence are sent in call order, however long their schemas take. */
+  #lastOrderedCall: Promise<unknown> = Promise.resolve()
   readonly #unawaited = new Unawaited()
   #lastWaitId = 0
 
@@ -124,9 +126,12 @@ export class ThreadSteps implements StepTransport {
       const stepArguments = toStepArguments(typeof name === 'string' ? name : null, null)
       const isDetached = isDetachedCall(args[2])
       this.#channel.post(this.#scope, { type: 'invoke', task, wait, method, isDetached, ...stepArguments })
-      const sent = prepareSubJobs(method, args, this.#copyEnqueue).then((subJobs) =>
+      const isOrdered = mayUseSequence(args)
+      const prepared = prepareSubJobs(method, args, this.#copyEnqueue)
+      const sent = (isOrdered ? this.#lastOrderedCall.then(() => prepared) : prepared).then((subJobs) =>
         this.#channel.post(this.#scope, { type: 'subJobs', task, wait, subJobs }),
       )
+      if (isOrdered) this.#lastOrderedCall = sent
       if (isDetached) this.#scope.detachedSent = Promise.all([this.#scope.detachedSent, sent])
     })
   }

@@ -10,6 +10,9 @@ import type { ThreadEnqueueRequest, ThreadSubJobs } from './handler-protocol.ts'
 /** Copies the arguments of one enqueue into a form that can be sent to the main thread. */
 export type CopyEnqueue = (job: JobContract | string, input: unknown, options: EnqueueOptions) => ThreadEnqueueRequest
 
+export const mayUseSequence = ([job, _input, options]: readonly unknown[]): boolean =>
+  (Object(options).sequence ?? Object(job).sequence) !== undefined
+
 /** Copies the arguments synchronously, and then validates the inputs. Never rejects. */
 export async function prepareSubJobs(
   method: InvokeMethod,

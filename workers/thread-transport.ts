@@ -2,8 +2,10 @@
  * Sends the `ctx` calls of a handler in a thread or process to the main thread. After the attempt has ended, calls
  * reject with LEASE_LOST and log lines are dropped. `module-runner.ts` creates one context per attempt.
  */
+
 import { type ContextTransport, HandlerContext } from '../src/actors/attempt/handler-context.ts'
 import type { JobInfo, RunRequest } from '../src/actors/pool/run-message.ts'
+import { CallOrder, type Destination } from '../src/core/call-order.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { DEFAULTS, parseJobType, parseName } from '../src/core/options/config.ts'
 import { unwrapToJson } from '../src/core/time/instant.ts'
@@ -14,6 +16,7 @@ import { checkInput, requireJobDefinition } from '../src/definitions/input-valid
 import type { JobContext, JobLogger } from '../src/definitions/job-context.ts'
 import type { EnqueueOptions, JobContract } from '../src/definitions/job-definition.ts'
 import { type Middleware, runEnqueueHooks } from '../src/definitions/middleware.ts'
+import { resolveSequence } from '../src/definitions/sequence.ts'
 import type { TopicKey } from '../src/definitions/topic.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
@@ -50,6 +53,7 @@ class ThreadTransport implements ContextTransport {
   #progress: ThreadProgress | null = null
   #output: ThreadOutput | null = null
   #steps: ThreadSteps | null = null
+  #callOrder: CallOrder | null = null
 
   constructor(scope: TaskScope, channel: MainChannel, request: RunRequest, setup: ModuleSetup) {
     this.job = request.job
@@ -93,9 +97,10 @@ class ThreadTransport implements ContextTransport {
     // Only an asynchronous schema is awaited: a handler may enqueue and return at once, which ends the attempt.
     const pending =
       typeof job === 'string' || job.input === null ? undefined : checkInput(job, fromCloneable(request.input))
-    if (pending !== undefined) await pending
     const { task } = this.#scope
-    return this.#channel.call(this.#scope, (call) => ({ type: 'enqueue', task, call, ...request })) as Result<'enqueue'>
+    const send = () => this.#channel.call(this.#scope, (call) => ({ type: 'enqueue', task, call, ...request }))
+    this.#callOrder ??= new CallOrder()
+    return this.#callOrder.send(destinationOf(request.options), pending, send) as Result<'enqueue'>
   }
 
   publish(...[stream, type, value, options]: Parameters<JobContext['publish']>): Result<'publish'> {
@@ -128,7 +133,7 @@ function enqueueRequest(
   const step = currentStepCall()
   const contract = typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job))
   const keyed = withConcurrencyKey(job, input, withTopicKey(job, input, enqueueOptions))
-  const plain = withDeduplicationKey(job, input, keyed)
+  const plain = withSequenceKey(job, input, withDeduplicationKey(job, input, keyed))
   const options: ThreadEnqueue = {
     contract,
     options: (sendable(withPlainTimes(plain), 'options') as EnqueueOptions | undefined) ?? null,
@@ -217,6 +222,16 @@ function withConcurrencyKey(job: JobContract | string, input: unknown, options: 
 function withDeduplicationKey(job: JobContract | string, input: unknown, options: Options): Options {
   const resolved = resolveDeduplication(typeof job === 'string' ? { type: job } : job, input, options ?? {})
   return resolved === null ? options : { ...options, ...resolved }
+}
+
+function withSequenceKey(job: JobContract | string, input: unknown, options: Options): Options {
+  const sequence = resolveSequence(typeof job === 'string' ? { type: job } : job, input, options?.sequence)
+  return sequence === null ? options : { ...options, sequence }
+}
+
+function destinationOf({ contract, options }: ThreadEnqueue): Destination {
+  const { queue = contract?.queue ?? DEFAULTS.queue, sequence } = (fromCloneable(options) ?? {}) as EnqueueOptions
+  return { queue, sequence: sequence?.toString() }
 }
 
 const NOOP = (): void => undefined

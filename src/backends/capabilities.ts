@@ -52,6 +52,10 @@ export interface Capabilities {
   readonly steps: boolean
   /** Queues can have rate limits and concurrency limits that apply across all workers. */
   readonly rateLimits: boolean
+  /** Jobs with the same `sequence` key run one at a time, in enqueue order. */
+  readonly sequences: boolean
+  /** Entities are supported: a stored state per key, which messages change in order. */
+  readonly entities: boolean
 }
 
 /** Every backend must support these features, so only applications read their flags. */
@@ -62,6 +66,8 @@ export const ALL_FEATURES = {
   streams: true,
   steps: true,
   rateLimits: true,
+  sequences: true,
+  entities: true,
 } satisfies Partial<Capabilities>
 
 export type CapabilityName = keyof Capabilities

@@ -2,6 +2,7 @@
  * `connect()` opens a store and assembles the client from its parts. A client without workers runs no handlers and
  * holds no leases. Closing a client stops the workers that it started.
  */
+
 import {
   DependencyResolver,
   type DependencyResolverOptions,
@@ -14,6 +15,7 @@ import { closedError } from '../actors/kernel/store-call.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
+import { CallOrder } from '../core/call-order.ts'
 import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
@@ -315,6 +317,7 @@ function createServices(platform: Platform) {
     },
     unpin: (ids: readonly JobId[], count?: number): void => dependencyResolver.unpin(ids, count),
     beforeFailure: (ids: readonly JobId[]): Promise<void> => lateHooks.beforeFailure(ids),
+    callOrder: new CallOrder(),
     checkTopics: (jobs: readonly JobDefinition[]): Promise<void> => topics.check(jobs),
   }
   const results = new ResultWaiters(shared)

@@ -38,7 +38,7 @@ export interface JobOrigin {
   readonly overrides?: readonly Override[]
 }
 
-export type Override = 'timeout' | 'maxCrashes' | 'concurrencyKey' | 'deduplication'
+export type Override = 'timeout' | 'maxCrashes' | 'concurrencyKey' | 'sequence' | 'deduplication'
 
 /** The validated failure hooks of a job definition. */
 export interface FailureHooks {

@@ -50,6 +50,7 @@ const UNSUPPORTED_OPTIONS = {
   unique: `every failure creates its own hook job. ${ENQUEUE_FROM_HANDLER}`,
   debounce: `every failure creates its own hook job. ${ENQUEUE_FROM_HANDLER}`,
   topic: `a key function cannot be stored with a job. ${ENQUEUE_FROM_HANDLER}`,
+  sequence: `a key function cannot be stored with a job. ${ENQUEUE_FROM_HANDLER}`,
   concurrencyKey: 'a hook job inherits the concurrency key of the job that failed. Remove the option',
 } as const
 

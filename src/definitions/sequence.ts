@@ -18,6 +18,7 @@ const CONFLICTS = {
   topic: 'a topic already orders its jobs by key. Use one of them',
   debounce: 'a later input would overtake the jobs that were enqueued in between. Use unique in a sequence',
   after: 'a parent could be behind its child in the sequence. Enqueue the job from the handler of its parent',
+  concurrency: 'a sub-job that waits for the limit would block its sequence. Set maxInFlight on the queue instead',
 } as const
 
 export const conflictsWithSequence = (option: keyof typeof CONFLICTS): HoldfastError =>

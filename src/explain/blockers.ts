@@ -43,6 +43,10 @@ export interface ExplainContext {
   readonly limits: QueueLimits | null
   /** In a topic, the job that must finish before this one starts. Absent if there is none or it is unknown. */
   readonly head?: Head
+  /** Absent unless the job is known to be behind the head of its sequence. */
+  readonly inSequence?: SequencePosition
+  /** Why the last worker postponed this message of an entity. Absent if it did not. */
+  readonly mismatch?: string
   /** The parents that the job is still waiting for. Absent if there are none or they are unknown. */
   readonly parents?: readonly JobRelative[]
   /** The state of the job that a debounced follow-up waits for. Absent if there is none or it is unknown. */
@@ -69,7 +73,13 @@ export interface KeyStatus extends Pick<KeyUsage, 'key' | 'pause' | 'blockedBy' 
   readonly rate: NonNullable<QueueLimits['rate']> | null
 }
 
-/** The first job of a partition. The other jobs in the partition wait for it. */
+export interface SequencePosition {
+  readonly head: Head
+  /** The number of unfinished jobs ahead, including the head. */
+  readonly ahead: number
+}
+
+/** The first job of a partition or sequence. The other jobs wait for it. */
 export interface Head extends Pick<JobRecord, 'id' | 'state' | 'runAt' | 'workerId'> {
   /** Absent unless the job is suspended. */
   readonly steps?: StepStanding
@@ -126,6 +136,16 @@ export type Blocker = Described &
     | { readonly kind: 'behind'; readonly ahead: number; readonly isMore: boolean }
     /** An earlier job in the same partition has not finished. */
     | { readonly kind: 'behind_head'; readonly jobId: JobId; readonly state: JobState }
+    /** `ahead` earlier jobs of the sequence are unfinished, and `jobId` is the first. Null means unknown. */
+    | {
+        readonly kind: 'behind_in_sequence'
+        readonly sequence: string
+        readonly jobId: JobId | null
+        readonly state: JobState | null
+        readonly ahead: number | null
+      }
+    /** A worker postponed this message, because its entity definition does not fit the message or the stored state. */
+    | { readonly kind: 'entity_mismatch' }
     /** The job is running, but its worker has stopped sending heartbeats. */
     | { readonly kind: 'owner_silent'; readonly workerId: string; readonly lastBeatMs: number }
     /** The lease has expired and the job has not been recovered yet. */
@@ -140,12 +160,16 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
     case 'waiting':
       return [
         ...deadlinePassed(job, context),
-        followUpBlocker(job, context) ?? subJobLimitBlocker(context) ?? parentBlocker(context.parents ?? []),
+        sequenceBlocker(job, context) ??
+          followUpBlocker(job, context) ??
+          subJobLimitBlocker(context) ??
+          parentBlocker(context.parents ?? []),
       ]
     case 'scheduled':
     case 'retry_wait':
       return [
         ...missingKeyBlockers(job, context),
+        ...mismatchBlockers(context),
         ...waitBlockers(job, context),
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
@@ -153,6 +177,7 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
       ]
     case 'queued':
       return [
+        ...mismatchBlockers(context),
         ...missingKeyBlockers(job, context),
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
@@ -356,6 +381,19 @@ function headBlockers({ head, nowMs }: ExplainContext): readonly Blocker[] {
   const { id: jobId, state } = head
   return [{ kind: 'behind_head', jobId, state, text: `it is blocked by ${jobId}, which ${describeHead(head, nowMs)}` }]
 }
+
+function sequenceBlocker({ sequence }: JobRecord, { inSequence, nowMs }: ExplainContext): Blocker | null {
+  if (sequence === undefined) return null
+  const waiting = `it is waiting in the sequence ${quote(sequence)}`
+  if (inSequence === undefined)
+    return { kind: 'behind_in_sequence', sequence, jobId: null, state: null, ahead: null, text: waiting }
+  const { head, ahead } = inSequence
+  const text = `${waiting} behind ${pluralize(ahead, 'job')}; the head ${head.id} ${describeHead(head, nowMs)}`
+  return { kind: 'behind_in_sequence', sequence, jobId: head.id, state: head.state, ahead, text }
+}
+
+const mismatchBlockers = ({ mismatch }: ExplainContext): readonly Blocker[] =>
+  mismatch === undefined ? [] : [{ kind: 'entity_mismatch', text: `the worker ${mismatch}` }]
 
 function describeHead({ state, runAt, workerId, steps }: Head, nowMs: number): string {
   const inTime = formatDuration(Math.max(0, runAt - nowMs))

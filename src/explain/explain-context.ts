@@ -2,6 +2,7 @@
  * Reads the data that an explanation needs besides the job. If the store cannot answer one of these reads, the
  * explanation omits that detail and does not fail.
  */
+
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { KeyUsage, QueuePolicy, StoredJob, Topic } from '../backends/protocol/index.ts'
 import { NO_LIMITS } from '../backends/shared/limits.ts'
@@ -11,7 +12,8 @@ import { sharedReplayId } from '../core/replay-id.ts'
 import { isTrigger } from '../core/trigger.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
-import { type Blocker, blockersOf, type ExplainContext, type Head } from './blockers.ts'
+import { type Blocker, blockersOf, type ExplainContext, type Head, type SequencePosition } from './blockers.ts'
+import { readMismatch } from './entity-status.ts'
 import { readHookStatus } from './hook-status.ts'
 import { isPinnedForOutput } from './retention-status.ts'
 import { type Runs, runningSteps, stepStatus } from './step-status.ts'
@@ -59,11 +61,13 @@ export async function readExplainContext(
   const baseContext = { nowMs, workers: null, isPaused: null, ahead: null, limits: null, ...relatives }
   if (isTerminal(job.state))
     return { ...baseContext, ...(await readStepStatus(job, backend, { running: [], attempts })) }
-  const [workerList, policy, position, head] = await Promise.all([
+  const [workerList, policy, position, head, inSequence, mismatch] = await Promise.all([
     orNull(seenWorkers(backend)),
     orNull(readPolicy(job, backend)),
     job.state === 'queued' ? orNull(readQueuePosition(job, backend)) : null,
     job.partition === null ? null : orNull(readBlockingHead(job, job.partition, backend)),
+    job.state === 'waiting' ? orNull(readSequencePosition(job, backend)) : null,
+    orNull(readMismatch(job, backend)),
   ])
   const owner = workerList?.workers.find(({ id }) => id === job.workerId)
   const running = runningSteps(job, owner, workerList?.nowMs ?? nowMs)
@@ -77,6 +81,8 @@ export async function readExplainContext(
     ahead: position,
     ...policy,
     ...(head !== null && { head }),
+    ...(inSequence !== null && { inSequence }),
+    ...(mismatch !== null && { mismatch }),
     ...steps,
   }
 }
@@ -161,8 +167,21 @@ async function readBlockingHead(
     backlog.isOld ? predecessors.includes(backlog.partition) : backlog.partition === partition,
   )
   const blockingBacklog = blockingBacklogs.find(({ head }) => head.id !== id)
-  if (blockingBacklog === undefined) return null
-  const [head = null] = (await backend.ask('job.get', { ids: [blockingBacklog.head.id] })).jobs
+  return blockingBacklog === undefined ? null : readHead(blockingBacklog.head.id, backend)
+}
+
+/** Returns null unless the job is behind the head of a sequence. */
+async function readSequencePosition(job: StoredJob, backend: BackendActor): Promise<SequencePosition | null> {
+  const { id, queue, sequence: key } = job
+  if (key === undefined) return null
+  const { ids, position } = await backend.ask('sequence.get', { queue, key, id, limit: 1 })
+  if (ids[0] === undefined || position === null || position === 0) return null
+  const head = await readHead(ids[0], backend)
+  return head === null || isTerminal(head.state) ? null : { head, ahead: position }
+}
+
+async function readHead(id: JobId, backend: BackendActor): Promise<Head | null> {
+  const [head = null] = (await backend.ask('job.get', { ids: [id] })).jobs
   if (head?.state !== 'scheduled') return head
   return { ...head, ...(await readStepStatus(head, backend, { running: [], attempts: [] })) }
 }

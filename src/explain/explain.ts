@@ -6,6 +6,7 @@
 import { isDeadlineWhileWaiting } from '../backends/rules.ts'
 import {
   type AttemptRecord,
+  type EntityMessage,
   type Failure,
   type HookCause,
   isCancelledWithParent,
@@ -17,6 +18,7 @@ import {
 } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
+import { describeEntityJob } from './entity-status.ts'
 import { describeHooks, type HookStatus } from './hook-status.ts'
 import { describeRetention, type RetentionReason, retentionReasons } from './retention-status.ts'
 import { wasRetried } from './retried.ts'
@@ -41,6 +43,8 @@ export type NextAction =
   | { readonly kind: 'wait_for_parent' }
   /** A debounced follow-up starts after `jobId`, the previous job with its key, has finished. */
   | { readonly kind: 'wait_for_key'; readonly jobId: JobId }
+  /** The job starts after the earlier jobs of its sequence have finished. */
+  | { readonly kind: 'wait_for_sequence'; readonly sequence: string }
   /** The job is suspended in `ctx.sleep` until `at`. */
   | { readonly kind: 'asleep'; readonly name: string; readonly at: number }
   /** The job is suspended in `ctx.waitFor`. It resumes when one of `signals` arrives, or at `at`. */
@@ -103,6 +107,10 @@ export interface Explanation extends LaneAlias {
    * option, which the dashboard and the CLI use.
    */
   readonly replayedAs?: JobRelative
+  /** The sequence key. Absent if the job is not in a sequence. */
+  readonly sequence?: string
+  /** Set on the messages and timers of an entity, whose name is `type`. */
+  readonly entity?: EntityMessage
   /** Set on a hook job: the job whose failure created it. */
   readonly hookOf?: HookCause
   /** Set on a dead letter with an `onDead` hook, and on a cancelled job with an `onCancelled` hook. */
@@ -187,6 +195,8 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     dlqCode: job.dlqCode,
     replayOf: job.replayOf,
     ...(replayedAs !== undefined && { replayedAs }),
+    ...(job.sequence !== undefined && { sequence: job.sequence }),
+    ...(job.entity !== undefined && { entity: job.entity }),
     ...(job.hookOf !== undefined && { hookOf: job.hookOf }),
     ...(context.hookJob !== undefined && { hookJob: context.hookJob }),
     ...(caller !== undefined && { caller: { id: caller.id, state: caller.state } }),
@@ -203,6 +213,7 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     ...(steps !== undefined && { steps }),
     summary: [
       summarize(job, attempts, context, blockers),
+      describeEntityJob(job),
       describeCaller(job, caller),
       stepsText(steps, nowMs),
       describeHooks(job, context.hookJob),
@@ -243,6 +254,10 @@ const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   busy: 'To start the job sooner, add workers or raise their concurrency, or check the running jobs (holdfast jobs --state running).',
   behind_head:
     'Wait for the blocking job to finish. If it cannot succeed, fail it manually (holdfast topic fail-head) and replay it after you fix the cause.',
+  behind_in_sequence:
+    'Wait for the earlier jobs, or run holdfast explain on the head. Cancelling the head releases the next job.',
+  entity_mismatch:
+    'Deploy a worker whose entity definition fits. Until then, this message blocks the later messages for its key.',
   key_limit: 'Wait for the running jobs with the same key, or check why they are slow.',
 }
 
@@ -270,6 +285,7 @@ function adviceFor(blocker: Blocker): string | undefined {
 function nextActionOf(job: JobRecord, { workers, steps, caller }: ExplainContext): NextAction {
   switch (job.state) {
     case 'waiting':
+      if (job.sequence !== undefined) return { kind: 'wait_for_sequence', sequence: job.sequence }
       if (caller?.concurrency !== undefined) return { kind: 'wait_for_sub_job_limit', jobId: caller.id }
       return job.followUpOf === undefined
         ? { kind: 'wait_for_parent' }
@@ -329,7 +345,9 @@ function inferInitialState(
   // A snooze sets `runAt` to a time after the start of the attempt.
   const wasSnoozed = attempts.some(({ outcome, startedAt }) => outcome === 'released' && job.runAt > startedAt)
   const wasPostponed = wasSnoozed || wasRetried(job, attempts) || Boolean(steps?.suspended.count)
-  return runsAfterEnqueue && !wasPostponed ? 'scheduled' : 'queued'
+  if (!runsAfterEnqueue || wasPostponed) return 'queued'
+  // A sequence sets `runAt` when it releases a job. Afterwards, that cannot be told apart from a delay.
+  return job.sequence !== undefined && job.state !== 'scheduled' ? 'waiting' : 'scheduled'
 }
 
 function buildTimeline(
@@ -413,10 +431,13 @@ function summarize(
 }
 
 function notDueText(
-  { deduplication, leaseEpoch }: JobRecord,
+  { deduplication, leaseEpoch, entity, sequence }: JobRecord,
   attempts: readonly AttemptRecord[],
   blockers: readonly Blocker[],
 ): string {
+  if (blockers.some(({ kind }) => kind === 'entity_mismatch')) return 'postponed'
+  if (entity?.timer !== undefined && sequence === undefined && wasReleased(attempts))
+    return 'waiting for an earlier timer'
   // The history records a snooze and an unreadable value in the same way.
   const mayLackKey = blockers.some(({ kind }) => kind === 'missing_key')
   if (wasReleased(attempts)) return `${mayLackKey ? 'postponed' : 'snoozed by its handler'}, without using an attempt`

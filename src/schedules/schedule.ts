@@ -73,6 +73,9 @@ export const INITIAL_PROGRESS: Progress = {
 
 /** The format version. Increment it when an older release would misread the stored schedule. */
 const FORMAT_VERSION = 1
+/** The format of a schedule with a sequence, which an older release would fire without the key. */
+const SEQUENCE_FORMAT = 2
+const READABLE_FORMATS = [FORMAT_VERSION, SEQUENCE_FORMAT]
 /** The recheck interval for a blocked tick. The process that finishes the blocking job also rechecks immediately. */
 const BLOCKED_RECHECK_MS = 5_000
 
@@ -81,10 +84,11 @@ export function toRecord({ plan, progress }: Schedule, revision: string, now: nu
   const { nextAt, isPaused, isHeld } = progress
   const dueAt = isHeld ? now + BLOCKED_RECHECK_MS : nextAt
   const checkAt = isPaused || nextAt === null ? null : dueAt
+  const form = plan.job.sequence === undefined ? FORMAT_VERSION : SEQUENCE_FORMAT
   return {
     revision,
     checkAt,
-    body: encode({ form: FORMAT_VERSION, plan: { ...plan, job: toStored(plan.job) }, progress }),
+    body: encode({ form, plan: { ...plan, job: toStored(plan.job) }, progress }),
   }
 }
 
@@ -94,14 +98,14 @@ const encode = (value: unknown): ScheduleRecord['body'] => encodeValue(value, 's
 /** Decodes a stored schedule. Throws UNSUPPORTED if a newer release wrote it in another format. */
 export function readRecord({ id, body }: Pick<StoredSchedule, 'id' | 'body'>): Schedule {
   const { form, plan, progress } = decodeValue(body) as StoredBody
-  if (form === FORMAT_VERSION) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
+  if (READABLE_FORMATS.includes(form)) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
   throw new HoldfastError('UNSUPPORTED', `schedule ${id} was created by a later release; upgrade Holdfast to run it`)
 }
 
 /** Replaces the input in a stored schedule. A body that this release cannot read is left for `readRecord` to report. */
 export function mapScheduleInput(body: Payload, transform: (input: Payload) => Payload): Payload {
   const stored = tryDecode(body)
-  if (stored?.form !== FORMAT_VERSION) return body
+  if (!stored || !READABLE_FORMATS.includes(stored.form)) return body
   const { plan } = stored
   return encode({ ...stored, plan: { ...plan, job: { ...plan.job, payload: transform(plan.job.payload) } } })
 }

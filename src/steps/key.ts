@@ -2,12 +2,14 @@
  * The idempotency keys of a step and of the jobs that it enqueues. The key of a step must never change between
  * releases, because external systems have stored it.
  */
+
 import { createHash, hash } from 'node:crypto'
 import { encodeValue, sizeOf } from '../backends/codec.ts'
 import type { JobId, Payload } from '../core/job.ts'
 import { resolveDeduplication } from '../definitions/deduplication.ts'
 import { parseAfter } from '../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
+import { resolveSequence } from '../definitions/sequence.ts'
 
 /** The SHA-256 of the job ID and the step name, as 43 base64url characters. A job ID never contains a line break. */
 export const stepKey = (id: JobId, name: string): string => hash('sha256', `${id}\n${name}`, 'base64url')
@@ -64,10 +66,13 @@ function digestsOf(enqueue: StepEnqueue, payloadBytesMax: number): { digest: str
   const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
   const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
   const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]
-  const { unique, debounce } = resolveDeduplication(typeof job === 'string' ? { type } : job, input, options) ?? {}
-  // The key is appended only if there is one, so that the digests of other jobs stay the same across releases.
+  const definition = typeof job === 'string' ? { type } : job
+  const { unique, debounce } = resolveDeduplication(definition, input, options) ?? {}
+  // These keys are appended only if they are set, so that the digests of other jobs stay the same across releases.
   const deduplicationKey = (unique ?? debounce)?.key
   if (deduplicationKey !== undefined) target.push(deduplicationKey)
+  const sequence = resolveSequence(definition, input, options.sequence)
+  if (sequence !== null) target.push(['sequence', sequence])
   const parts = [encodeValue(target, 'options'), encodeValue(metadata, 'metadata')]
   return {
     digest: digestOf([...parts, encodeValue(input, 'input', payloadBytesMax)]),

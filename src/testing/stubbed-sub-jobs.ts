@@ -45,6 +45,7 @@ export class StubbedSubJobs {
       return {
         settings: prepared.settings,
         count: prepared.count,
+        sequenced: prepared.sequenced,
         validate: () => this.#host.holdTime(prepared.validate()),
         // No sub-job is stored, and `rehearse` compares the inputs of the runs itself.
         digest: () => '',

@@ -1,6 +1,7 @@
 /**
  * Detects that every slot of a worker runs an inline handler that waits for another job. If those jobs need a slot of
- * the same worker, it is deadlocked. Checks run only while the process has a pending wait.
+ * the same worker, it is deadlocked. So is a handler that waits for a later job of its own sequence.
+ * Checks run only while the process has a pending wait.
  */
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { markHandler, type ResultWaits } from '../actors/attempt/result-waits.ts'
@@ -27,6 +28,8 @@ export interface WaitingSlotsOptions extends Pick<Engine, 'backend' | 'timers' |
 export class WaitingSlots {
   readonly #options: WaitingSlotsOptions
   readonly #markers = new WeakMap<JobActor, string>()
+  /** The attempts that were the head of a sequence at the last check. */
+  #sequenceHeads = new WeakSet<JobActor>()
   #timer: TimerHandle = null
   #isChecking = false
   #hasWarned = false
@@ -70,8 +73,9 @@ export class WaitingSlots {
   }
 
   async #check(): Promise<void> {
-    const { waits, dispatcher, onChange } = this.#options
-    const awaitedIds = this.#isStalled && waits.pending.size > 0 ? await this.#findAwaitedIds() : []
+    const { waits, dispatcher, actors, onChange } = this.#options
+    const awaitedIds =
+      this.#isStalled && waits.pending.size > 0 ? [...(await this.#findAwaitedIds(actors())).values()] : []
     const areAllWaiting = awaitedIds.length > 0 && awaitedIds.length >= dispatcher.active
     const hasChanged = areAllWaiting !== this.#areAllWaiting
     this.#startedCount = dispatcher.counts.started
@@ -79,16 +83,17 @@ export class WaitingSlots {
     if (areAllWaiting) this.#warnOnce()
     if (hasChanged) onChange()
     this.#starvedChecks = areAllWaiting && (await this.#areStarved(awaitedIds)) ? this.#starvedChecks + 1 : 0
+    if (waits.pending.size > 0) await this.#checkSequenceHeads()
     this.#isChecking = false
     const isNeeded = areAllWaiting || waits.pending.size > 0
     if (isNeeded && waits.listeners.has(this.#scheduleCheck)) this.#scheduleCheck()
   }
 
   /** Returns the ids of the awaited jobs, for each handler that waits. */
-  async #findAwaitedIds(): Promise<readonly (readonly JobId[])[]> {
-    const { waits, actors } = this.#options
+  async #findAwaitedIds(actors: readonly JobActor[]): Promise<ReadonlyMap<JobActor, readonly JobId[]>> {
+    const { waits } = this.#options
     const idsByHandler = new Map<unknown, JobId[]>()
-    for (const actor of actors()) {
+    for (const actor of actors) {
       const { inlineResult } = actor
       if (inlineResult === null || actor.isOver) continue
       const marker = this.#markers.get(actor) ?? markHandler(inlineResult)
@@ -98,7 +103,26 @@ export class WaitingSlots {
     }
     if (idsByHandler.size > 0) await waits.probe()
     for (const { id, awaitedBy } of waits.pending) idsByHandler.get(awaitedBy)?.push(id)
-    return [...new Set(idsByHandler.values())].filter((ids) => ids.length > 0)
+    const entries = actors.map((actor) => [actor, idsByHandler.get(actor) ?? []] as const)
+    return new Map(entries.filter(([, ids]) => ids.length > 0))
+  }
+
+  /** Probes are costly, so only handlers that have run since the last check are probed. */
+  async #checkSequenceHeads(): Promise<void> {
+    const { actors, backend, warn } = this.#options
+    const heads = actors().filter(({ job }) => job.sequence !== undefined)
+    const slowHeads = heads.filter((actor) => this.#sequenceHeads.has(actor))
+    this.#sequenceHeads = new WeakSet(heads)
+    for (const [{ job }, awaitedIds] of await this.#findAwaitedIds(slowHeads)) {
+      const ids = awaitedIds.filter((id) => queueOf(id) === job.queue).slice(-STATES_MAX)
+      const reply = ids.length === 0 ? null : await backend.ask('job.get', { ids }).catch(() => null)
+      const behind = reply?.jobs.find((each) => each?.state === 'waiting' && each.sequence === job.sequence)
+      if (!behind) continue
+      warn(
+        { code: 'SEQUENCE_DEADLOCK', job_id: job.id, type: job.type, awaited_id: behind.id },
+        'a handler waits for a later job of its own sequence, which cannot start before the handler has returned. Enqueue that job without waiting for it',
+      )
+    }
   }
 
   /** Returns true if every handler waits for a job that is ready in one of this worker's queues. */

@@ -24,17 +24,26 @@ export function withDefaults(job: ClaimedJob, contract: JobContract | undefined)
 export const crashLimit = (job: Pick<ClaimedJob, 'maxCrashes' | 'metadata'>, ofDefinition = job.maxCrashes): number =>
   job.maxCrashes === DEFAULTS.maxCrashes && !overrides(job, 'maxCrashes') ? ofDefinition : job.maxCrashes
 
-/** The store applies a concurrency key when it leases the job, so a worker can only report that the key is missing. */
-export function warnIfKeyMissing(job: ClaimedJob, { concurrencyKey }: JobContract, warn: Warn): void {
-  if (concurrencyKey === undefined || job.concurrencyKey !== undefined || overrides(job, 'concurrencyKey')) return
+/** The store applies these keys before it leases the job, so a worker can only report that a key is missing. */
+export function warnIfKeyMissing(job: ClaimedJob, { concurrencyKey, sequence }: JobContract, warn: Warn): void {
+  if (sequence !== undefined && lacksKey(job, 'sequence', sequence))
+    warn(
+      { code: 'SEQUENCE_KEY_MISSING', job_id: job.id, type: job.type },
+      `the definition of '${job.type}' puts this job in a sequence, but the job was enqueued without one, so it may overlap or overtake the jobs with its key. Enqueue it with the definition, or pass sequence`,
+    )
+  if (concurrencyKey !== undefined && lacksKey(job, 'concurrencyKey', concurrencyKey))
+    warn(
+      { code: 'CONCURRENCY_KEY_MISSING', job_id: job.id, type: job.type },
+      `the definition of '${job.type}' gives this job a concurrency key, but the job was enqueued without one, so no limit or pause per key applies to it. Enqueue it with the definition, or pass the key`,
+    )
+}
+
+function lacksKey(job: ClaimedJob, option: 'concurrencyKey' | 'sequence', keyOf: (input: never) => unknown): boolean {
+  if (job[option] !== undefined || overrides(job, option)) return false
   try {
-    if (concurrencyKey(decodeValue(job.payload) as never) === null) return
+    return keyOf(decodeValue(job.payload) as never) !== null
   } catch {
     // The key function has never seen this input. The schema or the handler reports what is wrong with it.
-    return
+    return false
   }
-  warn(
-    { code: 'CONCURRENCY_KEY_MISSING', job_id: job.id, type: job.type },
-    `the definition of '${job.type}' gives this job a concurrency key, but the job was enqueued without one, so no limit or pause per key applies to it. Enqueue it with the definition, or pass the key`,
-  )
 }

@@ -75,7 +75,7 @@ async function registerAndGetDelay(
   return DELAY_MS.min
 }
 
-/** Jobs that wait for parents do not count, because they may be waiting for this replay. */
+/** Jobs that wait for parents or in a sequence do not count, because they may be waiting for this replay. */
 async function countBlocking(
   { backend }: FiringContext,
   earlierRuns: readonly JobId[],

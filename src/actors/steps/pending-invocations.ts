@@ -2,10 +2,12 @@
  * The `ctx.invoke` and `ctx.invokeMany` calls of one run that are in progress. An abort ends them at once, and a handler
  * that has returned must still store the sub-jobs of its detached calls.
  */
+import { CallOrder } from '../../core/call-order.ts'
 import { Awaited, outcomeOf } from '../../core/steps/awaited.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 
 export class PendingInvocations {
+  readonly callOrder = new CallOrder()
   readonly #owner: AttemptOwner
   readonly #interrupt: () => unknown
   readonly #rejecters = new Set<(error: unknown) => void>()

@@ -173,7 +173,10 @@ export class StepRun implements RunningSteps {
     }
     const result = this.#trackWait(
       name,
-      (use, onOpen) => invocations.untilAborted(this.#runInvocation({ ...invocation, onEnqueued }, use, onOpen)),
+      (use, onOpen) =>
+        invocations.untilAborted(
+          this.#runInvocation({ ...invocation, onEnqueued, callOrder: invocations.callOrder }, use, onOpen),
+        ),
       (interest) => {
         // A `catch` alone does not keep the sub-jobs from being cancelled.
         if (interest !== 'none' && !this.#hasReturned) cancelWarning()
@@ -184,7 +187,7 @@ export class StepRun implements RunningSteps {
   }
 
   async #runInvocation(
-    invocation: Invocation & Pick<SubJobCallParts, 'onEnqueued'>,
+    invocation: Invocation & Pick<SubJobCallParts, 'onEnqueued' | 'callOrder'>,
     use: WaitUse,
     onOpen: (wait: OpenWait) => void,
   ): Promise<unknown> {

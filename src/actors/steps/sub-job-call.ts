@@ -3,8 +3,10 @@
  * checkpoints: its start, which fixes the ids of the sub-jobs; a marker that all sub-jobs are enqueued; and its result.
  * Between the last two, the call waits for a reserved signal, which `client/subjobs/group-triggers.ts` sends.
  */
+
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { StoredSignal } from '../../backends/protocol/index.ts'
+import type { CallOrder, CallPosition } from '../../core/call-order.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { type InvokeMethod, parseInvokeArguments } from '../../core/steps/invoke-arguments.ts'
@@ -85,6 +87,8 @@ export interface SubJobCallParts extends Invocation {
   readonly checkpoints: Checkpoints
   readonly earlier: NamedCheckpoints | null
   readonly attemptEnded: Promise<void>
+  /** Shared by the calls of one run, so that concurrent calls join a sequence in call order. */
+  readonly callOrder: CallOrder
   /** Called when all sub-jobs are stored, so that they no longer depend on this run. */
   readonly onEnqueued: () => void
   /** Opens a wait, which may suspend the job. `finish` is called with the signal that ended it, or with null. */
@@ -104,6 +108,7 @@ export class SubJobCall {
   readonly #startedAt: number
   /** Null unless an earlier run has stored the start. */
   readonly #call: StoredCall | null = null
+  #position: CallPosition | null = null
 
   constructor(parts: SubJobCallParts) {
     this.#parts = parts
@@ -120,7 +125,8 @@ export class SubJobCall {
     const { checkpoints, earlier } = this.#parts
     const isEnqueued = this.#call !== null && earlier?.isEnqueued === true
     if (isEnqueued) warnIfCallChanged(checkpoints.owner, this.#parts, earlier, this.#call)
-    const call = isEnqueued && this.#call !== null ? this.#call : await this.#start()
+    const call =
+      isEnqueued && this.#call !== null ? this.#call : await this.#start().finally(() => this.#position?.release())
     // The previous attempt may have died between the marker and its own check.
     if (isEnqueued && checkpoints.owner.job.attempt > 1 && call.group.size > 0) await this.#advance(call)
     this.#parts.onEnqueued()
@@ -145,6 +151,8 @@ export class SubJobCall {
     const firstTry = this.#begin(call).then(() => this.#enqueue(call, prepared))
     // Otherwise another result could let the handler return before its detached sub-jobs exist.
     let retryAfterMs = await (call.group.isDetached ? checkpoints.holdResults(firstTry) : firstTry)
+    // A call that waits for its position would keep the job from being suspended.
+    this.#position?.release()
     while (retryAfterMs !== null) {
       await this.#wait(call, null, retryAfterMs)
       retryAfterMs = await this.#enqueue(call, prepared)
@@ -156,7 +164,9 @@ export class SubJobCall {
     const { checkpoints, name, method, prepare, earlier } = this.#parts
     try {
       const prepared = await prepare()
+      this.#position = this.#parts.callOrder.reserve(prepared.sequenced)
       await checkpoints.retryWhileUnavailable(() => prepared.validate())
+      if (this.#position.earlier !== null) await this.#position.earlier
       checkpoints.requireActive()
       return prepared
     } catch (error) {

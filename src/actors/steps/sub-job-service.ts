@@ -1,4 +1,5 @@
 /** The store operations that a handler's sub-jobs need. The client implements them in `client/subjobs/`. */
+import type { Destination } from '../../core/call-order.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
 import type { InvokeMethod, InvokeSettings } from '../../core/steps/invoke-arguments.ts'
 import type { Middleware } from '../../definitions/middleware.ts'
@@ -18,6 +19,8 @@ export interface SubJobRequest {
 export interface PreparedSubJobs {
   readonly settings: InvokeSettings
   readonly count: number
+  /** The sub-jobs that are in a sequence. */
+  readonly sequenced: readonly Destination[]
   /** Checks the inputs against their schema, and checks that the queue accepts the jobs. Writes nothing. */
   validate(): Promise<void>
   /** A hash of the job type and the inputs. It is stored, so its format must not change. */

@@ -106,6 +106,8 @@ function nextActionText({ nextAction: action, blockers }: Explanation, now: numb
       return 'the job waits for its parent to complete.'
     case 'wait_for_key':
       return `the job runs after ${action.jobId} has finished.`
+    case 'wait_for_sequence':
+      return 'the job runs after the earlier jobs of its sequence have finished.'
     case 'asleep':
       return `the job resumes at ${new Date(action.at).toISOString()}, or earlier with holdfast retry.`
     case 'wait_for_signal':

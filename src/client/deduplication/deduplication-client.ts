@@ -1,10 +1,11 @@
 /** The client methods that change a job before it starts, and that find the jobs holding a deduplication key. */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
-import type { JobEdit } from '../../backends/protocol/index.ts'
+import type { JobEdit, StoredJob } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { isTerminal, type JobId, type JobRecord, type JobState } from '../../core/job.ts'
+import { isTerminal, type JobId, type JobRecord, type JobState, type Payload } from '../../core/job.ts'
 import { parseName, refuseUnknown } from '../../core/options/config.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
@@ -14,6 +15,7 @@ import { type DeduplicationKey, parseDeduplicationKey } from '../../definitions/
 import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import { warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
+import { resolveSequence } from '../../definitions/sequence.ts'
 import { conflictsWithTopic } from '../../definitions/topic.ts'
 import { type DefinitionContext, parseMetadata, parsePriority, toTarget } from '../jobs/enqueue.ts'
 import { isJobId } from '../jobs/job-id.ts'
@@ -25,8 +27,8 @@ export interface UpdateOptions<Input = unknown> {
   /** The definition of the job. If given, `input` is type-checked and validated against its schema. */
   readonly job?: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown>
   /**
-   * Replaces the input. The job's keys, such as its unique key and concurrency key, do not change even if they were
-   * computed from the old input.
+   * Replaces the input. The job's keys, such as its unique key and sequence key, do not change even if they were
+   * computed from the old input. With `job`, an input that belongs to another sequence is rejected.
    */
   readonly input?: NoInfer<Input>
   /** Replaces the priority. Jobs of a topic have no priority. */
@@ -90,6 +92,7 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
     throw invalidArgument('job', `expected the definition of '${job.type}'; got the definition of '${target.type}'`)
   // A process without the codec would replace an encrypted input with plain text.
   if (edit.payload !== undefined) requireReadable(job.payload)
+  if (target?.sequence !== undefined && edit.payload !== undefined) requireSameSequence(job, edit.payload, target)
   // Only the jobs of a topic have a `keyHash`. Their priority is always 0.
   if (job.keyHash !== undefined && edit.priority !== undefined) {
     const { priority, ...withoutPriority } = edit
@@ -104,6 +107,14 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
   if (result.outcome === 'started') throw alreadyStarted(id, result.state)
   if (edit.payload !== undefined) warnIfInputSkipsHooks(id, definition.middleware, context.warn)
   if (changes.metadata !== undefined) warnOfRemovedMetadata(toRecord(job), changes.metadata ?? {}, context)
+}
+
+/** A key that the enqueue has overridden does not depend on the input. */
+function requireSameSequence(job: StoredJob, replacement: Payload, target: JobContract): void {
+  const sequence = job.sequence ?? null
+  const keyOf = (input: Payload): string | null => resolveSequence(target, decodeValue(input), undefined)
+  if (keyOf(replacement) === sequence || keyOf(job.payload) !== sequence) return
+  throw invalidArgument('input', 'would move the job to another sequence. Cancel the job and enqueue a new one')
 }
 
 /** The caller may not know that an `enqueue` hook has added metadata, such as the tenant. */

@@ -79,14 +79,15 @@ function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, J
   return { ...job, after: { ...job.after, parents: [...new Set(parents)] } }
 }
 
-/** Sorts the entries topologically. An entry moves only if an earlier entry depends on it. */
+/** Sorts the entries topologically. An entry moves only if it is in a sequence, or an earlier entry depends on it. */
 function parentsFirst(
   jobs: readonly JobDefinition[],
   indexes: ReadonlyMap<JobId, number>,
   entries: readonly GraphEntry[],
 ): readonly number[] {
-  const order: number[] = []
-  const isDone = jobs.map(() => false)
+  // Jobs in a sequence have no parents. They go first, so that a child cannot pull one ahead of its predecessors.
+  const isDone = jobs.map(({ sequence }) => sequence !== undefined)
+  const order = [...jobs.keys()].filter((index) => isDone[index])
   const nextParentIndex = jobs.map(() => 0)
   for (const [start, { after }] of jobs.entries()) {
     if (isDone[start] === true) continue

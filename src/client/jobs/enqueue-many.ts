@@ -1,7 +1,9 @@
 /** Enqueues a batch of jobs, which can depend on each other. All jobs are validated before the first is written. */
+
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { type SpanSwitch, traced } from '../../actors/kernel/spans.ts'
 import type { EnqueueResult } from '../../backends/protocol/index.ts'
+import type { CallOrder } from '../../core/call-order.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import { LIMITS, refuseUnknown } from '../../core/options/config.ts'
@@ -20,6 +22,7 @@ export interface EnqueueManyContext extends ParentsContext {
   /** Rejects a batch if a topic job targets an ordinary queue, or an ordinary job targets a topic. */
   readonly checkTopics: (definitions: readonly JobDefinition[]) => Promise<void>
   readonly spans: SpanSwitch
+  readonly callOrder: CallOrder
 }
 
 const REQUEST_KEYS = new Set(['job', 'input', 'options', 'as'])
@@ -32,18 +35,26 @@ export async function enqueueMany(
   if (!Array.isArray(requests)) throw invalidArgument('requests', 'expected an array')
   if (requests.length > LIMITS.enqueueBatch * 100)
     throw invalidArgument('requests', `at most ${LIMITS.enqueueBatch * 100} entries at once`)
-  const definitions = await prepareAll(requests, context)
-  await context.checkTopics(definitions)
-  return traced(context.spans, definitions, (jobs) => storeAll(context, jobs, requests))
+  const { definitions, targetsWithSchema } = prepareAll(requests, context)
+  const { earlier, release } = context.callOrder.reserve(definitions)
+  try {
+    await validateInputs(targetsWithSchema, definitions)
+    await context.checkTopics(definitions)
+    if (earlier !== null) await earlier
+    return await traced(context.spans, definitions, (jobs) => storeAll(context, jobs, requests, release))
+  } finally {
+    release()
+  }
 }
 
 function storeAll(
   context: EnqueueManyContext,
   definitions: readonly JobDefinition[],
   requests: readonly EnqueueRequest[],
+  onLastCall: () => void,
 ): Promise<readonly EnqueueResult[]> {
   const isGraph = requests.some(({ as }) => as !== undefined) || definitions.some(({ after }) => after !== undefined)
-  if (!isGraph) return storeIndependentJobs(definitions, context)
+  if (!isGraph) return storeIndependentJobs(definitions, context, onLastCall)
   return storeGraph(
     toStages(definitions.map((job, index) => ({ job, name: requests[index]?.as ?? null }))),
     context,
@@ -64,10 +75,13 @@ export const storeJobs = (
     storeGraph(toStages(jobs.map((job) => ({ job, name: null }))), { ...context, resend: true, requiredId }, jobs),
   )
 
-async function prepareAll(
-  requests: readonly EnqueueRequest[],
-  { definition: context }: EnqueueManyContext,
-): Promise<readonly JobDefinition[]> {
+interface PreparedJobs {
+  readonly definitions: readonly JobDefinition[]
+  /** By index of the request. */
+  readonly targetsWithSchema: ReadonlyMap<number, EnqueueTarget>
+}
+
+function prepareAll(requests: readonly EnqueueRequest[], { definition: context }: EnqueueManyContext): PreparedJobs {
   const sizeGuard = new BatchSizeGuard(context.payloadBytesMax)
   const targetsWithSchema = new Map<number, EnqueueTarget>()
   const definitions = requests.map((request, index) => {
@@ -83,17 +97,18 @@ async function prepareAll(
     sizeGuard.takeJob(definition, request.as !== undefined)
     return definition
   })
-  if (targetsWithSchema.size > 0) await validateInputs(targetsWithSchema, definitions)
-  return definitions
+  return { definitions, targetsWithSchema }
 }
 
 async function storeIndependentJobs(
   definitions: readonly JobDefinition[],
   { backend }: EnqueueManyContext,
+  onLastCall: () => void,
 ): Promise<readonly EnqueueResult[]> {
   const allResults: EnqueueResult[] = []
   const size = backend.backend.limits.enqueueJobs
   for (const jobs of chunksOf(definitions, weightOf, { size })) {
+    if (allResults.length + jobs.length === definitions.length) onLastCall()
     const { results } = await backend.ask('job.enqueue', { jobs, resend: false })
     allResults.push(...results)
     requireAccepted(allResults)
@@ -113,6 +128,7 @@ async function storeGraph(
   const debounced = new Set(
     definitions.flatMap(({ id, deduplication }) => (deduplication?.kind === 'debounce' ? id : [])),
   )
+  const sequenced = new Set(definitions.flatMap(({ id, sequence }) => (sequence === undefined ? [] : id)))
   const batchIds = new Set(definitions.map(({ id }) => id))
   const results = new Map<JobId, EnqueueResult>()
   // Register with parents outside the batch first, because a missing parent must be detected before any job is written.
@@ -128,8 +144,9 @@ async function storeGraph(
     stageStart += length
     const jobs = await withExistingParents(positions.apply(stage), results, context)
     for (const [id, result] of await storeStage(jobs, results, debounced, context)) results.set(id, result)
-    // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
-    const mayHaveFinished = (parent: JobId): boolean => resultState(results.get(parent)) !== 'waiting'
+    // Unless a parent waits for parents of its own, it may have finished before its children were stored.
+    const mayHaveFinished = (parent: JobId): boolean =>
+      sequenced.has(parent) || resultState(results.get(parent)) !== 'waiting'
     const storedSeparately = jobs.filter(({ id }) => !isStoredWithParents(results.get(id)))
     context.dependencyResolver.checkParents(
       dependenciesOf(storedSeparately).filter(({ parent }) => mayHaveFinished(parent)),

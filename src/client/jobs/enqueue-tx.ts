@@ -147,17 +147,16 @@ async function enqueueAsync(
   const store = transactionalStore(backend, caller)
   const target = toTarget(request.job)
   const prepared = prepareWithParents(target, request, definition)
-  const validation = validateJob(target, prepared)
-  if (validation !== undefined) await validation
-  try {
+  const write = async (): Promise<EnqueueResult> => {
+    const validation = validateJob(target, prepared)
+    if (validation !== undefined) await validation
     const probing = caller.probe()
     if (probing !== null) await probing
-    const result = await traced(spans, [prepared], ([job = prepared]) => {
-      const write = (): Promise<EnqueueResult> => awaitSteps(store.enqueue(job), caller.execute)
-      return job.deduplication === undefined && job.sequence === undefined
-        ? write()
-        : afterEarlierWrites(transaction, write)
-    })
+    return traced(spans, [prepared], ([job = prepared]) => awaitSteps(store.enqueue(job), caller.execute))
+  }
+  const isOrdered = prepared.deduplication !== undefined || prepared.sequence !== undefined
+  try {
+    const result = await (isOrdered ? afterEarlierWrites(transaction, write) : write())
     store.written?.(prepared, result, caller.onEnd ?? null)
     if (prepared.after !== undefined) caller.onEnd?.(() => dependencyResolver.register(dependenciesOf([prepared])))
     await warnIfOutsideTransaction(caller, warn)

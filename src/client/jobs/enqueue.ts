@@ -218,6 +218,7 @@ function withOverrides(job: JobDefinition, target: EnqueueTarget, options: Enque
   if (options.timeout !== undefined && job.timeoutMs === null) overrides.push('timeout')
   if (options.maxCrashes === DEFAULTS.maxCrashes) overrides.push('maxCrashes')
   if (options.concurrencyKey === null && target.concurrencyKey !== undefined) overrides.push('concurrencyKey')
+  if (options.sequence === null) overrides.push('sequence')
   if (options.unique === null || options.debounce === null) overrides.push('deduplication')
   return overrides.length === 0 ? job : { ...job, metadata: withOrigin(job.metadata, { overrides }) }
 }

@@ -82,6 +82,8 @@ export class JobOperations {
     const target = toTarget(job)
     const definition = prepareJob(target, input, options, addMiddleware(this.#context.definition, workerMiddleware))
     const validation = validateJob(target, definition)
+    if (definition.sequence !== undefined)
+      return await this.#context.callOrder.send(definition, validation, () => this.#storeTraced(definition))
     if (validation !== undefined) await validation
     return await this.#storeTraced(definition)
   }

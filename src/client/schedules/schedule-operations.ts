@@ -223,7 +223,13 @@ export class ScheduleOperations {
     // A direct enqueue gives the reason why the queue rejected the job.
     const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [manualJob] })).results : []
     requireAccepted(results)
-    return createHandle({ id: manualJob.id, deduplicated: false, state: 'queued', isCommitted: true }, waiters)
+    // The job is stored, so a failed read must not fail the call.
+    const stored =
+      manualJob.sequence === undefined
+        ? null
+        : await backend.ask('job.states', { ids: [manualJob.id] }).catch(() => null)
+    const state = stored?.states[0] ?? 'queued'
+    return createHandle({ id: manualJob.id, deduplicated: false, state, isCommitted: true }, waiters)
   }
 
   /** Fires the ticks that are due at the start of the call. Ticks that become due during the call are not fired. */

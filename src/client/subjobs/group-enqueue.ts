@@ -1,4 +1,5 @@
 /** Builds and stores the sub-jobs of one call. Any run of the caller may repeat this, because their ids are fixed. */
+
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
@@ -14,6 +15,7 @@ import { withOrigin } from '../../core/origin.ts'
 import { type InvokeSettings, UNAVAILABLE_OPTIONS, withInputIndex } from '../../core/steps/invoke-arguments.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
+import { conflictsWithSequence } from '../../definitions/sequence.ts'
 import { decodeProgress, restoreSubJob } from '../../steps/sub-job-progress.ts'
 import { groupTrigger, idsInInputOrder, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
@@ -28,8 +30,8 @@ import {
 } from '../jobs/enqueue.ts'
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
-import { rejectTopicCycle } from './topic-cycle.ts'
-import { warnOfTopicDeadlock } from './topic-deadlock.ts'
+import { rejectInvokeCycle } from './invoke-cycle.ts'
+import { warnOfInvokeDeadlock } from './invoke-deadlock.ts'
 
 export interface GroupEnqueueContext
   extends Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'> {
@@ -44,13 +46,14 @@ const DIGEST_CHARS = 12
 export class GroupEnqueue implements PreparedSubJobs {
   readonly settings: InvokeSettings
   readonly count: number
+  readonly sequenced: readonly JobDefinition[]
   readonly #caller: JobId
   readonly #request: SubJobRequest
   readonly #context: GroupEnqueueContext
   readonly #entries: readonly { readonly target: EnqueueTarget; readonly job: JobDefinition }[]
   /** The sub-jobs that may not be stored yet, in order. Null before the first enqueue. */
   #remaining: readonly JobDefinition[] | null = null
-  #blocksOtherTopic = false
+  #mayDeadlock = false
 
   constructor(caller: JobId, request: SubJobRequest, context: GroupEnqueueContext) {
     const { method, settings, entries } = request
@@ -74,6 +77,8 @@ export class GroupEnqueue implements PreparedSubJobs {
         throw withInputIndex(method, index, error)
       }
     })
+    this.sequenced = this.#entries.flatMap(({ job }) => (job.sequence === undefined ? [] : job))
+    if (this.sequenced.length > 0 && settings.concurrency !== undefined) throw conflictsWithSequence('concurrency')
     if (this.#entries[0]?.job.keyHash !== undefined && settings.queue === queueOf(caller))
       throw invalidArgument(
         'topic',
@@ -92,10 +97,11 @@ export class GroupEnqueue implements PreparedSubJobs {
     }
     const { backend, checkTopics, warn } = this.#context
     await checkTopics(this.#entries.slice(0, 1).map(({ job }) => job))
-    if (this.#entries[0]?.job.keyHash === undefined) return
-    const { queue: topic, detached } = this.settings
-    const call = { caller: this.#caller, topic, isDetached: detached === true }
-    this.#blocksOtherTopic = await rejectTopicCycle(call, backend, warn)
+    if (this.#entries[0]?.job.keyHash === undefined && this.sequenced.length === 0) return
+    const { queue, detached } = this.settings
+    const sequences = new Set(this.sequenced.map(({ sequence }) => sequence))
+    const call = { caller: this.#caller, queue, sequences, isDetached: detached === true }
+    this.#mayDeadlock = await rejectInvokeCycle(call, backend, warn)
   }
 
   async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null> {
@@ -105,7 +111,7 @@ export class GroupEnqueue implements PreparedSubJobs {
       this.#remaining.length === 0
         ? null
         : await traced(spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
-    if (this.#blocksOtherTopic) await warnOfTopicDeadlock(call.group, backend, warn)
+    if (this.#mayDeadlock) await warnOfInvokeDeadlock(call.group, backend, warn)
     return retryAfterMs
   }
 

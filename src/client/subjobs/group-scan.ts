@@ -96,7 +96,8 @@ export class GroupScan {
       this.#position += 1
       this.#finishedAhead.delete(id)
       this.#track(id, state)
-      if (state === 'waiting') startable.push(id)
+      // Without a limit, a waiting job is in a sequence, which releases it.
+      if (state === 'waiting' && this.#group.concurrency < this.#group.size) startable.push(id)
     }
     return true
   }

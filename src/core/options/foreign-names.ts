@@ -42,7 +42,11 @@ const EQUIVALENT_GROUPS: readonly (readonly [foreign: readonly string[], equival
   ],
   [
     ['singletonKey', 'uniqueKey'],
-    { names: ['unique'], difference: 'It allows one unfinished job per key, whether waiting or running' },
+    {
+      names: ['unique'],
+      difference:
+        'It allows one unfinished job per key, whether waiting or running. To run every job of a key in order, use sequence',
+    },
   ],
   [
     ['singletonSeconds', 'throttle'],
@@ -64,7 +68,7 @@ const EQUIVALENT_GROUPS: readonly (readonly [foreign: readonly string[], equival
     ['queueName'],
     {
       names: ['queue', 'queues'],
-      difference: 'The jobs of a queue run concurrently; to run them one at a time in order, use a topic',
+      difference: 'The jobs of a queue run concurrently; to run them one at a time in order, use sequence',
     },
   ],
   [['dependsOn', 'children'], { names: ['after'], difference: 'It names the jobs that must finish before this one' }],
@@ -90,8 +94,12 @@ const EQUIVALENT_GROUPS: readonly (readonly [foreign: readonly string[], equival
     {
       names: ['concurrencyKey'],
       difference:
-        'It has no effect until hf.setPolicy(queue, { fair, maxPerKey, ratePerKey }) is set; for strict order per key, use a topic',
+        'It has no effect until hf.setPolicy(queue, { fair, maxPerKey, ratePerKey }) is set; for strict order per key, use sequence',
     },
+  ],
+  [
+    ['messageGroupId', 'MessageGroupId', 'orderingKey', 'sessionId', 'sequenceKey', 'fifo'],
+    { names: ['sequence'], difference: 'It is a key. The next job with that key also runs after a dead letter' },
   ],
   [['limiter', 'rateLimit'], { names: ['rate'], difference: `It takes { limit, per }. ${BURST_NOTE}` }],
   [['groupConcurrency'], { names: ['maxPerKey'] }],
@@ -152,7 +160,7 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
   ],
   [
     ['group', 'groupId', 'groupKey', 'groupConcurrency', 'fairnessKey'],
-    'give the jobs a concurrencyKey, and set hf.setPolicy(queue, { fair, maxPerKey, ratePerKey }). To pause one group, use hf.pause(queue, { key })',
+    'give the jobs a concurrencyKey, and set hf.setPolicy(queue, { fair, maxPerKey, ratePerKey }). To pause one group, use hf.pause(queue, { key }). For strict order per group, give the jobs a sequence',
   ],
   [['fair', 'maxPerKey', 'ratePerKey'], 'set it for the whole queue with hf.setPolicy(queue, policy)'],
   [['weight', 'fairnessWeight'], 'set the weight of a concurrency key with hf.setKeyPolicy(queue, key, { weight })'],
@@ -169,6 +177,7 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
     'set failure hooks in the job definition: defineJob(name, { onDead, onCancelled })',
   ],
   [['maxStalledCount'], 'use retry: retry.onCrash(attempts) to run a job again after a crash, but not after an error'],
+  [['sequence'], 'set sequence in defineJob(name, options) or in hf.enqueue(job, input, options)'],
   [['lifo'], 'Holdfast has no last-in, first-out order. A job with a higher priority runs first'],
   [['defaultJobOptions'], 'set the defaults of a job type in defineJob(name, options)'],
   [

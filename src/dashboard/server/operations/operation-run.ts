@@ -2,6 +2,8 @@
  * The handler of a bulk operation. It processes the matching jobs in batches, newest first, and saves a checkpoint as
  * job progress. After a crash, the next attempt resumes from that checkpoint. Repeating a batch is safe: replays have
  * deterministic IDs, and other actions change the state of their jobs.
+ *
+ * A replay joins the end of its sequence. Jobs in a sequence are therefore replayed in a second pass, oldest first.
  */
 
 import { setTimeout as pause } from 'node:timers/promises'
@@ -19,9 +21,11 @@ import { redactRecord } from '../jobs/job-view.ts'
 import { ELIGIBLE_STATES, jobSelector, type OperationInput, requireExpected } from './operation-request.ts'
 
 export interface Checkpoint extends Pick<Operation, 'done' | 'skipped' | 'failed' | 'total'> {
-  /** The cursor of the next batch, or null to start at the newest job. */
+  /** The cursor of the next batch, or null at the start of a pass. */
   readonly cursor: string | null
   readonly startedAt: number
+  /** `needed` once the first pass has skipped a job in a sequence. */
+  readonly sequencePass?: 'needed' | 'started'
 }
 
 type Tally = Pick<Checkpoint, 'done' | 'skipped' | 'failed'>
@@ -33,7 +37,7 @@ const BATCH_MS = 1_000
 const CONCURRENCY = 25
 
 interface Batch {
-  readonly ids: readonly JobId[]
+  readonly jobs: readonly JobRecord[]
   readonly cursor: string | null
 }
 
@@ -48,25 +52,27 @@ export class OperationRun {
     this.#isSelected = jobSelector(input, (job) => redactRecord(job, redact))
   }
 
-  async #nextBatch(cursor: string | null): Promise<Batch> {
-    const { action, filter, ids } = this.#input
-    if (ids !== undefined) {
+  async #nextBatch(cursor: string | null, isOldestFirst = false): Promise<Batch> {
+    const { action, filter, ids, asOf } = this.#input
+    // Only the store's list has the enqueue order, even for jobs that were selected by ID.
+    if (ids !== undefined && !isOldestFirst) {
       const from = Number(cursor ?? 0)
       const to = from + CONCURRENCY
       const jobs = await Promise.all(ids.slice(from, to).map((id) => this.#source.get(id)))
-      const selectedIds = jobs.flatMap((job) => (job !== null && this.#isSelected(job) ? [job.id] : []))
-      return { ids: selectedIds, cursor: to < ids.length ? String(to) : null }
+      const selected = jobs.flatMap((job) => (job !== null && this.#isSelected(job) ? [job] : []))
+      return { jobs: selected, cursor: to < ids.length ? String(to) : null }
     }
     const state = (filter.states ?? ELIGIBLE_STATES[action]).filter((each) => ELIGIBLE_STATES[action].includes(each))
-    if (state.length === 0) return { ids: [], cursor: null }
+    if (state.length === 0) return { jobs: [], cursor: null }
     const page = await this.#source.list({
       ...toListOptions(filter),
       state,
       cursor,
       limit: BATCH_SIZE,
       within: BATCH_MS,
+      ...(isOldestFirst && { order: 'oldest', until: Math.min(filter.until ?? Infinity, asOf + 1) }),
     })
-    return { ids: page.jobs.filter(this.#isSelected).map(({ id }) => id), cursor: page.cursor }
+    return { jobs: page.jobs.filter(this.#isSelected), cursor: page.cursor }
   }
 
   /** Counts the matching jobs. Returns null if time runs out first. */
@@ -75,25 +81,36 @@ export class OperationRun {
     let cursor: string | null = null
     do {
       const batch: Batch = await this.#nextBatch(cursor)
-      total += batch.ids.length
+      total += batch.jobs.length
       cursor = batch.cursor
     } while (cursor !== null && hasTimeLeft())
     return cursor === null ? total : null
   }
 
   async run(context: JobContext, savedCheckpoint: Checkpoint | null): Promise<Tally> {
-    const { signal } = context
-    let checkpoint = savedCheckpoint ?? (await this.#countAndVerify(signal))
-    do {
-      await context.progress(checkpoint)
-      signal.throwIfAborted()
-      const batch = await this.#nextBatch(checkpoint.cursor)
-      const tally = await this.#processBatch(batch.ids, context, checkpoint)
-      checkpoint = { ...checkpoint, ...tally, cursor: batch.cursor }
-    } while (checkpoint.cursor !== null)
+    let checkpoint = await this.#runPass(context, savedCheckpoint ?? (await this.#countAndVerify(context.signal)))
+    if (checkpoint.sequencePass === 'needed')
+      checkpoint = await this.#runPass(context, { ...checkpoint, sequencePass: 'started' })
     await context.progress(checkpoint)
     const { done, skipped, failed } = checkpoint
     return { done, skipped, failed }
+  }
+
+  async #runPass(context: JobContext, start: Checkpoint): Promise<Checkpoint> {
+    const isSequencePass = start.sequencePass === 'started'
+    const keepsOrder = this.#input.action === 'replay' && this.#input.ids?.length !== 1
+    const isInPass = ({ sequence }: JobRecord): boolean => isSequencePass === (keepsOrder && sequence !== undefined)
+    let checkpoint = start
+    do {
+      await context.progress(checkpoint)
+      context.signal.throwIfAborted()
+      const { jobs, cursor } = await this.#nextBatch(checkpoint.cursor, isSequencePass)
+      const ids = jobs.filter(isInPass).map(({ id }) => id)
+      const tally = await this.#processBatch(ids, context, checkpoint)
+      const hasSkipped = !isSequencePass && ids.length < jobs.length
+      checkpoint = { ...checkpoint, ...tally, cursor, ...(hasSkipped && { sequencePass: 'needed' }) }
+    } while (checkpoint.cursor !== null)
+    return checkpoint
   }
 
   /** Counts the matching jobs, checks the count against what the user saw, and returns the first checkpoint. */

@@ -92,6 +92,7 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
     case 'no_handler':
     case 'mixed_handlers':
     case 'missing_key':
+    case 'entity_mismatch':
     case 'owner_silent':
     case 'lease_expired':
     case 'deadline_passed':
@@ -106,6 +107,7 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
     case 'follow_up':
     case 'sub_job_limit':
       return jobLinks([blocker.jobId])
+    case 'behind_in_sequence':
     case 'sub_jobs':
       return jobLinks(blocker.jobId === null ? [] : [blocker.jobId])
     case 'limit':
@@ -139,6 +141,12 @@ function jobLinks(ids: readonly string[]): ComponentChildren {
   )
 }
 
+const WAITING_CAUSES: Partial<Record<Blocker['kind'], string>> = {
+  follow_up: 'the previous job',
+  sub_job_limit: 'the concurrency limit of its caller',
+  behind_in_sequence: 'earlier jobs in its sequence',
+}
+
 /** Removes the clauses that repeat one of `blockers`. */
 function shortenSummary({ state, summary, blockers }: Pick<Explanation, 'state' | 'summary' | 'blockers'>): string {
   const inBlockers = new Set(blockers.flatMap(({ text }) => text.split('; ')))
@@ -147,9 +155,8 @@ function shortenSummary({ state, summary, blockers }: Pick<Explanation, 'state' 
     inBlockers.has(`it is ${clause}`) ||
     (blockers[0]?.kind === 'not_due' && DUE_IN.test(clause))
   const clauses = summary.split('; ').filter((clause) => !isRepeated(clause))
-  const cause = blockers.some(({ kind }) => kind === 'follow_up') ? 'the previous job' : 'its dependencies'
-  const isLimited = blockers.some(({ kind }) => kind === 'sub_job_limit')
-  if (state === 'waiting') clauses.unshift(`blocked by ${isLimited ? 'the concurrency limit of its caller' : cause}`)
+  const [cause = 'its dependencies'] = blockers.flatMap(({ kind }) => WAITING_CAUSES[kind] ?? [])
+  if (state === 'waiting') clauses.unshift(`blocked by ${cause}`)
   if (blockers[0]?.kind === 'sub_jobs' && clauses[0] !== SUSPENDED) clauses.unshift(SUSPENDED)
   const text = clauses.join('; ')
   return text === 'ready' ? 'ready, but cannot start yet' : text

@@ -1,10 +1,13 @@
 /**
- * Finds a deadlock between topics whose jobs invoke each other. A caller waits for its sub-jobs, and a topic job waits
- * for the head of its partition. Each call checks after its enqueue, so the call that closes a cycle sees all of it.
+ * Finds a deadlock between topics or sequences whose jobs invoke each other. A caller waits for its sub-jobs, which wait
+ * for the head of their partition or sequence. Each call checks after its enqueue, so the call that closes a cycle sees
+ * all of it.
  */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { PartitionBacklog, StoredJob } from '../../backends/protocol/index.ts'
+import { sequenceId } from '../../core/call-order.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
@@ -12,10 +15,15 @@ import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.t
 import { eachWithTriggers } from '../dependencies/relatives.ts'
 
 /** Only warns, because a handler may race its call against a timeout, or may not await a detached call. */
-export async function warnOfTopicDeadlock(group: Group, backend: BackendActor, warn: Warn): Promise<void> {
+export async function warnOfInvokeDeadlock(group: Group, backend: BackendActor, warn: Warn): Promise<void> {
   const backlogsByTopic = new Map<string, readonly PartitionBacklog[]>()
-  const headsBefore = async ({ id, queue, partition }: StoredJob): Promise<readonly JobId[]> => {
-    if (partition === null) return []
+  const visitedSequences = new Set<string>()
+  const sequenceHead = async (job: StoredJob): Promise<readonly JobId[]> => {
+    if (job.sequence === undefined || job.state !== 'waiting' || visitedSequences.has(sequenceId(job))) return []
+    visitedSequences.add(sequenceId(job))
+    return (await backend.ask('sequence.get', { queue: job.queue, key: job.sequence, limit: 1 })).ids
+  }
+  const partitionHeads = async ({ id, queue, partition }: StoredJob): Promise<readonly JobId[]> => {
     if (!backlogsByTopic.has(queue)) {
       const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [queue] })
       backlogsByTopic.set(queue, topics.find(({ topic }) => topic === queue)?.backlogs ?? [])
@@ -33,11 +41,18 @@ export async function warnOfTopicDeadlock(group: Group, backend: BackendActor, w
     const unfinished = [...states].flatMap(([id, state]) => (state === null || isTerminal(state) ? [] : [id]))
     for await (const [job, triggers] of eachWithTriggers(unfinished, backend)) {
       const calls = triggers.filter((trigger) => trigger.startsWith(triggerId('caller'))).map(parseGroupTrigger)
-      for (const id of [...(await headsBefore(job)), ...calls.flatMap((call) => subJobIds(call))]) awaited.add(id)
+      const heads = await (job.partition === null ? sequenceHead(job) : partitionHeads(job))
+      for (const id of [...heads, ...calls.flatMap((call) => subJobIds(call))]) awaited.add(id)
     }
   }
-  warn(
-    { code: 'TOPIC_DEADLOCK', job_id: group.caller, topics: [...backlogsByTopic.keys()] },
-    'a sub-job is behind a topic job that in turn waits for its caller, so their partitions are blocked for as long as both wait. Cancel this job to end the deadlock, and invoke between topics in one direction only',
-  )
+  if (visitedSequences.size > 0)
+    warn(
+      { code: 'SEQUENCE_DEADLOCK', job_id: group.caller },
+      'a sub-job is behind a job that in turn waits for its caller, so their sequences are blocked for as long as both wait. Cancel this job to end the deadlock, and use ctx.enqueue in one direction',
+    )
+  else
+    warn(
+      { code: 'TOPIC_DEADLOCK', job_id: group.caller, topics: [...backlogsByTopic.keys()] },
+      'a sub-job is behind a topic job that in turn waits for its caller, so their partitions are blocked for as long as both wait. Cancel this job to end the deadlock, and invoke between topics in one direction only',
+    )
 }
