@@ -39,7 +39,7 @@ FROM finished
 --@include ack_and_claim_result
 
 -- fragment: batch_complete_and_archive
--- Finishes completed jobs. It starts a statement, and declares its own parameters.
+-- Locks the batches, deletes the completed jobs, removes them from their batches, and archives them.
 --! args: batches text[]
 --! rows: id text, row_token text, batch integer, member integer, keep_ms bigint, duration_ms float, output value
 --! rows: keep_output_ms bigint
@@ -48,23 +48,13 @@ acked_batch AS MATERIALIZED (@lock_acked_batches),
 completion AS (SELECT * FROM :input_rows),
 finished AS (
   --@include batch_delete_completed
-  -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
-  RETURNING
-    input.keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id, job.type,
-    job.created_at, job.run_at, @each_option(job.{column}), job.priority, job.crashes, job.cancel_requested,
-    job.has_history, job.replay_of, job.last_failure, job.payload, job.payload_bytes, job.progress, job.progress_bytes,
-    job.trimmed_attempts, job.partition_queue, job.position, job.key_hash, job.concurrency_key, job.own_key,
-    job.deduplication, job.attempts + (input.member IS NOT NULL)::integer AS attempts,
-    coalesce(input.epoch, job.lease_epoch) AS lease_epoch, coalesce(input.started_at, job.started_at) AS started_at,
-    coalesce(input.worker_id, job.worker_id) AS worker_id,
-    coalesce(input.row_token, input.batch_token || input.member::text) AS token,
-    (SELECT now FROM clock), @completed_outcome
+  RETURNING @batch_archived_columns
 ),
 --@include batch_remove_finished,
 --@include archive_finished
 
 -- fragment: batch_complete_and_delete
--- Finishes completed jobs of which none is retained. It starts a statement, and declares its own parameters.
+-- The same steps without the archive. `free_keys` releases the idempotency keys of the deleted jobs.
 --! args: batches text[]
 --! rows: id text, row_token text, batch integer, member integer
 --@include ack_setup,
@@ -78,22 +68,10 @@ finished AS (
 --@include free_keys
 
 -- fragment: batch_delete_completed
--- Deletes the completed jobs in `completion` whose leases are valid. `batch` is a position in `acked_batch`. A member
--- of a batch is given by its ordinal (`member`), and any other job by `row_token`.
--- It skips a job that is not plain or whose row has just moved, and all jobs while job events are published (`feed`).
--- The caller passes those to `job_finish`. `OFFSET 0` makes the planner evaluate a subquery before the outer query.
+-- Deletes the jobs in `completion` whose leases are valid. A member of a batch is given by its ordinal (`member`), and
+-- a job that is leased in its own row by `row_token`. The caller passes the jobs that this skips to `job_finish`.
 DELETE FROM holdfast.job AS job
-USING (
-  SELECT
-    input.*, acked_batch.epoch, acked_batch.started_at, acked_batch.worker_id, acked_batch.token AS batch_token,
-    acked_batch.seqs[input.member + 1] AS seq,
-    coalesce(acked_batch.tids[input.member + 1], (SELECT job.ctid FROM holdfast.job AS job WHERE @job_by_id)) AS tid
-  FROM acked_batch
-  CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
-  -- All batches are locked before the first job.
-  WHERE (SELECT count(*) FROM acked_batch, batch_guard_off) > 0 AND NOT EXISTS (SELECT FROM feed)
-  OFFSET 0
-) AS input
+USING (@completions_with_batch) AS input
 WHERE job.ctid = input.tid
   AND CASE
     WHEN input.member IS NULL THEN job.state = 'running'
@@ -104,6 +82,36 @@ WHERE job.ctid = input.tid
       AND job.seq = input.seq AND job.lease_epoch < input.epoch
   END
   AND @is_plain_job
+
+-- fragment: completions_with_batch
+-- Adds the batch's lease and the address of the job's row to each completion. `completion.batch` is a position in
+-- `acked_batch`. `OFFSET 0` makes the planner evaluate a subquery before the outer query.
+SELECT
+  input.*, acked_batch.epoch, acked_batch.started_at, acked_batch.worker_id, acked_batch.token AS batch_token,
+  acked_batch.seqs[input.member + 1] AS seq,
+  coalesce(acked_batch.tids[input.member + 1], (SELECT job.ctid FROM holdfast.job AS job WHERE @job_by_id)) AS tid
+FROM acked_batch
+CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
+-- Counting the batches locks all of them before the first job.
+WHERE (SELECT count(*) FROM acked_batch, batch_guard_off) > 0
+  -- This path publishes no job events, so it skips all jobs while the feed is enabled.
+  AND NOT EXISTS (SELECT FROM feed)
+OFFSET 0
+
+-- fragment: batch_archived_columns
+-- The columns that `archive_finished` needs. The most used ones come first, because PostgreSQL decodes a row only up to
+-- the column that it needs.
+input.keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id, job.type,
+job.created_at, job.run_at, @each_option(job.{column}), job.priority, job.crashes, job.cancel_requested,
+job.has_history, job.replay_of, job.last_failure, job.payload, job.payload_bytes, job.progress, job.progress_bytes,
+job.trimmed_attempts, job.partition_queue, job.position, job.key_hash, job.concurrency_key, job.own_key,
+job.deduplication,
+-- The claim did not write to a member's row, so the attempt and the lease come from the batch.
+job.attempts + (input.member IS NOT NULL)::integer AS attempts,
+coalesce(input.epoch, job.lease_epoch) AS lease_epoch, coalesce(input.started_at, job.started_at) AS started_at,
+coalesce(input.worker_id, job.worker_id) AS worker_id,
+coalesce(input.row_token, input.batch_token || input.member::text) AS token,
+(SELECT now FROM clock), @completed_outcome
 
 -- fragment: batch_remove_finished
 -- Removes the jobs in `finished` from the batches in `acked_batch`, and deletes the batches that are then empty.
@@ -148,5 +156,6 @@ LEFT JOIN LATERAL (
 ) AS lease ON true
 
 -- fragment: batch_by_token
--- Forces one primary key lookup per batch (see `lookup_namespace`).
+-- Finds the row of `remaining_batch`. `0 * length(…)` makes the namespace depend on the batch, so that the planner uses
+-- one primary key lookup per batch instead of scanning the namespace.
 lease.namespace_id = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token

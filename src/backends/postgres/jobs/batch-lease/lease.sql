@@ -2,7 +2,8 @@
 -- that know nothing of batches find it.
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
--- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
+-- the members, with 0 for a gap, and `tids` has the physical addresses of their rows. A listed job counts as a
+-- member only while the batch's `epoch` is above the job's `lease_epoch`.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
@@ -18,6 +19,7 @@ SELECT holdfast.batch_lease_spill(:ns, batch, ordinals)
 FROM (
   SELECT batch, array_agg(ordinal) AS ordinals
   FROM :input_rows
+  -- Always true. Reading `fence` takes its lock first.
   WHERE NOT EXISTS (SELECT FROM fence)
   GROUP BY batch
   ORDER BY min(i)

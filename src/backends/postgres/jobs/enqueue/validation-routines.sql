@@ -1,4 +1,5 @@
--- Validates and converts the arguments of the public `enqueue` function, with the same limits as the client.
+-- Validates and converts the arguments of the public `enqueue` function, with the same limits as the client. These
+-- helpers are revoked from PUBLIC, because only the functions in public-routines.sql call them.
 
 -- Raises an error that names the argument. SQLSTATE 22023 is `invalid_parameter_value`.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_reject(field text, problem text, code text DEFAULT '22023') RETURNS void
@@ -13,10 +14,13 @@ REVOKE ALL ON FUNCTION holdfast.enqueue_reject FROM PUBLIC;
 -- units, so a character outside the basic plane counts twice.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_is_text(value text, max_chars integer) RETURNS boolean
 LANGUAGE plpgsql IMMUTABLE AS $body$
+DECLARE
+  control_character CONSTANT text := E'[\\u0001-\\u001f\\u007f-\\u009f]';
+  two_unit_character CONSTANT text := E'[\\U00010000-\\U0010ffff]';
 BEGIN
   IF value IS NULL OR char_length(value) NOT BETWEEN 1 AND max_chars THEN RETURN false; END IF;
-  RETURN value !~ E'[\\u0001-\\u001f\\u007f-\\u009f]'
-    AND char_length(regexp_replace(value, E'[\\U00010000-\\U0010ffff]', '..', 'g')) <= max_chars;
+  IF value ~ control_character THEN RETURN false; END IF;
+  RETURN char_length(regexp_replace(value, two_unit_character, '..', 'g')) <= max_chars;
 END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_is_text FROM PUBLIC;
@@ -31,6 +35,7 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_show FROM PUBLIC;
 
+-- Rejects a value that fails `enqueue_is_text`.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_check_text(field text, value text, max_chars integer) RETURNS void
 LANGUAGE plpgsql AS $body$
 BEGIN
@@ -42,6 +47,7 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_check_text FROM PUBLIC;
 
+-- Rejects an invalid name, such as that of a queue. The "C" collation limits the letter ranges to ASCII.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_check_name(field text, value text) RETURNS void
 LANGUAGE plpgsql AS $body$
 BEGIN
@@ -53,33 +59,36 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_check_name FROM PUBLIC;
 
--- Checks the size and depth of a value, and returns it as it is stored. SQLSTATE 54000 is `program_limit_exceeded`.
+-- Checks the size and depth of a value, and returns it as it is stored.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_json(field text, value jsonb, max_bytes integer) RETURNS json
 LANGUAGE plpgsql AS $body$
 DECLARE
+  limit_exceeded CONSTANT text := '54000'; -- The SQLSTATE `program_limit_exceeded`.
+  container_at_level_64 CONSTANT jsonpath := 'strict $.**{64} ? (@.type() == "object" || @.type() == "array")';
   encoded text := value::text;
 BEGIN
   IF octet_length(encoded) > max_bytes THEN
     PERFORM holdfast.enqueue_reject(field, format(
       '%s bytes exceed the limit of %s bytes; store the data in a table and pass its id',
       octet_length(encoded), max_bytes
-    ), '54000');
+    ), limit_exceeded);
   END IF;
-  IF value @? 'strict $.**{64} ? (@.type() == "object" || @.type() == "array")' THEN
-    PERFORM holdfast.enqueue_reject(field, 'it is nested deeper than 64 levels; pass a flatter value', '54000');
+  IF value @? container_at_level_64 THEN
+    PERFORM holdfast.enqueue_reject(field, 'it is nested deeper than 64 levels; pass a flatter value', limit_exceeded);
   END IF;
   RETURN encoded::json;
 END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_json FROM PUBLIC;
 
+-- Converts an interval to milliseconds. The client's limit is 100 years of 365 days.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_duration_ms(field text, value interval) RETURNS bigint
 LANGUAGE plpgsql AS $body$
 DECLARE
+  max_ms CONSTANT bigint := 36500 * 86400000::bigint;
   ms numeric := extract(epoch FROM value)::numeric * 1000;
 BEGIN
-  -- The client's limit is 100 years of 365 days.
-  IF ms NOT BETWEEN 0 AND 3153600000000 THEN
+  IF ms NOT BETWEEN 0 AND max_ms THEN
     PERFORM holdfast.enqueue_reject(field, format('expected an interval from 0 to 36500 days; got %s', value));
   END IF;
   RETURN round(ms);

@@ -1,0 +1,49 @@
+-- Chooses where a large claim (claim.sql) starts to read the index of ready jobs. Jobs that run under a batch lease
+-- keep the state `queued`, so they stay at the front of that index. To avoid reading them all, a claim starts after a
+-- recently claimed job, `last`, and then wraps around. The index is ordered by priority, `run_at` and `seq`.
+--
+-- `@name` and `--@include name` insert a fragment (see sql/sql-texts.ts).
+
+-- fragment: batch_scan_ranges
+-- Defines `scan_range`: the parts of the index to read, in order. `open_batch` has the current batch leases. Contention
+-- is high if other workers have opened four of them in the last 5 s, or if the claim has waited for another claim.
+contention AS MATERIALIZED (
+  SELECT count(*) >= 4 OR (SELECT result = 'waited' FROM claim_lock) AS is_high
+  FROM open_batch
+  WHERE worker_id <> :worker_id AND started_at > (SELECT now FROM clock) - 5000
+),
+scan_range AS MATERIALIZED (
+  SELECT claimable_queue.queue, bounds.*
+  FROM claimable_queue
+  LEFT JOIN LATERAL (@last_claimed_by_process UNION ALL (@last_claimed_by_batches) LIMIT 1) AS last ON true
+  CROSS JOIN (SELECT -9000000000000000000 AS low, 9000000000000000000 AS high) AS extreme
+  CROSS JOIN LATERAL (
+    VALUES
+      -- Higher priorities than `last`, or the whole queue if there is no `last`.
+      (high, coalesce(last.priority::bigint + 1, low), low, low, high, high),
+      -- The same priority: first the jobs after `last`, then those up to it.
+      (last.priority, last.priority, last.run_at, last.seq, high, high),
+      (last.priority, last.priority, low, low, last.run_at, last.seq),
+      -- Lower priorities.
+      (last.priority::bigint - 1, low, low, low, high, high)
+  ) AS bounds (max_priority, min_priority, after_run_at, after_seq, until_run_at, until_seq)
+  WHERE bounds.max_priority IS NOT NULL AND (SELECT result <> 'timeout' FROM claim_lock)
+)
+
+-- fragment: last_claimed_by_process
+-- Under low contention, the job that this process claimed last. An entry of `positions` is `queue/priority/run_at/seq`.
+SELECT
+  split_part(entry, '/', 2)::integer AS priority, split_part(entry, '/', 3)::bigint AS run_at,
+  split_part(entry, '/', 4)::bigint AS seq
+FROM unnest(:positions) AS entry
+WHERE split_part(entry, '/', 1) = claimable_queue.queue AND NOT (SELECT is_high FROM contention)
+
+-- fragment: last_claimed_by_batches
+-- Under high contention, the last job of all open batches. About one claim in 16 ignores it and starts at the front, so
+-- that a job which becomes ready there does not wait for the backlog.
+SELECT last_priority, last_run_at, last_seq
+FROM open_batch
+WHERE last_queue = claimable_queue.queue
+  AND (SELECT is_high AND (SELECT now_us FROM clock) % 16 <> 0 FROM contention)
+ORDER BY last_priority, last_run_at DESC, last_seq DESC
+LIMIT 1
