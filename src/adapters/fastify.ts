@@ -4,7 +4,7 @@
  * `app.register(dashboard(hf, { authorize }), { prefix: '/jobs' })`
  */
 import type { IncomingMessage } from 'node:http'
-import { type FastifyOutgoing, sendReply } from './fastify-reply.ts'
+import { type FastifyOutgoing, sendReply } from './http-exchange.ts'
 import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'

@@ -1,6 +1,8 @@
 /** Converts between `node:http` requests and responses and their Fetch API counterparts. */
+
 import { once } from 'node:events'
 import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
+import { Readable } from 'node:stream'
 import { BODY_FORM_HEADER, type BodyForm } from '../core/http.ts'
 
 export type WebHandler = (
@@ -104,6 +106,32 @@ export async function send(response: Response, outgoing: ServerResponse, disconn
     if (!outgoing.write(chunk)) await once(outgoing, 'drain', { signal: disconnected })
   }
   outgoing.end()
+}
+
+/** The parts of a `FastifyReply` that the adapters use. */
+export interface FastifyOutgoing {
+  /** The underlying `node:http` response. */
+  readonly raw: ServerResponse
+  code(status: number): unknown
+  getHeader(name: string): OutgoingHttpHeader | undefined
+  headers(headers: Record<string, string | string[]>): unknown
+  send(payload?: unknown): unknown
+}
+
+/** Calls `handler`, and sends its response through a Fastify reply. */
+export async function sendReply(
+  handler: WebHandler,
+  incoming: IncomingMessage,
+  reply: FastifyOutgoing,
+  fields: FrameworkFields = incoming as FrameworkFields,
+): Promise<unknown> {
+  const response = await callHandler(handler, incoming, { signal: disconnectSignal(reply.raw), fields })
+  // Unread body bytes would block the next request on this connection.
+  incoming.resume()
+  // Sending through `reply` keeps the headers that hooks have set, and runs `onSend` hooks.
+  reply.code(response.status)
+  reply.headers(headersOf(response, reply.getHeader('vary')))
+  return reply.send(response.body === null ? undefined : Readable.fromWeb(response.body))
 }
 
 interface RebuiltBody {

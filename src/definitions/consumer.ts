@@ -1,8 +1,7 @@
 /** The options of a stream consumer, their validation, and the context that its handler receives. */
 import type { GroupStart } from '../backends/protocol/index.ts'
-import { invalidArgument } from '../core/errors.ts'
 import type { RetryPolicy } from '../core/job.ts'
-import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown, show } from '../core/options/config.ts'
+import { DEFAULTS, LIMITS, parseChoice, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { JobLogger } from './job-context.ts'
 import { DEFAULT_RETRY, parseErrorRetryPolicy } from './retry-policy.ts'
@@ -135,8 +134,8 @@ export function parseConsume(options: ConsumeOptions): ConsumeSettings {
   refuseUnknown(options, OPTIONS, 'options')
   const { id, batch = 1, concurrency = DEFAULTS.concurrency, retry, lease, poll, killGrace } = options
   const { timeout, maxCrashes = DEFAULTS.maxCrashes, maxBlocked, maxWait } = options
-  const from = oneOf(options.from ?? 'start', 'from', ['start', 'end'])
-  const onPoison = oneOf(options.onPoison ?? 'stop', 'onPoison', ['stop', 'skip'])
+  const from = parseChoice(options.from ?? 'start', 'from', ['start', 'end'])
+  const onPoison = parseChoice(options.onPoison ?? 'stop', 'onPoison', ['stop', 'skip'])
   return {
     id: id === undefined ? null : parseName(id, 'id'),
     batch: parseInteger(batch, 'batch', 1, BATCH_MAX),
@@ -152,9 +151,4 @@ export function parseConsume(options: ConsumeOptions): ConsumeSettings {
     pollMs: poll === undefined ? DEFAULTS.pollMs : Math.max(LIMITS.pauseMs, parseDuration(poll, 'poll')),
     killGraceMs: killGrace === undefined ? DEFAULTS.killGraceMs : parseDuration(killGrace, 'killGrace'),
   }
-}
-
-function oneOf<T extends string>(value: T, field: string, allowed: readonly T[]): T {
-  if (allowed.includes(value)) return value
-  throw invalidArgument(field, `expected one of ${allowed.join(', ')}; got ${show(value)}`)
 }

@@ -23,7 +23,7 @@ import { wasRetried } from './retried.ts'
 import { fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
 import { describeCaller } from './sub-job-status.ts'
-import { formatDuration, pluralize } from './wording.ts'
+import { firstLine, formatDuration, pluralize } from './wording.ts'
 
 /** What happens to a job next, or what you can do with it. */
 export type NextAction =
@@ -436,5 +436,3 @@ function childrenText({ state }: JobRecord, { children = 0 }: ExplainContext): s
   if (!isTerminal(state)) return `; ${childJobs} ${children === 1 ? 'is' : 'are'} waiting for it`
   return `; ${childJobs} depended on it. Children that were cancelled for this reason can be replayed with it`
 }
-
-const firstLine = (text: string): string => text.split('\n', 1)[0] ?? ''

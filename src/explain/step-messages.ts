@@ -5,7 +5,7 @@ import { shellWord } from '../core/options/shell-word.ts'
 import { stepFailedPrefix } from '../steps/checkpoint.ts'
 import type { HookStatus } from './hook-status.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
-import { formatDuration, listNames, pluralize } from './wording.ts'
+import { firstLine, formatDuration, listNames, pluralize } from './wording.ts'
 
 /** The summary is one line, so it lists few names. */
 const NAMES_MAX = 3
@@ -25,7 +25,7 @@ export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, 
 
 /** The first line of the error from the step that dead-lettered the job. */
 export const fatalReason = ({ lastFailure }: JobRecord, name: string): string =>
-  lastFailure?.message.slice(stepFailedPrefix(name).length).split('\n', 1)[0] ?? ''
+  firstLine(lastFailure?.message.slice(stepFailedPrefix(name).length) ?? '')
 
 /** Returns null unless a step failure dead-lettered the job. */
 export function fatalText(job: JobRecord, steps: StepStanding | undefined): string | null {

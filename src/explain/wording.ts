@@ -20,3 +20,5 @@ export function listNames(names: readonly string[], separator = ', ', maxNames =
   const listed = names.slice(0, maxNames).join(separator)
   return names.length > maxNames ? `${listed} and ${names.length - maxNames} more` : listed
 }
+
+export const firstLine = (text: string): string => text.split('\n', 1)[0] ?? ''

@@ -1,10 +1,13 @@
 /** Writes translated jobs to the store in order, and dead-letters those that had failed in BullMQ. */
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import { weightOf } from '../actors/kernel/backend-actor.ts'
+import { readStates } from '../actors/kernel/store-reads.ts'
 import type { EnqueueResult } from '../backends/protocol/index.ts'
+import { eachJob } from '../client/dependencies/relatives.ts'
 import { type AcceptedResult, accepted } from '../client/jobs/enqueue-errors.ts'
 import type { Failure, JobDefinition, JobId } from '../core/job.ts'
-import { chunksOf } from '../core/values/chunks.ts'
+import { batchesOf, chunksOf } from '../core/values/chunks.ts'
 import { retentionIn } from '../definitions/retention.ts'
 import type { BullJob } from './bullmq-package.ts'
 import type { QueueImport } from './queue-import.ts'
@@ -34,7 +37,10 @@ export async function storeJobs(jobs: readonly PreparedJob[], context: QueueImpo
     const { hasDerivedId, failure } = jobs[index] as PreparedJob
     return outcome === 'deduplicated' && (hasDerivedId || failure !== null) ? id : []
   })
-  const origins = await readOrigins(duplicateIds, context)
+  // The origin is null for a job that was not imported. A job that no longer exists has no entry.
+  const origins = new Map<JobId, Origin | null>()
+  for await (const { id, metadata } of eachJob(duplicateIds, backend))
+    origins.set(id, (metadata?.bullmq ?? null) as Origin | null)
   const stored: BullJob[] = []
   const deadLetters: { readonly id: JobId; readonly dead: Failure }[] = []
   for (const [index, { job, failure }] of jobs.entries()) {
@@ -53,7 +59,7 @@ export async function storeJobs(jobs: readonly PreparedJob[], context: QueueImpo
   }
   const retentionMs = retentionIn(retention, report.queue).deadMs
   // Each call has its own failure, so the calls cannot be merged. Small groups keep each within its deadline.
-  for (const group of chunksOf(deadLetters, () => 1, { size: 25 }))
+  for (const group of batchesOf(deadLetters, 25))
     await Promise.all(
       group.map(({ id, dead }) => backend.ask('job.cancel', { ids: [id], force: true, retentionMs, dead })),
     )
@@ -61,31 +67,18 @@ export async function storeJobs(jobs: readonly PreparedJob[], context: QueueImpo
   return stored
 }
 
-/** Returns a result for each job with a derived id that an earlier import has stored. */
-async function findImported(
-  jobs: readonly PreparedJob[],
-  { internals }: QueueImport,
-): Promise<Map<JobId, AcceptedResult>> {
-  const ids = jobs.flatMap(({ hasDerivedId, definition }) => (hasDerivedId ? definition.id : []))
-  const results = new Map<JobId, AcceptedResult>()
-  if (ids.length === 0) return results
-  const { states } = await internals.engine.backend.ask('job.states', { ids })
-  for (const [index, id] of ids.entries()) {
-    const state = states[index] ?? null
-    if (state !== null) results.set(id, { outcome: 'deduplicated', id, state })
-  }
-  return results
-}
-
-/** Waits whenever the queue's enqueue rate limit rejects jobs. */
+/** Skips the jobs of an earlier import, and waits whenever the queue's enqueue rate limit rejects jobs. */
 async function enqueueInOrder(
   prepared: readonly PreparedJob[],
   context: QueueImport,
 ): Promise<readonly AcceptedResult[]> {
   const { backend } = context.internals.engine
-  const resultsById = await findImported(prepared, context)
+  const derivedIds = prepared.flatMap(({ hasDerivedId, definition }) => (hasDerivedId ? definition.id : []))
+  const resultsById = new Map<JobId, AcceptedResult>()
+  for (const [id, state] of await readStates(derivedIds, backend))
+    if (state !== null) resultsById.set(id, { outcome: 'deduplicated', id, state })
   // A concurrent import may store a derived id first.
-  const resend = prepared.some(({ hasDerivedId }) => hasDerivedId)
+  const resend = derivedIds.length > 0
   const definitions = prepared.map(({ definition }) => definition)
   const newJobs = definitions.filter(({ id }) => !resultsById.has(id))
   for (let jobs of chunksOf(newJobs, weightOf, { size: backend.backend.limits.enqueueJobs })) {
@@ -101,17 +94,4 @@ async function enqueueInOrder(
     }
   }
   return definitions.map(({ id }) => resultsById.get(id) as AcceptedResult)
-}
-
-/** The origin is null for a job that was not imported. A job that no longer exists has no entry. */
-async function readOrigins(
-  ids: readonly JobId[],
-  { internals }: QueueImport,
-): Promise<ReadonlyMap<JobId, Origin | null>> {
-  const origins = new Map<JobId, Origin | null>()
-  // The store returns whole jobs, and each can have a large output.
-  for (const group of chunksOf(ids, () => 1, { size: 16 }))
-    for (const job of (await internals.engine.backend.ask('job.get', { ids: group })).jobs)
-      if (job !== null) origins.set(job.id, (job.metadata?.bullmq ?? null) as Origin | null)
-  return origins
 }

@@ -1,7 +1,7 @@
 /** Validates the options of `hf.schedule()`. Each error names the invalid option. */
 
 import { invalidArgument } from '../core/errors.ts'
-import { refuseUnknown, show } from '../core/options/config.ts'
+import { parseChoice, refuseUnknown, show } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseSpan } from '../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseInstant } from '../core/time/instant.ts'
 import type { EnqueueOptions } from '../definitions/job-definition.ts'
@@ -112,17 +112,11 @@ export function parseTiming(options: ScheduleOptions, now: number, parsedCron?: 
 export function parseBehaviour(options: ScheduleOptions, timing: Timing): Omit<Plan, 'job' | keyof Timing> {
   const { overlap = 'allow', catchUp = 'last', jitter } = options
   return {
-    overlap: parseChoice(OVERLAPS, overlap, 'overlap'),
-    catchUp: parseChoice(CATCH_UPS, catchUp, 'catchUp'),
+    overlap: parseChoice(overlap, 'overlap', OVERLAPS),
+    catchUp: parseChoice(catchUp, 'catchUp', CATCH_UPS),
     jitterMs: jitter === undefined ? 0 : parseDuration(jitter, 'jitter'),
     deadlineMs: options.deadline === undefined ? null : parseDeadline(options.deadline, timing),
   }
-}
-
-function parseChoice<T extends string>(allowed: readonly T[], value: unknown, field: string): T {
-  const choice = allowed.find((each) => each === value)
-  if (choice === undefined) throw invalidArgument(field, `expected one of ${allowed.join(', ')}; got ${show(value)}`)
-  return choice
 }
 
 function parseDeadline(value: NonNullable<ScheduleOptions['deadline']>, timing: Timing): number {

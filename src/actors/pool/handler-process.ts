@@ -55,6 +55,7 @@ function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[
 
 export class HandlerProcess {
   jobCount = 0
+  isEnding = false
   /** Resolves when the process has exited and will send nothing more. */
   readonly exited: Promise<void>
   readonly #child: ChildProcess
@@ -69,7 +70,6 @@ export class HandlerProcess {
   /** True once the process has confirmed that it received the current run. */
   #hasConfirmedRun = false
   #confirmationTimer: unknown
-  #isStopping = false
   #exitFailure: Failure | null = null
   #onLoaded: (problem: LoadReply) => void = () => undefined
 
@@ -121,10 +121,6 @@ export class HandlerProcess {
     return RUNTIME === 'Bun' ? this.#child : this.#child.channel
   }
 
-  get isEnding(): boolean {
-    return this.#isStopping
-  }
-
   /**
    * Loads the module with this index. If the process dies first, the promise never settles and `exited` resolves.
    */
@@ -157,7 +153,7 @@ export class HandlerProcess {
 
   /** Does nothing after the process has exited: its group is already killed, and its PID may have been reused. */
   kill(): void {
-    this.#isStopping = true
+    this.isEnding = true
     const { pid } = this.#child
     if (pid === undefined || this.#child.exitCode !== null || this.#child.signalCode !== null) return
     try {
@@ -169,7 +165,7 @@ export class HandlerProcess {
 
   /** Closes the IPC channel, which makes the process exit. */
   end(): void {
-    this.#isStopping = true
+    this.isEnding = true
     if (this.#child.connected) this.#child.disconnect()
   }
 
@@ -235,7 +231,7 @@ export class HandlerProcess {
   }
 
   #reportExit(): void {
-    this.#isStopping = true
+    this.isEnding = true
     const run = this.#run
     this.#run = null
     this.#options.timers.clear(this.#confirmationTimer)
@@ -282,19 +278,15 @@ function isReply(value: unknown): value is RunReply {
  * handler. The tail of stderr is retained, because a process that aborts prints the reason there.
  */
 class OutputForwarder {
-  #tail = ''
+  tail = ''
   #bytes = 0
 
   constructor(stdout: Readable | null, stderr: Readable | null) {
     stdout?.on('data', (chunk: Buffer) => this.#forward(chunk, process.stdout))
     stderr?.on('data', (chunk: Buffer) => {
-      this.#tail = (this.#tail + chunk.toString('latin1')).slice(-STDERR_TAIL_CHARS)
+      this.tail = (this.tail + chunk.toString('latin1')).slice(-STDERR_TAIL_CHARS)
       this.#forward(chunk, process.stderr)
     })
-  }
-
-  get tail(): string {
-    return this.#tail
   }
 
   /** Resets the limit for a new attempt. */

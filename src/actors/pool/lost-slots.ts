@@ -20,22 +20,18 @@ export class LostSlots {
    * claim.
    */
   isolatedCount = 0
-  private readonly slots = new Set<LostSlot>()
+  count = 0
 
   constructor(private readonly listener: LostSlotListener = () => undefined) {}
-
-  get count(): number {
-    return this.slots.size
-  }
 
   /** Counts the slot until `handlerFinished` settles. */
   add(slot: LostSlot, handlerFinished: PromiseLike<unknown>): void {
     const weight = slot.where === 'inline' ? 0 : 1
-    this.slots.add(slot)
+    this.count += 1
     this.isolatedCount += weight
     this.listener(slot, 'lost')
     const recovered = (): void => {
-      this.slots.delete(slot)
+      this.count -= 1
       this.isolatedCount -= weight
       this.listener(slot, 'recovered')
     }

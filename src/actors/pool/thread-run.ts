@@ -21,26 +21,20 @@ import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
-import { type AbortReason, encodeRun, type JobInfo, type RunMessage } from './run-message.ts'
+import { type AbortReason, encodeRun, type RunMessage, type RunRequest } from './run-message.ts'
 
 /** An attempt to run. `input` is decoded and validated, and must survive structured cloning. */
-export interface ThreadTask {
+export interface ThreadTask extends Pick<RunRequest, 'input' | 'job' | 'startBefore' | 'logFrom'> {
   readonly module: URL
   readonly isolation: Isolation
-  readonly input: unknown
   /** True if `input` is the stored JSON text instead. */
   readonly isEncoded?: boolean
   /** See `RunRequest`. */
   readonly isBatch?: boolean
-  readonly job: JobInfo
-  /** The handler is not called at or after this `sharedMonotonic()` time. */
-  readonly startBefore: number | null
   /**
    * Called when the handler begins. That may be long after `run`, if a thread has to start and load the module first.
    */
   readonly onStart: (() => void) | null
-  /** The index in `LOG_LEVELS` of the lowest level that is logged or stored. */
-  readonly logFrom: number
   /**
    * Called if the run is aborted while its module is loading. The handler will not be called, and the outcome follows
    * later.
@@ -95,9 +89,7 @@ export interface ThreadStepServices {
  */
 export type ThreadOutcome =
   | { readonly kind: 'succeeded'; readonly output: unknown; readonly omitted: OmittedOutput | null }
-  | { readonly kind: 'failed'; readonly failure: Failure }
-  | { readonly kind: 'crashed'; readonly failure: Failure }
-  | { readonly kind: 'unloaded'; readonly failure: Failure }
+  | { readonly kind: 'failed' | 'crashed' | 'unloaded'; readonly failure: Failure }
 
 export interface ThreadRun {
   /** Never rejects. */

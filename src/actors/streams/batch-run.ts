@@ -123,11 +123,13 @@ type AttemptResult = { readonly error: unknown } | 'interrupted' | null
 export class BatchRun {
   private context: BatchContext | null = null
   private isAborted = false
-  private abandon: () => void = () => {}
+  /** Stops waiting for the handler, which may keep running. */
+  giveUp: () => void = () => {}
   private readonly abandoned = new Promise<void>((resolve) => {
-    this.abandon = resolve
+    this.giveUp = resolve
   })
-  private stopWaiting: () => void = () => {}
+  /** Stops waiting for the quarantine. A handler that has started is not affected. */
+  cancel: () => void = () => {}
 
   constructor(
     private readonly env: BatchEnvironment,
@@ -139,16 +141,6 @@ export class BatchRun {
     this.isAborted = true
     this.context?.abort(reason)
     this.cancel()
-  }
-
-  /** Stops waiting for the quarantine. A handler that has started is not affected. */
-  cancel(): void {
-    this.stopWaiting()
-  }
-
-  /** Stops waiting for the handler, which may keep running. */
-  giveUp(): void {
-    this.abandon()
   }
 
   async run(): Promise<BatchResult> {
@@ -188,7 +180,7 @@ export class BatchRun {
 
   private whenCancelled(): Promise<void> {
     return new Promise((resolve) => {
-      this.stopWaiting = resolve
+      this.cancel = resolve
       if (this.batch.isOver()) resolve()
     })
   }

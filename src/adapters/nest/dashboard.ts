@@ -1,7 +1,7 @@
 /** The dashboard adapter for Nest, on the Express and Fastify platforms. */
 import type { ServerResponse } from 'node:http'
 import type { FastifyIncoming } from '../fastify.ts'
-import { type FastifyOutgoing, sendReply } from '../fastify-reply.ts'
+import { type FastifyOutgoing, sendReply } from '../http-exchange.ts'
 import {
   beforeWildcard,
   connectStyle,

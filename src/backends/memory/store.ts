@@ -25,7 +25,7 @@ import { edit } from './deduplication/edit.ts'
 import { JobKeys } from './deduplication/job-keys.ts'
 import { Dependencies } from './dependencies/dependencies.ts'
 import { applyAck, deadLetter, updateJobs } from './jobs/ack.ts'
-import { cancel, linkReplayToSource, promote, remove, signal } from './jobs/control.ts'
+import { cancel, linkReplayToSource, promote, remove, type StoreAccess, signal } from './jobs/control.ts'
 import { type ReadyRows, takeReadyJobs } from './jobs/deferred-types.ts'
 import { Queue } from './jobs/queue.ts'
 import { JobRow } from './jobs/row.ts'
@@ -60,8 +60,7 @@ export class MemoryStore {
   /** False until the first policy is set. Until then no queue can have limits. */
   hasHadPolicies = false
 
-  /** The parts of the store that the operations in other files use. */
-  private readonly context = {
+  private readonly context: StoreAccess = {
     jobs: this.jobs,
     dependencies: this.dependencies,
     streams: this.streams,
@@ -136,7 +135,7 @@ export class MemoryStore {
     'topic.describe': (request) => describeTopics(this.context, request, this.clock.now()),
     'schedule.change': (request) => this.schedules.change(request, this.context, this.clock.now()),
     'schedule.list': (request) => this.schedules.list(request, this.clock.now()),
-    'dependency.create': (request) => this.dependencies.create(request),
+    'dependency.create': (request) => this.dependencies.parents.create(request),
     'dependency.notify': (request) => this.dependencies.notify(request, this.clock.now()),
     'dependency.due': (request) => this.dependencies.due(request, this.clock.now()),
     'worker.heartbeat': (request) => {
@@ -237,7 +236,7 @@ export class MemoryStore {
     this.dependencies.onFinished(row)
     if (row.definition.deduplication !== undefined) this.jobKeys.free(row, row.definition.deduplication)
     const isRetentionOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
-    if (isRetentionOver && !this.dependencies.isPinned(row, row.updatedAt)) this.forget(row)
+    if (isRetentionOver && !this.dependencies.parents.isPinned(row.definition.id, row.updatedAt)) this.forget(row)
     else if (row.run.keepUntil !== null || row.run.outputUntil !== null) this.expiring.add(row)
   }
 
@@ -246,7 +245,7 @@ export class MemoryStore {
     this.jobs.delete(id)
     this.queue(queue).index.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)
-    this.dependencies.onRemoved(id)
+    this.dependencies.parents.onRemoved(id)
     row.forget()
     const key = scopedIdempotencyKey(row.definition)
     if (key !== null) this.jobsByIdempotencyKey.delete(key)

@@ -24,7 +24,6 @@ import { makeReport } from './report.ts'
 
 const GIT_OUTPUT_BYTES_MAX = 64 * 1024 * 1024
 const EXCLUDED = ['.git', 'node_modules']
-const NUL = 0
 
 const BATCH_JOBS = 500
 
@@ -108,15 +107,9 @@ function listTracked(folder: string): Promise<readonly Buffer[]> {
   })
 }
 
-function splitAtNul(bytes: Buffer): readonly Buffer[] {
-  const parts: Buffer[] = []
-  let from = 0
-  for (let end = bytes.indexOf(NUL); end !== -1; end = bytes.indexOf(NUL, from)) {
-    parts.push(bytes.subarray(from, end))
-    from = end + 1
-  }
-  return parts
-}
+/** Latin-1 maps each byte to one character, so a path that is not valid UTF-8 survives. */
+const splitAtNul = (bytes: Buffer): readonly Buffer[] =>
+  (bytes.toString('latin1').match(/[^\0]+/g) ?? []).map((path) => Buffer.from(path, 'latin1'))
 
 async function* walk(
   root: string,

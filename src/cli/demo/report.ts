@@ -2,7 +2,8 @@
  * Builds the report of a run from the store. It pages through the queue, reads outputs in small batches and keeps only
  * totals, so memory use does not grow with the number of files.
  */
-import type { Holdfast, JobRecord } from '../../index.ts'
+import { posix } from 'node:path'
+import type { Holdfast, JobPage, JobRecord } from '../../index.ts'
 import {
   ACCEPTED_TYPES,
   type ExtraJob,
@@ -105,9 +106,7 @@ const toExtra = ({ id, state, attempts, dlqCode, startedAt, createdAt }: JobReco
 })
 
 function extensionOf(path: string): string {
-  const name = path.slice(path.lastIndexOf('/') + 1)
-  const dotIndex = name.lastIndexOf('.')
-  const extension = dotIndex > 0 ? name.slice(dotIndex).toLowerCase() : ''
+  const extension = posix.extname(path).toLowerCase()
   return extension === '' || extension.length > EXTENSION_CHARS_MAX ? '(none)' : extension
 }
 
@@ -126,7 +125,7 @@ export async function makeReport(store: Holdfast, queue: string, signal: AbortSi
   let cursor: string | null = null
   do {
     signal.throwIfAborted()
-    const page: Awaited<ReturnType<Holdfast['list']>> = await store.list({ queue, limit: PAGE_JOBS, cursor })
+    const page: JobPage = await store.list({ queue, limit: PAGE_JOBS, cursor })
     for (const job of page.jobs) tally.record(job)
     for (let from = 0; from < page.jobs.length; from += CONCURRENT_READS) {
       await Promise.all(page.jobs.slice(from, from + CONCURRENT_READS).map((job) => readJob(store, job, tally)))

@@ -4,7 +4,7 @@
  * scan with the same queue and idempotency key.
  */
 import { createHash } from 'node:crypto'
-import type { Holdfast, JobId, JobRecord } from '../../index.ts'
+import type { Holdfast, JobId, JobPage, JobRecord } from '../../index.ts'
 import { reportJob, type ScanInput, scanJob } from './definitions.ts'
 
 /** Retention of finished jobs. A run is only resumed while its jobs are retained, because they must be counted. */
@@ -47,7 +47,7 @@ async function findLatest(
 ): Promise<{ readonly scan: JobRecord; readonly number: number } | null> {
   let cursor: string | null = null
   do {
-    const page: Awaited<ReturnType<Holdfast['list']>> = await store.list({ type: scanJob.type, limit: 500, cursor })
+    const page: JobPage = await store.list({ type: scanJob.type, limit: 500, cursor })
     for (const scan of page.jobs) {
       const { metadata } = scan
       const number = metadata?.run

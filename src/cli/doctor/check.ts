@@ -1,4 +1,6 @@
 /** The result of one `doctor` check, with advice on how to fix a problem. */
+import { describeError } from '../failure.ts'
+
 export interface Check {
   readonly name: string
   readonly status: 'ok' | 'note' | 'wrong'
@@ -14,4 +16,10 @@ export const note = (name: string, found: string, advice: string): Check => ({ n
 export const wrong = (name: string, found: string, advice: string): Check => ({ name, status: 'wrong', found, advice })
 
 /** Runs a check and reports it as `wrong` if it throws. */
-export type CheckRunner = (name: string, check: () => Promise<Check>) => Promise<Check>
+export async function runCheck(name: string, check: () => Promise<Check>): Promise<Check> {
+  try {
+    return await check()
+  } catch (error) {
+    return wrong(name, describeError(error).line, 'fix the store error shown above')
+  }
+}

@@ -6,7 +6,7 @@ import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
 import { type CommandContext, OpenError, openStore, requireExistingFile } from '../command.ts'
 import { describeError } from '../failure.ts'
 import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
-import { type Check, type CheckRunner, note, ok, wrong } from './check.ts'
+import { type Check, note, ok, runCheck, wrong } from './check.ts'
 import { checkWork, PROBE_QUEUE } from './work.ts'
 
 /**
@@ -29,7 +29,7 @@ export async function checkStore(context: CommandContext, url: string): Promise<
     const now = Date.now() + (health.store.clockAheadMs ?? 0)
     const workloadChecks = await Promise.all([
       runCheck('writable', () => checkWritable(store)),
-      ...checkWork(store, now, runCheck),
+      ...checkWork(store, now),
     ])
     return [
       checkHealth(health),
@@ -54,14 +54,6 @@ function openAdvice(url: string, cause: unknown): string {
   if (code === 'STORE_DENIED')
     return 'check the user and password, or grant the permission named in the error (docs/operations/troubleshooting.md)'
   return 'start the server, or check the host, port and TLS settings in the URL'
-}
-
-const runCheck: CheckRunner = async (name, check) => {
-  try {
-    return await check()
-  } catch (error) {
-    return wrong(name, describeError(error).line, 'fix the store error shown above')
-  }
 }
 
 function checkHealth({ store }: Health): Check {

@@ -3,7 +3,7 @@
  */
 import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION, type WorkerInfo } from '../../index.ts'
 import { showNumber, showSpan } from '../output/text.ts'
-import { type Check, type CheckRunner, note, ok, wrong } from './check.ts'
+import { type Check, note, ok, runCheck, wrong } from './check.ts'
 
 const EXPIRED_LONG_MS = 60_000
 const WAITED_LONG_MS = 60_000
@@ -12,16 +12,18 @@ const PAGES_MAX = 20
 /** Enough to skip the test jobs of several concurrent `doctor` runs. */
 const NEWEST_MAX = 10
 const NAMES_MAX = 5
+/** The released name of the queue check, which is part of the `--json` output. */
+const QUEUES_CHECK = 'lanes'
 /** The queue of the test job. The other checks run concurrently with the write check, so they ignore this queue. */
 export const PROBE_QUEUE = 'holdfast.doctor'
 
 /** Runs the checks concurrently, so that an unresponsive store costs only one timeout. `now` is the store's time. */
-export function checkWork(store: Holdfast, now: number, runCheck: CheckRunner): readonly Promise<Check>[] {
+export function checkWork(store: Holdfast, now: number): readonly Promise<Check>[] {
   const workers = store.workers()
   return [
     runCheck('workers', async () => checkWorkers(await workers)),
     runCheck('versions', async () => checkVersions(await workers)),
-    runCheck('lanes', async () => checkQueues(await store.queues(), await workers)),
+    runCheck(QUEUES_CHECK, async () => checkQueues(await store.queues(), await workers)),
     runCheck('schedules', async () => checkSchedules(await store.schedules(), await workers, now)),
     runCheck('leases', () => checkLeases(store, now)),
     runCheck('newest job', () => checkNewest(store, now)),
@@ -64,11 +66,15 @@ function checkQueues(allQueues: readonly QueueStats[], workers: readonly WorkerI
     const text = `no live worker for ${nameList(unserved.map(({ queue, ready }) => `${queue} (${showNumber(ready)} ready)`))}`
     const oldestMs = Math.max(...unserved.map(({ oldestReadyMs }) => oldestReadyMs ?? 0))
     const report = oldestMs > WAITED_LONG_MS ? wrong : note
-    return report('lanes', `${text}; the oldest job has waited ${showSpan(oldestMs)}`, 'start workers for these queues')
+    return report(
+      QUEUES_CHECK,
+      `${text}; the oldest job has waited ${showSpan(oldestMs)}`,
+      'start workers for these queues',
+    )
   }
-  if (paused.length === 0) return ok('lanes', `${showNumber(queues.length)}, none waiting for a worker`)
+  if (paused.length === 0) return ok(QUEUES_CHECK, `${showNumber(queues.length)}, none waiting for a worker`)
   const text = `paused with ready jobs: ${nameList(paused.map(({ queue, ready }) => `${queue} (${showNumber(ready)})`))}`
-  return note('lanes', text, 'run holdfast resume QUEUE when the pause is no longer needed')
+  return note(QUEUES_CHECK, text, 'run holdfast resume QUEUE when the pause is no longer needed')
 }
 
 /** Any live worker fires schedules. If there is one, an overdue tick may just be waiting for the previous run. */

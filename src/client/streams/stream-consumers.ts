@@ -5,7 +5,6 @@
  * the job delivers the event to the consumer again, without moving the group's offset.
  */
 
-import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import type { BatchFailure } from '../../actors/streams/batch-run.ts'
 import { Quarantine } from '../../actors/streams/quarantine.ts'
@@ -22,7 +21,7 @@ import {
 } from '../../definitions/consumer.ts'
 import { handle, type InlineHandler } from '../../definitions/handler.ts'
 import { defineJob, type JobContract } from '../../definitions/job-definition.ts'
-import { type Retention, retentionIn } from '../../definitions/retention.ts'
+import { retentionIn } from '../../definitions/retention.ts'
 import { type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
 import { Consumer } from '../../worker/consumer.ts'
 import { type ConsumerConfig, ConsumerRuntime } from '../../worker/consumer-runtime.ts'
@@ -41,7 +40,8 @@ const FALLBACK_DELAY_MS = 60_000
 /** Allowance for the fields of an event other than its value. */
 const ENVELOPE_BYTES = 8_192
 
-export interface StreamConsumersContext extends DeadEventsContext {
+export interface StreamConsumersContext {
+  readonly definition: DefinitionContext
   readonly engine: Engine
   readonly startWorker: StartWorker
 }
@@ -144,12 +144,6 @@ export class StreamConsumers {
   }
 }
 
-interface DeadEventsContext {
-  readonly backend: BackendActor
-  readonly retention: Retention
-  readonly definition: DefinitionContext
-}
-
 /**
  * Returns the job definition for a group's dead letters. Throws INVALID_ARGUMENT if the combined names are too long.
  */
@@ -172,7 +166,7 @@ function deadEventDefinition(stream: string, group: string, settings: ConsumeSet
 async function deadLetterEvent(
   contract: JobContract,
   { event, failure }: { readonly event: StoredEvent; readonly failure: BatchFailure },
-  { backend, retention, definition }: DeadEventsContext,
+  { engine: { backend, retention }, definition }: StreamConsumersContext,
 ): Promise<string> {
   const { partition, offset, type } = event
   const metadata = { partition, offset, type }

@@ -38,21 +38,18 @@ const READ_BYTES_MAX = 16 * 1024 * 1024
 export const parseLimit = (limit: unknown): number =>
   Math.min(READ_MAX, Math.max(1, parseInteger(limit, 'limit', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)))
 
+/** Counts the events after `offset` that were deleted. `first` is the partition's oldest retained offset. */
+const missedAfter = (offset: number, { first } = { first: 1 }): number => Math.max(0, first - 1 - offset)
+
 export const toGroupInfos = ({ partitions, groups }: Pick<Stream, 'partitions' | 'groups'>): readonly GroupInfo[] =>
   groups.map(({ group, positions }) => {
     const groupPartitions = positions.map(({ offset, holder }, partition): GroupPartition => {
-      const { first = 1, end = 0 } = partitions[partition] ?? {}
-      const missed = Math.max(0, first - 1 - offset)
+      const end = partitions[partition]?.end ?? 0
+      const missed = missedAfter(offset, partitions[partition])
       return { partition, offset, lag: Math.max(0, end - offset - missed), missed, ...readHolder(holder) }
     })
     return { group, lag: groupPartitions.reduce((sum, { lag }) => sum + lag, 0), partitions: groupPartitions }
   })
-
-interface PartitionRead {
-  readonly partition: number
-  readonly after: number
-  readonly read: EventPage
-}
 
 export class StreamGroups {
   readonly #log: StreamLog
@@ -71,10 +68,7 @@ export class StreamGroups {
     const stream = this.#log.name
     const requests = reads.map((read) => ({ ...read, stream, bytes: Math.ceil(READ_BYTES_MAX / reads.length) }))
     const { pages } = await this.#backend.ask('stream.read', { reads: requests })
-    return pages.map((part, index): PartitionRead => {
-      const { partition = 0, after = 0 } = reads[index] ?? {}
-      return { partition, after, read: part ?? { events: [], first: 1, end: 0 } }
-    })
+    return pages.map((page): EventPage => page ?? { events: [], first: 1, end: 0 })
   }
 
   async #change(group: string, changes: readonly GroupChange[]): Promise<Reply<'stream.group'>> {
@@ -105,20 +99,20 @@ export class StreamGroups {
     const pages = await this.read(
       positions.map(({ offset }, partition) => ({ partition, after: offset, limit: share })),
     )
-    const missed = pages.reduce((sum, { after, read }) => sum + Math.max(0, read.first - 1 - after), 0)
+    const missed = positions.reduce((sum, { offset }, partition) => sum + missedAfter(offset, pages[partition]), 0)
     if (missed > 0)
       this.#warn(
         { code: 'EVENTS_MISSED', stream: this.#log.name, group: name, events: missed },
         'events were removed before they were consumed; read more often, or retain events for longer',
       )
-    const events = pages.map(({ read }) => [...read.events])
+    const events = pages.map((page) => [...page.events])
     let remaining = limit - events.reduce((sum, { length }) => sum + length, 0)
-    for (const { partition, read } of pages) {
-      const lastOffset = read.events.at(-1)?.offset ?? read.end
-      if (remaining <= 0 || lastOffset >= read.end) continue
+    for (const [partition, page] of pages.entries()) {
+      const lastOffset = page.events.at(-1)?.offset ?? page.end
+      if (remaining <= 0 || lastOffset >= page.end) continue
       const [extraRead] = await this.read([{ partition, after: lastOffset, limit: remaining }])
-      events[partition]?.push(...(extraRead?.read.events ?? []))
-      remaining -= extraRead?.read.events.length ?? 0
+      events[partition]?.push(...(extraRead?.events ?? []))
+      remaining -= extraRead?.events.length ?? 0
     }
     const batch = events
       .flat()

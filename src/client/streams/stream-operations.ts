@@ -7,7 +7,6 @@ import { FEED, type Stream } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../../core/options/config.ts'
 import { parseDuration } from '../../core/time/duration.ts'
-import type { ConsumeHandler, ConsumeOptions, LoopOptions } from '../../definitions/consumer.ts'
 import { checkInput } from '../../definitions/input-validation.ts'
 import {
   checkEventInput,
@@ -24,7 +23,6 @@ import {
   toStreamEvent,
   type UnplacedEvent,
 } from '../../definitions/stream.ts'
-import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { withEntryIndex } from '../jobs/enqueue-errors.ts'
 import { publishTx } from './publish-tx.ts'
@@ -78,22 +76,20 @@ export class StreamOperations {
   stream(name: string, options: StreamOptions, consumers: StreamConsumers): EventStream {
     const { log, groups } = this.#open(name, options)
     const typedStream = { log, schemas: options.events }
-    return Object.freeze({
+    return Object.freeze<EventStream>({
       name: log.name,
-      publish: (type: string, value: unknown, callOptions?: PublishOptions) =>
-        this.#publish(typedStream, { type, value }, callOptions),
-      publishMany: (events: readonly NewStreamEvent[]) => this.#publishMany(typedStream, events),
-      read: (callOptions?: ReadOptions) => read(log, groups, callOptions),
-      readNext: async (group: string, limit: number = READ_DEFAULT) => groups.next(group, parseLimit(limit)),
-      ack: (group: string, events: EventPlace | readonly EventPlace[]) => groups.ack(group, events),
-      consume: (group: string, handler: ConsumeHandler, callOptions: ConsumeOptions = {}) =>
-        consumers.consume(log, { group, handler, options: callOptions }),
-      each: (group: string, callOptions: LoopOptions = {}) => consumers.loop(log, group, callOptions),
-      lag: (group: string) => groups.lag(group),
+      publish: (type, value, callOptions) => this.#publish(typedStream, { type, value }, callOptions),
+      publishMany: (events) => this.#publishMany(typedStream, events),
+      read: (callOptions) => read(log, groups, callOptions),
+      readNext: async (group, limit = READ_DEFAULT) => groups.next(group, parseLimit(limit)),
+      ack: (group, events) => groups.ack(group, events),
+      consume: (group, handler, callOptions = {}) => consumers.consume(log, { group, handler, options: callOptions }),
+      each: (group, callOptions = {}) => consumers.loop(log, group, callOptions),
+      lag: (group) => groups.lag(group),
       groups: async () => toGroupInfos(await log.describe()),
-      seek: (group: string, to: 'start' | 'end' | EventPlace) => groups.seek(group, to),
-      dropGroup: (group: string) => groups.drop(group),
-      prune: (callOptions?: PruneOptions) => prune(log, callOptions),
+      seek: (group, to) => groups.seek(group, to),
+      dropGroup: (group) => groups.drop(group),
+      prune: (callOptions) => prune(log, callOptions),
     })
   }
 
@@ -104,37 +100,34 @@ export class StreamOperations {
 
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
   publishTx(transaction: unknown, stream: string, event: NewStreamEvent, options: PublishOptions = {}) {
-    const { payloadBytesMax } = this.#context
-    const prepare = () => {
+    return publishTx(this.#context, transaction, () => {
       const { log } = this.#open(stream, {})
-      refuseFeed(log)
-      checkPublishOptions(options)
-      return { log, events: [prepareEvent({ ...event, ...options }, payloadBytesMax)] }
-    }
-    return publishTx(this.#context, transaction, prepare).then(firstPosition)
+      return { log, events: [this.#prepare(log, event, options)] }
+    }).then(firstPosition)
   }
 
   publishManyTx(transaction: unknown, stream: string, events: readonly NewStreamEvent[]) {
-    const { payloadBytesMax } = this.#context
     return publishTx(this.#context, transaction, () => {
       const { log } = this.#open(stream, {})
-      refuseFeed(log)
-      return { log, events: prepareEvents(events, payloadBytesMax) }
+      return { log, events: prepareEvents(log, events, this.#context) }
     })
   }
 
-  async #publish({ log, schemas }: TypedStream, event: NewStreamEvent, options: PublishOptions = {}) {
+  #prepare(log: StreamLog, event: NewStreamEvent, options: PublishOptions): UnplacedEvent {
     refuseFeed(log)
     checkPublishOptions(options)
-    const prepared = prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
+    return prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
+  }
+
+  async #publish({ log, schemas }: TypedStream, event: NewStreamEvent, options: PublishOptions = {}) {
+    const prepared = this.#prepare(log, event, options)
     const validation = checkEvent(schemas, prepared)
     if (validation !== undefined) await validation
     return firstPosition(await log.publish([prepared]))
   }
 
   async #publishMany({ log, schemas }: TypedStream, events: readonly NewStreamEvent[]) {
-    refuseFeed(log)
-    const prepared = prepareEvents(events, this.#context.payloadBytesMax)
+    const prepared = prepareEvents(log, events, this.#context)
     for (const [index, event] of schemas === undefined ? [] : prepared.entries()) {
       try {
         await checkEvent(schemas, event)
@@ -169,7 +162,8 @@ export class StreamOperations {
   }
 }
 
-function prepareEvents(events: readonly NewStreamEvent[], payloadBytesMax: number) {
+function prepareEvents(log: StreamLog, events: readonly NewStreamEvent[], { payloadBytesMax }: StreamContext) {
+  refuseFeed(log)
   if (!Array.isArray(events)) throw invalidArgument('events', 'expected an array')
   if (events.length > PUBLISH_MANY_MAX) throw invalidArgument('events', `at most ${PUBLISH_MANY_MAX} events per call`)
   const sizeGuard = new BatchSizeGuard(payloadBytesMax)
@@ -206,7 +200,7 @@ async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions =
     )
   const partitionNumber = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, partitionCount - 1)
   const [part] = await groups.read([{ partition: partitionNumber, ...bounds }])
-  return (part?.read.events ?? []).map((event) => toStreamEvent(event, log.name, decodeForDisplay))
+  return (part?.events ?? []).map((event) => toStreamEvent(event, log.name, decodeForDisplay))
 }
 
 async function prune(log: StreamLog, options: PruneOptions = {}): Promise<PruneResult> {
@@ -237,7 +231,7 @@ function lastOffsetsToPrune(through: NonNullable<PruneOptions['through']>, parti
 export const streamCalls = (streams: StreamOperations, consumers: StreamConsumers): StreamClient => ({
   stream: <Events>(name: string, options: StreamOptions = {}) =>
     streams.stream(name, options, consumers) as unknown as EventStream<Events>,
-  publishTx: (transaction: Transaction, stream: string, type: string, value: unknown, options?: PublishOptions) =>
+  publishTx: (transaction, stream, type, value, options) =>
     streams.publishTx(transaction, stream, { type, value }, options),
   publishManyTx: (transaction, stream, events) => streams.publishManyTx(transaction, stream, events),
   streams: () => streams.list(),

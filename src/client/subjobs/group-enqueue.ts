@@ -28,8 +28,7 @@ import {
 } from '../jobs/enqueue.ts'
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
-import { rejectTopicCycle } from './topic-cycle.ts'
-import { warnOfTopicDeadlock } from './topic-deadlock.ts'
+import { rejectTopicCycle, warnOfTopicDeadlock } from './topic-deadlock.ts'
 
 export interface GroupEnqueueContext
   extends Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'> {

@@ -173,3 +173,8 @@ export function show(value: unknown): string {
   if (types.isPromise(value)) return 'a promise (missing await?)'
   return typeof value === 'function' ? 'a function' : `a value of type ${typeof value}`
 }
+
+export function parseChoice<T extends string>(value: T, field: string, allowed: readonly T[]): T {
+  if (allowed.includes(value)) return value
+  throw invalidArgument(field, `expected one of ${allowed.join(', ')}; got ${show(value)}`)
+}

@@ -1,11 +1,11 @@
 /** Changes a job of the memory store that has not started. `job.edit` and debouncing both use it. */
 import { isTerminal, type JobDefinition } from '../../../core/job.ts'
 import type { EditResult, JobEdit } from '../../protocol/index.ts'
-import type { JobAccess } from '../jobs/control.ts'
+import type { StoreAccess } from '../jobs/control.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 
-export function edit(store: JobAccess, { id, runAt, delayMs, ...fields }: JobEdit, now: number): EditResult {
+export function edit(store: StoreAccess, { id, runAt, delayMs, ...fields }: JobEdit, now: number): EditResult {
   const row = store.jobs.get(id)
   if (row === undefined) return { outcome: 'not_found' }
   // @guard memory-edit-skips-started-job

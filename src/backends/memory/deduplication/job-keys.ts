@@ -1,9 +1,10 @@
 /** The keys of unique and debounced jobs in the memory store. `deduplication-messages.ts` states the rules. */
+
 import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
+import { isTrigger } from '../../../core/trigger.ts'
 import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
 import { debouncedRunAt } from '../../rules.ts'
-import type { Dependencies } from '../dependencies/dependencies.ts'
-import type { JobAccess } from '../jobs/control.ts'
+import type { StoreAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { redefine } from './edit.ts'
 
@@ -35,7 +36,7 @@ export class JobKeys {
   /** The number of follow-ups that have become owners. The backend wakes workers when it changes. */
   released = 0
 
-  constructor(private readonly store: Pick<JobAccess, 'jobs' | 'queue'> & { readonly dependencies: Dependencies }) {}
+  constructor(private readonly store: StoreAccess) {}
 
   /** Merges a job into the job that holds its key. Returns null if the job must be created. */
   merge(job: JobDefinition, rule: Deduplication, mayBeResend: boolean, now: number): EnqueueResult | null {
@@ -56,7 +57,7 @@ export class JobKeys {
     const runAt = debouncedRunAt(newest, rule, now)
     const definition = { ...job, id: newest.definition.id }
     redefine(newest, this.store.queue(job.queue), { definition, runAt, now })
-    this.store.dependencies.onReplaced(definition)
+    this.store.dependencies.parents.add(definition.id, job.children?.filter(isTrigger) ?? [])
     rememberSender(holders, rule, job.id)
     return duplicateOf(newest)
   }

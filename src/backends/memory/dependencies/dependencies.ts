@@ -1,71 +1,110 @@
-/** Job dependencies in the memory store. Combines the index of parents with the set of blocked children. */
-import type { JobDefinition, JobId } from '../../../core/job.ts'
-import { isTrigger } from '../../../core/trigger.ts'
-import type { Reply, Request, StoredJob, WithFinishedParents } from '../../protocol/index.ts'
+/** Job dependencies in the memory store. Tracks the `waiting` jobs and the parents that still block them. */
+import type { JobId } from '../../../core/job.ts'
+import type {
+  NotificationOutcome,
+  ParentNotification,
+  Reply,
+  Request,
+  StoredJob,
+  WithFinishedParents,
+} from '../../protocol/index.ts'
+import { deadLetter } from '../jobs/ack.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { toStoredJob } from '../jobs/view.ts'
-import { BlockedJobs } from './blocked-jobs.ts'
+import { BackoffSchedule } from './backoff-schedule.ts'
 import { ParentIndex } from './parent-index.ts'
 
+interface BlockedJob {
+  readonly row: JobRow
+  /** The parents that still block the job. */
+  readonly blockingParents: Set<JobId>
+  /** When a parent was first reported missing, or null if none was. */
+  parentMissingSince: number | null
+}
+
 export class Dependencies {
-  private readonly parents: ParentIndex
-  private readonly blocked: BlockedJobs
+  readonly parents: ParentIndex
+  private readonly blocked = new Map<JobId, BlockedJob>()
+  private readonly polls = new BackoffSchedule()
 
   /** `onMoved` is called for every job that stops waiting for its parents. */
-  constructor(jobs: ReadonlyMap<JobId, JobRow>, onMoved: (row: JobRow) => void) {
+  constructor(
+    jobs: ReadonlyMap<JobId, JobRow>,
+    private readonly onMoved: (row: JobRow) => void,
+  ) {
     this.parents = new ParentIndex(jobs)
-    this.blocked = new BlockedJobs(onMoved)
   }
 
   /** Called for every new job. */
   onEnqueued(row: JobRow, now: number): void {
-    if (row.definition.after !== undefined) this.blocked.add(row, now)
-    const { id, children } = row.definition
+    const { id, after, children } = row.definition
     if (children !== undefined) this.parents.add(id, children)
-  }
-
-  /** Called when `debounce` has given a job a new definition. */
-  onReplaced({ id, children = [] }: JobDefinition): void {
-    this.parents.add(id, children.filter(isTrigger))
+    if (after === undefined) return
+    this.blocked.set(id, { row, blockingParents: new Set(after.parents), parentMissingSince: null })
+    this.polls.addLater(id, now)
   }
 
   /** Called for every job that finishes. */
   onFinished(row: JobRow): void {
-    if (row.definition.after !== undefined) this.blocked.delete(row.definition.id)
+    if (row.definition.after !== undefined) this.stopWaiting(row.definition.id)
     this.parents.onFinished(row)
     // With keepResult: 0 the output is stored only for children to read.
-    if (row.run.outputUntil === row.updatedAt && !this.isPinned(row, row.updatedAt)) {
+    if (row.run.outputUntil === row.updatedAt && !this.parents.isPinned(row.definition.id, row.updatedAt)) {
       row.run.output = null
       row.run.outputUntil = null
     }
   }
 
-  /**
-   * Returns true if the job has children, so that retention must skip it. `dependency.due` then reports it as expired.
-   */
-  isPinned(row: JobRow, now: number): boolean {
-    return this.parents.isPinned(row.definition.id, now)
+  private stopWaiting(id: JobId): void {
+    this.blocked.delete(id)
+    this.polls.delete(id)
   }
 
-  hasPendingTrigger(id: JobId): boolean {
-    return this.parents.hasPendingTrigger(id)
+  private blockingParentsOf(id: JobId): readonly JobId[] {
+    return [...(this.blocked.get(id)?.blockingParents ?? [])]
   }
 
-  /** Called for every job that is removed. */
-  onRemoved(id: JobId): void {
-    this.parents.onRemoved(id)
+  notify({ notifications, lostAfterMs }: Request<'dependency.notify'>, now: number): Reply<'dependency.notify'> {
+    return this.withFinishedParents({ outcomes: notifications.map((each) => this.notifyChild(each, lostAfterMs, now)) })
   }
 
-  create(request: Request<'dependency.create'>): Reply<'dependency.create'> {
-    return this.parents.create(request)
-  }
-
-  notify(request: Request<'dependency.notify'>, now: number): Reply<'dependency.notify'> {
-    return this.withFinishedParents({ outcomes: this.blocked.notify(request, now) })
+  private notifyChild(notification: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
+    const blocked = this.blocked.get(notification.child)
+    if (blocked === undefined) return 'gone'
+    const { row, blockingParents } = blocked
+    const policy = row.definition.after?.onFailure
+    if (!blockingParents.has(notification.parent)) return 'blocked'
+    if (notification.parentOutcome === 'missing') {
+      blocked.parentMissingSince ??= now
+      if (now - blocked.parentMissingSince < lostAfterMs) return 'blocked'
+      deadLetter(row, notification.failure, { now, retentionMs: notification.deadRetentionMs })
+      this.onMoved(row)
+      return 'dead'
+    }
+    if (notification.parentOutcome === 'failed' && policy === 'wait') return 'blocked'
+    if (notification.parentOutcome === 'failed' && policy === 'cancel') {
+      row.move('cancel', now)
+      row.run.lastFailure = notification.failure
+      row.markFinished(now, notification.cancelledRetentionMs)
+      this.onMoved(row)
+      return 'cancelled'
+    }
+    blockingParents.delete(notification.parent)
+    // @guard memory-child-waits-for-all-parents
+    if (blockingParents.size > 0) return 'blocked'
+    this.stopWaiting(notification.child)
+    // The job's delay starts when it is released.
+    row.runAt = row.definition.runAt ?? now + row.definition.delayMs
+    row.move(row.runAt > now ? 'schedule' : 'queue', now)
+    this.onMoved(row)
+    return 'released'
   }
 
   due(request: Request<'dependency.due'>, now: number): Reply<'dependency.due'> {
-    return { ...this.parents.due(request, now), polls: this.blocked.due(request.limit, now) }
+    const polls = this.polls
+      .take(now, request.limit)
+      .map((child) => ({ child, parents: this.blockingParentsOf(child) }))
+    return { ...this.parents.due(request, now), polls }
   }
 
   /** Adds the parents that have just finished to a reply. */
@@ -76,7 +115,7 @@ export class Dependencies {
 
   /** Returns whether `dependency.due` has work to return. */
   isDue(now: number): boolean {
-    return this.parents.isDue(now) || this.blocked.isDue(now)
+    return this.parents.isDue(now) || this.polls.isDue(now)
   }
 
   /** Returns the job with its dependency fields, for `job.get`. */
@@ -86,7 +125,7 @@ export class Dependencies {
     return {
       ...toStoredJob(row, true),
       ...(row.state === 'waiting' &&
-        row.definition.after !== undefined && { blockingParents: this.blocked.blockingParentsOf(id) }),
+        row.definition.after !== undefined && { blockingParents: this.blockingParentsOf(id) }),
       ...(children !== null && { children }),
     }
   }

@@ -4,21 +4,28 @@
  */
 
 import type { InFlightSet } from '../../../core/in-flight-set.ts'
-import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
+import { type Failure, isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
 import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '../../protocol/index.ts'
+import type { Dependencies } from '../dependencies/dependencies.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
+import type { Streams } from '../streams/streams.ts'
 import { deadLetter } from './ack.ts'
 import type { Queue } from './queue.ts'
 import { type JobRow, recordAttempt } from './row.ts'
 
-/** The parts of the store that these operations use. */
-export interface JobAccess {
+/** The parts of the store that the operations outside `store.ts` use. */
+export interface StoreAccess {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly running: InFlightSet<JobRow>
-  readonly dependencies: { hasPendingTrigger(id: JobId): boolean }
+  readonly expiring: Set<JobRow>
+  readonly queues: ReadonlyMap<string, Queue>
+  readonly dependencies: Dependencies
+  readonly streams: Streams
+  enqueue(jobs: readonly JobDefinition[]): unknown
   queue(name: string): Queue
   forget(row: JobRow): void
   onFinished(row: JobRow): void
+  deadLetterExpired(queue: Queue, now: number, retentionMs: number | null): readonly JobId[]
 }
 
 interface FinishDetails {
@@ -29,7 +36,7 @@ interface FinishDetails {
 }
 
 export function cancel(
-  store: JobAccess,
+  store: StoreAccess,
   { ids, force, retentionMs, dead }: Request<'job.cancel'>,
   now: number,
 ): Reply<'job.cancel'> {
@@ -48,7 +55,7 @@ export function cancel(
   return { outcomes }
 }
 
-function finishWithoutAck(store: JobAccess, row: JobRow, { now, retentionMs, dead }: FinishDetails): void {
+function finishWithoutAck(store: StoreAccess, row: JobRow, { now, retentionMs, dead }: FinishDetails): void {
   const wasRunning = row.state === 'running'
   if (dead === undefined) {
     row.move('cancel', now)
@@ -71,11 +78,11 @@ function finishWithoutAck(store: JobAccess, row: JobRow, { now, retentionMs, dea
   store.onFinished(row)
 }
 
-export function remove(store: JobAccess, row: JobRow | undefined, now: number): RemoveOutcome {
+export function remove(store: StoreAccess, row: JobRow | undefined, now: number): RemoveOutcome {
   if (row === undefined) return 'not_found'
   if (row.state === 'running') return 'running'
   // @guard memory-remove-keeps-pending-hook
-  if (isTerminal(row.state) && store.dependencies.hasPendingTrigger(row.definition.id)) return 'pending'
+  if (isTerminal(row.state) && store.dependencies.parents.hasPendingTrigger(row.definition.id)) return 'pending'
   if (isTerminal(row.state)) store.forget(row)
   else {
     finishWithoutAck(store, row, { now, retentionMs: 0 })
@@ -85,7 +92,7 @@ export function remove(store: JobAccess, row: JobRow | undefined, now: number): 
   return 'removed'
 }
 
-export function promote(store: JobAccess, { ids }: Request<'job.promote'>, now: number): Reply<'job.promote'> {
+export function promote(store: StoreAccess, { ids }: Request<'job.promote'>, now: number): Reply<'job.promote'> {
   const outcomes = ids.map((id) => {
     const row = store.jobs.get(id)
     if (row === undefined) return 'not_found' as const
@@ -98,7 +105,7 @@ export function promote(store: JobAccess, { ids }: Request<'job.promote'>, now: 
   return { outcomes }
 }
 
-function makeDue(store: JobAccess, row: JobRow, now: number): void {
+function makeDue(store: StoreAccess, row: JobRow, now: number): void {
   row.runAt = now
   row.move('due', now)
   const queue = store.queue(row.definition.queue)
@@ -106,12 +113,12 @@ function makeDue(store: JobAccess, row: JobRow, now: number): void {
   queue.add(row)
 }
 
-export function signal(store: JobAccess, { signals }: Request<'job.signal'>, now: number): Reply<'job.signal'> {
+export function signal(store: StoreAccess, { signals }: Request<'job.signal'>, now: number): Reply<'job.signal'> {
   return { outcomes: signals.map((each) => deliverSignal(store, each, now)) }
 }
 
 /** Gives a new replay the checkpoints and signals of its source, and records the replay under the source. */
-export function linkReplayToSource(store: JobAccess, row: JobRow, now: number): void {
+export function linkReplayToSource(store: StoreAccess, row: JobRow, now: number): void {
   const { id, replayOf, steps = [], signals = [] } = row.definition
   row.run.steps = new CheckpointStore()
   row.run.steps.store(steps, now)
@@ -122,7 +129,7 @@ export function linkReplayToSource(store: JobAccess, row: JobRow, now: number): 
   source.run.steps.replays.push(id)
 }
 
-function deliverSignal(store: JobAccess, signal: NewSignal, now: number): SignalOutcome {
+function deliverSignal(store: StoreAccess, signal: NewSignal, now: number): SignalOutcome {
   const row = store.jobs.get(signal.id)
   if (row === undefined) return 'not_found'
   if (isTerminal(row.state)) return row.view.steps?.outcomeWhenFinished(signal.key) ?? 'already_terminal'

@@ -97,8 +97,7 @@ export class RowQueue {
 
   /** Returns the live rows in no particular order. Takes linear time. */
   rows(): readonly JobRow[] {
-    const entries = [...this.inOrder.slice(this.head), ...this.heap.data]
-    return entries.flatMap((entry) => (entry !== undefined && this.isLive(entry) ? [entry.row] : []))
+    return this.sample(Number.POSITIVE_INFINITY)
   }
 
   /** Whether a live row matches. The search starts at the back, and takes linear time if no row matches. */

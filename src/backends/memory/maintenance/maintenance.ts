@@ -2,7 +2,9 @@
  * Maintenance for the memory store: applies retention, promotes due jobs, and dead-letters jobs that are past their
  * deadline or whose type no worker handles.
  */
+
 import { isTerminal, type JobId, type TerminalState } from '../../../core/job.ts'
+import { groupBy } from '../../../core/values/chunks.ts'
 import {
   DEFERRED_TYPES_MAX,
   type QueueType,
@@ -14,29 +16,12 @@ import {
 import { unknownTypeFailure } from '../../rules.ts'
 import { parsePurgeCursor, toPurgeCursor } from '../../shared/cursor.ts'
 import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
-import type { Dependencies } from '../dependencies/dependencies.ts'
 import { deadLetter } from '../jobs/ack.ts'
+import type { StoreAccess } from '../jobs/control.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
-import type { Streams } from '../streams/streams.ts'
 
-/** The parts of the store that maintenance uses. */
-export interface MaintainedStore {
-  readonly jobs: ReadonlyMap<JobId, JobRow>
-  readonly expiring: Set<JobRow>
-  readonly dependencies: Dependencies
-  readonly streams: Streams
-  readonly queues: ReadonlyMap<string, Queue>
-  forget(row: JobRow): void
-  onFinished(row: JobRow): void
-  deadLetterExpired(queue: Queue, now: number, retentionMs: number | null): readonly JobId[]
-}
-
-export function maintain(
-  store: MaintainedStore,
-  request: Request<'store.maintain'>,
-  now: number,
-): Reply<'store.maintain'> {
+export function maintain(store: StoreAccess, request: Request<'store.maintain'>, now: number): Reply<'store.maintain'> {
   const { pruned, outputsDropped } = prune(store, request, now)
   let promoted = 0
   const deadlinedIds: JobId[] = []
@@ -61,7 +46,7 @@ const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
   queue.skippedTypes().map((type) => ({ queue: queue.name, type }))
 
 function prune(
-  { jobs, expiring, dependencies, forget }: MaintainedStore,
+  { jobs, expiring, dependencies: { parents }, forget }: StoreAccess,
   { limit, retentionCounts }: Request<'store.maintain'>,
   now: number,
 ) {
@@ -70,7 +55,7 @@ function prune(
   for (const row of expiring) {
     if (pruned + outputsDropped >= limit) break
     const isExpired = isPast(row.run.keepUntil, now)
-    if ((isExpired || isPast(row.run.outputUntil, now)) && dependencies.isPinned(row, now)) continue
+    if ((isExpired || isPast(row.run.outputUntil, now)) && parents.isPinned(row.definition.id, now)) continue
     if (isExpired) {
       forget(row)
       pruned += 1
@@ -83,7 +68,7 @@ function prune(
   }
   for (const row of retentionCounts === undefined ? [] : findExcessJobs(jobs.values(), retentionCounts)) {
     if (pruned + outputsDropped >= limit) break
-    if (dependencies.isPinned(row, now)) continue
+    if (parents.isPinned(row.definition.id, now)) continue
     forget(row)
     pruned += 1
   }
@@ -93,7 +78,7 @@ function prune(
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
 function deadLetterUnknown(
-  { queues, onFinished }: MaintainedStore,
+  { queues, onFinished }: StoreAccess,
   request: Request<'store.maintain'>,
   now: number,
 ): readonly JobId[] {
@@ -148,21 +133,12 @@ export function purge(
 
 /** Returns the oldest finished jobs that exceed the retention count for their queue and state. Scans every row. */
 function findExcessJobs(rows: Iterable<JobRow>, counts: RetentionCounts): readonly JobRow[] {
-  const groups = new Map<string, JobRow[]>()
-  for (const row of rows) {
-    if (!isTerminal(row.state)) continue
-    const key = `${row.state}\n${row.definition.queue}`
-    const group = groups.get(key) ?? []
-    groups.set(key, group)
-    group.push(row)
-  }
+  const finished = [...rows].filter(({ state }) => isTerminal(state))
+  const groups = groupBy(finished, ({ state, definition }) => `${state}\n${definition.queue}`)
   return [...groups.values()].flatMap((group) => {
-    const [first] = group
-    const maxJobs = first === undefined ? null : retentionCountOf(first, counts)
+    const [{ state, definition }] = group
+    const maxJobs = countsIn(counts, definition.queue)?.[state as TerminalState] ?? null
     if (maxJobs === null) return []
-    return group.sort((a, b) => a.sequence - b.sequence).slice(0, Math.max(0, group.length - maxJobs))
+    return group.toSorted((a, b) => a.sequence - b.sequence).slice(0, Math.max(0, group.length - maxJobs))
   })
 }
-
-const retentionCountOf = ({ state, definition }: JobRow, counts: RetentionCounts): number | null =>
-  countsIn(counts, definition.queue)?.[state as TerminalState] ?? null

@@ -1,18 +1,12 @@
 /** The schedules of the memory store. Records are replaced by compare-and-swap on their revision. */
-import type { JobDefinition, JobId } from '../../../core/job.ts'
+
+import type { JobDefinition } from '../../../core/job.ts'
 import type { Reply, Request, ScheduleChange, ScheduleOutcome, ScheduleRecord } from '../../protocol/index.ts'
 import { filterSchedules } from '../../shared/schedule-requests.ts'
-import type { Queue } from '../jobs/queue.ts'
-
-/** The parts of the store that schedules use. */
-interface ScheduleStore {
-  readonly jobs: { has(id: JobId): boolean }
-  queue(name: string): Queue
-  enqueue(jobs: readonly JobDefinition[]): unknown
-}
+import type { StoreAccess } from '../jobs/control.ts'
 
 /** Enqueues all jobs or none. Returns false if a queue would reject any of them. */
-function enqueueAll(definitions: readonly JobDefinition[], store: ScheduleStore, now: number): boolean {
+function enqueueAll(definitions: readonly JobDefinition[], store: StoreAccess, now: number): boolean {
   const newJobs = definitions.filter(({ id }) => !store.jobs.has(id))
   if (!newJobs.every(({ queue }) => store.queue(queue).hasCapacityFor(newJobs, now))) return false
   store.enqueue(definitions)
@@ -24,7 +18,7 @@ export class Schedules {
   /** Caches the earliest check time. Undefined means that it must be recomputed. */
   private earliestCheckAt: number | null | undefined = null
 
-  change({ changes }: Request<'schedule.change'>, store: ScheduleStore, now: number): Reply<'schedule.change'> {
+  change({ changes }: Request<'schedule.change'>, store: StoreAccess, now: number): Reply<'schedule.change'> {
     return { outcomes: changes.map((change) => this.apply(change, (jobs) => enqueueAll(jobs, store, now))) }
   }
 

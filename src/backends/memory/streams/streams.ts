@@ -1,5 +1,5 @@
 /** The streams of the memory store: the events of each partition, and the positions of each consumer group. */
-import { toStored } from '../../../core/lane-aliases.ts'
+import { type LaneAlias, toStored } from '../../../core/lane-aliases.ts'
 import {
   type EventPage,
   FEED,
@@ -42,7 +42,6 @@ interface StreamLog {
 const KEEP_FOREVER: StreamRetention = { ageMs: null, events: null }
 const firstOffsetOf = ({ events, prunedCount, end }: Partition): number => events[prunedCount]?.offset ?? end + 1
 const boundsOf = (part: Partition): StreamPartition => ({ first: firstOffsetOf(part), end: part.end })
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 export class Streams {
   private readonly logs = new Map<string, StreamLog>()
@@ -53,7 +52,7 @@ export class Streams {
 
   describe({ changes, names }: Request<'stream.describe'>, now: number): Reply<'stream.describe'> {
     for (const change of changes) this.change(change)
-    const selected = names ?? [...this.logs.keys()].sort(compare)
+    const selected = names ?? [...this.logs.keys()].sort()
     return {
       streams: selected.flatMap((stream) => {
         const log = this.logs.get(stream)
@@ -181,7 +180,7 @@ function describeStream(stream: string, { partitions, keep, groups }: StreamLog,
     keep,
     partitions: partitions.map(boundsOf),
     groups: [...groups]
-      .sort(([a], [b]) => compare(a, b))
+      .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([group, positions]) => ({ group, positions: positions.map((each) => positionOf(each, now)) })),
   }
 }
@@ -189,7 +188,7 @@ function describeStream(stream: string, { partitions, keep, groups }: StreamLog,
 function appendJobEvent(feed: StreamLog, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
   const { id, queue, type } = definition
   const code = view.dlqCode === null ? {} : { code: view.dlqCode }
-  const job: Omit<JobChange, 'lane'> = { id, queue, type, state, attempt: view.attempts, ...code, at }
+  const job: Omit<JobChange, keyof LaneAlias> = { id, queue, type, state, attempt: view.attempts, ...code, at }
   const payload = JSON.stringify(toStored(job))
   append(feed, { partition: sequence % feed.partitions.length, type: state, key: id, payload }, at)
 }

@@ -33,9 +33,9 @@ const byPosition: Order = (a, b) => positionOf(a.row) - positionOf(b.row) || a.r
 
 /** The unfinished jobs of one partition, in order. */
 class PartitionQueue {
-  private readonly rows = new RowQueue(byPosition, ({ row }) => !isTerminal(row.state))
+  readonly rows = new RowQueue(byPosition, ({ row }) => !isTerminal(row.state))
   /** A job that has been claimed remains the head until it finishes, even if a replay is inserted before it. */
-  private started: JobRow | null = null
+  started: JobRow | null = null
 
   constructor(readonly partition: number) {}
 
@@ -45,24 +45,8 @@ class PartitionQueue {
     return this.rows.peek()
   }
 
-  push(row: JobRow): void {
-    this.rows.push(row)
-  }
-
-  start(row: JobRow): void {
-    this.started = row
-  }
-
-  markStale(): void {
-    this.rows.markStale()
-  }
-
   hasJobAfter(position: number): boolean {
     return this.rows.some((row) => positionOf(row) > position)
-  }
-
-  get depth(): number {
-    return this.rows.size
   }
 }
 
@@ -102,7 +86,7 @@ export class TopicPartitions {
     const partitions = isOld ? this.oldPartitions : this.currentPartitions
     const partitionQueue = partitions[partitionOf(keyHash, partitions.length)] as PartitionQueue
     const row = new TopicRow(definition, { sequence, now, partitionQueue, position })
-    partitionQueue.push(row)
+    partitionQueue.rows.push(row)
     return row
   }
 
@@ -125,11 +109,11 @@ export class TopicPartitions {
 
   /** Called when a job is claimed. */
   start(row: JobRow): void {
-    if (row instanceof TopicRow) row.partitionQueue.start(row)
+    if (row instanceof TopicRow) row.partitionQueue.started = row
   }
 
   markStale(): void {
-    for (const partitionQueue of [...this.oldPartitions, ...this.currentPartitions]) partitionQueue.markStale()
+    for (const partitionQueue of [...this.oldPartitions, ...this.currentPartitions]) partitionQueue.rows.markStale()
   }
 
   /** Returns the heads that can start, in the order in which they became ready. */
@@ -185,5 +169,5 @@ function describeBacklog(partitionQueue: PartitionQueue, isOld: boolean, now: nu
   const { workerId, leaseEpoch } = head.view
   const lease = { workerId, leaseEpoch: leaseEpoch === 0 ? null : leaseEpoch }
   const headStatus = { id: head.definition.id, state: head.state, ageMs: now - head.createdAt, ...lease }
-  return [{ partition, isOld, depth: partitionQueue.depth, head: headStatus }]
+  return [{ partition, isOld, depth: partitionQueue.rows.size, head: headStatus }]
 }

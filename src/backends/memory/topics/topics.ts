@@ -1,19 +1,13 @@
 /** Registers, repartitions and describes topics in the memory store. */
+
 import { isTerminal } from '../../../core/job.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
+import type { StoreAccess } from '../jobs/control.ts'
 import type { Queue } from '../jobs/queue.ts'
-import type { JobRow } from '../jobs/row.ts'
 import { TopicPartitions } from './topic.ts'
 
-/** The parts of the store that topics use. */
-interface TopicStore {
-  readonly jobs: ReadonlyMap<string, JobRow>
-  readonly queues: ReadonlyMap<string, Queue>
-  queue(name: string): Queue
-}
-
 export function describeTopics(
-  store: TopicStore,
+  store: StoreAccess,
   { changes, backlogs: detailedTopics }: Request<'topic.describe'>,
   now: number,
 ): Reply<'topic.describe'> {
@@ -28,5 +22,5 @@ export function describeTopics(
   return { topics: sortedQueues.flatMap(describe) }
 }
 
-const hasUnfinished = ({ jobs }: TopicStore, queue: string): boolean =>
+const hasUnfinished = ({ jobs }: StoreAccess, queue: string): boolean =>
   [...jobs.values()].some(({ definition, state }) => definition.queue === queue && !isTerminal(state))
