@@ -60,7 +60,7 @@ BEGIN
   );
   IF remaining = lease.seqs THEN RETURN; END IF;
 
-  -- Write their leases. The setting turns off the trigger `batch_lease_guard` meanwhile.
+  -- Write their leases. The setting turns off the trigger `batch_lease_guard` during the update.
   PERFORM set_config('holdfast_batch.checked', 'on', true);
   UPDATE holdfast.job AS job
   SET
