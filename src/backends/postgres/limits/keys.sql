@@ -259,7 +259,7 @@ FROM taken
 GROUP BY key
 
 -- name: queue_advance
--- Saves the token bucket, the turn counter and the cursors of a queue that is served by key.
+-- Saves the token bucket, the turn counter and the cursors of a queue after a claim.
 --! args: queue text, rate_debt bigint, rate_at bigint, last_turn bigint, parked_after text, scan_after text
 --! args: is_rescanning integer, by_key integer
 UPDATE holdfast.queue_policy

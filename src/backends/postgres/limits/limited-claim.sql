@@ -24,18 +24,6 @@ FROM (
   ) AS locked
 ) AS policy
 
--- name: queue_save_limits
--- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
--- the next claim continues through the parked jobs (`parked_after`).
---! rows: queue text, rate_debt bigint, rate_at bigint, parked_after text
-UPDATE holdfast.queue_policy AS queue
-SET
-  rate_debt = input.rate_debt,
-  rate_at = input.rate_at,
-  parked_after = input.parked_after
-FROM unnest(:rows) AS input (queue, rate_debt, rate_at, parked_after)
-WHERE queue.namespace_id = :ns AND queue.queue = input.queue
-
 -- name: running_count_by_key
 -- Counts running jobs per concurrency key. There is no separate counter, because running jobs are always few.
 -- The second branch adds the jobs under a batch lease, which are running although their rows say `queued`.
@@ -57,7 +45,7 @@ GROUP BY 1
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. It leaves out parked jobs,
 -- which wait for a limit, a handler or their topic partition.
---! args: queue text, limit bigint, offset bigint
+--! args: queue text, limit bigint
 SELECT seq, type, @key_without_label AS key, priority, run_at, @payload_size AS bytes
 FROM holdfast.job AS job
 WHERE namespace_id = :ns
@@ -66,7 +54,7 @@ WHERE namespace_id = :ns
   AND NOT parked
   AND @is_not_being_replaced
 ORDER BY priority DESC, run_at, seq
-LIMIT :limit OFFSET :offset
+LIMIT :limit
 
 -- name: job_park
 -- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.

@@ -19,9 +19,9 @@ export interface QueueRow {
   readonly rate_debt: number
   readonly rate_at: number
   readonly max_per_key: number | null
-  /** 1 if claims must check limits or parked jobs. */
+  /** 1 if claims must check limits, or parked jobs: those that an earlier claim had to skip. */
   readonly limited: number
-  /** The key after which the next claim continues through the parked jobs. */
+  /** The key after which the next claim continues through `key_hint`. */
   readonly parked_after: string
   /** Null if the queue is not paused or was paused by release 0.1.0. */
   readonly pause_since: number | null
@@ -33,7 +33,7 @@ export interface QueueRow {
   readonly key_rate_limit: number | null
   readonly key_rate_per_ms: number | null
   readonly key_rate_burst: number | null
-  /** 1 if claims find the parked jobs through `key_state`. `parked_after` is then the cursor over the hints. */
+  /** 1 if claims find the parked jobs through `key_state`. */
   readonly by_key: number
   /** The highest turn number that a key of this fair queue has received. */
   readonly last_turn: number
@@ -58,6 +58,13 @@ export interface EnqueueRateRow {
   readonly partitions_before: number | null
   readonly first_partition_queue: number | null
   readonly now: number
+}
+
+/** The rows that store one queue's policy. Each exists only while the queue needs it. */
+export interface PolicyRows {
+  readonly queue: string
+  readonly row: QueueRow | undefined
+  readonly rateRow: EnqueueRateRow | undefined
 }
 
 export const storedBucket = (row: Pick<EnqueueRateRow, 'rate_debt' | 'rate_at'>): Bucket => ({

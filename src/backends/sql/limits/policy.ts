@@ -1,39 +1,17 @@
 /**
- * Sets and reads queue policies. A change is made behind a fence, which waits for all claims in progress. As a result,
- * no job is claimed after a pause has returned, and a new limit counts every running job.
- *
- * A parked job is queued, but was set aside until its concurrency key may run or a worker has its handler. Limits and
- * parked jobs need a slower claim (see `limited-claim.ts`). Three similar names differ as follows:
- * - `limitsClaims(limits)`: a concurrency or rate limit restricts claims.
- * - `isLimited(limits)`: any setting is in use, which includes an enqueue rate limit and fairness.
- * - The column `limited`: claims must take the slower path. That can be so without any limit (see `changeQueue`).
+ * Sets and reads queue policies. A policy is stored in two rows: claims read one, and enqueues read the other. A row
+ * is deleted when it is no longer needed, because claims and enqueues are faster without it.
  */
 import { isDeepStrictEqual } from 'node:util'
-import {
-  FULL_KEYS_MAX,
-  type PolicyChange,
-  type QueuePolicy,
-  type QueueUsage,
-  type Reply,
-  type Request,
-  type ThrottleCount,
-} from '../../protocol/index.ts'
+import type { PolicyChange, QueueLimits, QueuePolicy, QueueUsage, Reply, Request } from '../../protocol/index.ts'
 import { pauseAfter } from '../../shared/key-flow.ts'
-import {
-  applyLimitChange,
-  bucketUnder,
-  FULL_BUCKET,
-  isLimited,
-  limitsClaims,
-  NO_LIMITS,
-  tokensAt,
-} from '../../shared/limits.ts'
+import { applyLimitChange, bucketUnder, FULL_BUCKET, isLimited, limitsClaims } from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
-import { indexBacklog, readKeyStatus } from './keys/key-index.ts'
-import { KeyTable } from './keys/key-table.ts'
+import { indexBacklog, type KeyIndex, keysAfter, readKeyStatus } from './keys/key-index.ts'
 import {
   type EnqueueRateRow,
   enqueueRateRow,
+  type PolicyRows,
   type QueueRow,
   queueRow,
   storedBucket,
@@ -41,8 +19,12 @@ import {
   storedLimits,
   storedPause,
 } from './policy-row.ts'
+import { readUsage } from './usage.ts'
 
-/** Waits for the claims in progress. Null if the dialect runs one writer at a time. */
+/**
+ * Waits for the claims in progress, so that no job starts after a pause has returned, and a new limit counts every
+ * running job. Null if the database runs one writer at a time.
+ */
 export type Fence = (() => Plan<unknown>) | null
 
 /** Applies the changes in one transaction. Returns all policies, and the usage of the queues listed in `usage`. */
@@ -53,33 +35,69 @@ export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence:
       for (const policyChange of changes) yield* changeQueue(policyChange)
     })
   }
-  // A fair queue must park its existing jobs by key. One call does a part of that, and reports whether more remain.
+  // A fair queue must index its existing jobs by key. The client repeats the request until that is done.
   let isIndexing = false
-  for (const { queue, fair } of changes) {
-    if (fair !== true) continue
-    const hasMore = yield* atomically(() => indexBacklog(queue))
-    isIndexing ||= hasMore
-  }
-  const rows = yield* read<QueueRow>('queue_list', [{}])
-  const enqueueRates = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
-  const queueUsage: QueueUsage[] = []
-  for (const queue of usage)
-    queueUsage.push(yield* readUsage(queue, findQueue(rows, queue), findQueue(enqueueRates, queue)))
-  return { policies: policiesOf(rows, enqueueRates), usage: queueUsage, ...(isIndexing && { isIndexing }) }
+  for (const { queue, fair } of changes)
+    if (fair === true && (yield* atomically(() => indexBacklog(queue)))) isIndexing = true
+  return { ...(yield* readPolicies(usage)), ...(isIndexing && { isIndexing }) }
 }
 
-const findQueue = <Row extends { readonly queue: string }>(rows: readonly Row[], queue: string): Row | undefined =>
-  rows.find((row) => row.queue === queue)
-
-function policiesOf(rows: readonly QueueRow[], enqueueRates: readonly EnqueueRateRow[]): readonly QueuePolicy[] {
-  const queues = [...new Set([...rows, ...enqueueRates].map(({ queue }) => queue))]
-  return queues.flatMap((queue) => {
-    const row = findQueue(rows, queue)
-    const limits = storedLimits(row, findQueue(enqueueRates, queue))
-    const paused = row?.paused === 1
-    const pause = storedPause(row)
-    return paused || isLimited(limits) ? [{ queue, paused, ...(pause !== null && { pause }), ...limits }] : []
+function* readPolicies(usageQueues: readonly string[]): Plan<Reply<'queue.policy'>> {
+  const rows = yield* read<QueueRow>('queue_list', [{}])
+  const rateRows = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
+  const rowsOf = (queue: string): PolicyRows => ({
+    queue,
+    row: rows.find((row) => row.queue === queue),
+    rateRow: rateRows.find((row) => row.queue === queue),
   })
+  const usage: QueueUsage[] = []
+  for (const queue of usageQueues) usage.push(yield* readUsage(rowsOf(queue)))
+  const queues = new Set([...rows, ...rateRows].map(({ queue }) => queue))
+  const policies = [...queues].map((queue) => toPolicy(rowsOf(queue)))
+  return { policies: policies.filter((each) => each.paused || isLimited(each)), usage }
+}
+
+function toPolicy({ queue, row, rateRow }: PolicyRows): QueuePolicy {
+  const pause = storedPause(row)
+  return { queue, paused: row?.paused === 1, ...(pause !== null && { pause }), ...storedLimits(row, rateRow) }
+}
+
+function* changeQueue(requested: PolicyChange): Plan<void> {
+  const { queue } = requested
+  const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
+  const [rateRow] = yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }])
+  const before = storedLimits(row, rateRow)
+  const after = { queue, ...(yield* pauseStateAfter(row, requested)), ...applyLimitChange(before, requested) }
+  yield* saveClaimRow(row, before, after)
+  yield* saveEnqueueRow(rateRow, before, after)
+  // These two settings decide in which order and when concurrency keys are served, so claims must revisit every key.
+  if (before.fair !== after.fair || !isDeepStrictEqual(before.ratePerKey, after.ratePerKey))
+    yield* change('queue_rescan', [{ queue }])
+  const hasLostLastLimit = isLimited(before) && !isLimited(after)
+  if (hasLostLastLimit && !(yield* isAnyParked(queue))) yield* change('throttle_drop', [{ queue }])
+}
+
+/** Saves the pause and the limits on starting jobs. */
+function* saveClaimRow(row: QueueRow | undefined, before: QueueLimits, after: QueuePolicy): Plan<void> {
+  const { queue } = after
+  // The ordinary claim ignores per-key state and skipped jobs, both of which can outlast the last limit.
+  const hasClaimState = row?.by_key === 1 || (row?.limited === 1 && (yield* isAnyParked(queue)))
+  const needsLimitedClaim = limitsClaims(after) || after.fair === true || hasClaimState
+  if (after.paused || needsLimitedClaim) {
+    const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, storedBucket(row))
+    yield* change('queue_set', [{ ...queueRow(after, bucket), limited: Number(needsLimitedClaim) }])
+  } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
+}
+
+/** Saves the enqueue rate limit, and whether the queue is fair. A topic stores these in its own row, which stays. */
+function* saveEnqueueRow(row: EnqueueRateRow | undefined, before: QueueLimits, after: QueuePolicy): Plan<void> {
+  const { queue, enqueueRate: rate, fair = false } = after
+  const isTopic = row !== undefined && row.partitions !== null
+  if (rate !== null || isTopic || fair) {
+    const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, storedBucket(row))
+    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [enqueueRateRow(queue, rate, bucket)])
+    if (before.fair !== after.fair) yield* change('enqueue_limiter_set_fair', [{ queue, fair: Number(fair) }])
+  } else if (row !== undefined) yield* change('enqueue_limiter_drop', [{ queue }])
 }
 
 /** Returns whether the queue is paused after the change, with the details if there are any. */
@@ -103,118 +121,21 @@ export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
   yield* change('queue_resume', byQueue(expired.map(({ queue }) => queue)))
 }
 
-/** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
-export function* dropUnusedRows(queue: string): Plan<void> {
+/** Returns a queue to the fastest claim that its policy allows, once it has no skipped jobs and no per-key state. */
+export function* dropUnusedState(index: KeyIndex): Plan<void> {
+  const { queue, limits } = index.table
+  if (limits.fair === true || limits.ratePerKey !== undefined) return
+  const hasKeys = (yield* keysAfter(queue, '', 1)).length > 0 || (yield* readKeyStatus(queue)).has_hints === 1
+  if (hasKeys) return
+  index.set({ by_key: 0, is_rescanning: 0 })
+  if (index.row.paused === 1 || limitsClaims(limits)) return yield* index.save()
   yield* change('queue_drop', [{ queue }])
-  const enqueueRates = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
-  if (!enqueueRates.some((enqueueRate) => enqueueRate.queue === queue && storedEnqueueRate(enqueueRate) !== null))
-    yield* change('throttle_drop', [{ queue }])
+  const rateRows = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
+  const hasEnqueueRate = rateRows.some((row) => row.queue === queue && storedEnqueueRate(row) !== null)
+  if (!hasEnqueueRate) yield* change('throttle_drop', [{ queue }])
 }
 
-/**
- * Applies one change to the queue's two rows: the policy, which claims read, and the enqueue rate limiter, which
- * enqueues read. A row that is no longer needed is deleted, so that the queue returns to the fast path.
- */
-function* changeQueue(requested: PolicyChange): Plan<void> {
-  const { queue } = requested
-  const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
-  const [rateRow] = yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }])
-  const before = storedLimits(row, rateRow)
-  const after = applyLimitChange(before, requested)
-  const pauseState = yield* pauseStateAfter(row, requested)
-  const isFair = after.fair === true
-  // These two settings decide in which order and when concurrency keys are served, so a change must revisit every key.
-  const mustRescan =
-    isFair !== (before.fair === true) || !isDeepStrictEqual(before.ratePerKey ?? null, after.ratePerKey ?? null)
-  const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
-  // Stored as `limited`. It outlasts the last limit while jobs are parked or claims still serve the queue by key
-  // (`by_key`), because the fast claim would never find those jobs.
-  const needsLimitedClaim = limitsClaims(after) || hasParked || mustRescan || row?.by_key === 1
-  if (pauseState.paused || needsLimitedClaim) {
-    const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, storedBucket(row))
-    const policy = { queue, ...pauseState, ...after }
-    yield* change('queue_set', [{ ...queueRow(policy, bucket), limited: Number(needsLimitedClaim) }])
-    if (mustRescan) yield* change('queue_rescan', [{ queue }])
-  } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
-  // Enqueues read only the row of the enqueue rate limiter, so it also tells them whether the queue is fair.
-  const isTopic = (rateRow?.partitions ?? null) !== null
-  if (after.enqueueRate !== null || isTopic || isFair) {
-    const rate = after.enqueueRate
-    const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, storedBucket(rateRow))
-    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [enqueueRateRow(queue, rate, bucket)])
-    if (mustRescan) yield* change('enqueue_limiter_set_fair', [{ queue, fair: Number(isFair) }])
-  } else if (rateRow !== undefined) yield* change('enqueue_limiter_drop', [{ queue }])
-  // The counts of how often the queue was throttled are deleted with its last limit.
-  if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
-}
-
-/** Returns true if the queue has parked jobs under a key that sorts after `after`. */
+/** Returns true if claims have parked (skipped and set aside) a job under a key that sorts after `after`. */
 export function* isAnyParked(queue: string, after = ''): Plan<boolean> {
   return (yield* read('parked_keys', [{ queue, after, limit: 1 }])).length > 0
-}
-
-interface RunningRow {
-  readonly key: string | null
-  readonly jobs: number
-}
-
-/** Counts the running jobs of a queue, in total and per concurrency key. */
-export function* runningCounts(queue: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
-  const rows = yield* read<RunningRow>('running_count_by_key', [{ queue }])
-  const keys = new Map<string, number>()
-  for (const { key, jobs } of rows) if (key !== null) keys.set(key, jobs)
-  return { inFlight: rows.reduce((sum, { jobs }) => sum + jobs, 0), keys }
-}
-
-interface ThrottleRow {
-  readonly reason: ThrottleCount['reason']
-  readonly count: number
-  readonly first_at: number
-  readonly last_at: number
-}
-
-function* readUsage(queue: string, row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): Plan<QueueUsage> {
-  const limits = row === undefined ? NO_LIMITS : storedLimits(row, rateRow)
-  const { rate } = limits
-  const { inFlight, keys } = yield* runningCounts(queue)
-  const table = new KeyTable(queue, limits, row?.now ?? 0)
-  if (row?.by_key === 1) yield* table.load([...keys.keys()])
-  const isFull = ([key, running]: readonly [string, number]): boolean =>
-    running >= (table.get(key).maxInFlight ?? Number.POSITIVE_INFINITY)
-  const fullKeys = [...keys].filter(isFull).map(([key]) => key)
-  // A fair queue parks every ready job, so the count would say nothing about its limits.
-  const [parked] = row?.fair === 1 ? [] : yield* read<{ jobs: number }>('parked_count', [{ queue }])
-  const enqueueRate = rateRow === undefined ? null : storedEnqueueRate(rateRow)
-  const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])
-  return {
-    queue,
-    inFlight,
-    tokens: row === undefined || rate === null ? null : tokensAt(rate, storedBucket(row), row.now),
-    enqueueTokens:
-      rateRow === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, storedBucket(rateRow), rateRow.now),
-    fullKeys: fullKeys.sort().slice(0, FULL_KEYS_MAX),
-    parked: parked?.jobs ?? 0,
-    throttles: throttles.map(({ reason, count, first_at, last_at }) => ({
-      reason,
-      count,
-      firstAt: first_at,
-      lastAt: last_at,
-    })),
-  }
-}
-
-/** Reads whether a queue and some of its concurrency keys are paused or have a rate limit. It takes no lock. */
-export function* restrictions({ queue, keys }: Request<'queue.restrictions'>): Plan<Reply<'queue.restrictions'>> {
-  const row = (yield* read<QueueRow>('queue_list', [{}])).find((row) => row.queue === queue)
-  const limits = storedLimits(row, undefined)
-  const ofQueue = { isPaused: row?.paused === 1, hasRateLimit: limits.rate !== null }
-  if (keys.length === 0) return { queue: ofQueue, keys: [] }
-  const { now } = row ?? (yield* readKeyStatus(queue))
-  const table = new KeyTable(queue, limits, now)
-  yield* table.load(keys)
-  const states = keys.map((key) => table.get(key))
-  return {
-    queue: ofQueue,
-    keys: states.map(({ pause, rate }) => ({ isPaused: pause !== null, hasRateLimit: rate !== null })),
-  }
 }

@@ -16,8 +16,8 @@ import {
 } from '../../shared/limits.ts'
 import type { JobRow } from '../jobs/row.ts'
 import type { Candidate, QueueClaim } from '../limits/limited-claim.ts'
-import { runningCounts } from '../limits/policy.ts'
 import { type EnqueueRateRow, type QueueRow, storedBucket, storedLimits } from '../limits/policy-row.ts'
+import { runningCounts } from '../limits/usage.ts'
 import { change, type Plan, read } from '../plan.ts'
 import {
   allPartitionQueues,
@@ -96,13 +96,8 @@ export function* claimHeads(
   if (policy === undefined || limits.rate === null)
     return { jobs, more, throttle: reason && { queue, reason, inMs: null } }
   const bucketAfterClaim = jobs.length > 0 ? takeTokens(limits.rate, bucket, topic.now, jobs.length) : bucket
-  const rateLimitRow = {
-    queue,
-    rate_debt: bucketAfterClaim.debt,
-    rate_at: bucketAfterClaim.at,
-    parked_after: policy.parked_after,
-  }
-  if (jobs.length > 0) yield* change('queue_save_limits', [rateLimitRow])
+  const rateLimitRow = { ...policy, rate_debt: bucketAfterClaim.debt, rate_at: bucketAfterClaim.at }
+  if (jobs.length > 0) yield* change('queue_advance', [rateLimitRow])
   const inMs = reason === 'RATE_EXCEEDED' ? nextTokenInMs(limits.rate, bucketAfterClaim, topic.now) : null
   return { jobs, more, throttle: reason && { queue, reason, inMs } }
 }

@@ -156,7 +156,7 @@ WHERE namespace_id = :ns
 RETURNING key, seq
 
 -- name: queue_advance
--- Saves the token bucket, the turn counter and the cursors of a queue that is served by key.
+-- Saves the token bucket, the turn counter and the cursors of a queue after a claim.
 UPDATE holdfast_queue_policy
 SET
   rate_debt = :rate_debt,

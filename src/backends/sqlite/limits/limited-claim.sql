@@ -15,16 +15,6 @@ SELECT
 FROM holdfast_queue_policy
 WHERE namespace_id = :ns AND queue = :queue
 
--- name: queue_save_limits
--- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
--- the next claim continues through the parked jobs (`parked_after`).
-UPDATE holdfast_queue_policy
-SET
-  rate_debt = :rate_debt,
-  rate_at = :rate_at,
-  parked_after = :parked_after
-WHERE namespace_id = :ns AND queue = :queue
-
 -- name: running_count_by_key
 -- Counts running jobs per concurrency key from their leases. There is no separate counter, as running jobs are few.
 SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
@@ -42,7 +32,7 @@ SELECT
 FROM holdfast_job INDEXED BY holdfast_job_ready
 WHERE @is_ready_in(:queue)
 ORDER BY priority DESC, run_at, seq
-LIMIT :limit OFFSET :offset
+LIMIT :limit
 
 -- name: job_park
 -- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.

@@ -1,11 +1,10 @@
 /** Changes the overrides and pauses of concurrency keys, and removes the state of idle keys. */
 import type { Reply, Request } from '../../../protocol/index.ts'
-import { limitsClaims } from '../../../shared/limits.ts'
 import { keyWithLabels, listDeferredTypes } from '../../jobs/deferred-types.ts'
 import { atomically, change, type Plan, read } from '../../plan.ts'
-import { dropUnusedRows, type Fence } from '../policy.ts'
+import { dropUnusedState, type Fence } from '../policy.ts'
 import type { QueueRow } from '../policy-row.ts'
-import { KEYS_PER_BATCH, KeyIndex, keysAfter, pluckKeys, readKeyStatus } from './key-index.ts'
+import { KEYS_PER_BATCH, KeyIndex, pluckKeys, readKeyStatus } from './key-index.ts'
 
 /**
  * Runs `plan` under the lock on the queue's policy. If claims do not serve the queue by key yet, a second transaction
@@ -60,18 +59,12 @@ function* maintainQueue(row: QueueRow, rowsMax: number): Plan<boolean> {
   // Claims on this queue wait meanwhile, so the batch is no larger than theirs.
   const limit = Math.min(rowsMax, KEYS_PER_BATCH)
   const index = new KeyIndex(row)
-  const { limits } = index.table
   const expired = pluckKeys(yield* read('key_expired', [{ queue, until: now, limit }]))
   yield* index.table.refresh(expired)
   const status = yield* readKeyStatus(queue)
   const hasUnindexedKeys = yield* index.update(status, KEYS_PER_BATCH, { isScanning: true })
   const hasMore = hasUnindexedKeys || expired.length >= limit
-  // The queue becomes an ordinary one again once nothing needs its per-key state.
-  const mayBeUnused = limits.fair !== true && (limits.ratePerKey ?? null) === null && !hasMore
-  const isUnused =
-    mayBeUnused && (yield* keysAfter(queue, '', 1)).length === 0 && (yield* readKeyStatus(queue)).has_hints === 0
-  if (isUnused) index.set({ by_key: 0 })
   yield* index.save()
-  if (isUnused && row.paused === 0 && !limitsClaims(limits)) yield* dropUnusedRows(queue)
+  if (!hasMore) yield* dropUnusedState(index)
   return hasMore
 }

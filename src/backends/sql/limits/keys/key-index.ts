@@ -1,7 +1,8 @@
 /**
- * Keeps `key_state` in step with the jobs that are parked under each concurrency key (see `key-table.ts`).
- * Claims and maintenance each do one bounded batch of:
+ * Maintains `key_state`, the table that tells claims which concurrency keys have parked jobs. A parked job is ready to
+ * run, but is indexed under its key instead of with the queue's other ready jobs.
  *
+ * Each claim and each maintenance call handles one bounded batch from each of these sources:
  * - Hints. An enqueue into a fair queue parks its jobs and inserts a hint per key, in the same transaction. It locks
  *   nothing that a claim needs. A hint is deleted only before the key's jobs are read, so a job that commits after its
  *   key was removed as empty still has its hint.
@@ -31,9 +32,18 @@ export interface KeyStatus {
   readonly now: number
 }
 
+export const EMPTY_STATUS: KeyStatus = {
+  has_ready: 0,
+  has_hints: 0,
+  has_deferred: 0,
+  wake_at: null,
+  limited_until: null,
+  now: 0,
+}
+
 export function* readKeyStatus(queue: string): Plan<KeyStatus> {
   const [status] = yield* read<KeyStatus>('key_status', [{ queue }])
-  return status ?? { has_ready: 0, has_hints: 0, has_deferred: 0, wake_at: null, limited_until: null, now: 0 }
+  return status ?? EMPTY_STATUS
 }
 
 /** Orders keys by their UTF-8 bytes, as both databases do. */
@@ -56,18 +66,17 @@ interface KeyBatch {
 
 const NO_KEYS: KeyBatch = { keys: [], hasMore: false }
 
-type Progress = Pick<QueueRow, 'rate_debt' | 'rate_at' | 'parked_after' | 'scan_after' | 'is_rescanning' | 'by_key'>
-
-/** The caller must hold the lock on `row`. */
+/** `row` is the queue's policy, with the changes that `set` has made. The caller must hold its lock. */
 export class KeyIndex {
   readonly table: KeyTable
   /** True if `update` may have left ready jobs of a fair queue unparked. Their keys may then lack a turn. */
   hasUnparkedJobs = false
+  /** True if `update` ran a part of the scan over all keys. */
+  hasScanned = false
   private readonly queue: string
-  /** The columns of the queue's row that have changed. */
-  private progress: Partial<Progress> = {}
+  private isRowChanged = false
 
-  constructor(private readonly row: QueueRow) {
+  constructor(public row: QueueRow) {
     this.queue = row.queue
     this.table = new KeyTable(row.queue, storedLimits(row, undefined), row.now, row.last_turn)
   }
@@ -88,13 +97,14 @@ export class KeyIndex {
     yield* table.refresh([...due, ...joining, ...scanned.keys])
     yield* table.save()
     const isRescanning = this.row.is_rescanning === 1 && scanned.hasMore
+    this.hasScanned = isScanning
     this.hasUnparkedJobs = parked.length >= jobsMax
     return due.length >= limit || this.hasUnparkedJobs || hints.hasMore || isRescanning
   }
 
   /** Parks the first ready jobs, and returns the key of each. */
   private *parkReady(limit: number): Plan<readonly string[]> {
-    const jobs = yield* read<Candidate>('ready_keys', [{ queue: this.queue, limit, offset: 0 }])
+    const jobs = yield* read<Candidate>('ready_keys', [{ queue: this.queue, limit }])
     yield* change(
       'job_park',
       jobs.map(({ seq, key }) => ({ seq, label: key === null ? NO_KEY : null })),
@@ -113,7 +123,8 @@ export class KeyIndex {
   }
 
   /**
-   * Also moves jobs that were deferred under their type alone to keyed labels. The cursor waits until all have moved.
+   * Returns the next keys of the scan. Jobs that wait for a handler may still be parked under their type alone. They
+   * move to a label that also names their key (see `deferred-types.ts`), and the cursor waits until all have moved.
    */
   private *scan(limit: number): Plan<KeyBatch> {
     const { queue } = this
@@ -133,18 +144,23 @@ export class KeyIndex {
     return { keys, hasMore }
   }
 
-  /** Records changes to the queue's row, which `save` writes. */
-  set(progress: Partial<Progress>): void {
-    this.progress = { ...this.progress, ...progress }
+  /** Makes claims use `key_state`, and starts a scan that adds the jobs that are already parked. */
+  startServingByKey(): void {
+    this.set({ by_key: 1, is_rescanning: 1, scan_after: '' })
   }
 
-  /** Saves the keys and the queue's row. It must be the last call. */
+  /** Changes columns of the queue's row. `save` writes them with `queue_advance`. */
+  set(changes: Partial<QueueRow>): void {
+    this.isRowChanged ||= Object.entries(changes).some(([name, value]) => this.row[name as keyof QueueRow] !== value)
+    this.row = { ...this.row, ...changes }
+  }
+
+  /** Saves the keys and the queue's row. */
   *save(): Plan<void> {
-    const { queue, row, table } = this
-    yield* table.save()
-    const changes = { ...this.progress, last_turn: table.lastTurn }
-    const isChanged = Object.entries(changes).some(([column, value]) => row[column as keyof QueueRow] !== value)
-    if (isChanged) yield* change('queue_advance', [{ ...row, ...changes, queue }])
+    yield* this.table.save()
+    this.set({ last_turn: this.table.lastTurn })
+    if (this.isRowChanged) yield* change('queue_advance', [{ ...this.row }])
+    this.isRowChanged = false
   }
 }
 

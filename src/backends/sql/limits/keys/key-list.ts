@@ -15,11 +15,9 @@ import {
   typeLabel,
 } from '../../jobs/deferred-types.ts'
 import { groupBy, type Plan, read } from '../../plan.ts'
-import { runningCounts } from '../policy.ts'
-import { type QueueRow, storedLimits } from '../policy-row.ts'
 import { byReadiness, type Candidate } from '../queue-claim.ts'
+import { openKeyTable, runningCounts } from '../usage.ts'
 import { byBytes, keysAfter, pluckKeys, readKeyStatus } from './key-index.ts'
-import { KeyTable } from './key-table.ts'
 
 /** How many ready jobs, and how many jobs under type labels, are examined. Those jobs are not indexed by key. */
 const UNINDEXED_JOBS_MAX = 2_000
@@ -28,7 +26,8 @@ const CURSOR_PREFIX = 'k.'
 export function* listKeys(request: Request<'key.list'>): Plan<Reply<'key.list'>> {
   if (request.onlyPaused === true) return yield* listPausedKeys(request)
   const { queue, keys, limit, cursor } = request
-  const { table, now } = yield* openKeyTable(queue)
+  const { table } = yield* openKeyTable(queue)
+  const { now } = yield* readKeyStatus(queue)
   const { keys: running } = yield* runningCounts(queue)
   const types = yield* listDeferredTypes(queue)
   const { unindexedJobs, isPartial } = yield* readUnindexedJobs(queue, types)
@@ -81,12 +80,6 @@ function* listPausedKeys({ queue, limit, cursor }: Request<'key.list'>): Plan<Re
   return { ...(yield* listKeys({ queue, keys, limit, cursor: null })), cursor: emptyPage.cursor }
 }
 
-function* openKeyTable(queue: string): Plan<{ readonly table: KeyTable; readonly now: number }> {
-  const row = (yield* read<QueueRow>('queue_list', [{}])).find((row) => row.queue === queue)
-  const { now } = row ?? (yield* readKeyStatus(queue))
-  return { table: new KeyTable(queue, storedLimits(row, undefined), now), now }
-}
-
 function parseCursor(cursor: string | null): string {
   if (cursor === null) return AFTER_LABELS
   const key = cursor.slice(CURSOR_PREFIX.length)
@@ -123,7 +116,7 @@ function* readUnindexedJobs(
   queue: string,
   types: readonly string[],
 ): Plan<{ readonly unindexedJobs: ReadonlyMap<string | null, readonly Candidate[]>; readonly isPartial: boolean }> {
-  const ready = yield* read<Candidate>('ready_keys', [{ queue, limit: UNINDEXED_JOBS_MAX + 1, offset: 0 }])
+  const ready = yield* read<Candidate>('ready_keys', [{ queue, limit: UNINDEXED_JOBS_MAX + 1 }])
   const limit = Math.ceil(UNINDEXED_JOBS_MAX / Math.max(1, types.length))
   const deferred = yield* read<Candidate>(
     'parked_first',

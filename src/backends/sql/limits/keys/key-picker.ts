@@ -1,24 +1,36 @@
 /**
- * Picks the jobs of one claim for `claimByKey`. It reads the next concurrency keys from `key_state`, and a few of the
- * jobs that are parked (indexed) under each. A fair queue takes them in weighted round robin. Any other queue merges
- * them with its ready jobs in run order, and parks the ready jobs whose key is blocked. Labels are explained in
- * `deferred-types.ts`.
+ * Picks the jobs of one claim under a queue's limits. Jobs come from *sources*: the queue's ready jobs, and groups of
+ * parked (set aside) jobs. A group belongs to a concurrency key, or to a label, which names a job type that some worker
+ * had no handler for.
+ *
+ * A fair queue serves its keys in weighted round robin (`rotate`). Any other queue takes jobs from all sources in run
+ * order (`merge`). A job that cannot start is parked under its key or label.
  *
  * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
  */
 import { type ByteLimit, typeSetIn } from '../../../shared/claim-limits.ts'
 import { keyAllowance } from '../../../shared/key-flow.ts'
-import { isLabel, keyedLabel, listDeferredTypes, MAIN_ROTATION } from '../../jobs/deferred-types.ts'
+import { isLabel, keyedLabel, listDeferredTypes, MAIN_ROTATION, typeLabel } from '../../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../../plan.ts'
 import { byReadiness, type Candidate, type QueueClaim } from '../queue-claim.ts'
-import type { KeyStatus } from './key-index.ts'
+import type { KeyIndex, KeyStatus } from './key-index.ts'
 import { byRank, jobRank, type KeyRow, type KeyState, type KeyTable, type Rank, storedRank } from './key-table.ts'
 
 /** A claim stops after this much work that starts no job: parking a job, or removing a key that has become empty. */
 const SKIPPED_MAX = 1_000
 
-/** The jobs of one key or label, or the ready jobs if `state` is null. */
+interface PickLimits {
+  readonly maxJobs: number
+  /** The running jobs per key. The picker adds those that it picks. */
+  readonly running: Map<string, number>
+  /** False if only `maxPerKey` can block a key. The state of a key then need not be read to start its jobs. */
+  readonly hasKeyLimits: boolean
+}
+
 interface Source {
+  /** The key or label of the group. Null for the ready jobs. */
+  readonly parkedUnder: string | null
+  /** Null if the jobs may have different keys. */
   readonly state: KeyState | null
   /** The jobs that were read and are not yet taken. */
   readonly jobs: Candidate[]
@@ -39,6 +51,8 @@ export class KeyPicker {
   isForOthers = false
   private readonly types: ReadonlySet<string> | null
   private readonly load: ByteLimit
+  private readonly table: KeyTable
+  private readonly maxPerKey: number
   private readonly sources: Source[] = []
   private readonly toPark: { readonly job: Candidate; readonly parkUnder: string }[] = []
   /** The keys with parked jobs that the claim has visited, including those at their concurrency limit. */
@@ -47,17 +61,19 @@ export class KeyPicker {
   private readonly rotations = [MAIN_ROTATION]
   private skippedCount = 0
   private keysRead = 0
-  private hasMoreKeys = true
+  private hasMoreKeys: boolean
   private lastRank: Rank | null = null
 
   constructor(
     { claim, queue, load }: QueueClaim,
-    private readonly table: KeyTable,
-    private readonly running: Map<string, number>,
-    private readonly allowed: number,
+    private readonly index: KeyIndex,
+    private readonly limits: PickLimits,
   ) {
     this.types = typeSetIn(claim, queue)
     this.load = load
+    this.table = index.table
+    this.maxPerKey = index.row.max_per_key ?? Number.POSITIVE_INFINITY
+    this.hasMoreKeys = index.row.by_key === 1
   }
 
   /** True if more jobs might be able to start. */
@@ -70,13 +86,25 @@ export class KeyPicker {
     return this.visitedKeys.some((state) => state.rank !== null && this.isBlocked(state))
   }
 
+  /** True if the claim met jobs that are parked under a concurrency key. */
+  get hasVisitedKey(): boolean {
+    return this.visitedKeys.some(({ key }) => !isLabel(key))
+  }
+
   *pick(status: KeyStatus): Plan<void> {
-    const deferredTypes = status.has_deferred === 1 ? yield* listDeferredTypes(this.table.queue) : []
-    this.rotations.push(...deferredTypes.filter((type) => this.types?.has(type) !== false))
-    const firstRound = yield* this.openKeys()
-    if (this.table.isFair) yield* this.rotate(firstRound)
+    const { queue, by_key, is_rescanning } = this.index.row
+    // The status was read before this claim's part of the scan, which may have added the first labels.
+    const mayHaveLabels = status.has_deferred === 1 || this.index.hasScanned
+    const deferredTypes = mayHaveLabels ? yield* listDeferredTypes(queue) : []
+    const handledTypes = deferredTypes.filter((type) => this.types?.has(type) !== false)
+    this.rotations.push(...handledTypes)
+    const firstKeys = by_key === 1 ? yield* this.openKeys() : []
+    if (this.table.isFair) yield* this.rotate(firstKeys)
     else {
-      if (status.has_ready === 1) this.sources.push(newSource(null))
+      if (status.has_ready === 1) this.sources.push(newSource(null, null))
+      // Until `key_state` covers all parked jobs, some may be parked under their type alone.
+      if (by_key === 0 || is_rescanning === 1)
+        this.sources.push(...handledTypes.map((type) => newSource(typeLabel(type), null)))
       yield* this.merge()
     }
     yield* this.finish()
@@ -116,7 +144,7 @@ export class KeyPicker {
   /** Takes jobs from all sources in run order. */
   private *merge(): Plan<void> {
     while (this.hasRoom()) {
-      if (this.sources.some(needsRead)) yield* this.readMore()
+      while (this.sources.some(needsRead)) yield* this.readMore()
       let headSource: Source | undefined
       let head: Candidate | undefined
       for (const source of this.sources) {
@@ -138,10 +166,9 @@ export class KeyPicker {
    * more.
    */
   private *openKeys(): Plan<readonly KeySource[]> {
-    const { table, keysRead: offset } = this
-    const maxPerKey = table.limits.maxPerKey ?? Number.POSITIVE_INFINITY
+    const { table, maxPerKey, keysRead: offset } = this
     // Keys at their concurrency limit stay in the rotation, so the first page makes room for them. Later pages double.
-    const fullKeys = offset > 0 ? 0 : [...this.running.values()].filter((jobs) => jobs >= maxPerKey).length
+    const fullKeys = offset > 0 ? 0 : [...this.limits.running.values()].filter((jobs) => jobs >= maxPerKey).length
     const limit = offset + Math.max(this.room + fullKeys + 1, offset)
     const rows = yield* read<KeyRow>(
       'key_next',
@@ -153,7 +180,7 @@ export class KeyPicker {
     const states = yield* table.adopt(page)
     this.lastRank = states.at(-1)?.rank ?? this.lastRank
     this.visitedKeys.push(...states)
-    const opened = states.filter((state) => !this.isBlocked(state)).map(newSource)
+    const opened = states.filter((state) => !this.isBlocked(state)).map((state) => newSource(state.key, state))
     const shareOf = ({ state }: KeySource): number => (table.isFair ? state.limitSource.weight : 1)
     const totalShares = opened.reduce((sum, source) => sum + shareOf(source), 0)
     for (const source of opened)
@@ -177,15 +204,15 @@ export class KeyPicker {
 
   private *readJobs(sources: readonly Source[]): Plan<void> {
     const { queue } = this.table
-    const keyLimits = sources.flatMap(({ state, limit }) => (state === null ? [] : [{ queue, key: state.key, limit }]))
-    const parked = groupBy(yield* read<Candidate>('parked_first', keyLimits), (job) => job.parked_under)
+    const groups = sources.flatMap(({ parkedUnder: key, limit }) => (key === null ? [] : [{ queue, key, limit }]))
+    const parked = groupBy(yield* read<Candidate>('parked_first', groups), (job) => job.parked_under)
     const keys: string[] = []
     for (const source of sources) {
-      const { state, limit, seenSeqs } = source
+      const { parkedUnder, state, limit, seenSeqs } = source
       const jobs =
-        state === null
-          ? yield* read<Candidate>('ready_keys', [{ queue, limit, offset: 0 }])
-          : (parked.get(state.key) ?? [])
+        parkedUnder === null
+          ? yield* read<Candidate>('ready_keys', [{ queue, limit }])
+          : (parked.get(parkedUnder) ?? [])
       source.isDrained = jobs.length < limit
       for (const job of jobs) {
         if (seenSeqs.has(job.seq)) continue
@@ -194,24 +221,44 @@ export class KeyPicker {
         if (job.key !== null && state === null) keys.push(job.key)
       }
     }
+    if (this.index.row.is_rescanning === 1) yield* this.openUnindexedKeys(keys)
+    else if (this.limits.hasKeyLimits) yield* this.table.load(keys)
+  }
+
+  /** A key that the scan has not reached may have parked jobs, which its ready jobs must not overtake. */
+  private *openUnindexedKeys(keys: readonly string[]): Plan<void> {
     yield* this.table.load(keys)
+    const openKeys = new Set(this.sources.map(({ parkedUnder }) => parkedUnder))
+    for (const key of new Set(keys)) {
+      const state = this.table.get(key)
+      if (state.rank === null && !openKeys.has(key)) this.sources.push({ ...newSource(key, state), limit: 1 })
+    }
   }
 
   /** Picks the source's first job, or moves it to where a claim that can run it will look. False if there is none. */
   private takeFrom(source: Source): boolean {
     const job = source.jobs.shift()
     if (job === undefined) return false
-    const state = job.key === null ? null : this.table.get(job.key)
-    if (this.types !== null && !this.types.has(job.type)) {
+    const { type, key } = job
+    if (this.types !== null && !this.types.has(type)) {
       this.isForOthers = true
-      this.park(job, keyedLabel(job.type, job.key))
-    } else if (state !== null && this.isBlocked(state)) this.park(job, state.key)
+      this.park(job, this.index.row.by_key === 1 ? keyedLabel(type, key) : typeLabel(type))
+    } else if (key !== null && !this.tryStart(key)) this.park(job, key)
     else {
-      if (state !== null) this.running.set(state.key, (this.running.get(state.key) ?? 0) + 1)
-      state?.useToken(this.table.now)
       this.picked.push(job)
       this.load.add(job.bytes)
     }
+    return true
+  }
+
+  /** Charges one job to the limits of its key. Returns false if they do not allow it. */
+  private tryStart(key: string): boolean {
+    const { table, limits } = this
+    const running = limits.running.get(key) ?? 0
+    const state = limits.hasKeyLimits ? table.get(key) : null
+    if (state === null ? running >= this.maxPerKey : this.isBlocked(state)) return false
+    limits.running.set(key, running + 1)
+    state?.useToken(table.now)
     return true
   }
 
@@ -223,14 +270,16 @@ export class KeyPicker {
   /** Parks the skipped jobs, and gives each key that the claim touched the rank of the jobs that it has left. */
   private *finish(): Plan<void> {
     const { table, toPark } = this
-    if (this.sources.some(needsRead)) yield* this.readMore()
+    while (this.sources.some(needsRead)) yield* this.readMore()
     for (const { state, jobs } of this.sources) if (state !== null) table.setHead(state, jobs[0])
     yield* change(
       'job_park',
       toPark.map(({ job, parkUnder }) => ({ seq: job.seq, label: isLabel(parkUnder) ? parkUnder : null })),
     )
-    yield* table.load(toPark.map(({ parkUnder }) => parkUnder))
-    for (const { job, parkUnder } of toPark) {
+    const parkedByKey = toPark.filter(({ job, parkUnder }) => parkUnder !== typeLabel(job.type))
+    if (parkedByKey.length > 0 && this.index.row.by_key === 0) this.index.startServingByKey()
+    yield* table.load(parkedByKey.map(({ parkUnder }) => parkUnder))
+    for (const { job, parkUnder } of parkedByKey) {
       const state = table.get(parkUnder)
       if (state.rank === null || byRank(jobRank(job), state.rank) < 0) table.setHead(state, job)
       this.visitedKeys.push(state)
@@ -239,7 +288,7 @@ export class KeyPicker {
 
   /** How many more jobs the claim may pick. */
   private get room(): number {
-    return this.allowed - this.picked.length
+    return this.limits.maxJobs - this.picked.length
   }
 
   private hasRoom(): boolean {
@@ -248,7 +297,7 @@ export class KeyPicker {
 
   /** How many more jobs the key's limits allow to start. */
   private startsAllowed({ limitSource }: KeyState): number {
-    return keyAllowance(limitSource, this.running.get(limitSource.key) ?? 0, this.table.now)
+    return keyAllowance(limitSource, this.limits.running.get(limitSource.key) ?? 0, this.table.now)
   }
 
   private isBlocked(state: KeyState): boolean {
@@ -261,7 +310,11 @@ export class KeyPicker {
   }
 }
 
-const newSource = <State extends KeyState | null>(state: State): Source & { readonly state: State } => ({
+const newSource = <State extends KeyState | null>(
+  parkedUnder: string | null,
+  state: State,
+): Source & { readonly state: State } => ({
+  parkedUnder,
   state,
   jobs: [],
   seenSeqs: new Set(),
