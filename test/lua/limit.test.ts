@@ -11,7 +11,7 @@ beforeAll(async () => {
 afterAll(() => queue.close())
 beforeEach(() => queue.redis.flushall())
 
-const SCAN_MAX = 400
+const SCAN_MAX = 250
 const DIGESTS_MAX = 100
 
 const limit = (inFlight: string | number, rate: string, perKey: string | number, gate = '-') =>
@@ -54,7 +54,7 @@ test.each(['x', '1', '-1 0', '1 2 3', `${'9'.repeat(17)} 0`])(
   },
 )
 
-test.each(['concurrency', 'parked'])('a %s key of the wrong type fails a claim before any write', async (role) => {
+test.each(['concurrency', 'parked', 'key_order'])('a %s key of the wrong type fails a claim before any write', async (role) => {
   await queue.enqueue(['a', ''])
   await limit('', '', 1)
   await queue.redis.set(queue.key(role), 'text')

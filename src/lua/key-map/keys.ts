@@ -44,7 +44,7 @@ export const Key = {
   job_expiry: 'keep', // sorted set: ids, by the end of the job's retention
   output_expiry: 'keep_outputs', // sorted set: ids, by the end of the output's retention
 
-  // Concurrency keys, in keyed mode (see `Limits`).
+  // Concurrency keys.
   key_order: 'key_order', // sorted set: the keys that have parked jobs (see `KeyOrder`)
   key_state: 'key_state', // hash: key to its override, token bucket and pause (see key_state.lua)
   key_expiry: 'key_expiry', // sorted set: keys without an override, by when their state can be removed
@@ -117,7 +117,7 @@ export const Meta = {
   THROTTLED_RATE: 'held_R',
   THROTTLED_KEY: 'held_K',
   THROTTLED_ENQUEUE: 'held_E',
-  PARKED_CURSOR: 'parked_after', // the digest after which the next claim scans `parked`
+  INDEX_MARK: 'parked_after', // `KeyOrder.INDEXED`, or a cursor of an earlier release (see key_index.lua)
   FAIR_SINCE: 'fair', // in a fair queue, the last sequence number before it became fair
   KEY_RATE: 'key_rate', // `<limit> <period ms> <burst>` for each concurrency key
   KEY_EPOCH: 'key_epoch', // how often KEY_RATE has changed

@@ -259,7 +259,8 @@ export const Pause = { since: capture('^(%d+) '), end_time: capture(',(%d+)%]$')
 
 /**
  * `<max in flight> <rate limit> <period ms> <burst> <max per key>`, with an empty field for each limit that is not set.
- * KEYED_SUFFIX follows in keyed mode (see key_policy.lua).
+ * KEYED_SUFFIX follows in keyed mode: while the queue is fair or its keys have rate limits, overrides or pauses, and
+ * then until no job is parked. Releases without those features reject the suffix, so they cannot start a forbidden job.
  */
 export const Limits = {
   NONE: '    ',
@@ -267,7 +268,7 @@ export const Limits = {
   KEYED_SUFFIX: ' k',
   fields: capture('^(%d*) (%d*) (%d*) (%d*) (%d*)(.*)$'),
   settings: capture('^(%d*) (%d* %d* %d*) (%d*)(.*)$'), // like `fields`, with the rate as one value
-  rate: capture('^%d* (%d*) (%d*) (%d*) '),
+  rate: capture('^%d* (%d* %d* %d*) '),
   has_rate: capture('^%d* %d'),
   per_key_and_suffix: capture('^%d* %d* %d* %d* (%d*)( ?k?)$'),
   without_keyed_suffix: slice(1, -3),
@@ -316,6 +317,7 @@ export const KeyOrder = {
   HEAD: '-1',
   BLOCKED: 1e15,
   BELOW_BLOCKED: '(1000000000000000',
+  INDEXED: 'indexed', // sorts after every digest, so earlier releases accept it as a cursor
   head_order: slice(1, 37),
   head_key: slice(38),
 }

@@ -19,3 +19,9 @@ local function parked_member(group, priority, entry)
   end
   return digest .. priority_rank(-priority) .. entry
 end
+
+-- Returns the first `count` members of the group with this digest, or the first after the member `after`.
+local function read_group(digest, count, after)
+  local range_start = after and '(' .. after or '[' .. digest
+  return redis.call('ZRANGEBYLEX', Key.parked, range_start, '(' .. digest .. SortsAfter.DIGITS, 'LIMIT', '0', count)
+end

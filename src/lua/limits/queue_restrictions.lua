@@ -8,11 +8,9 @@
 --@include lib/now lib/batch limits/pause_end limits/keys/key_state
 
 local policy = read_key_policy()
-local has_queue_rate = Limits.has_rate(policy.limits_text)
+local has_queue_rate = Limits.has_rate(policy.limits_text or '')
 local rows = { { is_pause_active(redis.call('HGET', Key.meta, Meta.PAUSE)) and 1 or 0, has_queue_rate and 1 or 0 } }
-local get_key_state = load_keys(policy, ARGV)
-for index, key in ipairs(ARGV) do
-  local key_state = get_key_state(key)
-  rows[index + 1] = { key_state.paused_until and 1 or 0, key_state.rate and 1 or 0 }
+for _, state in ipairs(read_keys(policy, ARGV)) do
+  table.insert(rows, { state.paused_until and 1 or 0, state.rate and 1 or 0 })
 end
 return rows

@@ -1,27 +1,45 @@
--- Parses a queue's `Limits`, and reads the token bucket of its rate limit. A limit that is not set is nil. Fails before
--- any write if the value is malformed, or if a key that a limited claim writes has the wrong type.
+-- Applies the limits of a whole queue to a claim: the most running jobs, and the rate at which jobs may start.
 --@include limits/throttle_counters
 
+-- Parses a queue's `Limits`. A limit that is not set is nil. Fails if the text is malformed, or if a key that the claim
+-- will write has the wrong type.
 local function read_limits(text)
-  local in_flight, rate_limit, period_ms, burst, per_key, mode = Limits.fields(text)
-  -- `mode` is empty, or marks a queue whose claims use the state of each concurrency key (see key_policy.lua).
-  if (mode ~= '' and mode ~= Limits.KEYED_SUFFIX) or #text > 64 then
+  local in_flight, rate_limit, period_ms, burst, per_key, suffix = Limits.fields(text)
+  if (suffix ~= '' and suffix ~= Limits.KEYED_SUFFIX) or #text > 64 then
     error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' })
   end
-  local bucket, parked_cursor = unpack(redis.call('HMGET', Key.meta, Meta.START_BUCKET, Meta.PARKED_CURSOR))
-  local limits = { in_flight = tonumber(in_flight), per_key = tonumber(per_key), parked_cursor = parked_cursor or '' }
+  local limits = { in_flight = tonumber(in_flight), per_key = tonumber(per_key) }
   if rate_limit ~= '' then
     limits.rate = { limit = tonumber(rate_limit), period_ms = tonumber(period_ms), burst = tonumber(burst) }
-    limits.debt = current_debt(limits.rate.limit, bucket) -- the used tokens, multiplied by the period
+    -- The used tokens, multiplied by the period.
+    limits.debt = current_debt(limits.rate.limit, redis.call('HGET', Key.meta, Meta.START_BUCKET))
   end
 
   AssertType.hash(Key.runs)
   AssertType.hash(Key.concurrency_keys)
   AssertType.sorted_set(Key.parked)
-  if mode ~= '' then
-    AssertType.sorted_set(Key.key_order)
-    AssertType.hash(Key.key_state)
-    AssertType.sorted_set(Key.key_expiry)
-  end
+  AssertType.sorted_set(Key.key_order)
+  if suffix ~= '' then AssertType.sorted_set(Key.key_expiry) end
   return limits
+end
+
+-- Returns how many jobs may start now (`total`), and how many of them this claim takes (`max_jobs`). The jobs that this
+-- call has completed still have their leases, and do not count as running.
+local function read_allowance(limits, requested_count, completed_count)
+  local running = redis.call('ZCARD', Key.leases) - completed_count
+  local slots = limits.in_flight and math.max(0, limits.in_flight - running) or math.huge
+  local total = math.min(slots, limits.rate and available_tokens(limits.rate, limits.debt) or math.huge)
+  return { running = running, slots = slots, total = total, max_jobs = math.min(requested_count, total) }
+end
+
+local function use_tokens(limits, count)
+  if not limits.rate or count == 0 then return end
+  limits.debt = limits.debt + count * limits.rate.period_ms
+  redis.call('HSET', Key.meta, Meta.START_BUCKET, format_bucket(limits.debt))
+end
+
+-- Names the limit that stopped a claim that used its whole allowance. A rate limit adds the milliseconds to wait.
+local function queue_throttle(limits, allowance)
+  if allowance.slots == allowance.total then return ThrottleCode.IN_FLIGHT end
+  return ThrottleCode.RATE .. Format.integer(ms_until_token(limits.rate, limits.debt))
 end

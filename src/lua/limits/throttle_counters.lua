@@ -13,3 +13,12 @@ local function count_throttled(code, count)
   local total = Format.integer((previous_count or 0) + count)
   redis.call('HSET', Key.meta, field, total .. ' ' .. (first_time or now_text) .. ' ' .. now_text)
 end
+
+-- Deletes the counters of a queue that has lost its last limit.
+local function drop_unused_throttle_counters()
+  local limits_text, enqueue_rate = unpack(redis.call('HMGET', Key.meta, Meta.LIMITS, Meta.ENQUEUE_RATE))
+  if limits_text or enqueue_rate then return end
+  redis.call(
+    'HDEL', Key.meta, Meta.THROTTLED_IN_FLIGHT, Meta.THROTTLED_RATE, Meta.THROTTLED_KEY, Meta.THROTTLED_ENQUEUE
+  )
+end

@@ -45,16 +45,8 @@ local function parked_under(member)
   return group or ''
 end
 
--- Returns whether any parked job waits for its concurrency key rather than for a worker. Checks one job from each of
--- the first `max_groups` groups.
-local function is_any_parked_by_key(max_groups)
-  local range_start = '-'
-  -- The loop is skipped if no job is parked.
-  for _ = 1, redis.call('EXISTS', Key.parked) == 1 and max_groups or 0 do
-    local member = redis.call('ZRANGEBYLEX', Key.parked, range_start, '+', 'LIMIT', 0, 1)[1]
-    if not member then return false end
-    if not is_label(parked_under(member)) then return true end
-    range_start = '(' .. Parked.digest(member) .. SortsAfter.DIGITS
-  end
-  return false
+-- Returns the first member of the group after the one with this digest (SHA-1), or of the first group for ''.
+local function first_after_group(digest)
+  local range_start = digest == '' and '-' or '(' .. digest .. SortsAfter.DIGITS
+  return redis.call('ZRANGEBYLEX', Key.parked, range_start, '+', 'LIMIT', '0', '1')[1]
 end

@@ -1,4 +1,4 @@
-/** Checks the keys of a queue in keyed mode: every concurrency key with parked jobs must be reachable by a claim. */
+/** Checks the concurrency keys of a queue: every key with parked jobs must be reachable by a claim. */
 import { createHash } from 'node:crypto'
 import type { Column } from '../dump.ts'
 
@@ -27,12 +27,15 @@ export function keyFaults(columns: ReadonlyMap<string, Column>): readonly string
     return column?.type === 'zset' ? column.scores : new Map()
   }
   const meta = hash('meta')
-  if (meta.get('limits')?.endsWith(' k') !== true) {
+  const isKeyed = meta.get('limits')?.endsWith(' k') === true
+  const indexMark = meta.get('parked_after')
+  if (!isKeyed) {
+    const allowed = indexMark === undefined ? [] : ['key_order', 'labels', 'unindexed']
     const left = [
       ...Object.keys(KEY_TYPES).filter((role) => columns.has(role)),
       ...KEY_META_FIELDS.filter((field) => meta.has(field)),
-    ]
-    return left.map((name) => `${name} exists outside keyed mode`)
+    ].filter((name) => !allowed.includes(name))
+    if (left.length > 0 || indexMark !== 'indexed') return left.map((name) => `${name} exists outside keyed mode`)
   }
   const faults = stateFaults(hash('key_state'), zset('key_expiry'), zset('key_settings'))
   return meta.has('unindexed')

@@ -1,105 +1,108 @@
--- Picks jobs in weighted round robin over the concurrency keys. A key whose turn has ended goes to the end of the
--- rotation (key_order.lua). If the claim is full in the middle of a turn, the key stays in front and remembers how many
--- jobs it has started. A tenant is the state of one key, and `pick` collects the chosen jobs.
---
--- Each key's runnable jobs are parked: they wait in `Key.parked`, under the digest (SHA-1) of the key.
+-- Picks the jobs of a fair queue in weighted round robin over its concurrency keys. Each key has a group of runnable
+-- jobs in `Key.parked`, and a member in the rotation (key_order.lua). A key whose turn has ended goes to the end of the
+-- rotation. If the claim is full in the middle of a turn, the key stays in front and remembers how many jobs it started.
 --@include limits/keys/key_pick
 
--- A turn also ends after this many jobs that the claim does not handle, so that they cannot delay other keys.
+-- A turn also ends after this many jobs that the worker does not handle, so that they cannot delay other keys.
 local UNHANDLED_PER_TURN = 20
 
--- Serves one turn of a key. `rounds` estimates how many turns this claim will give it. Returns whether the turn ended.
-local function serve_turn(pick, tenant, rounds)
-  local weight, start_count, unhandled_count = tenant.weight or 1, tenant.turn_starts or 0, 0
-  repeat
-    local member = peek(tenant, math.min(weight * rounds, pick.max_jobs) + 1)
-    if not member then break end
-    if take_parked(pick, tenant, member) then
+-- Serves one turn of a key. If the turn ends and the key has more jobs, the key joins `rotation.next_round`.
+local function serve_turn(rotation, pick, state)
+  if not can_start(pick, state) then return end
+  local weight, start_count, unhandled_count = state.weight or 1, state.turn_starts or 0, 0
+  while peek(state, math.min(weight * rotation.expected_rounds, pick.max_jobs) + 1) do
+    if not has_room(pick) then
+      state.turn_starts = start_count > 0 and start_count or nil
+      return
+    end
+    if take_parked(pick, state) then
       start_count = start_count + 1
     else
       unhandled_count = unhandled_count + 1
     end
-    local is_turn_over = start_count >= weight or unhandled_count >= UNHANDLED_PER_TURN or not can_start(tenant)
-    if not is_turn_over and (pick.count >= pick.max_jobs or pick.is_truncated) and peek(tenant, 2) then
-      tenant.turn_starts = start_count > 0 and start_count or nil
-      return false
-    end
-  until is_turn_over
-  tenant.turn_starts = nil
-  return true
+    if start_count >= weight or unhandled_count >= UNHANDLED_PER_TURN or not can_start(pick, state) then break end
+  end
+  rotation.last_turn = rotation.last_turn + 1
+  state.turn, state.turn_starts = rotation.last_turn, nil
+  if peek(state, 2) then table.insert(rotation.next_round, state) end
 end
 
 -- Serves the only turn of a key that has no limit, pause or weight. It does the same as `serve_turn` without building
--- the key's state, which would double the cost of a claim that takes one job from each of many keys. Returns whether
--- the key has more jobs.
-local function serve_plain_turn(pick, digest)
-  -- Read two jobs: one to take, and one to see whether more remain.
-  local members =
-    redis.call('ZRANGEBYLEX', Key.parked, '[' .. digest, '(' .. digest .. SortsAfter.DIGITS, 'LIMIT', '0', '2')
-  local member, count = members[1], pick.count + 1
-  if not member then return false end
-  pick.unparked_members[#pick.unparked_members + 1] = member
-  -- `lease_jobs` reads only the run time and sequence of an entry.
-  pick.count, pick.may_have_run[count] = count, true
-  pick.entries[count], pick.ids[count] = Parked.entry_without_id(member), Parked.id(member)
-  return members[2]
+-- the key's state, which would double the cost of a claim that takes one job from each of many keys.
+local function serve_plain_turn(rotation, pick, key_member)
+  local members = read_group(KeyMember.digest(key_member), '2')
+  local member, has_more, position = members[1], members[2], pick.count + 1
+  if member then
+    pick.unparked_members[#pick.unparked_members + 1] = member
+    pick.count, pick.may_have_run[position] = position, true
+    -- `lease_jobs` reads only the run time and sequence of an entry.
+    pick.entries[position], pick.ids[position] = Parked.entry_without_id(member), Parked.id(member)
+  end
+  if not has_more then return table.insert(rotation.drained_members, key_member) end
+  rotation.last_turn = rotation.last_turn + 1
+  add_pair(rotation.new_scores, rotation.last_turn, key_member)
+end
+
+local function serve_first_round(rotation, pick, policy, key_members)
+  local keys = {}
+  for index = 1, #key_members do
+    keys[index] = KeyMember.key(key_members[index])
+  end
+  local get_state, stored_records = load_keys(policy, keys)
+  local allows_plain_turns = rotation.has_unread_keys and not (pick.request.types or policy.per_key or policy.rate)
+  for index = 1, #keys do
+    if not has_room(pick) then return end
+    if allows_plain_turns and not stored_records[keys[index]] then
+      serve_plain_turn(rotation, pick, key_members[index])
+    else
+      local state = get_state(keys[index])
+      state.digest = KeyMember.digest(key_members[index])
+      table.insert(rotation.visited, state)
+      serve_turn(rotation, pick, state)
+    end
+  end
+end
+
+local function write_rotation(rotation, policy)
+  for _, state in ipairs(rotation.visited) do
+    local key_member, unblocks_at = state.digest .. state.key, blocked_until(state)
+    if state.is_drained and not peek(state, 2) then
+      table.insert(rotation.drained_members, key_member)
+    elseif unblocks_at then
+      add_pair(rotation.new_scores, time_score(policy, unblocks_at), key_member)
+    elseif state.turn then
+      add_pair(rotation.new_scores, state.turn, key_member)
+    end
+  end
+  batch_write('ZADD', Key.key_order, rotation.new_scores)
+  batch_write('ZREM', Key.key_order, rotation.drained_members)
 end
 
 -- Reads up to `max_keys` keys. Returns a function that writes the new order of the keys.
 local function pick_fair(policy, pick, max_keys)
-  local members = redis.call('ZRANGEBYSCORE', Key.key_order, '0', KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, max_keys)
-  local key_names = {}
-  for index = 1, #members do
-    key_names[index] = KeyMember.key(members[index])
-  end
-  local get_tenant, records = load_keys(policy, key_names)
-  local visited, reordered_members, drained_members = {}, {}, {}
-  local round, turn = key_names, last_turn()
-  local rounds = math.ceil(pick.max_jobs / math.max(1, #key_names))
+  local key_members = redis.call('ZRANGEBYSCORE', Key.key_order, '0', KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, max_keys)
+  local rotation = {
+    last_turn = last_turn(),
+    has_unread_keys = #key_members >= max_keys,
+    expected_rounds = math.ceil(pick.max_jobs / math.max(1, #key_members)),
+    visited = {}, -- the states of the keys that were offered a turn
+    next_round = {},
+    new_scores = {}, -- to write to `Key.key_order`
+    drained_members = {}, -- to remove from it
+  }
+  serve_first_round(rotation, pick, policy, key_members)
   -- Keys that were not read have their turn before any key has a second one.
-  local is_single_round = #members >= max_keys
-  local has_plain_turns = is_single_round and not (types or policy.per_key or policy.rate)
-
-  -- Each round gives one turn to every key that still has jobs.
-  while #round > 0 and pick.count < pick.max_jobs and not pick.is_truncated do
-    local next_round = {}
-    for index = 1, #round do
-      if pick.count >= pick.max_jobs or pick.is_truncated then break end
-      if not has_plain_turns or records[round[index]] then
-        local tenant = get_tenant(round[index])
-        -- In the first round, `round` and `members` have the same order.
-        if round == key_names then
-          visited[#visited + 1] = tenant
-          tenant.member, tenant.digest = members[index], KeyMember.digest(members[index])
-        end
-        if can_start(tenant) and serve_turn(pick, tenant, rounds) then
-          turn = turn + 1
-          tenant.turn = turn
-          if peek(tenant, 2) then next_round[#next_round + 1] = tenant.key end
-        end
-      elseif serve_plain_turn(pick, KeyMember.digest(members[index])) then
-        turn = turn + 1
-        add_pair(reordered_members, turn, members[index])
-      else
-        drained_members[#drained_members + 1] = members[index]
-      end
-    end
-    if is_single_round and pick.count < pick.max_jobs then pick.is_truncated = true end
-    round = next_round
+  if rotation.has_unread_keys and has_room(pick) then
+    pick.is_truncated, pick.needs_longer_scan = true, true
   end
-
-  return function()
-    for _, tenant in ipairs(visited) do
-      local unblocks_at = (tenant.rate or tenant.paused_until) and blocked_until(tenant)
-      if tenant.is_drained and not tenant.members[tenant.next_index] then
-        drained_members[#drained_members + 1] = tenant.member
-      elseif unblocks_at then
-        add_pair(reordered_members, time_score(policy, unblocks_at), tenant.member)
-      elseif tenant.turn then
-        add_pair(reordered_members, tenant.turn, tenant.member)
-      end
+  while #rotation.next_round > 0 do
+    local round = rotation.next_round
+    rotation.next_round = {}
+    for _, state in ipairs(round) do
+      if has_room(pick) then serve_turn(rotation, pick, state) end
     end
-    batch_write('ZADD', Key.key_order, reordered_members)
-    batch_write('ZREM', Key.key_order, drained_members)
+  end
+  return function()
+    write_rotation(rotation, policy)
   end
 end

@@ -1,5 +1,5 @@
 -- Changes the overrides and pauses of concurrency keys. For each setting, `Flag.UNCHANGED` keeps it and an empty string
--- removes it. A tenant is the parsed state of one key (see key_state.lua).
+-- removes it.
 --
 --! keys: meta parked key_order key_state key_expiry key_settings
 --! args per change:
@@ -13,83 +13,79 @@
 --!   only_if_longer  a `Flag`: whether to keep an existing pause that ends later
 --! returns: 1
 --! flags: allow-oom
---@include lib/now lib/batch lib/permissions limits/keys/key_store limits/keys/unlist_keys
+--@include lib/now lib/batch lib/permissions limits/keys/key_store
 
-local policy, key_names = read_key_policy(), {}
-for offset = 1, #ARGV, 8 do -- 8 arguments per change
-  key_names[#key_names + 1] = ARGV[offset]
-end
-for _, set in ipairs({ Key.key_order, Key.key_expiry, Key.key_settings }) do
-  AssertType.sorted_set(set)
-end
-local has_parked = redis.call('ZCARD', Key.parked) > 0
-check_permissions(Key.meta, MOVE_COMMANDS)
+local ARGS_PER_CHANGE = 8
 
-local function rate_text(rate)
-  return rate and string.format('%.0f %.0f %.0f', rate.limit, rate.period_ms, rate.burst)
+-- A different rate starts with a full token bucket.
+local function change_rate(policy, state, text)
+  local previous_rate = format_rate(state.rate)
+  state.rate_override = parse_rate(text)
+  state.rate = state.rate_override or policy.rate
+  if format_rate(state.rate) ~= previous_rate then state.debt = 0 end
 end
 
--- A different rate starts with a full bucket.
-local function change_rate(tenant, text)
-  local previous_rate = rate_text(tenant.rate)
-  local rate_limit, period_ms, burst = string.match(text, '^(%d+) (%d+) (%d+)$')
-  tenant.rate_override = rate_limit and parse_rate(rate_limit, period_ms, burst)
-  tenant.rate = tenant.rate_override or policy.rate or nil
-  if rate_text(tenant.rate) ~= previous_rate then tenant.debt = 0 end
-end
-
-local function pause(tenant, pause_details, pause_ms, only_if_longer)
+local function pause(state, pause_details, pause_ms, only_if_longer)
   local ends_at = math.min(now + (tonumber(pause_ms) or Time.FOREVER), Time.FOREVER)
   -- @guard redis-key-pause-is-not-shortened
-  if only_if_longer == Flag.ON and ends_at <= (tenant.paused_until or 0) then return end
+  if only_if_longer == Flag.ON and ends_at <= (state.paused_until or 0) then return end
   -- A key that is already paused keeps the start of its pause.
-  if not (tenant.paused_until and tenant.paused_since) then tenant.paused_since = now_text end
-  tenant.paused_until = ends_at > now and ends_at or nil
-  tenant.pause_details = pause_details
+  if not (state.paused_until and state.paused_since) then state.paused_since = now_text end
+  state.paused_until = ends_at > now and ends_at or nil
+  state.pause_details = pause_details
 end
 
-local get_tenant, changed = load_keys(policy, key_names), {}
-for offset = 1, #ARGV, 8 do
-  local key, max, rate, weight, is_paused, pause_details, pause_ms, only_if_longer = unpack(ARGV, offset, offset + 7)
-  local tenant = get_tenant(key)
-  if not tenant.digest then
-    changed[#changed + 1], tenant.digest = tenant, redis.sha1hex(key)
+-- Applies the changes in memory, and returns the state of each distinct key.
+local function apply_changes(policy)
+  local get_state, changed = load_keys(policy, {}), {}
+  for first = 1, #ARGV, ARGS_PER_CHANGE do
+    local key, max, rate, weight, is_paused, pause_details, pause_ms, only_if_longer =
+      unpack(ARGV, first, first + ARGS_PER_CHANGE - 1)
+    local state = get_state(key)
+    if not state.is_changed then table.insert(changed, state) end
+    state.is_changed = true
+    if max ~= Flag.UNCHANGED then state.max_override = tonumber(max) end
+    if rate ~= Flag.UNCHANGED then change_rate(policy, state, rate) end
+    if weight ~= Flag.UNCHANGED and tonumber(weight) ~= state.weight then
+      state.weight, state.turn_starts = tonumber(weight), nil
+    end
+    if is_paused == Flag.ON then pause(state, pause_details, pause_ms, only_if_longer) end
+    if is_paused == Flag.OFF then state.paused_until = nil end
   end
-  if max ~= Flag.UNCHANGED then tenant.max_override = tonumber(max) end
-  if rate ~= Flag.UNCHANGED then change_rate(tenant, rate) end
-  if weight ~= Flag.UNCHANGED and tonumber(weight) ~= tenant.weight then
-    tenant.weight, tenant.turn_starts = tonumber(weight), nil
-  end
-  if is_paused == Flag.ON then
-    pause(tenant, pause_details, pause_ms, only_if_longer)
-  elseif is_paused == Flag.OFF then
-    tenant.paused_until = nil
-  end
+  return changed
 end
 
--- A key that is paused or out of tokens is scored in `Key.key_order` by when it unblocks. This applies even if it has
--- no jobs, so that an enqueue does not give it a turn.
-local settings_members, blocked_members, unblocked = {}, {}, {}
-for _, tenant in ipairs(changed) do
-  local member, unblocks_at = tenant.digest .. tenant.key, blocked_until(tenant)
-  if has_override(tenant) or tenant.paused_until then add_pair(settings_members, '0', member) end
+-- Updates the key in `Key.key_settings`, which listings read, and in `Key.key_order`, which claims read. A blocked key
+-- is scored by when it unblocks even if it has no jobs, so that an enqueue does not give it a turn.
+local function index_key(policy, state)
+  local member, unblocks_at = redis.sha1hex(state.key) .. state.key, blocked_until(state)
+  if has_override(state) or state.paused_until then
+    redis.call('ZADD', Key.key_settings, '0', member)
+  else
+    redis.call('ZREM', Key.key_settings, member)
+  end
   if unblocks_at then
-    add_pair(blocked_members, time_score(policy, unblocks_at), member)
+    redis.call('ZADD', Key.key_order, time_score(policy, unblocks_at), member)
   elseif tonumber(redis.call('ZSCORE', Key.key_order, member) or 0) >= KeyOrder.BLOCKED then
-    unblocked[#unblocked + 1] = tenant
+    reorder_keys(policy, { state })
   end
 end
-save_keys(policy, changed)
-batch_write('ZADD', Key.key_settings, settings_members)
-unlist_keys(changed)
-batch_write('ZADD', Key.key_order, blocked_members)
-reorder_keys(policy, unblocked)
 
--- A queue with key state must be in keyed mode, in which claims find jobs through `Key.key_order`. An empty cursor
--- starts the indexing of the jobs that earlier claims set aside in `Key.parked`.
-if policy.has_state and not policy.is_keyed then
-  redis.call('HSET', Key.meta, Meta.LIMITS, policy.limits_text .. Limits.KEYED_SUFFIX)
-  if has_parked then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end
+local policy = read_key_policy()
+for _, set in ipairs({ Key.parked, Key.key_order, Key.key_expiry, Key.key_settings }) do
+  AssertType.sorted_set(set)
 end
-leave_keyed_mode(policy)
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+local changed = apply_changes(policy)
+save_keys(policy, changed)
+for _, state in ipairs(changed) do
+  index_key(policy, state)
+end
+if policy.has_state and not policy.is_keyed then
+  -- Lock out the releases that would ignore the state, and start to index the jobs that their claims have set aside.
+  redis.call('HSET', Key.meta, Meta.LIMITS, (policy.limits_text or Limits.NONE) .. Limits.KEYED_SUFFIX)
+  if redis.call('EXISTS', Key.parked) == 1 then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end
+end
+drop_unused_state(policy)
 return 1

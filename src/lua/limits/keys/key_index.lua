@@ -1,113 +1,124 @@
--- Brings `Key.key_order` up to date in bounded batches. Each step is complete in itself, so any claim or maintenance
--- call can continue the work.
+-- Maintains the index through which claims find parked jobs. A parked job is runnable, but waits in `Key.parked`, in a
+-- group for its concurrency key or for its type. `Key.key_order` lists the keys, and `Meta.TYPE_LABELS` the types.
 --
--- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key. Jobs
--- that a worker had no handler for are grouped by a label for their type instead. A queue enters keyed mode when it is
--- fair, or when its concurrency keys have rate limits, overrides or pauses.
---@include limits/keys/key_store limits/keys/key_labels limits/parked_member jobs/claim/remove_claimed
+-- Each function does one bounded batch, so any later claim or maintenance call can continue the work.
+--@include limits/keys/key_store limits/keys/key_labels limits/keys/job_keys jobs/claim/remove_claimed
 
--- Adds a type to `Meta.TYPE_LABELS`, and returns whether it was missing.
-local function add_label(policy, job_type)
-  for listed_type in string.gmatch(policy.labels, '%S* ([^\n]*)\n') do
-    if listed_type == job_type then return false end
-  end
-  policy.labels = policy.labels .. ' ' .. job_type .. '\n'
-  redis.call('HSET', Key.meta, Meta.TYPE_LABELS, policy.labels)
-  return true
+local function save_labels(policy, text)
+  if text == policy.labels_text then return end
+  policy.labels_text = text
+  if text == '' then return redis.call('HDEL', Key.meta, Meta.TYPE_LABELS) end
+  redis.call('HSET', Key.meta, Meta.TYPE_LABELS, text)
 end
 
--- Parks jobs under their concurrency keys. The two lists have each job's `Order` and key. Returns a `KeyMember` per
--- distinct key.
-local function park_by_key(policy, orders, key_names)
-  local digests, distinct, rotation_members, members = {}, {}, {}, {}
-  for index, order in ipairs(orders) do
-    local key = key_names[index] or ''
-    if not digests[key] then
-      digests[key] = redis.sha1hex(key)
-      distinct[#distinct + 1], rotation_members[#rotation_members + 1] = key, digests[key] .. key
+-- Adds the types in the set `job_types` that are not listed yet.
+local function add_labels(policy, job_types)
+  if not next(job_types) then return end
+  local is_listed, lines = {}, { policy.labels_text }
+  for _, label in ipairs(parse_labels(policy.labels_text)) do
+    is_listed[label.type] = true
+  end
+  for job_type in pairs(job_types) do
+    if not is_listed[job_type] then lines[#lines + 1] = format_label({ type = job_type, last_digest = '' }) end
+  end
+  save_labels(policy, table.concat(lines))
+end
+
+-- Parks jobs of a fair queue under their keys, and gives each key a turn. Returns a `KeyMember` per distinct key.
+local function park_in_rotation(jobs)
+  local digests, key_members, parked_members = {}, {}, {}
+  for _, job in ipairs(jobs) do
+    if not digests[job.key] then
+      digests[job.key] = redis.sha1hex(job.key)
+      key_members[#key_members + 1] = digests[job.key] .. job.key
     end
-    add_pair(members, '0', digests[key] .. order)
+    add_pair(parked_members, '0', digests[job.key] .. job.order)
   end
-  batch_write('ZADD', Key.parked, members)
-  if policy.is_fair then
-    join_rotation(rotation_members)
-  else
-    reorder_keys_by_name(policy, distinct)
-  end
-  return rotation_members
+  batch_write('ZADD', Key.parked, parked_members)
+  join_rotation(key_members)
+  return key_members
 end
 
--- Parks runnable jobs under their keys, because a fair queue claims only from `Key.parked`. Each batch takes from both
--- `Key.fifo` and `Key.ready`, so that a long backlog does not delay retries.
-local function index_runnable(policy, max_count, placeholder_count)
-  local fifo_entries = redis.call('LRANGE', Key.fifo, 0, max_count - 1)
-  local ready_members = redis.call('ZRANGE', Key.ready, 0, max_count - 1, 'WITHSCORES')
-  local orders, ids, index_members, placeholders_taken = {}, {}, {}, 0
-  local default_rank = priority_rank(0)
-  for _, entry in ipairs(fifo_entries) do
-    local sequence = Entry.sequence_if_valid_job(entry)
-    if sequence then
-      orders[#orders + 1], ids[#ids + 1] = default_rank .. entry, Entry.id(entry)
-      add_pair(index_members, sequence, ids[#ids])
-    elseif Entry.is_placeholder(entry) then
-      placeholders_taken = placeholders_taken + 1
+-- Listings find a waiting job in `Key.fifo` or in `Key.waiting_index`, so a job that leaves the first joins the second.
+local function keep_listed(jobs)
+  local members = {}
+  for _, job in ipairs(jobs) do
+    if job.is_from_fifo then
+      add_pair(members, string.match(Order.sequence(job.order), '^%d+$') or '0', Order.id(job.order))
     end
   end
-  local malformed = #fifo_entries - placeholders_taken - #ids
-  for index = 1, #ready_members, 2 do
-    local entry, score = ready_members[index], tonumber(ready_members[index + 1])
-    orders[#orders + 1], ids[#ids + 1] = priority_rank(score) .. entry, Entry.id(entry)
-  end
-  park_by_key(policy, orders, batch_read('HMGET', Key.concurrency_keys, ids))
-  batch_write('ZADD', Key.waiting_index, index_members)
-  remove_claimed({ ready = #ready_members / 2, fifo = #fifo_entries }, placeholders_taken, placeholder_count)
-  if malformed > 0 then redis.call('HINCRBY', Key.meta, Meta.ORPHAN_COUNT, malformed) end
+  batch_write('ZADD', Key.waiting_index, members)
 end
 
--- Indexes the keys and labels of jobs that were parked before the queue entered keyed mode.
-local function index_parked(policy, max_count)
-  local key_names, last_digest = {}, policy.index_cursor
+-- Parks the first runnable jobs of a fair queue, which claims only from `Key.parked`.
+local function index_runnable(max_count, placeholder_count)
+  local jobs, counts = read_runnable(max_count)
+  park_in_rotation(jobs)
+  keep_listed(jobs)
+  remove_claimed(counts, counts.placeholders, placeholder_count)
+  if counts.malformed > 0 then redis.call('HINCRBY', Key.meta, Meta.ORPHAN_COUNT, counts.malformed) end
+end
+
+-- Continues a rebuild of the index with the next groups of `Key.parked`.
+local function continue_rebuild(policy, max_count)
+  local keys, job_types = {}, {}
   for _ = 1, max_count do
-    local range_start = last_digest == '' and '-' or '(' .. last_digest .. SortsAfter.DIGITS
-    local member = redis.call('ZRANGEBYLEX', Key.parked, range_start, '+', 'LIMIT', 0, 1)[1]
-    last_digest = member and Parked.digest(member)
-    if not last_digest then break end
+    local member = first_after_group(policy.index_cursor)
+    policy.index_cursor = member and Parked.digest(member)
+    if not member then break end
     local group = parked_under(member)
     if is_label(group) then
-      add_label(policy, TypeLabel.job_type(group))
+      job_types[TypeLabel.job_type(group)] = true
     else
-      key_names[#key_names + 1] = group
+      keys[#keys + 1] = group
     end
   end
-  reorder_keys_by_name(policy, key_names)
-  if last_digest then
-    redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, last_digest)
-  else
-    redis.call('HDEL', Key.meta, Meta.INDEX_CURSOR)
-  end
-  policy.index_cursor = last_digest
+  add_labels(policy, job_types)
+  reorder_keys(policy, read_keys(policy, keys))
+  if not policy.index_cursor then return redis.call('HDEL', Key.meta, Meta.INDEX_CURSOR) end
+  redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, policy.index_cursor)
 end
 
--- Indexes one batch of keys: those that are no longer blocked, and those that are still scored for the previous order
--- after `fair` was turned on or off. Returns whether more keys remain.
+-- Reorders the keys that are no longer blocked, and those that still have their score from before `fair` was turned on
+-- or off. Returns whether more may remain.
+local function reorder_due_keys(policy, max_count)
+  local keys, members = {}, due_members(policy, Key.key_order, policy.is_fair and KeyOrder.BLOCKED or 0, max_count)
+  for index, member in ipairs(members) do
+    keys[index] = KeyMember.key(member)
+  end
+  if policy.is_fair and #keys < max_count then
+    for _, head in ipairs(read_heads(max_count - #keys)) do
+      keys[#keys + 1], members[#members + 1] = KeyOrder.head_key(head), head
+    end
+  end
+  if #keys == 0 then return false end
+  batch_write('ZREM', Key.key_order, members)
+  reorder_keys(policy, read_keys(policy, keys))
+  return #keys >= max_count
+end
+
+-- Does one batch of the pending work. Returns whether more remains.
 local function index_keys(policy, max_count)
-  if policy.index_cursor then index_parked(policy, max_count) end
-  local key_names, due = {}, due_members(policy, Key.key_order, policy.is_fair and KeyOrder.BLOCKED or 0, max_count)
-  for index, member in ipairs(due) do
-    key_names[index] = KeyMember.key(member)
+  if policy.index_cursor then continue_rebuild(policy, max_count) end
+  local has_due_keys = policy.is_keyed and reorder_due_keys(policy, max_count)
+  return has_due_keys or policy.index_cursor
+end
+
+-- Releases before 0.7.0 park jobs without indexing them, unless the queue is `is_keyed`. Their claims overwrite
+-- `Meta.INDEX_MARK` with a cursor, which is how this release notices them during a rolling deploy. Starts a rebuild in
+-- that case. Returns true if it cannot, because the previous rebuild must finish first.
+local function rebuild_if_outdated(policy)
+  -- @guard redis-claim-indexes-jobs-of-earlier-release
+  if policy.is_keyed or policy.index_mark == KeyOrder.INDEXED or redis.call('EXISTS', Key.parked) == 0 then
+    return false
   end
-  local head_members = {}
-  if policy.is_fair and #due < max_count then
-    head_members =
-      redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.HEAD, KeyOrder.HEAD, 'LIMIT', 0, max_count - #due)
-  end
-  for _, member in ipairs(head_members) do
-    key_names[#key_names + 1] = KeyOrder.head_key(member)
-  end
-  local has_unindexed = policy.index_cursor and true or false
-  if #key_names == 0 then return has_unindexed end
-  batch_write('ZREM', Key.key_order, due)
-  batch_write('ZREM', Key.key_order, head_members)
-  reorder_keys_by_name(policy, key_names)
-  return #key_names >= max_count or has_unindexed
+  if policy.index_cursor then return true end
+  policy.index_cursor = ''
+  return false
+end
+
+-- Records that the index covers the parked jobs. Claims look for those jobs only while `Meta.LIMITS` exists.
+local function mark_indexed(policy)
+  if policy.is_keyed or policy.index_mark == KeyOrder.INDEXED or redis.call('EXISTS', Key.parked) == 0 then return end
+  redis.call('HSET', Key.meta, Meta.INDEX_MARK, KeyOrder.INDEXED, Meta.LIMITS, policy.limits_text or Limits.NONE)
 end

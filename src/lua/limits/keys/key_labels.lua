@@ -1,30 +1,43 @@
--- Finds the jobs that claims have parked (moved to `Key.parked`) because the worker had no handler for them. They are
--- grouped under a label, a name that stands for their type. The members of a group start with the same digest. A queue
--- enters keyed mode when it is fair, or when its concurrency keys have rate limits, overrides or pauses.
+-- Tracks the job types that wait for a worker with their handler. A claim that cannot handle a job parks it: it moves
+-- the job to `Key.parked`, under a label for its type. `Meta.TYPE_LABELS` lists the labels, so that no call has to scan
+-- `Key.parked` for them.
+--
+-- A label has one group of jobs, or in a fair queue one group per concurrency key. A digest (SHA-1) identifies a group.
 --@include limits/type_label
 
--- The digests of all groups of jobs that are parked under a type start with this prefix (see parked_member.lua).
+-- The digests of all groups of a type start with this prefix.
 local function label_prefix(job_type)
   return Digest.short(redis.sha1hex(type_label(job_type)))
 end
 
--- In keyed mode, `Meta.TYPE_LABELS` lists the job types that have parked jobs, so that no call scans all keys to find
--- them. A line is `<digest of the group that was restored last, or empty><+ if the next claim skips the type> <type>`.
+-- Parses the list. Only fair queues use `last_digest` and `is_skipped_next` (see restore_labels.lua).
 local function parse_labels(text)
   local labels = {}
   for last_digest, skip_mark, job_type in string.gmatch(text, '(%x*)(%+?) ([^\n]*)\n') do
-    labels[#labels + 1] = {
-      last_digest = last_digest,
-      is_skipped_next = skip_mark == '+',
-      type = job_type,
-      prefix = label_prefix(job_type),
-    }
+    labels[#labels + 1] = { type = job_type, last_digest = last_digest, is_skipped_next = skip_mark == '+' }
   end
   return labels
 end
 
--- Returns the first job that is parked under a label, after the group with the digest `last_digest` if that is given.
-local function first_parked_under(label, last_digest)
-  local range_start = last_digest and '(' .. last_digest .. SortsAfter.DIGITS or '[' .. label.prefix
-  return redis.call('ZRANGEBYLEX', Key.parked, range_start, '(' .. label.prefix .. SortsAfter.HEX, 'LIMIT', 0, 1)[1]
+local function format_label(label)
+  return label.last_digest .. (label.is_skipped_next and '+' or '') .. ' ' .. label.type .. '\n'
+end
+
+-- Returns the first job of a label, or with `after_digest` the first job of the group after that one.
+local function first_parked_under(label, after_digest)
+  local prefix = label_prefix(label.type)
+  local range_start = after_digest and '(' .. after_digest .. SortsAfter.DIGITS or '[' .. prefix
+  return redis.call('ZRANGEBYLEX', Key.parked, range_start, '(' .. prefix .. SortsAfter.HEX, 'LIMIT', '0', '1')[1]
+end
+
+-- Returns the digests of up to `max_count` groups of a label. It starts after `label.last_digest`, and wraps around.
+local function next_groups(label, max_count)
+  local digests, digest = {}, label.last_digest ~= '' and label.last_digest
+  while #digests < max_count do
+    local member = digest and first_parked_under(label, digest) or first_parked_under(label)
+    digest = member and Parked.digest(member)
+    if not digest or digest == digests[1] then break end
+    digests[#digests + 1] = digest
+  end
+  return digests
 end

@@ -1,64 +1,57 @@
--- Does one batch of maintenance for a queue in keyed mode: indexes jobs by concurrency key, and removes the state of
--- idle keys. A queue enters keyed mode when it is fair, or when its concurrency keys have rate limits, overrides or
--- pauses. A tenant is the parsed state of one concurrency key.
+-- Does one batch of maintenance for a queue that is fair, or whose concurrency keys have rate limits, overrides or
+-- pauses. It indexes jobs by key, and removes the state of idle keys.
 --
---! keys: meta fifo ready waiting_index concurrency_keys parked key_order key_state key_expiry key_settings
+--! keys: meta fifo ready waiting_index leases concurrency_keys parked key_order key_state key_expiry key_settings
 --! returns: 1 if another call has more work, else 0
 --! flags: allow-oom
---@include lib/now lib/batch lib/permissions limits/keys/key_index limits/keys/unlist_keys
+--@include lib/now lib/batch lib/permissions limits/keys/key_index
 
 local BATCH = 200
-local policy = read_key_policy()
-if not policy.is_keyed then return 0 end
 
-for _, set in ipairs({ Key.ready, Key.waiting_index, Key.parked, Key.key_order, Key.key_expiry, Key.key_settings }) do
-  AssertType.sorted_set(set)
+local function read_counter(field)
+  local text = redis.call('HGET', Key.meta, field) or '0'
+  if #text <= Counter.LENGTH_MAX and Counter.is_integer(text) then return tonumber(text) end
+  error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' })
 end
-AssertType.hash(Key.concurrency_keys)
-local counters = redis.call('HMGET', Key.meta, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT)
-for _, counter in ipairs(counters) do
-  if counter and (#counter > Counter.LENGTH_MAX or not Counter.is_integer(counter)) then
-    return redis.error_reply('HOLDFAST_DAMAGED a counter of the queue is not a number')
-  end
-end
+
 -- A fair queue claims only from `Key.parked`, so runnable jobs elsewhere must be moved there.
-local has_backlog = policy.is_fair
-  and (has_unindexed_backlog(policy, redis.call('LINDEX', Key.fifo, 0)) or redis.call('EXISTS', Key.ready) == 1)
-check_permissions(Key.meta, MOVE_COMMANDS)
-
--- Each step returns whether it has more work. The call then ends, which keeps it short.
-local function index_backlog()
-  if not has_backlog then return false end
-  local placeholder_count = tonumber(counters[1] or 0)
-  index_runnable(policy, BATCH, placeholder_count)
-  return has_unindexed_backlog(policy, redis.call('LINDEX', Key.fifo, 0)) or redis.call('EXISTS', Key.ready) == 1
+local function has_backlog(policy)
+  if not policy.is_fair then return false end
+  return predates_fairness(policy, redis.call('LINDEX', Key.fifo, 0)) or redis.call('EXISTS', Key.ready) == 1
 end
 
--- Saving a key deletes its state if the pause has ended and the bucket is full.
-local function expire_keys()
-  local key_names, tenants = due_members(policy, Key.key_expiry, '-inf', BATCH), {}
-  local get_tenant = load_keys(policy, key_names)
-  for index, key in ipairs(key_names) do
-    tenants[index] = get_tenant(key)
-  end
-  save_keys(policy, tenants)
-  unlist_keys(tenants)
-  return #key_names >= BATCH
+-- Saving a key deletes its state if its pause has ended and its token bucket is full.
+local function expire_keys(policy)
+  local states = read_keys(policy, due_members(policy, Key.key_expiry, '-inf', BATCH))
+  save_keys(policy, states)
+  batch_write('ZREM', Key.key_settings, members_without_settings(states))
+  return #states >= BATCH
 end
 
--- Claims remove the members of keys whose jobs were cancelled, but a queue may have no worker.
-local function drop_outdated()
+-- Claims remove the keys whose jobs were cancelled from the index, but a queue may have no worker.
+local function drop_outdated(policy)
   if redis.call('EXISTS', Key.parked) == 1 then return false end
   local members =
     redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.HEAD, KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, BATCH_CHUNK)
   batch_write('ZREM', Key.key_order, members)
-  if policy.labels ~= '' then redis.call('HDEL', Key.meta, Meta.TYPE_LABELS) end
+  save_labels(policy, '')
   return #members >= BATCH_CHUNK
 end
 
-local has_more = index_keys(policy, BATCH)
-if not has_more then has_more = index_backlog() end
-if not has_more then has_more = expire_keys() end
-if not has_more then has_more = drop_outdated() end
-if not has_more then has_more = leave_keyed_mode(policy) end
+local policy = read_key_policy()
+if not policy.is_keyed then return 0 end
+
+-- Everything that can fail is checked before the first write.
+for _, set in ipairs({ Key.ready, Key.waiting_index, Key.parked, Key.key_order, Key.key_expiry, Key.key_settings }) do
+  AssertType.sorted_set(set)
+end
+AssertType.hash(Key.concurrency_keys)
+read_counter(Meta.ORPHAN_COUNT)
+local placeholder_count, had_backlog = read_counter(Meta.PLACEHOLDER_COUNT), has_backlog(policy)
+check_permissions(Key.meta, MOVE_COMMANDS)
+
+-- The call ends after the first step that has more work, which keeps it short.
+if index_keys(policy, BATCH) then return 1 end
+if had_backlog then index_runnable(BATCH, placeholder_count) end
+local has_more = has_backlog(policy) or expire_keys(policy) or drop_outdated(policy) or drop_unused_state(policy)
 return has_more and 1 or 0

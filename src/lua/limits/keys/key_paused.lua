@@ -1,10 +1,9 @@
 -- Finds the paused concurrency keys on one page of the keys that have an override or a pause.
--- A tenant is the parsed state of one concurrency key.
 --
 --! keys: meta key_state key_settings
 --! args:
 --!   limit   the size of the page
---!   cursor  the short digest after which the page starts, or empty
+--!   cursor  the start of the key digest (SHA-1) after which the page starts, or empty
 --! returns:
 --!   next_cursor  empty on the last page
 --!   paused_keys
@@ -19,8 +18,7 @@ local key_names, paused_keys = {}, {}
 for index = 1, math.min(#members, limit) do
   key_names[index] = KeyMember.key(members[index])
 end
-local get_tenant = load_keys(read_key_policy(), key_names)
-for _, key in ipairs(key_names) do
-  if get_tenant(key).paused_until then paused_keys[#paused_keys + 1] = key end
+for _, state in ipairs(read_keys(read_key_policy(), key_names)) do
+  if state.paused_until then table.insert(paused_keys, state.key) end
 end
 return { #members > limit and Digest.short(members[limit]) or '', paused_keys }

@@ -1,81 +1,166 @@
--- Shared code of fair_pick.lua and ordered_pick.lua. Picking only reads, so a claim can pick again with other bounds.
--- A tenant is the state of one concurrency key (key_state.lua). A pick collects the chosen jobs (keyed_claim.lua).
--- `types` is the set of job types that the claim covers, or nil for all. keyed_claim.lua sets SCAN_MAX.
+-- A pick collects the jobs that one claim will lease, and those that it must skip. fair_pick.lua and ordered_pick.lua
+-- decide the order. Nothing is written before `write_pick`, so a claim can discard a pick and start again.
 --
--- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key.
+-- A skipped job is parked: it moves to a group in `Key.parked`. The group is that of its concurrency key, or a label
+-- for its type if the worker has no handler for it. A `state` has the limits of one key (see key_state.lua).
 --@include limits/keys/key_index
 
--- The number of running jobs per key. It is counted on first use.
-local running_by_key = nil
+-- Bounds the work of one claim that starts no job.
+local SKIPPED_MAX = 250
 
--- Jobs that this call completed still have their leases, and are not counted.
-local function count_running()
-  local is_completed, counts = {}, {}
-  for _, id in ipairs(completed_leases) do
-    is_completed[id] = true
-  end
-  local ids = redis.call('ZRANGE', Key.leases, 0, redis.call('ZCARD', Key.leases))
-  for index, key in ipairs(batch_read('HMGET', Key.concurrency_keys, ids)) do
-    if key and not is_completed[ids[index]] then counts[key] = (counts[key] or 0) + 1 end
-  end
-  return counts
+local function new_pick(request, max_jobs)
+  return {
+    request = request,
+    max_jobs = max_jobs,
+    bytes = 0, -- of the definitions that were read
+    is_truncated = false, -- whether the pick stopped at a bound
+    unparked_members = {}, -- to remove from `Key.parked`
+    unhandled = {}, -- jobs to park under their type
+    blocked = {}, -- jobs to park under their key
+    unlabelled = {}, -- jobs that are no longer parked under their type
+    changed_keys = {}, -- states to save
+    -- The picked jobs, in the form that `lease_jobs` takes.
+    count = 0,
+    entries = {},
+    ids = {},
+    may_have_run = {},
+    taken = { ready = 0, fifo = 0 },
+    placeholders_taken = 0,
+  }
 end
 
--- Returns whether the key has reached its concurrency limit, including the jobs that this claim has taken.
-local function is_full(tenant)
-  if not tenant.max then return false end
-  running_by_key = running_by_key or count_running()
-  return (running_by_key[tenant.key] or 0) + tenant.taken >= tenant.max
+local function has_room(pick)
+  return pick.count < pick.max_jobs and not pick.is_truncated
 end
 
-local function can_start(tenant)
+-- `types` is the set of job types that a worker handles, or nil for all.
+local function handles(types, job_type)
+  return not types or types[job_type]
+end
+
+-- Returns whether the key has reached its concurrency limit, including the jobs of this pick.
+local function is_full(pick, state)
+  if not state.max then return false end
+  local request = pick.request
+  request.running_by_key = request.running_by_key or count_running_by_key(request.completed_ids)
+  return (request.running_by_key[state.key] or 0) + state.taken >= state.max
+end
+
+local function can_start(pick, state)
   -- @guard redis-claim-skips-blocked-key
-  if (tenant.rate or tenant.paused_until) and blocked_until(tenant) then return false end
-  return not (tenant.max and is_full(tenant))
+  if (state.rate or state.paused_until) and blocked_until(state) then return false end
+  return not (state.max and is_full(pick, state))
 end
 
--- Returns the key's next parked job without consuming it. The first read gets `count` jobs, and later reads double.
-local function peek(tenant, count)
-  local members = tenant.members
-  if members and (members[tenant.next_index] or tenant.is_drained) then return members[tenant.next_index] end
-  if members then count = math.min(2 * #members, SCAN_MAX) end
-  local range_start = members and '(' .. members[#members] or '[' .. tenant.digest
+-- Returns the next member of the group with the digest `reader.digest`, without consuming it. The first read gets
+-- `count` members, and later reads double. The state of a key also serves as the reader of its group.
+local function peek(reader, count)
+  local members = reader.members
+  if members and (members[reader.next_index] or reader.is_drained) then return members[reader.next_index] end
+  if members then count = math.min(2 * #members, SKIPPED_MAX) end
   -- Passing the most common count as a string saves Redis from formatting a float.
-  local limit_argument = count == 2 and '2' or count
-  members = redis.call(
-    'ZRANGEBYLEX', Key.parked, range_start, '(' .. tenant.digest .. SortsAfter.DIGITS, 'LIMIT', '0', limit_argument
-  )
-  tenant.members, tenant.next_index, tenant.is_drained = members, 1, #members < count
+  members = read_group(reader.digest, count == 2 and '2' or count, members and members[#members])
+  reader.members, reader.next_index, reader.is_drained = members, 1, #members < count
   return members[1]
 end
 
--- Returns whether the claim covers the type of a job. If not, notes that the job must be parked under its type.
-local function is_handled(pick, tenant, order)
-  local definition = redis.call('HGET', Key.definitions, Order.id(order))
-  local job_type = definition and parse_job_type(definition)
-  pick.bytes = pick.bytes + (definition and #definition or 0)
-  local is_covered = not job_type or types[job_type]
-  if not is_covered then pick.unhandled[#pick.unhandled + 1] = { order = order, key = tenant.key, type = job_type } end
-  if pick.bytes >= BYTES_MAX or #pick.unhandled >= SCAN_MAX then pick.is_truncated = true end
-  return is_covered
+-- Consumes and returns the member that `peek` returned.
+local function unpark_next(pick, reader)
+  local member = reader.members[reader.next_index]
+  reader.next_index = reader.next_index + 1
+  pick.unparked_members[#pick.unparked_members + 1] = member
+  return member
 end
 
--- Adds a job to the pick, and charges it to its key's limits.
-local function take(pick, tenant, entry, may_have_run)
+local function read_definition(pick, order)
+  local definition = redis.call('HGET', Key.definitions, Order.id(order)) or ''
+  pick.bytes = pick.bytes + #definition
+  if pick.bytes >= BYTES_MAX then pick.is_truncated = true end
+  return definition
+end
+
+-- A label takes the place of a job's key in `Key.concurrency_keys`, so only the job's definition still has the key.
+local function read_labelled_job(pick, member)
+  local order = Parked.order(member)
+  return { order = order, key = parse_concurrency_key(read_definition(pick, order)) or '' }
+end
+
+local function restore_own_keys(jobs)
+  local key_fields, keyless_ids = {}, {}
+  for _, job in ipairs(jobs) do
+    if job.key == '' then
+      keyless_ids[#keyless_ids + 1] = Order.id(job.order)
+    else
+      add_pair(key_fields, Order.id(job.order), job.key)
+    end
+  end
+  batch_write('HSET', Key.concurrency_keys, key_fields)
+  batch_write('HDEL', Key.concurrency_keys, keyless_ids)
+end
+
+-- Adds a job to `pick.unhandled` or `pick.blocked`.
+local function skip(pick, list, job)
+  list[#list + 1] = job
+  if #list >= SKIPPED_MAX then pick.is_truncated = true end
+end
+
+-- Skips the job if the worker has no handler for it, and returns whether it did.
+local function skip_if_unhandled(pick, job)
+  job.type = parse_job_type(read_definition(pick, job.order))
+  if not job.type or pick.request.types[job.type] then return false end
+  skip(pick, pick.unhandled, job)
+  return true
+end
+
+-- Picks a job, and charges it to its key's limits.
+local function take(pick, state, entry, may_have_run)
   local position = pick.count + 1
   pick.count, pick.may_have_run[position] = position, may_have_run
   pick.entries[position], pick.ids[position] = entry, Entry.id(entry)
-  if tenant.taken == 0 and (tenant.rate or tenant.weight) then pick.changed_keys[#pick.changed_keys + 1] = tenant end
-  tenant.taken = tenant.taken + 1
+  if state.taken == 0 and (state.rate or state.weight) then pick.changed_keys[#pick.changed_keys + 1] = state end
+  state.taken = state.taken + 1
   -- @guard redis-start-takes-key-token
-  if tenant.rate then tenant.debt = tenant.debt + tenant.rate.period_ms end
+  if state.rate then state.debt = state.debt + state.rate.period_ms end
 end
 
--- Consumes the job that `peek` returned. Returns whether it was picked.
-local function take_parked(pick, tenant, member)
-  tenant.next_index = tenant.next_index + 1
-  pick.unparked_members[#pick.unparked_members + 1] = member
-  if types and not is_handled(pick, tenant, Parked.order(member)) then return false end
-  take(pick, tenant, Parked.entry(member), true)
+-- Consumes the next parked job of a key. Returns whether it was picked.
+local function take_parked(pick, state)
+  local member = unpark_next(pick, state)
+  if pick.request.types and skip_if_unhandled(pick, { order = Parked.order(member), key = state.key }) then
+    return false
+  end
+  take(pick, state, Parked.entry(member), true)
   return true
+end
+
+-- Parks jobs under their types. Returns whether some type had no parked job before.
+local function park_by_type(policy, jobs)
+  local members, label_fields, digests, job_types, has_new_type = {}, {}, {}, {}, false
+  for _, job in ipairs(jobs) do
+    if not job_types[job.type] and not first_parked_under({ type = job.type }) then has_new_type = true end
+    job_types[job.type] = true
+    local label = type_label(job.type) .. (policy.is_fair and TypeLabel.KEY_SEPARATOR .. job.key or '')
+    digests[label] = digests[label] or Parked.digest(parked_member(label, 0, ''))
+    add_pair(members, '0', digests[label] .. job.order)
+    add_pair(label_fields, Order.id(job.order), label)
+  end
+  batch_write('ZADD', Key.parked, members)
+  batch_write('HSET', Key.concurrency_keys, label_fields)
+  keep_listed(jobs)
+  add_labels(policy, job_types)
+  return has_new_type
+end
+
+-- Writes what the pick changed, apart from the leases and the order of the keys.
+local function write_pick(policy, pick)
+  batch_write('ZREM', Key.parked, pick.unparked_members)
+  restore_own_keys(pick.unlabelled)
+  pick.has_new_type = #pick.unhandled > 0 and park_by_type(policy, pick.unhandled)
+  local blocked_members = {}
+  for _, job in ipairs(pick.blocked) do
+    add_pair(blocked_members, '0', job.key_digest .. job.order)
+  end
+  batch_write('ZADD', Key.parked, blocked_members)
+  keep_listed(pick.blocked)
+  if #pick.changed_keys > 0 then save_keys(policy, pick.changed_keys) end
 end

@@ -1,45 +1,38 @@
--- Reads the queue's settings for concurrency keys.
---
--- A queue is in keyed mode while it is fair, has a rate limit per key or has key state, and afterwards until
--- `Key.parked`, where claims set runnable jobs aside, is empty. `Meta.LIMITS` then has a suffix that releases without
--- key limits reject, so they cannot start a job that a key's limit forbids.
+-- Reads a queue's key policy: the settings and the bookkeeping that all its concurrency keys share.
 
--- Returns nil unless all three values are valid.
-local function parse_rate(rate_limit, period_ms, burst)
-  rate_limit, period_ms, burst = tonumber(rate_limit), tonumber(period_ms), tonumber(burst)
-  if not (rate_limit and period_ms and burst) then return nil end
-  local has_zero, is_too_large = rate_limit * period_ms * burst == 0, rate_limit + period_ms + burst > 1e16
+-- Parses `<limit> <period ms> <burst>`. Returns nil if the text is missing or is no valid rate limit.
+local function parse_rate(text)
+  local limit, period_ms, burst = string.match(text or '', '^(%d+) (%d+) (%d+)$')
+  if not limit then return nil end
+  local has_zero, is_too_large = limit * period_ms * burst == 0, limit + period_ms + burst > 1e16
   if has_zero or is_too_large then return nil end
-  return { limit = rate_limit, period_ms = period_ms, burst = burst }
+  return { limit = tonumber(limit), period_ms = tonumber(period_ms), burst = tonumber(burst) }
 end
 
--- Reads the settings that apply to all keys, and checks the type of `Key.key_state`.
 local function read_key_policy()
-  local stored_limits, fair_since, key_rate, key_epoch, labels, index_cursor = unpack(redis.call(
+  local limits_text, fair_since, rate_text, epoch, labels_text, index_cursor, index_mark = unpack(redis.call(
     'HMGET', Key.meta, Meta.LIMITS, Meta.FAIR_SINCE, Meta.KEY_RATE, Meta.KEY_EPOCH, Meta.TYPE_LABELS,
-    Meta.INDEX_CURSOR
+    Meta.INDEX_CURSOR, Meta.INDEX_MARK
   ))
-  local limits_text = stored_limits or Limits.NONE
-  local per_key, mode = Limits.per_key_and_suffix(limits_text)
-  local rate_limit, period_ms, burst = string.match(key_rate or '', '^(%d+) (%d+) (%d+)$')
-  local rate = rate_limit and parse_rate(rate_limit, period_ms, burst)
-  if not per_key or (key_rate and not rate) then
+  local per_key, suffix = Limits.per_key_and_suffix(limits_text or Limits.NONE)
+  local rate = parse_rate(rate_text)
+  if not per_key or (rate_text and not rate) then
     error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' })
   end
   return {
-    limits_text = limits_text,
-    is_keyed = mode == Limits.KEYED_SUFFIX,
-    per_key = tonumber(per_key), -- the most running jobs per key
-    is_fair = fair_since, -- false, or the last sequence before the queue became fair
-    rate = rate,
-    epoch = Counter.up_to_9_digits(key_epoch or '') or '0', -- how often the rate limit per key has changed
-    labels = labels or '', -- the job types that were set aside for lack of a handler (key_labels.lua)
-    index_cursor = index_cursor, -- set while `Key.key_order` does not cover all of `Key.parked` yet
-    has_state = redis.call('HLEN', Key.key_state) > 0,
-  }
-end
+    -- The settings.
+    limits_text = limits_text, -- the stored `Limits`, or false
+    per_key = tonumber(per_key), -- the most running jobs per key, or nil
+    rate = rate, -- the rate limit per key, or nil
+    epoch = Counter.up_to_9_digits(epoch or '') or '0', -- how often that rate limit has changed
+    is_fair = fair_since ~= false, -- whether the keys take turns
+    fair_since = tonumber(fair_since) or 0, -- the sequence number of the last job before they did
 
--- Returns whether `Key.fifo` still has jobs from before the queue became fair.
-local function has_unindexed_backlog(policy, first_entry)
-  return (tonumber(Entry.sequence(first_entry or '')) or math.huge) <= (tonumber(policy.is_fair) or 0)
+    -- The bookkeeping.
+    has_state = redis.call('HLEN', Key.key_state) > 0, -- whether any key has an override, a pause or used tokens
+    is_keyed = suffix == Limits.KEYED_SUFFIX, -- whether releases that know only `per_key` are locked out
+    labels_text = labels_text or '', -- the job types that wait for a worker with their handler
+    index_cursor = index_cursor, -- where a rebuild of the index of keys continues, or false
+    index_mark = index_mark, -- tells whether that index needs a rebuild (see key_index.lua)
+  }
 end

@@ -1,42 +1,44 @@
 -- Refunds rate limit tokens for jobs that a worker claimed but has no handler for, because those jobs never started.
 -- Each job returns one token to the queue, and one to its concurrency key.
--- A tenant is the parsed state of one concurrency key.
 --
 --! keys: meta concurrency_keys parked key_order key_state key_expiry key_settings
 --! args per job:
 --!   id
 --! returns: 1
 --! flags: allow-oom
---@include lib/now lib/batch lib/permissions limits/throttle_counters limits/keys/key_store limits/keys/unlist_keys
+--@include lib/now lib/batch lib/permissions limits/keys/key_store
 
-local policy, key_names, refunded = read_key_policy(), {}, {}
--- Collect the jobs' concurrency keys. If no key has stored state, there is no bucket to refund, and the loop is
--- skipped.
-for _, key in ipairs(policy.has_state and batch_read('HMGET', Key.concurrency_keys, ARGV) or {}) do
-  key_names[#key_names + 1] = key or nil
+-- A bucket stores its used tokens as a debt, at one period per token (see token_bucket.lua).
+local function refund_queue(policy, job_count)
+  local rate = parse_rate(Limits.rate(policy.limits_text or ''))
+  if not rate then return end
+  local debt = current_debt(rate.limit, redis.call('HGET', Key.meta, Meta.START_BUCKET))
+  redis.call('HSET', Key.meta, Meta.START_BUCKET, format_bucket(math.max(0, debt - job_count * rate.period_ms)))
 end
+
+-- Refunds the keys of the jobs in memory, and returns the states that changed.
+local function refund_keys(policy, ids)
+  local get_state, refunded = load_keys(policy, {}), {}
+  for _, key in ipairs(batch_read('HMGET', Key.concurrency_keys, ids)) do
+    local state = get_state(key or '')
+    if state.debt > 0 then
+      if not state.is_refunded then table.insert(refunded, state) end
+      state.debt, state.is_refunded = math.max(0, state.debt - state.rate.period_ms), true
+    end
+  end
+  return refunded
+end
+
+local policy = read_key_policy()
 for _, set in ipairs({ Key.parked, Key.key_order, Key.key_expiry, Key.key_settings }) do
   AssertType.sorted_set(set)
 end
 check_permissions(Key.meta, MOVE_COMMANDS)
 
--- A bucket stores its used tokens as a debt, at one period per token (see token_bucket.lua).
-local queue_rate = parse_rate(Limits.rate(policy.limits_text))
-if queue_rate then
-  local debt = current_debt(queue_rate.limit, redis.call('HGET', Key.meta, Meta.START_BUCKET))
-  redis.call('HSET', Key.meta, Meta.START_BUCKET, format_bucket(math.max(0, debt - #ARGV * queue_rate.period_ms)))
-end
-
-local get_tenant = load_keys(policy, key_names)
-for _, key in ipairs(key_names) do
-  local tenant = get_tenant(key)
-  if tenant.debt > 0 then
-    if not tenant.is_refunded then refunded[#refunded + 1] = tenant end
-    tenant.debt, tenant.is_refunded = math.max(0, tenant.debt - tenant.rate.period_ms), true
-  end
-end
+local refunded = policy.has_state and refund_keys(policy, ARGV) or {}
+refund_queue(policy, #ARGV)
 save_keys(policy, refunded)
--- Drop keys without settings from listings, and update the claim order, because a refund can unblock a key.
-unlist_keys(refunded)
+batch_write('ZREM', Key.key_settings, members_without_settings(refunded))
+-- A refund can unblock a key.
 reorder_keys(policy, refunded)
 return 1

@@ -1,4 +1,4 @@
--- Reads the state of concurrency keys. The parsed state of one key is called a tenant.
+-- Reads the state of concurrency keys: the limits that apply to a key, its token bucket and its pause.
 --
 -- A token bucket's debt is its used tokens, multiplied by the period in milliseconds.
 --@include limits/token_bucket limits/keys/key_policy
@@ -10,62 +10,76 @@
 --   <paused since> <paused until> <who paused the key and why>
 -- A bucket under the queue's rate limit is valid only in the epoch in which it was written. Changing that limit starts
 -- a new epoch, which refills every bucket without touching it. A malformed record is treated as absent.
-local KEY_RECORD = '^(%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (.*)$'
+local KEY_RECORD = '^(%d*) (%d* %d* %d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (.*)$'
 
--- Returns the limits that apply to a key, its bucket and its pause. `taken` and `next_index` track the current claim.
+-- `taken` counts the jobs that the current claim starts. The empty key stands for jobs without a key, and has no limits.
 local function parse_key(policy, key, record)
-  local tenant = { key = key, taken = 0, next_index = 1, debt = 0 }
-  if key == '' then return tenant end
-  tenant.max, tenant.rate = policy.per_key, policy.rate or nil
-  if not record then return tenant end
-  local max, limit, period_ms, burst, weight, turn_starts, debt, debt_time, epoch, paused_since, paused_until, details =
+  local state = { key = key, taken = 0, debt = 0 }
+  if key == '' then return state end
+  state.max, state.rate = policy.per_key, policy.rate
+  if not record then return state end
+  local max, rate, weight, turn_starts, debt, debt_time, epoch, paused_since, paused_until, details =
     string.match(record, KEY_RECORD)
   -- The length check rejects numbers that are too long for Redis.
-  if not max or #record - #details > 160 then return tenant end
-  tenant.max_override, tenant.rate_override = tonumber(max), parse_rate(limit, period_ms, burst)
-  tenant.weight, tenant.turn_starts = tonumber(weight), tonumber(turn_starts)
-  tenant.max, tenant.rate = tenant.max_override or tenant.max, tenant.rate_override or tenant.rate
-  if tenant.rate and debt ~= '' and debt_time ~= '' and (tenant.rate_override or epoch == policy.epoch) then
-    tenant.debt = math.max(0, debt - math.max(0, now - debt_time) * tenant.rate.limit)
+  if not max or #record - #details > 160 then return state end
+  state.max_override, state.rate_override = tonumber(max), parse_rate(rate)
+  state.weight, state.turn_starts = tonumber(weight), tonumber(turn_starts)
+  state.max, state.rate = state.max_override or state.max, state.rate_override or state.rate
+  if state.rate and debt ~= '' and debt_time ~= '' and (state.rate_override or epoch == policy.epoch) then
+    state.debt = math.max(0, debt - math.max(0, now - debt_time) * state.rate.limit)
   end
   if (tonumber(paused_until) or 0) > now then
-    tenant.paused_since, tenant.paused_until, tenant.pause_details =
+    state.paused_since, state.paused_until, state.pause_details =
       paused_since, math.min(tonumber(paused_until), Time.FOREVER), details
   end
-  return tenant
+  return state
 end
 
--- Reads the records of many keys with one command. Returns a function that parses a key on first use, and afterwards
--- returns the same table. Also returns the stored records by key.
-local function load_keys(policy, key_names)
-  local records, loaded = {}, {}
-  -- The read is skipped if no key has stored state.
-  for index, record in ipairs(policy.has_state and batch_read('HMGET', Key.key_state, key_names) or {}) do
-    records[key_names[index]] = record
+-- Reads the records of `keys` with one command. Returns a function that gives the state of any key, always as the same
+-- table. Also returns the stored records by key.
+local function load_keys(policy, keys)
+  local records, states = {}, {}
+  if policy.has_state then
+    for index, record in ipairs(batch_read('HMGET', Key.key_state, keys)) do
+      records[keys[index]] = record
+    end
   end
-  local function get_tenant(key)
-    local tenant = loaded[key] or parse_key(policy, key, records[key])
-    loaded[key] = tenant
-    return tenant
+  local function get_state(key)
+    if states[key] then return states[key] end
+    if policy.has_state and records[key] == nil then records[key] = redis.call('HGET', Key.key_state, key) end
+    states[key] = parse_key(policy, key, records[key])
+    return states[key]
   end
-  return get_tenant, records
+  return get_state, records
+end
+
+-- Returns the states of `keys`, in the same order.
+local function read_keys(policy, keys)
+  local get_state, states = load_keys(policy, keys), {}
+  for index, key in ipairs(keys) do
+    states[index] = get_state(key)
+  end
+  return states
 end
 
 -- Returns when the key's pause and rate limit next allow a start, or nil if they allow one now.
-local function blocked_until(tenant)
-  local wait_ms = tenant.rate and ms_until_token(tenant.rate, tenant.debt) or 0
-  if wait_ms == 0 then return tenant.paused_until end
-  return math.min(Time.FOREVER, math.max(now + wait_ms, tenant.paused_until or 0))
+local function blocked_until(state)
+  local wait_ms = state.rate and ms_until_token(state.rate, state.debt) or 0
+  if wait_ms == 0 then return state.paused_until end
+  return math.min(Time.FOREVER, math.max(now + wait_ms, state.paused_until or 0))
 end
 
-local function has_override(tenant)
-  return tenant.max_override or tenant.rate_override or tenant.weight
+local function has_override(state)
+  return state.max_override or state.rate_override or state.weight
+end
+
+local function format_rate(rate)
+  return rate and string.format('%.0f %.0f %.0f', rate.limit, rate.period_ms, rate.burst) or Limits.NO_RATE
 end
 
 -- Returns the record without its bucket, turn and pause.
-local function format_override(tenant)
-  local rate = tenant.rate_override
-  return (tenant.max_override and string.format('%.0f ', tenant.max_override) or ' ')
-    .. (rate and string.format('%.0f %.0f %.0f ', rate.limit, rate.period_ms, rate.burst) or '   ')
-    .. (tenant.weight and Format.integer(tenant.weight) or '')
+local function format_override(state)
+  local max = state.max_override and Format.integer(state.max_override) or ''
+  local weight = state.weight and Format.integer(state.weight) or ''
+  return max .. ' ' .. format_rate(state.rate_override) .. ' ' .. weight
 end

@@ -1,132 +1,159 @@
--- Picks jobs in the order of the queue, and skips the concurrency keys that cannot start a job. A tenant is the state
--- of one key. The pick merges three sorted sources, and always takes the earliest:
--- - the window: the jobs at the front of `Key.fifo` and `Key.ready`.
--- - the heads: the members of `Key.key_order`, each of which stands for the first parked job of one key.
--- - the open tenants: the keys whose head was reached, and whose parked jobs are now read one by one.
--- `types` is the set of job types that the claim covers, or nil for all.
---
--- Parked jobs are runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their concurrency key.
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
+-- Picks jobs in the order of the queue, and parks (sets aside) those that cannot start. It merges three sorted sources,
+-- and always visits the earliest:
+-- - the window: the jobs at the front of the queue, which no claim has looked at yet.
+-- - the heads: the members of `Key.key_order`, each of which stands for the first parked job of one concurrency key.
+-- - the open groups: the parked jobs of the keys whose head was reached, and of the types that the worker handles.
 --@include limits/keys/key_pick
 
--- Inserts a key into `open_tenants`, which is sorted so that the key with the earliest job is last.
-local function open_tenant(open_tenants, tenant)
-  local member = can_start(tenant) and peek(tenant, 2)
+local function read_window(scan_size, placeholder_count)
+  local entries, scores, fifo_taken, all_taken = first_waiting(scan_size, placeholder_count)
+  local jobs, default_rank = {}, priority_rank(0)
+  for index, entry in ipairs(entries) do
+    local rank = scores[index] and priority_rank(scores[index]) or default_rank
+    jobs[index] = { order = rank .. entry, key = '', is_from_fifo = not scores[index] }
+  end
+  read_job_keys(jobs)
+  local has_more = #jobs < redis.call('LLEN', Key.fifo) - placeholder_count + redis.call('ZCARD', Key.ready)
+  return { jobs = jobs, has_more = has_more, fifo_taken = fifo_taken, all_taken = all_taken }
+end
+
+-- Tells `lease_jobs` to remove the first `count` jobs of the window from `Key.ready` and `Key.fifo`. `Key.fifo` may have
+-- placeholders of removed jobs between them.
+local function consume_window(pick, window, count)
+  local fifo_jobs = 0
+  for index = 1, count do
+    if window.jobs[index].is_from_fifo then fifo_jobs = fifo_jobs + 1 end
+  end
+  local fifo_entries = count == #window.jobs and window.all_taken.fifo or window.fifo_taken[count] or count
+  pick.taken, pick.placeholders_taken = { ready = count - fifo_jobs, fifo = fifo_entries }, fifo_entries - fifo_jobs
+end
+
+local function new_merge(policy, pick, window, heads)
+  local keys = {}
+  for index, head in ipairs(heads) do
+    keys[index] = KeyOrder.head_key(head)
+  end
+  for _, job in ipairs(window.jobs) do
+    keys[#keys + 1] = job.key
+  end
+  return {
+    pick = pick,
+    get_state = load_keys(policy, keys),
+    open_groups = {}, -- sorted so that the group with the earliest job is last
+    moved_keys = {}, -- the states of the keys that need a new head
+    old_heads = {}, -- to remove from `Key.key_order`
+  }
+end
+
+-- Inserts a group into the open groups by binary search, unless it has no job left.
+local function open_group(merge, group)
+  local member = peek(group, 2)
   if not member then return end
-  tenant.order = Parked.order(member)
-  local low, high = 1, #open_tenants + 1
+  group.order = Parked.order(member)
+  local groups = merge.open_groups
+  local low, high = 1, #groups + 1
   while low < high do
     local middle = math.floor((low + high) / 2)
-    if open_tenants[middle].order > tenant.order then
+    if groups[middle].order > group.order then
       low = middle + 1
     else
       high = middle
     end
   end
-  table.insert(open_tenants, low, tenant)
+  table.insert(groups, low, group)
 end
 
--- Reads up to `scan_size` runnable jobs, each with its order and key.
-local function read_window(scan_size, placeholder_count)
-  local entries, scores, fifo_taken, all_taken = first_waiting(scan_size, placeholder_count)
-  local ids = {}
-  local window = { fifo_taken = fifo_taken, all_taken = all_taken }
-  local default_rank = priority_rank(0)
-  for index, entry in ipairs(entries) do
-    ids[index] = Entry.id(entry)
+local function open_handled_types(merge, policy)
+  local pick = merge.pick
+  for _, label in ipairs(parse_labels(policy.labels_text)) do
+    if handles(pick.request.types, label.type) then
+      for _, digest in ipairs(next_groups(label, SKIPPED_MAX - #merge.open_groups)) do
+        open_group(merge, { digest = digest, is_type = true })
+      end
+    end
   end
-  for index, key in ipairs(batch_read('HMGET', Key.concurrency_keys, ids)) do
-    local rank = scores[index] and priority_rank(scores[index]) or default_rank
-    window[index] = { order = rank .. entries[index], key = key or '', is_from_fifo = not scores[index] }
-  end
-  window.has_more = #entries < redis.call('LLEN', Key.fifo) - placeholder_count + redis.call('ZCARD', Key.ready)
-  return window
 end
 
--- Notes how the first `count` jobs of the window leave `Key.ready` and `Key.fifo`, in the form that `lease_jobs` takes.
-local function consume_window(pick, window, count)
-  local fifo_count = 0
-  for index = 1, count do
-    fifo_count = fifo_count + (window[index].is_from_fifo and 1 or 0)
-  end
-  local from_fifo = window.fifo_taken[count] or count
-  if count == #window then from_fifo = window.all_taken.fifo end
-  pick.taken, pick.placeholders_taken = { ready = count - fifo_count, fifo = from_fifo }, from_fifo - fifo_count
+local function mark_moved(merge, state)
+  if state.is_moved then return end
+  state.is_moved, state.digest = true, redis.sha1hex(state.key)
+  table.insert(merge.moved_keys, state)
+  if state.kept_head then table.insert(merge.old_heads, state.kept_head) end
 end
 
--- Reads up to `scan_size` jobs and keys. While keys are still being indexed, only parked jobs are picked, because a job
--- from the window could overtake a parked job of its key. Returns a function that parks jobs and writes the new heads.
-local function pick_ordered(policy, pick, scan_size, placeholder_count)
-  local window = policy.is_indexing and { fifo_taken = {}, all_taken = { ready = 0, fifo = 0 } }
-    or read_window(scan_size, placeholder_count)
-  local heads = redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.HEAD, KeyOrder.HEAD, 'LIMIT', 0, scan_size)
-  local key_names = {}
-  for index, member in ipairs(heads) do
-    key_names[index] = KeyOrder.head_key(member)
-  end
-  for _, job in ipairs(window) do
-    key_names[#key_names + 1] = job.key
-  end
-  local get_tenant = load_keys(policy, key_names)
-  local open_tenants, visited_heads, moved_tenants, parked_members, index_members = {}, {}, {}, {}, {}
-  local window_index, head_index = 1, 1
+local function open_key(merge, state)
+  mark_moved(merge, state)
+  if not state.is_opened and can_start(merge.pick, state) then open_group(merge, state) end
+  state.is_opened = true
+end
 
-  -- Notes that the key's member in `Key.key_order` must be rewritten. Only such keys get a digest.
-  local function mark_moved(tenant)
-    if tenant.digest then return end
-    moved_tenants[#moved_tenants + 1], tenant.digest = tenant, redis.sha1hex(tenant.key)
+local function visit_head(merge, head)
+  local state = merge.get_state(KeyOrder.head_key(head))
+  local is_untouched = not (state.is_moved or state.kept_head)
+  if is_untouched and is_full(merge.pick, state) and not blocked_until(state) then
+    -- Nothing announces a free slot, so the head stays for the next claim to check.
+    state.kept_head = head
+  else
+    table.insert(merge.old_heads, head)
+    open_key(merge, state)
   end
+end
 
-  local function visit_head(tenant, member)
-    -- A key at its concurrency limit keeps its head, so that the next claim checks it again.
-    local keeps_head = not tenant.is_seen and not blocked_until(tenant) and is_full(tenant)
-    if not keeps_head then
-      visited_heads[#visited_heads + 1] = member
-      mark_moved(tenant)
-      if not tenant.is_seen then open_tenant(open_tenants, tenant) end
+-- Takes a job that the worker handles, or parks it under its key if the key cannot start a job.
+local function take_or_park(merge, job)
+  local pick, state = merge.pick, merge.get_state(job.key)
+  if can_start(pick, state) then return take(pick, state, Order.entry(job.order), not job.is_from_fifo or nil) end
+  mark_moved(merge, state)
+  job.key_digest = state.digest
+  skip(pick, pick.blocked, job)
+end
+
+local function visit_first_group(merge)
+  local pick, group = merge.pick, table.remove(merge.open_groups)
+  if group.is_type then
+    local job = read_labelled_job(pick, unpark_next(pick, group))
+    table.insert(pick.unlabelled, job)
+    take_or_park(merge, job)
+  elseif can_start(pick, group) then
+    take_parked(pick, group)
+  end
+  if group.is_type or can_start(pick, group) then open_group(merge, group) end
+end
+
+-- Reads up to `scan_size` jobs and heads. Returns a function that writes the new heads.
+local function pick_ordered(policy, pick, scan_size)
+  local window, heads = read_window(scan_size, pick.request.placeholder_count), read_heads(scan_size)
+  local merge = new_merge(policy, pick, window, heads)
+  open_handled_types(merge, policy)
+  if policy.may_lack_heads then
+    -- A job from the window must not overtake the parked jobs of its key.
+    for _, job in ipairs(window.jobs) do
+      open_key(merge, merge.get_state(job.key))
     end
-    tenant.is_seen = true
   end
 
-  -- Takes a job from the window, or parks it if its key cannot start a job.
-  local function visit_job(tenant, job)
-    local is_free = can_start(tenant)
-    if is_free and (not types or is_handled(pick, tenant, job.order)) then
-      return take(pick, tenant, Order.entry(job.order), not job.is_from_fifo or nil)
-    end
-    if job.is_from_fifo then
-      add_pair(index_members, string.match(Order.sequence(job.order), '^%d+$') or '0', Order.id(job.order))
-    end
-    if is_free then return end
-    mark_moved(tenant)
-    add_pair(parked_members, '0', tenant.digest .. job.order)
-  end
-
-  while pick.count < pick.max_jobs and not pick.is_truncated do
-    local job, head, tenant = window[window_index], heads[head_index], open_tenants[#open_tenants]
-    local head_order = head and KeyOrder.head_order(head)
+  local jobs_visited, heads_visited = 0, 0
+  while has_room(pick) do
+    local job, head = window.jobs[jobs_visited + 1], heads[heads_visited + 1]
+    local group, head_order = merge.open_groups[#merge.open_groups], head and KeyOrder.head_order(head)
     if (not job and window.has_more) or (not head and #heads >= scan_size) then
       -- A source is used up, and its unread part may come first.
-      pick.is_truncated = true
-    elseif head and (not job or head_order < job.order) and (not tenant or head_order < tenant.order) then
-      visit_head(get_tenant(key_names[head_index]), head)
-      head_index = head_index + 1
-    elseif tenant and (not job or tenant.order < job.order) then
-      open_tenants[#open_tenants] = nil
-      if can_start(tenant) then take_parked(pick, tenant, peek(tenant, 2)) end
-      open_tenant(open_tenants, tenant)
+      pick.is_truncated, pick.needs_longer_scan = true, true
+    elseif head and (not job or head_order < job.order) and (not group or head_order < group.order) then
+      visit_head(merge, head)
+      heads_visited = heads_visited + 1
+    elseif group and (not job or group.order < job.order) then
+      visit_first_group(merge)
     elseif job then
-      visit_job(get_tenant(job.key), job)
-      window_index = window_index + 1
+      if not (pick.request.types and skip_if_unhandled(pick, job)) then take_or_park(merge, job) end
+      jobs_visited = jobs_visited + 1
     else
       break
     end
   end
-  consume_window(pick, window, window_index - 1)
+  consume_window(pick, window, jobs_visited)
   return function()
-    batch_write('ZADD', Key.parked, parked_members)
-    batch_write('ZADD', Key.waiting_index, index_members)
-    batch_write('ZREM', Key.key_order, visited_heads)
-    reorder_keys(policy, moved_tenants)
+    batch_write('ZREM', Key.key_order, merge.old_heads)
+    reorder_keys(policy, merge.moved_keys)
   end
 end
