@@ -109,3 +109,22 @@ test('no key starves when more keys are parked than one claim scans', async () =
   for (let n = 0; n < 10; n += 1) for (const id of await claim(200)) second.add(id)
   expect(second.size).toBe(keys.length)
 })
+
+test('jobs that an earlier release parked are found, and are not overtaken while the index is rebuilt', async () => {
+  const keys = Array.from({ length: 450 }, (_, n) => `key ${n}`)
+  await limit('', '', 1)
+  await enqueue(['a', 'b'].flatMap((round) => keys.map((key, n) => withKey(`${round}${n}`, key))))
+  const first: string[] = []
+  for (let n = 0; n < 5; n += 1) first.push(...(await claim(200)))
+  expect(await queue.redis.zcard(queue.key('parked'))).toBe(keys.length)
+  await queue.run('job_cancel', [1, '0', '{}', ...first])
+  await enqueue(keys.map((key, n) => withKey(`c${n}`, key)))
+  await queue.redis.del(queue.key('key_order'))
+  const second: string[] = []
+  for (let n = 0; n < 5; n += 1) {
+    // Every claim of an earlier release stores its cursor here.
+    await queue.redis.hset(queue.key('meta'), 'parked_after', '')
+    second.push(...(await claim(250)))
+  }
+  expect(second.sort()).toEqual(keys.map((_, n) => `b${n}`).sort())
+})

@@ -960,6 +960,14 @@ export const MUTANTS = [
     test: 'an open transaction that ends with COMMIT does not block the ack of the owner, whose follow-up starts afterwards',
   },
 
+  // Key limits during a rolling deploy
+  {
+    guard: 'redis-claim-indexes-jobs-of-earlier-release',
+    change: 'true',
+    file: 'test/lua/limit.test.ts',
+    test: 'jobs that an earlier release parked are found, and are not overtaken while the index is rebuilt',
+  },
+
   // Flow control per key in the memory store
   {
     guard: 'memory-claim-checks-indexed-key',

@@ -224,6 +224,42 @@ describe.each(RELEASES)('release $version and the current build', ({ commit, rej
       expect(await chaosStore.miscounts(NAMESPACE)).toEqual([])
     })
 
+    test.each(['old', 'new'])('keep maxPerKey and the order of each key when the %s worker starts', async (first) => {
+      const oldBuild = await importOld()
+      const [firstBuild, secondBuild] = first === 'old' ? [oldBuild, current] : [current, oldBuild]
+      const hf = await connect(current)
+      await hf.setPolicy('default', { maxPerKey: 1 })
+      const released = gate()
+      const started: string[] = []
+      const optionsFor = (build: typeof current) => {
+        const task = build.handle(build.defineJob<string>('task'), async (name) => {
+          started.push(name)
+          await released.passed
+        })
+        return { handlers: [task], concurrency: 5, poll: WORKER.poll }
+      }
+      // Each release starts the first job of one key, parks the others, and stops claiming.
+      const stopping: Promise<unknown>[] = []
+      for (const [build, names, parked] of [
+        [firstBuild, ['a1', 'a2'], 1],
+        [secondBuild, ['a3', 'b1', 'b2', 'b3'], 4],
+      ] as const) {
+        for (const name of names) await hf.enqueue('task', name, { concurrencyKey: name.charAt(0) })
+        const worker = await (await connect(build)).worker(optionsFor(build))
+        await pollFor('parked jobs', async () => (await hf.policy('default')).parked === parked || undefined)
+        await pollFor('a started job', async () => started[stopping.length])
+        stopping.push(worker.stop())
+      }
+      expect(started).toEqual(['a1', 'b1'])
+      released.open()
+      await Promise.all(stopping)
+
+      await hf.enqueue('task', 'b4', { concurrencyKey: 'b' })
+      await (await connect(firstBuild)).runUntilEmpty({ ...optionsFor(firstBuild), concurrency: 1 })
+      expect(started).toEqual(['a1', 'b1', 'a2', 'a3', 'b2', 'b3', 'b4'])
+      expect(await chaosStore.miscounts(NAMESPACE)).toEqual([])
+    })
+
     test("resume each other's suspended jobs without repeating a step", async () => {
       const oldBuild = await importOld()
       const effects: string[] = []

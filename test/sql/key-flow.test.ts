@@ -13,6 +13,8 @@ interface Opened {
   readonly backend: Backend
   /** Counts this namespace's rows in a table. */
   count(table: string): Promise<number>
+  /** Leaves the parked jobs as releases before 0.7.0 stored them under `maxPerKey`. */
+  forgetKeys(): unknown
   close(): unknown
 }
 
@@ -28,7 +30,8 @@ async function openPostgres(): Promise<Opened> {
   const from = (table: string): string => `holdfast.${table} JOIN holdfast.namespace USING (namespace_id)`
   const count = async (table: string): Promise<number> =>
     Number((await server.query(`SELECT count(*) AS n FROM ${from(table)} WHERE name = '${namespace}'`))[0]?.n)
-  return { backend, count, close: () => backend.close() }
+  const forgetKeys = () => server.query('WITH keys AS (DELETE FROM holdfast.key_state) UPDATE holdfast.queue_policy SET by_key = false, is_rescanning = false')
+  return { backend, count, forgetKeys, close: () => backend.close() }
 }
 
 async function openSqlite(): Promise<Opened> {
@@ -36,7 +39,8 @@ async function openSqlite(): Promise<Opened> {
   const call: Backend['call'] = async (type, request) => store.call(type, request)
   const count = async (table: string): Promise<number> =>
     Number(store.connection.database.prepare(`SELECT count(*) FROM holdfast_${table}`).pluck().get())
-  return { backend: { call } as Backend, count, close: () => store.close() }
+  const forgetKeys = () => store.connection.database.exec('DELETE FROM holdfast_key_state; UPDATE holdfast_queue_policy SET by_key = 0, is_rescanning = 0')
+  return { backend: { call } as Backend, count, forgetKeys, close: () => store.close() }
 }
 
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `k${index}`)
@@ -148,6 +152,19 @@ describe.each([
     await setKeys([{ key: 'other', weight: 2 }])
     await ack(first.map((job) => complete(job)))
     expect(await drain(100)).toHaveLength(300)
+  })
+
+  it('starts the jobs that an earlier release parked before later jobs with their keys', async () => {
+    await setPolicy({ maxPerKey: 1 })
+    await add(names(600))
+    const parked = await add(names(600))
+    // Only keys that the first batch of the scan does not reach get a free slot.
+    const isFreed = ({ id }: { readonly id: string }): boolean => keyOf.get(id)?.startsWith('k9') === true
+    await ack((await drain(250)).filter(isFreed).map((job) => complete(job)))
+    await store.forgetKeys()
+    await add(['k99'])
+    const started = (await drain(250)).map(({ id }) => id)
+    expect(started.sort()).toEqual(parked.filter(isFreed).map(({ id }) => id).sort())
   })
 
   it('applies key limits to jobs that were deferred for another worker', async () => {

@@ -348,7 +348,7 @@ CREATE TABLE holdfast.queue_policy (
   max_per_key bigint,
   -- Claims must check limits or parked jobs.
   limited boolean NOT NULL DEFAULT false,
-  -- The key after which the next claim continues through the parked jobs, or through `key_hint` if `by_key` is set.
+  -- The key after which the next claim continues through `key_hint`.
   parked_after text COLLATE "C" NOT NULL DEFAULT '',
   pause_since bigint,
   pause_by text,

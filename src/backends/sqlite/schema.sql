@@ -259,8 +259,7 @@ CREATE TABLE holdfast_queue_policy (
   max_per_key INTEGER,
   -- Claims must check limits or parked jobs.
   limited INTEGER NOT NULL DEFAULT 0,
-  -- The key after which the next claim continues through the parked jobs, or through `holdfast_key_hint` if `by_key` is
-  -- set.
+  -- The key after which the next claim continues through `holdfast_key_hint`.
   parked_after TEXT NOT NULL DEFAULT '',
   pause_since INTEGER,
   pause_by TEXT,

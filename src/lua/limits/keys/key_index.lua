@@ -105,13 +105,16 @@ local function index_keys(policy, max_count)
 end
 
 -- Releases before 0.7.0 park jobs without indexing them, unless the queue is `is_keyed`. Their claims overwrite
--- `Meta.INDEX_MARK` with a cursor, which is how this release notices them during a rolling deploy. Starts a rebuild in
--- that case. Returns true if it cannot, because the previous rebuild must finish first.
+-- `Meta.INDEX_MARK` with a cursor, which is how this release notices them during a rolling deploy.
+local function has_unmarked_jobs(policy)
+  local is_marked = policy.limits_text and policy.index_mark == KeyOrder.INDEXED
+  return not (policy.is_keyed or is_marked) and redis.call('EXISTS', Key.parked) == 1
+end
+
+-- Starts a rebuild if the mark is missing. Returns true if it cannot, because the previous rebuild must finish first.
 local function rebuild_if_outdated(policy)
   -- @guard redis-claim-indexes-jobs-of-earlier-release
-  if policy.is_keyed or policy.index_mark == KeyOrder.INDEXED or redis.call('EXISTS', Key.parked) == 0 then
-    return false
-  end
+  if not has_unmarked_jobs(policy) then return false end
   if policy.index_cursor then return true end
   policy.index_cursor = ''
   return false
@@ -119,6 +122,6 @@ end
 
 -- Records that the index covers the parked jobs. Claims look for those jobs only while `Meta.LIMITS` exists.
 local function mark_indexed(policy)
-  if policy.is_keyed or policy.index_mark == KeyOrder.INDEXED or redis.call('EXISTS', Key.parked) == 0 then return end
+  if not has_unmarked_jobs(policy) then return end
   redis.call('HSET', Key.meta, Meta.INDEX_MARK, KeyOrder.INDEXED, Meta.LIMITS, policy.limits_text or Limits.NONE)
 end
