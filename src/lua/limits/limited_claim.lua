@@ -1,6 +1,6 @@
 -- The entry point for claims from a queue that has limits, and for workers that handle only some job types.
 --
--- Lua creates a script's functions anew on every call. The includes are therefore inside the functions that need them,
+-- Lua creates a script's functions again on every call. The includes are therefore inside the functions that need them,
 -- so that other queues, and calls that only ack, do not pay for them.
 
 -- Validates the queue's limits. Returns the claim function, and whether workers must treat the queue as limited.

@@ -19,7 +19,10 @@ local function read_limits(text)
   AssertType.hash(Key.concurrency_keys)
   AssertType.sorted_set(Key.parked)
   AssertType.sorted_set(Key.key_order)
-  if suffix ~= '' then AssertType.sorted_set(Key.key_expiry) end
+  if suffix ~= '' then
+    AssertType.hash(Key.key_state)
+    AssertType.sorted_set(Key.key_expiry)
+  end
   return limits
 end
 

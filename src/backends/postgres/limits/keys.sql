@@ -1,14 +1,17 @@
 -- The state of each concurrency key, for fair queues and per-key limits.
 --
--- Such a queue is served by key (`by_key`). It parks its jobs: they stay queued, but move from the ready index to an
--- index by key. An enqueue that parks jobs adds a hint, a row in `key_hint` that tells claims to check the key. A
--- deferred job is one that a worker had no handler for. It is parked under a label instead of a key: a text that starts
--- with byte 0x01 and the job's type.
+-- Terms:
+-- - A parked job is queued, but is indexed by its key instead of with the ready jobs. A key with such jobs has a row.
+-- - A deferred job is one that a worker had no handler for. It is parked under a label: byte 0x01, its type and key.
+-- - A hint is a row in `key_hint`. An enqueue that parks jobs adds one, which tells claims to check the key.
 --
--- Claims serve the keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
--- queue, `rank_seq` is the key's turn in a round-robin rotation. `KeyRow` in sql/limits/keys/key-table.ts describes the
--- columns.
--- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- Statements use `LATERAL`, `ctid` and `ORDER BY … LIMIT 1` where a join or `EXISTS` would be shorter. These forms
+-- always use an index, even if the table statistics are outdated.
+
+-- fragment: key_columns
+-- Claims serve keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
+-- queue, `rank_seq` is the key's turn in a round-robin rotation. schema.sql describes the other columns.
+key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 
 -- name: key_find
 -- Reads the state of the given concurrency keys.
@@ -17,7 +20,7 @@
 SELECT stored.*
 FROM unnest(:rows) AS input (key_name)
 CROSS JOIN LATERAL (
-  SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
+  SELECT @key_columns
   FROM holdfast.key_state
   WHERE namespace_id = :ns AND queue = :queue AND key = input.key_name
   LIMIT 1
@@ -25,14 +28,13 @@ CROSS JOIN LATERAL (
 
 -- name: key_next
 -- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
--- serve them.
--- `type` is empty, or selects the jobs that were deferred for workers with that handler.
+-- serve them. `type` is empty, or selects the jobs that were deferred for workers with that handler.
 --! args: queue text, limit bigint
 --! rows: type text
 SELECT next.*
 FROM unnest(:rows) AS input (job_type)
 CROSS JOIN LATERAL (
-  SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
+  SELECT @key_columns
   FROM holdfast.key_state
   WHERE namespace_id = :ns
     AND queue = :queue
@@ -48,10 +50,7 @@ CROSS JOIN LATERAL (
 --! args: queue text
 --! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint
 --! rows: limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text, type text
-INSERT INTO holdfast.key_state (
-  namespace_id, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at,
-  rate_of, settings, type
-)
+INSERT INTO holdfast.key_state (namespace_id, queue, @key_columns, type)
 SELECT :ns, :queue, input.*
 FROM unnest(:rows) AS input
 ON CONFLICT (namespace_id, queue, key) DO UPDATE SET
@@ -93,8 +92,7 @@ WHERE ctid = ANY (ARRAY(
 ))
 
 -- name: key_drop
--- Deletes the state of idle concurrency keys. The lateral subquery forces one lookup per key, whatever the table
--- statistics say.
+-- Deletes the state of idle concurrency keys.
 --! args: queue text
 --! rows: key text
 DELETE FROM holdfast.key_state
@@ -119,11 +117,7 @@ SELECT
     SELECT count(*)
     FROM (
       SELECT FROM holdfast.job AS job
-      WHERE job.namespace_id = :ns
-        AND job.queue = :queue
-        AND job.concurrency_key = input.key
-        AND job.state = 'queued'
-        AND job.parked
+      WHERE @is_parked_in(:queue) AND job.concurrency_key = input.key
       ORDER BY job.priority DESC, job.run_at, job.seq
       LIMIT :limit
     ) AS capped
@@ -168,8 +162,8 @@ SELECT
   (
     (
       SELECT seq
-      FROM holdfast.job
-      WHERE namespace_id = :ns AND queue = :queue AND state = 'queued' AND NOT parked
+      FROM holdfast.job AS job
+      WHERE @is_ready_in(:queue)
       ORDER BY priority DESC, run_at, seq
       LIMIT 1
     ) IS NOT NULL

@@ -48,11 +48,7 @@ GROUP BY 1
 --! args: queue text, limit bigint
 SELECT seq, type, @key_without_label AS key, priority, run_at, @payload_size AS bytes
 FROM holdfast.job AS job
-WHERE namespace_id = :ns
-  AND queue = :queue
-  AND state = 'queued'
-  AND NOT parked
-  AND @is_not_being_replaced
+WHERE @is_ready_in(:queue) AND @is_not_being_replaced
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit
 
@@ -76,12 +72,8 @@ WHERE EXISTS (SELECT FROM batch_guard_off)
 -- they are not counted.
 --! args: queue text
 SELECT count(*) AS jobs
-FROM holdfast.job
-WHERE namespace_id = :ns
-  AND queue = :queue
-  AND state = 'queued'
-  AND parked
-  AND concurrency_key IS NOT NULL
+FROM holdfast.job AS job
+WHERE @is_parked_in(:queue) AND concurrency_key IS NOT NULL
 
 -- name: parked_first
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
@@ -97,11 +89,7 @@ CROSS JOIN LATERAL (
     job.concurrency_key AS parked_under, job.priority, job.run_at,
     @payload_size AS bytes
   FROM holdfast.job AS job
-  WHERE job.namespace_id = :ns
-    AND job.queue = :queue
-    AND job.concurrency_key = input.key
-    AND job.state = 'queued'
-    AND job.parked
+  WHERE @is_parked_in(:queue) AND job.concurrency_key = input.key
     AND @is_not_being_replaced
   ORDER BY job.priority DESC, job.run_at, job.seq
   LIMIT input."limit"
@@ -113,12 +101,8 @@ CROSS JOIN LATERAL (
 WITH RECURSIVE keys AS (
   (
     SELECT concurrency_key AS key, 1 AS key_count
-    FROM holdfast.job
-    WHERE namespace_id = :ns
-      AND queue = :queue
-      AND state = 'queued'
-      AND parked
-      AND concurrency_key > :after
+    FROM holdfast.job AS job
+    WHERE @is_parked_in(:queue) AND concurrency_key > :after
     ORDER BY concurrency_key
     LIMIT 1
   )

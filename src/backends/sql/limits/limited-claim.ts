@@ -7,7 +7,7 @@
  * claims then find such jobs through the table `key_state`. The cost of a claim therefore depends on the number of
  * claimed and running jobs, but not on the backlog or the number of keys.
  */
-import type { QueueLimits, Throttle, ThrottleReason } from '../../protocol/index.ts'
+import type { Throttle, ThrottleReason } from '../../protocol/index.ts'
 import { NEVER } from '../../shared/key-flow.ts'
 import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../shared/limits.ts'
 import { AFTER_LABELS } from '../jobs/deferred-types.ts'
@@ -15,7 +15,7 @@ import { change, type Plan, read } from '../plan.ts'
 import { EMPTY_STATUS, KEYS_PER_BATCH, KeyIndex, type KeyStatus, readKeyStatus } from './keys/key-index.ts'
 import { KeyPicker } from './keys/key-picker.ts'
 import { dropUnusedState, isAnyParked } from './policy.ts'
-import { type QueueRow, storedBucket } from './policy-row.ts'
+import { type QueueRow, storedBucket, storedLimits } from './policy-row.ts'
 import type { Lease, QueueClaim, QueueClaimResult } from './queue-claim.ts'
 import { runningCounts } from './usage.ts'
 
@@ -73,7 +73,7 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   return {
     jobs,
     more: hasDueBacklog || mayClaimMore(allowance, outcome),
-    throttle: reason === null ? null : yield* recordThrottle(reason, index.row, limits, wakeAt),
+    throttle: reason === null ? null : yield* recordThrottle(reason, index.row, wakeAt),
     // A removed limit still counts until the jobs that it parked have started.
     isLimited: hasLimits || (!isFair && picker.hasVisitedKey),
     isForOthers,
@@ -91,13 +91,9 @@ function* readStatus(index: KeyIndex): Plan<KeyStatus> {
   return { ...EMPTY_STATUS, has_ready: 1, has_deferred: Number(hasParked) }
 }
 
-/** Counts a throttled claim, and tells the worker when to try again. `wakeAt` is when the first blocked key unblocks. */
-function* recordThrottle(
-  reason: ThrottleReason,
-  row: QueueRow,
-  { rate }: QueueLimits,
-  wakeAt: number | null,
-): Plan<Throttle> {
+/** Counts a throttled claim, and tells the worker when to try again. `wakeAt` is when the first key unblocks. */
+export function* recordThrottle(reason: ThrottleReason, row: QueueRow, wakeAt: number | null = null): Plan<Throttle> {
+  const { rate } = storedLimits(row, undefined)
   const { queue, now } = row
   yield* change('throttle_add', [{ queue, reason, count: 1 }])
   let inMs: number | null = null

@@ -10,12 +10,11 @@ import {
   limitsClaims,
   mayClaimMore,
   NO_LIMITS,
-  nextTokenInMs,
   takeTokens,
   throttleOf,
 } from '../../shared/limits.ts'
 import type { JobRow } from '../jobs/row.ts'
-import type { Candidate, QueueClaim } from '../limits/limited-claim.ts'
+import { type Candidate, type QueueClaim, recordThrottle } from '../limits/limited-claim.ts'
 import { type EnqueueRateRow, type QueueRow, storedBucket, storedLimits } from '../limits/policy-row.ts'
 import { runningCounts } from '../limits/usage.ts'
 import { change, type Plan, read } from '../plan.ts'
@@ -92,14 +91,11 @@ export function* claimHeads(
   const outcome = { requested, granted: picked.length, hasReady: scanned < ready.length, hasParked }
   const more = mayClaimMore(allowance, outcome)
   const reason = throttleOf(allowance, outcome)
-  if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
-  if (policy === undefined || limits.rate === null)
-    return { jobs, more, throttle: reason && { queue, reason, inMs: null } }
-  const bucketAfterClaim = jobs.length > 0 ? takeTokens(limits.rate, bucket, topic.now, jobs.length) : bucket
-  const rateLimitRow = { ...policy, rate_debt: bucketAfterClaim.debt, rate_at: bucketAfterClaim.at }
-  if (jobs.length > 0) yield* change('queue_advance', [rateLimitRow])
-  const inMs = reason === 'RATE_EXCEEDED' ? nextTokenInMs(limits.rate, bucketAfterClaim, topic.now) : null
-  return { jobs, more, throttle: reason && { queue, reason, inMs } }
+  if (policy === undefined) return { jobs, more, throttle: null }
+  const { debt, at } = limits.rate === null ? bucket : takeTokens(limits.rate, bucket, topic.now, jobs.length)
+  const row = { ...policy, rate_debt: debt, rate_at: at, now: topic.now }
+  if (limits.rate !== null && jobs.length > 0) yield* change('queue_advance', [row])
+  return { jobs, more, throttle: reason && (yield* recordThrottle(reason, row)) }
 }
 
 /** Returns the heads of these partitions that may start. Completes a repartition if the old partitions have drained. */

@@ -1,27 +1,26 @@
 -- The state of each concurrency key, for fair queues and per-key limits.
 --
--- Such a queue is served by key (`by_key`). It parks its jobs: they stay queued, but move from the ready index to an
--- index by key. An enqueue that parks jobs adds a hint, a row in `key_hint` that tells claims to check the key. A
--- deferred job is one that a worker had no handler for. It is parked under a label instead of a key: a text that starts
--- with byte 0x01 and the job's type.
---
--- Claims serve the keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
--- queue, `rank_seq` is the key's turn in a round-robin rotation. `KeyRow` in sql/limits/keys/key-table.ts describes the
--- columns.
--- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- Terms:
+-- - A parked job is queued, but is indexed by its key instead of with the ready jobs. A key with such jobs has a row.
+-- - A deferred job is one that a worker had no handler for. It is parked under a label: byte 0x01, its type and key.
+-- - A hint is a row in `key_hint`. An enqueue that parks jobs adds one, which tells claims to check the key.
+
+-- fragment: key_columns
+-- Claims serve keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
+-- queue, `rank_seq` is the key's turn in a round-robin rotation. schema.sql describes the other columns.
+key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 
 -- name: key_find
 -- Reads the state of the given concurrency keys.
 --! positional
-SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
+SELECT @key_columns
 FROM holdfast_key_state
 WHERE namespace_id = :ns AND queue = :queue AND key = :key
 
 -- name: key_next
 -- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
--- serve them.
--- `type` is empty, or selects the jobs that were deferred for workers with that handler.
-SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
+-- serve them. `type` is empty, or selects the jobs that were deferred for workers with that handler.
+SELECT @key_columns
 FROM holdfast_key_state INDEXED BY holdfast_key_state_next
 WHERE namespace_id = :ns
   AND queue = :queue
@@ -34,10 +33,7 @@ LIMIT :limit
 -- name: key_save
 -- Stores the state of concurrency keys. The caller holds the lock on the queue's policy.
 --! positional
-INSERT INTO holdfast_key_state (
-  namespace_id, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at,
-  rate_of, settings, type
-)
+INSERT INTO holdfast_key_state (namespace_id, queue, @key_columns, type)
 VALUES (
   :ns, :queue, :key, :rank_priority, :rank_at, :rank_seq, :served, :wake_at, :limited_until, :rate_debt, :rate_at,
   :rate_of, :settings, :type
@@ -78,11 +74,7 @@ SELECT :key AS key, count(*) AS jobs
 FROM (
   SELECT 1
   FROM holdfast_job INDEXED BY holdfast_job_parked
-  WHERE namespace_id = :ns
-    AND queue = :queue
-    AND concurrency_key = :key
-    AND state = 'queued'
-    AND parked = 1
+  WHERE @is_parked_in(:queue) AND concurrency_key = :key
   LIMIT :limit
 )
 

@@ -67,11 +67,7 @@ SELECT
   @key_without_label AS key,
   concurrency_key AS parked_under, priority, run_at, octet_length(payload) AS bytes
 FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE namespace_id = :ns
-  AND queue = :queue
-  AND concurrency_key = :key
-  AND state = 'queued'
-  AND parked = 1
+WHERE @is_parked_in(:queue) AND concurrency_key = :key
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit
 

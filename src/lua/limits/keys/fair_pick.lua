@@ -1,6 +1,6 @@
 -- Picks the jobs of a fair queue in weighted round robin over its concurrency keys. Each key has a group of runnable
 -- jobs in `Key.parked`, and a member in the rotation (key_order.lua). A key whose turn has ended goes to the end of the
--- rotation. If the claim is full in the middle of a turn, the key stays in front and remembers how many jobs it started.
+-- rotation. If the claim is full in the middle of a turn, the key stays in front and continues in the next claim.
 --@include limits/keys/key_pick
 
 -- A turn also ends after this many jobs that the worker does not handle, so that they cannot delay other keys.

@@ -1,5 +1,4 @@
 -- Reports the usage of concurrency keys: either the given keys, or one page of all keys in the order of their digests.
---
 -- A key's waiting jobs can be in three places: at the front of the queue, in the key's own group in `Key.parked`, or in
 -- a group for a job type that some worker had no handler for (a label). Groups sort by their digest (SHA-1).
 --

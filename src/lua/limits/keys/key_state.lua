@@ -12,7 +12,7 @@
 -- a new epoch, which refills every bucket without touching it. A malformed record is treated as absent.
 local KEY_RECORD = '^(%d*) (%d* %d* %d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (.*)$'
 
--- `taken` counts the jobs that the current claim starts. The empty key stands for jobs without a key, and has no limits.
+-- `taken` counts the jobs of the current claim. The empty key stands for jobs without a key, and has no limits.
 local function parse_key(policy, key, record)
   local state = { key = key, taken = 0, debt = 0 }
   if key == '' then return state end

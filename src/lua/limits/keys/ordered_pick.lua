@@ -17,8 +17,8 @@ local function read_window(scan_size, placeholder_count)
   return { jobs = jobs, has_more = has_more, fifo_taken = fifo_taken, all_taken = all_taken }
 end
 
--- Tells `lease_jobs` to remove the first `count` jobs of the window from `Key.ready` and `Key.fifo`. `Key.fifo` may have
--- placeholders of removed jobs between them.
+-- Tells `lease_jobs` to remove the first `count` jobs of the window from `Key.ready` and `Key.fifo`. `Key.fifo` may
+-- have placeholders of removed jobs between them.
 local function consume_window(pick, window, count)
   local fifo_jobs = 0
   for index = 1, count do

@@ -56,7 +56,7 @@ export function* maintainKeys(queues: readonly QueueRow[], limit: number, fence:
 
 function* maintainQueue(row: QueueRow, rowsMax: number): Plan<boolean> {
   const { queue, now } = row
-  // Claims on this queue wait meanwhile, so the batch is no larger than theirs.
+  // Claims on this queue wait for the lock, so the batch is no larger than theirs.
   const limit = Math.min(rowsMax, KEYS_PER_BATCH)
   const index = new KeyIndex(row)
   const expired = pluckKeys(yield* read('key_expired', [{ queue, until: now, limit }]))

@@ -1,6 +1,6 @@
 /**
  * The state of a queue's concurrency keys during one transaction. Keys are loaded from `key_state` on demand, changed
- * in memory, and saved together. Writers lock the queue's policy, so nothing else changes these rows meanwhile.
+ * in memory, and saved together. Writers lock the queue's policy, so nothing else changes these rows.
  *
  * A *parked* job is ready to run, but is indexed under its concurrency key instead of in the queue's ready index. A job
  * that was skipped because a worker had no handler for it is parked under a *label*, a string that combines its type
