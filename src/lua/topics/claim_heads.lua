@@ -3,7 +3,7 @@
 -- A topic runs the jobs of each partition one at a time, so only the first job of a partition, its head, can be
 -- claimed. `Key.heads` has the runnable heads by run time. A worker takes heads only from its own partitions.
 -- `completed_leases` (ack.lua) lists the jobs that this call has completed, whose leases are removed after the claim.
---@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/parked_member
+--@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/keys/job_keys
 
 local HEADS_MAX = 1024
 
@@ -38,18 +38,6 @@ local function read_heads(request)
   return heads, should_wake_others
 end
 
-local function count_running_by_key()
-  local is_completed, running_by_key = {}, {}
-  for _, id in ipairs(completed_leases) do
-    is_completed[id] = true
-  end
-  local ids = redis.call('ZRANGE', Key.leases, 0, redis.call('ZCARD', Key.leases))
-  for index, key in ipairs(batch_read('HMGET', Key.concurrency_keys, ids)) do
-    if key and not is_completed[ids[index]] then running_by_key[key] = (running_by_key[key] or 0) + 1 end
-  end
-  return running_by_key
-end
-
 -- A head for which a worker had no handler is also listed in `Key.parked`, by type, so that maintenance can find it.
 local function unhandled_member(definition, entry)
   return parked_member(type_label(parse_job_type(definition) or ''), 0, entry)
@@ -64,7 +52,7 @@ local function pick_heads(heads, max_count, types, max_per_key)
     unhandled = {}, -- to add to `Key.parked`
     is_blocked_by_key = false,
   }
-  local running_by_key = max_per_key and count_running_by_key()
+  local running_by_key = max_per_key and count_running_by_key(completed_leases)
 
   local function pick_or_skip(head, id, definition, key)
     local entry = Format.time(head.run_at) .. Definition.sequence(definition or '') .. id
@@ -114,44 +102,24 @@ local function update_heads(picked)
   if #deleted_ids > 0 then delete_jobs(deleted_ids) end
 end
 
--- Returns how many jobs may start under the concurrency limit (`slots`), the rate limit (`tokens`) and both (`jobs`).
-local function topic_allowance(limits)
-  local slots = math.huge
-  if limits.in_flight then
-    local running_count = redis.call('ZCARD', Key.leases) - #completed_leases
-    slots = math.max(0, limits.in_flight - running_count)
-  end
-  local tokens = limits.rate and available_tokens(limits.rate, limits.debt) or math.huge
-  return { slots = slots, tokens = tokens, jobs = math.min(slots, tokens) }
-end
-
--- Returns the code of the queue-wide limit that is used up.
-local function exhausted_limit(limits, allowance)
-  if allowance.slots <= allowance.tokens then return ThrottleCode.IN_FLIGHT end
-  return ThrottleCode.RATE .. Format.integer(ms_until_token(limits.rate, limits.debt))
-end
-
 -- Leases heads within the queue's limits, and fills in `result`.
 local function claim_heads(request, limits, result)
   local heads, should_wake_others = read_heads(request)
-  local allowance = topic_allowance(limits)
-  local picked = pick_heads(heads, math.min(request.max_jobs, allowance.jobs), request.types, limits.per_key)
+  local allowance = read_allowance(limits, request.max_jobs, #completed_leases)
+  local picked = pick_heads(heads, allowance.max_jobs, request.types, limits.per_key)
   picked.ready_ids, picked.runs = picked.ids, batch_read('HMGET', Key.runs, picked.ids)
   if #picked.ids + #picked.unhandled > 0 then picked.update_parked = update_heads end
   result.ids, result.definitions, result.previous_runs, result.retry_settings = lease_jobs(picked, 0)
   local count = #result.ids
-  if limits.rate and count > 0 then
-    limits.debt = limits.debt + count * limits.rate.period_ms -- takes a token per job
-    redis.call('HSET', Key.meta, Meta.START_BUCKET, format_bucket(limits.debt))
-  end
+  use_tokens(limits, count)
 
   -- If heads remain, tell the worker either to claim again, or which limit has stopped it.
   local is_satisfied = count >= request.max_jobs
   if picked.has_unseen_heads or picked.is_blocked_by_key then
-    if count < allowance.jobs and (picked.has_unseen_heads or is_satisfied) then
+    if count < allowance.total and (picked.has_unseen_heads or is_satisfied) then
       result.flags = ClaimFlag.HAS_MORE
     elseif not is_satisfied then
-      result.throttle = count < allowance.jobs and ThrottleCode.KEY or exhausted_limit(limits, allowance)
+      result.throttle = count < allowance.total and ThrottleCode.KEY or queue_throttle(limits, allowance)
       count_throttled(ThrottleText.code(result.throttle), 1)
     end
   end
