@@ -54,12 +54,15 @@ test.each(['x', '1', '-1 0', '1 2 3', `${'9'.repeat(17)} 0`])(
   },
 )
 
-test.each(['concurrency', 'parked', 'key_order'])('a %s key of the wrong type fails a claim before any write', async (role) => {
-  await queue.enqueue(['a', ''])
-  await limit('', '', 1)
-  await queue.redis.set(queue.key(role), 'text')
-  await refusesUnchanged(() => claim(1))
-})
+test.each(['concurrency', 'parked', 'key_order'])(
+  'a %s key of the wrong type fails a claim before any write',
+  async (role) => {
+    await queue.enqueue(['a', ''])
+    await limit('', '', 1)
+    await queue.redis.set(queue.key(role), 'text')
+    await refusesUnchanged(() => claim(1))
+  },
+)
 
 test('job_add declines while the queue has an enqueue rate limit, and works again once the limit is removed', async () => {
   expect(await queue.run('job_add', ['a', 't\n\nu'])).toBe('qnw')

@@ -30,7 +30,10 @@ async function openPostgres(): Promise<Opened> {
   const from = (table: string): string => `holdfast.${table} JOIN holdfast.namespace USING (namespace_id)`
   const count = async (table: string): Promise<number> =>
     Number((await server.query(`SELECT count(*) AS n FROM ${from(table)} WHERE name = '${namespace}'`))[0]?.n)
-  const forgetKeys = () => server.query('WITH keys AS (DELETE FROM holdfast.key_state) UPDATE holdfast.queue_policy SET by_key = false, is_rescanning = false')
+  const forgetKeys = () =>
+    server.query(
+      'WITH keys AS (DELETE FROM holdfast.key_state) UPDATE holdfast.queue_policy SET by_key = false, is_rescanning = false',
+    )
   return { backend, count, forgetKeys, close: () => backend.close() }
 }
 
@@ -39,7 +42,10 @@ async function openSqlite(): Promise<Opened> {
   const call: Backend['call'] = async (type, request) => store.call(type, request)
   const count = async (table: string): Promise<number> =>
     Number(store.connection.database.prepare(`SELECT count(*) FROM holdfast_${table}`).pluck().get())
-  const forgetKeys = () => store.connection.database.exec('DELETE FROM holdfast_key_state; UPDATE holdfast_queue_policy SET by_key = 0, is_rescanning = 0')
+  const forgetKeys = () =>
+    store.connection.database.exec(
+      'DELETE FROM holdfast_key_state; UPDATE holdfast_queue_policy SET by_key = 0, is_rescanning = 0',
+    )
   return { backend: { call } as Backend, count, forgetKeys, close: () => store.close() }
 }
 
@@ -164,7 +170,12 @@ describe.each([
     await store.forgetKeys()
     await add(['k99'])
     const started = (await drain(250)).map(({ id }) => id)
-    expect(started.sort()).toEqual(parked.filter(isFreed).map(({ id }) => id).sort())
+    expect(started.sort()).toEqual(
+      parked
+        .filter(isFreed)
+        .map(({ id }) => id)
+        .sort(),
+    )
   })
 
   it('applies key limits to jobs that were deferred for another worker', async () => {

@@ -5,14 +5,7 @@
 
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
 import { typesIn } from '../../shared/claim-limits.ts'
-import {
-  allowanceOf,
-  limitsClaims,
-  mayClaimMore,
-  NO_LIMITS,
-  takeTokens,
-  throttleOf,
-} from '../../shared/limits.ts'
+import { allowanceOf, limitsClaims, mayClaimMore, NO_LIMITS, takeTokens, throttleOf } from '../../shared/limits.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { type Candidate, type QueueClaim, recordThrottle } from '../limits/limited-claim.ts'
 import { type EnqueueRateRow, type QueueRow, storedBucket, storedLimits } from '../limits/policy-row.ts'

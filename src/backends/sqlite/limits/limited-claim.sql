@@ -36,6 +36,7 @@ LIMIT :limit
 
 -- name: job_park
 -- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
+--! positional
 UPDATE holdfast_job
 SET
   parked = 1,
@@ -45,6 +46,7 @@ WHERE seq = :seq AND state = 'queued'
 
 -- name: job_unpark (SQLite only)
 -- Unparks a job. If it was parked under a type label, its concurrency key is restored from `own_key`.
+--! positional
 UPDATE holdfast_job
 SET
   parked = 0,
@@ -62,6 +64,7 @@ WHERE @is_parked_in(:queue) AND concurrency_key IS NOT NULL
 -- name: parked_first
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
 -- label, and `key` is the job's real concurrency key.
+--! positional
 SELECT
   seq, type,
   @key_without_label AS key,

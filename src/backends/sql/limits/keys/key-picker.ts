@@ -195,9 +195,11 @@ export class KeyPicker {
   /** Reads further in every source that has run out. A growing limit keeps the number of statements small. */
   private *readMore(): Plan<void> {
     const sources = this.sources.filter(needsRead)
+    // One more than a claim can take and skip, so that no source runs out at this limit.
+    const limitMax = this.limits.maxJobs + SKIPPED_MAX + 1
     for (const source of sources) {
       const growthFactor = source.state === null ? 4 : 2
-      source.limit = source.limit === 0 ? this.room + 1 : source.limit * growthFactor
+      source.limit = source.limit === 0 ? this.room + 1 : Math.min(source.limit * growthFactor, limitMax)
     }
     yield* this.readJobs(sources)
   }
@@ -271,7 +273,7 @@ export class KeyPicker {
   private *finish(): Plan<void> {
     const { table, toPark } = this
     while (this.sources.some(needsRead)) yield* this.readMore()
-    for (const { state, jobs } of this.sources) if (state !== null) table.setHead(state, jobs[0])
+    for (const { state, jobs } of this.sources) if (state !== null) this.updateRank(state, jobs[0])
     yield* change(
       'job_park',
       toPark.map(({ job, parkUnder }) => ({ seq: job.seq, label: isLabel(parkUnder) ? parkUnder : null })),
@@ -284,6 +286,15 @@ export class KeyPicker {
       if (state.rank === null || byRank(jobRank(job), state.rank) < 0) table.setHead(state, job)
       this.visitedKeys.push(state)
     }
+  }
+
+  /**
+   * A rank that is too early only makes claims read the key sooner. While every claim reads all keys anyway, leaving it
+   * saves a write per key.
+   */
+  private updateRank(state: KeyState, head: Candidate | undefined): void {
+    const isEarly = head !== undefined && state.rank !== null && byRank(state.rank, jobRank(head)) <= 0
+    if (this.table.isFair || this.hasMoreKeys || !isEarly) this.table.setHead(state, head)
   }
 
   /** How many more jobs the claim may pick. */
