@@ -8,15 +8,9 @@ local function limited_claims(limits_text)
 --@include limits/read_limits limits/keys/key_policy
   local limits, policy = read_limits(limits_text or Limits.NONE), read_key_policy()
 
-  local function claim(requested_count, placeholder_count)
+  local function claim(request, result)
 --@include limits/keys/keyed_claim
-    -- `types`, `completed_leases` and the two backlog flags belong to the caller, claim_and_reply.lua.
-    local request = { count = requested_count, types = types, completed_ids = completed_leases }
-    request.placeholder_count, request.waits_for_due_backlog = placeholder_count, waits_for_due_backlog
-    local result = claim_with_limits(limits, policy, request)
-    has_due_backlog = has_due_backlog or result.has_due_backlog
-    return result.ids, result.definitions, result.previous_records, result.retry_settings, result.has_more,
-      result.throttle, result.flags
+    claim_with_limits(limits, policy, request, result)
   end
 
   -- Fairness alone is no limit, so workers keep prefetching. A removed limit counts until the jobs that it held back

@@ -2,7 +2,7 @@
 -- due, which makes them runnable, and then leases as many jobs as the script's `limit` argument asks for.
 --
 -- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
---@include lib/check_claim_keys jobs/claim/lease_jobs
+--@include lib/check_claim_keys jobs/claim/lease_jobs limits/limited_claim
 
 -- The job types that the claim covers, as a set. nil means all types.
 local types = nil
@@ -10,8 +10,6 @@ local types = nil
 -- next in order, so a claim leases nothing, unless its `limit` says to ignore the backlog.
 local has_due_backlog, waits_for_due_backlog = false, string.sub(limit, -1) ~= ClaimLimit.IGNORE_DUE_BACKLOG
 if not waits_for_due_backlog then limit = string.sub(limit, 1, -2) end
--- Defines `limited_claims`. It comes here because it reads the three variables above, and may set `has_due_backlog`.
---@include limits/limited_claim
 
 local function promote_due_jobs()
   local due_at = next_due()
@@ -32,8 +30,9 @@ local function claim_jobs(result, claim_limited, placeholder_count)
   elseif has_due_backlog and waits_for_due_backlog then
     result.has_more = true
   elseif claim_limited then
-    result.ids, result.definitions, result.runs, result.retry_settings, result.has_more, result.throttle, result.flags =
-      claim_limited(tonumber(limit), placeholder_count)
+    local request = { count = tonumber(limit), types = types, completed_ids = completed_leases }
+    request.placeholder_count, request.waits_for_due_backlog = placeholder_count, waits_for_due_backlog
+    claim_limited(request, result)
   elseif limit ~= '0' then
     local claimable = read_claimable(tonumber(limit), placeholder_count)
     result.ids, result.definitions, result.runs, result.retry_settings = lease_jobs(claimable, placeholder_count)
@@ -65,7 +64,7 @@ local function claim_and_reply(ack_codes, paused, placeholder_count, limits_text
   local flags = result.flags
   if is_limited then flags = flags .. ClaimFlag.LIMITED end
   if result.has_more then flags = flags .. ClaimFlag.HAS_MORE end
-  if has_due_backlog then flags = flags .. ClaimFlag.DUE_BACKLOG end
+  if has_due_backlog or result.has_due_backlog then flags = flags .. ClaimFlag.DUE_BACKLOG end
   local due_at = next_due()
   return {
     ack_codes,

@@ -57,7 +57,7 @@ local function start_jobs(policy, request, allowance, result)
     and policy.labels_text ~= ''
     and restore_to_front(policy, request.types, allowance.max_jobs)
   local pick = pick_jobs(policy, request, allowance)
-  result.ids, result.definitions, result.previous_records, result.retry_settings =
+  result.ids, result.definitions, result.runs, result.retry_settings =
     lease_jobs(pick, policy.is_fair and 0 or request.placeholder_count)
   if pick.has_new_type then result.flags = ClaimFlag.NEW_PARKED_TYPE end
   -- The restored jobs belonged to blocked keys, so the next claim needs more of them.
@@ -101,10 +101,9 @@ local function has_waiting_jobs()
   return redis.call('EXISTS', Key.fifo, Key.ready) > 0 or redis.call('EXISTS', Key.parked, Key.key_order) == 2
 end
 
--- Returns the leased jobs, whether another claim could get more, and otherwise which limit prevents that.
-local function claim_with_limits(limits, policy, request)
+-- Fills `result` with the leased jobs, whether another claim could get more, and otherwise which limit prevents that.
+local function claim_with_limits(limits, policy, request, result)
   check_permissions(Key.meta, MOVE_COMMANDS)
-  local result = { ids = {}, definitions = {}, previous_records = {}, retry_settings = {}, throttle = '', flags = '' }
 
   -- Indexing continues while the limits allow no start, so that every key has its turn when they allow one again.
   local is_index_outdated, has_unread = rebuild_if_outdated(policy), false
@@ -113,7 +112,7 @@ local function claim_with_limits(limits, policy, request)
   end
   policy.may_lack_heads = has_unread or is_index_outdated
   result.has_more = result.has_due_backlog and request.waits_for_due_backlog or false
-  if result.has_more then return result end
+  if result.has_more then return end
 
   local allowance = read_allowance(limits, request.count, #request.completed_ids)
   if allowance.max_jobs > 0 and start_jobs(policy, request, allowance, result) then has_unread = true end
@@ -134,5 +133,4 @@ local function claim_with_limits(limits, policy, request)
 
   if not is_index_outdated then mark_indexed(policy) end
   drop_unused_state(policy)
-  return result
 end
