@@ -3,7 +3,7 @@
 -- A topic runs the jobs of each partition one at a time, so only the first job of a partition, its head, can be
 -- claimed. `Key.heads` has the runnable heads by run time. A worker takes heads only from its own partitions.
 -- `completed_leases` (ack.lua) lists the jobs that this call has completed, whose leases are removed after the claim.
---@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/keys/job_keys
+--@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/parked_member
 
 local HEADS_MAX = 1024
 
@@ -52,7 +52,12 @@ local function pick_heads(heads, max_count, types, max_per_key)
     unhandled = {}, -- to add to `Key.parked`
     is_blocked_by_key = false,
   }
-  local running_by_key = max_per_key and count_running_by_key(completed_leases)
+  local running_by_key = nil
+  if max_per_key then
+    -- Included here, because the script is close to Lua's limit of 200 locals.
+--@include limits/keys/job_keys
+    running_by_key = count_running_by_key(completed_leases)
+  end
 
   local function pick_or_skip(head, id, definition, key)
     local entry = Format.time(head.run_at) .. Definition.sequence(definition or '') .. id
