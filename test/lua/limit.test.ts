@@ -11,7 +11,7 @@ beforeAll(async () => {
 afterAll(() => queue.close())
 beforeEach(() => queue.redis.flushall())
 
-const SCAN_MAX = 400
+const SCAN_MAX = 250
 const DIGESTS_MAX = 100
 
 const limit = (inFlight: string | number, rate: string, perKey: string | number, gate = '-') =>
@@ -54,12 +54,15 @@ test.each(['x', '1', '-1 0', '1 2 3', `${'9'.repeat(17)} 0`])(
   },
 )
 
-test.each(['concurrency', 'parked'])('a %s key of the wrong type fails a claim before any write', async (role) => {
-  await queue.enqueue(['a', ''])
-  await limit('', '', 1)
-  await queue.redis.set(queue.key(role), 'text')
-  await refusesUnchanged(() => claim(1))
-})
+test.each(['concurrency', 'parked', 'key_order'])(
+  'a %s key of the wrong type fails a claim before any write',
+  async (role) => {
+    await queue.enqueue(['a', ''])
+    await limit('', '', 1)
+    await queue.redis.set(queue.key(role), 'text')
+    await refusesUnchanged(() => claim(1))
+  },
+)
 
 test('job_add declines while the queue has an enqueue rate limit, and works again once the limit is removed', async () => {
   expect(await queue.run('job_add', ['a', 't\n\nu'])).toBe('qnw')
@@ -108,4 +111,23 @@ test('no key starves when more keys are parked than one claim scans', async () =
   const second = new Set<string>()
   for (let n = 0; n < 10; n += 1) for (const id of await claim(200)) second.add(id)
   expect(second.size).toBe(keys.length)
+})
+
+test('jobs that an earlier release parked are found, and are not overtaken while the index is rebuilt', async () => {
+  const keys = Array.from({ length: 450 }, (_, n) => `key ${n}`)
+  await limit('', '', 1)
+  await enqueue(['a', 'b'].flatMap((round) => keys.map((key, n) => withKey(`${round}${n}`, key))))
+  const first: string[] = []
+  for (let n = 0; n < 5; n += 1) first.push(...(await claim(200)))
+  expect(await queue.redis.zcard(queue.key('parked'))).toBe(keys.length)
+  await queue.run('job_cancel', [1, '0', '{}', ...first])
+  await enqueue(keys.map((key, n) => withKey(`c${n}`, key)))
+  await queue.redis.del(queue.key('key_order'))
+  const second: string[] = []
+  for (let n = 0; n < 5; n += 1) {
+    // Every claim of an earlier release stores its cursor here.
+    await queue.redis.hset(queue.key('meta'), 'parked_after', '')
+    second.push(...(await claim(250)))
+  }
+  expect(second.sort()).toEqual(keys.map((_, n) => `b${n}`).sort())
 })

@@ -26,7 +26,7 @@ import { edit } from './deduplication/edit.ts'
 import { JobKeys } from './deduplication/job-keys.ts'
 import { Dependencies } from './dependencies/dependencies.ts'
 import { applyAck, deadLetter, updateJobs } from './jobs/ack.ts'
-import { cancel, linkReplayToSource, promote, remove, signal } from './jobs/control.ts'
+import { cancel, linkReplayToSource, promote, remove, type StoreAccess, signal } from './jobs/control.ts'
 import { type ReadyRows, takeReadyJobs } from './jobs/deferred-types.ts'
 import { Queue } from './jobs/queue.ts'
 import { JobRow } from './jobs/row.ts'
@@ -65,8 +65,7 @@ export class MemoryStore {
   /** Counts the jobs that were released or created when another job finished. A change wakes the workers. */
   releasedCount = 0
 
-  /** The parts of the store that the operations in other files use. */
-  private readonly context = {
+  private readonly context: StoreAccess = {
     jobs: this.jobs,
     dependencies: this.dependencies,
     streams: this.streams,
@@ -151,7 +150,7 @@ export class MemoryStore {
     'topic.describe': (request) => describeTopics(this.context, request, this.clock.now()),
     'schedule.change': (request) => this.schedules.change(request, this.context, this.clock.now()),
     'schedule.list': (request) => this.schedules.list(request, this.clock.now()),
-    'dependency.create': (request) => this.dependencies.create(request),
+    'dependency.create': (request) => this.dependencies.parents.create(request),
     'dependency.notify': (request) => this.dependencies.notify(request, this.clock.now()),
     'dependency.due': (request) => this.dependencies.due(request, this.clock.now()),
     'worker.heartbeat': (request) => {
@@ -272,7 +271,7 @@ export class MemoryStore {
     if (row.definition.deduplication !== undefined) this.jobKeys.free(row, row.definition.deduplication)
     if (row.definition.sequence !== undefined) this.sequences.leave(row, row.definition.sequence)
     const isRetentionOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
-    if (isRetentionOver && !this.dependencies.isPinned(row, row.updatedAt)) this.forget(row)
+    if (isRetentionOver && !this.dependencies.parents.isPinned(row.definition.id, row.updatedAt)) this.forget(row)
     else if (row.run.keepUntil !== null || row.run.outputUntil !== null) this.expiring.add(row)
   }
 
@@ -281,7 +280,7 @@ export class MemoryStore {
     this.jobs.delete(id)
     this.queue(queue).index.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)
-    this.dependencies.onRemoved(id)
+    this.dependencies.parents.onRemoved(id)
     row.forget()
     const key = scopedIdempotencyKey(row.definition)
     if (key !== null) this.jobsByIdempotencyKey.delete(key)

@@ -1,6 +1,6 @@
 /** The sequences and enqueue receipts of the memory store. `sequence-messages.ts` states the rules. */
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
-import type { JobAccess } from '../jobs/control.ts'
+import type { StoreAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'
 
 interface Sequence {
@@ -17,7 +17,7 @@ export class Sequences {
   private readonly sequences = new Map<string, Sequence>()
   private readonly receipts = new Map<string, { readonly number: number; readonly updatedAt: number }>()
 
-  constructor(private readonly store: Pick<JobAccess, 'queue' | 'onReleased'>) {}
+  constructor(private readonly store: Pick<StoreAccess, 'queue' | 'onReleased'>) {}
 
   /** Appends a new row. Call it before the row is added to its queue, because the row may become `waiting`. */
   join(row: JobRow, key: string): void {

@@ -15,16 +15,6 @@ SELECT
 FROM holdfast_queue_policy
 WHERE namespace_id = :ns AND queue = :queue
 
--- name: queue_save_limits
--- Saves the state of a queue's limits after a claim: the token bucket (`rate_debt`, `rate_at`), and the key after which
--- the next claim continues through the parked jobs (`parked_after`).
-UPDATE holdfast_queue_policy
-SET
-  rate_debt = :rate_debt,
-  rate_at = :rate_at,
-  parked_after = :parked_after
-WHERE namespace_id = :ns AND queue = :queue
-
 -- name: running_count_by_key
 -- Counts running jobs per concurrency key from their leases. There is no separate counter, as running jobs are few.
 SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
@@ -42,10 +32,11 @@ SELECT
 FROM holdfast_job INDEXED BY holdfast_job_ready
 WHERE @is_ready_in(:queue)
 ORDER BY priority DESC, run_at, seq
-LIMIT :limit OFFSET :offset
+LIMIT :limit
 
 -- name: job_park
 -- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
+--! positional
 UPDATE holdfast_job
 SET
   parked = 1,
@@ -55,6 +46,7 @@ WHERE seq = :seq AND state = 'queued'
 
 -- name: job_unpark (SQLite only)
 -- Unparks a job. If it was parked under a type label, its concurrency key is restored from `own_key`.
+--! positional
 UPDATE holdfast_job
 SET
   parked = 0,
@@ -72,16 +64,13 @@ WHERE @is_parked_in(:queue) AND concurrency_key IS NOT NULL
 -- name: parked_first
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
 -- label, and `key` is the job's real concurrency key.
+--! positional
 SELECT
   seq, type,
   @key_without_label AS key,
   concurrency_key AS parked_under, priority, run_at, octet_length(payload) AS bytes
 FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE namespace_id = :ns
-  AND queue = :queue
-  AND concurrency_key = :key
-  AND state = 'queued'
-  AND parked = 1
+WHERE @is_parked_in(:queue) AND concurrency_key = :key
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit
 
