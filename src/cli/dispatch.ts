@@ -18,6 +18,7 @@ import { dashboardCommand } from './command/dashboard.ts'
 import { demoCommand } from './command/demo.ts'
 import { doctorCommand } from './command/doctor.ts'
 import { enqueueCommand } from './command/enqueue.ts'
+import { entitiesCommand, entityCommand } from './command/entity.ts'
 import { showCommandHelp, showHelp } from './command/help.ts'
 import { importCommand } from './command/import.ts'
 import { dlqCommand, jobsCommand } from './command/jobs.ts'
@@ -59,6 +60,8 @@ const COMMANDS: readonly Command[] = [
   removeCommand,
   dlqCommand,
   queuesCommand,
+  entitiesCommand,
+  entityCommand,
   topicsCommand,
   topicCommand,
   streamsCommand,

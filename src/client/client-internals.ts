@@ -1,4 +1,4 @@
-/** Gives the importer and the Nest module access to the parts of a client that the public API does not expose. */
+/** Gives the importer, the Nest module and the entity commands access to the private parts of a client. */
 import { HoldfastError } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
 import type { DefinitionContext } from './jobs/enqueue.ts'

@@ -16,6 +16,7 @@ import { toRecords } from '../steps/checkpoint.ts'
 import type { Engine } from '../worker/engine.ts'
 import { polledCounts } from './cached-counts.ts'
 import { eachJob } from './dependencies/relatives.ts'
+import { entityAdmin } from './entities/entity-admin.ts'
 import { withForeignCalls } from './foreign-calls.ts'
 import { isJobId } from './jobs/job-id.ts'
 import { toRecord } from './jobs/job-record.ts'
@@ -38,6 +39,7 @@ export const dataSourceOf = (
   { backend, clock, ...resuming }: Omit<Context, 'logger'>,
 ): DataSource => ({
   ...calls,
+  entityAdmin: entityAdmin(calls, backend),
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, ...resuming }),
   stepHeads: async (job) => toRecords((await readHeads(job, backend)).steps),
   linkedJobs: (ids) => readLinkedJobs(ids, backend),

@@ -59,7 +59,7 @@ export const withCurrentParams = (query: URLSearchParams): URLSearchParams =>
   new URLSearchParams([...query].map(([name, value]): [string, string] => [currentName(name), value]))
 
 /** The values under these keys belong to the application and are never changed. */
-const USER_DATA = new Set(['input', 'output', 'progress', 'metadata', 'meta', 'value', 'fields'])
+const USER_DATA = new Set(['input', 'output', 'progress', 'metadata', 'meta', 'value', 'fields', 'state'])
 
 /** Adds the deprecated key next to every `queue` key in a JSON response of the CLI or the dashboard. */
 export function withLaneKeys<T>(value: T): T {

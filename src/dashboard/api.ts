@@ -23,6 +23,7 @@ export const ABILITIES = [
   'limit',
   'run',
   'fail-head',
+  'send',
 ] as const
 /** A permission that `authorize` can grant. A user has `enqueue` only if `can` lists it. */
 export type Ability = (typeof ABILITIES)[number] | 'enqueue'

@@ -39,6 +39,8 @@ export type JobRow = Pick<
   | 'dlqCode'
   | 'replayOf'
 > & {
+  /** The message type, if the job belongs to an entity. */
+  readonly message?: string
   /** The last error, on one line. */
   readonly failure: string | null
   /** A fraction from 0 to 1, a text, or null if the handler has not reported progress. */
@@ -46,8 +48,8 @@ export type JobRow = Pick<
 }
 
 /**
- * A job filter. Its query parameters are `state` (comma-separated), `queue`, `partition`, `type`, `key`, `cause`,
- * `worker`, `text`, `meta.NAME`, `since` and `until`. `text` searches the ID, type, keys, metadata and error message.
+ * A job filter. Its query parameters are `state` (comma-separated), `queue`, `partition`, `type`, `key`, `sequence`,
+ * `cause`, `worker`, `text`, `meta.NAME`, `since` and `until`. `text` searches the ID, type, keys, metadata and error.
  * `since` and `until` bound the enqueue time, in epoch milliseconds or as a duration before now, such as `2h`.
  */
 export interface JobFilter {
@@ -56,6 +58,7 @@ export interface JobFilter {
   readonly partition?: number
   readonly type?: string
   readonly key?: string
+  readonly sequence?: string
   readonly cause?: string
   readonly worker?: string
   readonly text?: string
@@ -90,6 +93,8 @@ export interface Job extends ApiResponse {
   readonly hasOutput: boolean
   /** True if the job has emitted a value. */
   readonly hasLiveOutput: boolean
+  /** True if `redact` has changed the sequence key or the entity key, so that a link to it would lead nowhere. */
+  readonly isSequenceRedacted: boolean
   /** True if the job's graph contains other jobs. */
   readonly hasRelatives: boolean
   /** True if the job has triggered a failure hook, which may undo its steps, even if the hook job is hidden. */

@@ -20,6 +20,8 @@ export interface InlineHandler<Context = AppContext> {
   readonly batch?: BatchSettings
   /** Set by `handleEntity()`. */
   readonly entity?: EntityDefinition<unknown, unknown>
+  /** Set by `handleEntity()`: the message types that have a handler. */
+  readonly messageTypes?: readonly string[]
 }
 
 /** A handler that runs in a thread or child process, as returned by `inThread()`. */

@@ -58,7 +58,13 @@ export function handleEntity(definition: unknown, handlers: object): InlineHandl
     }
     return reply
   }
-  return { kind: 'inline', contract: entity.job, entity, run: run as InlineHandler['run'] }
+  return {
+    kind: 'inline',
+    contract: entity.job,
+    entity,
+    messageTypes: [...byType.keys()],
+    run: run as InlineHandler['run'],
+  }
 }
 
 function parseHandlers(handlers: unknown, caller: string): ReadonlyMap<string, MessageHandler> {

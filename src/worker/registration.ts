@@ -9,12 +9,12 @@ import {
   SharedIdCheck,
   type WorkerIdentity,
 } from '../actors/maintenance/heartbeat.ts'
-import type { Heartbeat, PublishedDefinition } from '../backends/protocol/index.ts'
+import type { Heartbeat, PublishedDefinition, PublishedEntity } from '../backends/protocol/index.ts'
 import { hookTargets } from '../core/hooks.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
-import type { JobContract } from '../definitions/job-definition.ts'
+import type { Handler } from '../definitions/handler.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const NAMES_MAX = 10
@@ -32,21 +32,35 @@ export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, h
   return registerMember(engine, member, { ...hooks, sharedIdCheck: mayShareId ? new SharedIdCheck(engine) : null })
 }
 
-/** Returns the heartbeat field with the definitions that matter to a process that cancels or recovers a job. */
+/** Returns the heartbeat field with the definitions that other processes need to cancel, recover or send a job. */
 export function publishDefinitions({ handlers }: WorkerSettings): Pick<Heartbeat, 'definitions'> {
   const definitions = handlers.values().flatMap((handler) => {
-    const published = toPublished(handler.contract)
+    const published = toPublished(handler)
     return published === null ? [] : { ...published, ...handlers.handledBy([handler]).queueTypes?.[0] }
   })
   return definitions.length === 0 ? {} : { definitions }
 }
 
 /** A lower crash limit is not published, because the next worker that claims the job applies it. */
-function toPublished({ type, hooks, maxCrashes, retry }: JobContract): PublishedDefinition | null {
+function toPublished(handler: Handler<unknown>): PublishedDefinition | null {
+  const { type, hooks, maxCrashes, retry } = handler.contract
+  const entity = toPublishedEntity(handler)
   const allowsMoreCrashes = maxCrashes > DEFAULTS.maxCrashes
-  if (hooks === undefined && !allowsMoreCrashes) return null
+  if (hooks === undefined && !allowsMoreCrashes && entity === null) return null
   const attempts = typeof retry === 'object' && retry !== null && { attempts: retry.attempts }
-  return { type, ...(hooks && { hooks: hookTargets(hooks) }), ...(allowsMoreCrashes && { maxCrashes, ...attempts }) }
+  return {
+    type,
+    ...(hooks && { hooks: hookTargets(hooks) }),
+    ...(allowsMoreCrashes && { maxCrashes, ...attempts }),
+    ...(entity && { entity }),
+  }
+}
+
+function toPublishedEntity(handler: Handler<unknown>): PublishedEntity | null {
+  if (handler.entity === undefined) return null
+  const { job, version, messages, concurrencyKey } = handler.entity
+  const messageTypes = (handler.kind === 'inline' && handler.messageTypes) || Object.keys(messages ?? {})
+  return { queue: job.queue, version, messageTypes, hasConcurrencyKey: concurrencyKey !== undefined }
 }
 
 /** Registers a worker or a stream consumer. The store lists consumers as workers. */

@@ -2,23 +2,12 @@
 import { join } from 'node:path'
 import { connect, defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
-import { runInProcess, temporaryFolder } from '../support/cli.ts'
+import { cliOnFile, runInProcess, temporaryFolder } from '../support/cli.ts'
 import { silent } from '../support/silent.ts'
 
 const folder = temporaryFolder()
 
-async function cliOn(name: string) {
-  const url = `sqlite:${join(folder, `${name}.db`)}`
-  await (await connect(url, { logger: silent })).close()
-  const run = (...args: string[]) => runInProcess([...args, '--url', url])
-  const text = async (...args: string[]): Promise<string> => {
-    const { code, stdout, stderr } = await run(...args)
-    expect(code, stderr).toBe(0)
-    return stdout
-  }
-  const json = async (...args: string[]) => JSON.parse(await text(...args, '--json'))
-  return { url, run, text, json }
-}
+const cliOn = (name: string) => cliOnFile(join(folder, `${name}.db`))
 
 it('enqueue drops unique duplicates and merges debounced ones, and job shows the key', async () => {
   const { text, json } = await cliOn('deduplication')

@@ -1,17 +1,15 @@
 /** Tests the screens for queues, workers, schedules, topics and streams in Chromium with real jobs. */
-import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
-import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { expectAccessible } from '../support/accessibility.ts'
 import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { eventually, gate } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 /** Shorter than the test timeout, so that a failure names the step that hung. */
 const STEP_MS = 10_000
 const SCREENS = ['/', '/queues', '/queues/mail', '/workers', '/schedules', '/topics', '/streams'] as const
@@ -87,21 +85,7 @@ test.each(SCREENS)('%s fits desktop and phone widths and passes accessibility ch
   await page.goto(`${base}${place}`)
   await page.locator('main h1').waitFor()
   await page.locator('main .loading').first().waitFor({ state: 'detached' })
-  await page.evaluate(AXE)
-  for (const [colorScheme, width] of [
-    ['light', 1280],
-    ['dark', 1280],
-    ['dark', 390],
-  ] as const) {
-    await page.emulateMedia({ colorScheme })
-    await page.setViewportSize({ width, height: 844 })
-    const isTooWide = await page.evaluate<boolean>('document.documentElement.scrollWidth > innerWidth')
-    const faults = await page.evaluate<
-      string[]
-    >(`axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations
-      .map(({ id, nodes }) => id + ' ' + nodes.map(({ target }) => target).join(', ')))`)
-    expect({ colorScheme, width, isTooWide, faults }).toEqual({ colorScheme, width, isTooWide: false, faults: [] })
-  }
+  await expectAccessible(page)
 })
 
 describe('the overview', () => {

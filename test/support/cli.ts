@@ -4,8 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll } from 'vitest'
+import { connect } from 'holdfast'
+import { afterAll, expect } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
+import { silent } from './silent.ts'
 
 const DIST = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
 export const MAIN = join(DIST, 'src/cli/main.js')
@@ -104,4 +106,18 @@ export async function runInProcess(
     stderr: { write: (text) => (stderr += text) },
   })
   return { code, stdout, stderr }
+}
+
+/** Creates a SQLite store, and returns functions that run commands on it in this process. */
+export async function cliOnFile(path: string) {
+  const url = `sqlite:${path}`
+  await (await connect(url, { logger: silent })).close()
+  const run = (...args: string[]) => runInProcess([...args, '--url', url])
+  const text = async (...args: string[]): Promise<string> => {
+    const { code, stdout, stderr } = await run(...args)
+    expect(code, stderr).toBe(0)
+    return stdout
+  }
+  const json = async (...args: string[]) => JSON.parse(await text(...args, '--json'))
+  return { url, run, text, json }
 }

@@ -5,6 +5,15 @@
 import type { HookTargets } from '../../core/hooks.ts'
 import type { SeriesNumbers } from '../../core/series.ts'
 
+/** The part of an entity definition that the dashboard and the CLI need to send a message. */
+export interface PublishedEntity {
+  readonly queue: string
+  readonly version: number
+  /** Empty if the handlers are in a module, and the definition does not list the types. */
+  readonly messageTypes: readonly string[]
+  readonly hasConcurrencyKey: boolean
+}
+
 /** The part of a worker's job definition that other processes need to cancel or dead-letter a job of that type. */
 export interface PublishedDefinition {
   readonly type: string
@@ -14,6 +23,7 @@ export interface PublishedDefinition {
   readonly maxCrashes?: number
   /** The attempt limit of the retry policy. Set only together with `maxCrashes`. */
   readonly attempts?: number
+  readonly entity?: PublishedEntity
 }
 
 /** The status that a worker reports. */
@@ -61,7 +71,7 @@ export interface Heartbeat {
   readonly isWaitingForJobs?: boolean
   /** The types of the jobs that the worker recently postponed because it lacks their codec or key. Absent if none. */
   readonly unreadableTypes?: readonly string[]
-  /** The definitions that have failure hooks or a raised crash limit. Absent if there are none. */
+  /** The definitions of entities, and those with failure hooks or a raised crash limit. Absent if there are none. */
   readonly definitions?: readonly PublishedDefinition[]
   /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]

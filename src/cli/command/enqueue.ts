@@ -57,6 +57,7 @@ export const enqueueCommand: Command = {
       type: 'string',
       meaning: 'key for the fairness and per-key limits of the queue, such as a tenant',
     },
+    sequence: { type: 'string', meaning: 'jobs with the same queue and sequence key run one at a time, in order' },
     after: { type: 'string', meaning: 'start after these jobs have completed; separate IDs with commas' },
     'on-parent-failure': {
       type: 'string',
@@ -134,6 +135,7 @@ function toOptions(flags: FlagValues): EnqueueOptions {
     timeout: durationFlag(flags, 'timeout'),
     maxAttempts: numberFlag(flags, 'max-attempts'),
     concurrencyKey: textFlag(flags, 'concurrency-key'),
+    sequence: textFlag(flags, 'sequence'),
     // The library validates the value and lists the valid ones in its error.
     onParentFailure: nameFlag(flags, 'on-parent-failure') as EnqueueOptions['onParentFailure'],
     metadata: toMetadata(textFlag(flags, 'metadata')),

@@ -24,7 +24,7 @@ import {
 } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
 import { stateCell } from '../output/explanation.ts'
-import type { Cell } from '../output/output.ts'
+import type { Cell, Output } from '../output/output.ts'
 import { lineLogger } from '../output/output.ts'
 import { shorten, showNumber, showSpan } from '../output/text.ts'
 
@@ -36,6 +36,7 @@ const FILTER_FLAGS = {
   partition: { type: 'string', meaning: 'only jobs in this partition of the topic that --queue names' },
   type: { type: 'string', meaning: 'only jobs of this type' },
   key: { type: 'string', meaning: 'only jobs with this concurrency or idempotency key' },
+  sequence: { type: 'string', meaning: 'only jobs with this sequence key; NAME/KEY for the messages of an entity' },
   worker: { type: 'string', meaning: 'only jobs whose current or last attempt is on this worker' },
   meta: { type: 'string', multiple: true, meaning: 'only jobs whose metadata has this value: tenant=42' },
   since: { type: 'string', meaning: 'only jobs enqueued since this time: a timestamp, or 2h for two hours ago' },
@@ -45,7 +46,7 @@ const FILTER_FLAGS = {
   cursor: { type: 'string', meaning: 'cursor from the previous page' },
 } as const
 const FILTER_USAGE =
-  '[--queue NAME] [--partition P] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--order oldest] [--limit N] [--cursor CURSOR]'
+  '[--queue NAME] [--partition P] [--type TYPE] [--key KEY] [--sequence KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--order oldest] [--limit N] [--cursor CURSOR]'
 /** Time limit for one page. If a filter matches few jobs, the command returns early with a cursor. */
 const PAGE_TIMEOUT = '10s' as const
 
@@ -132,6 +133,7 @@ const parseFilter = (flags: FlagValues): ListOptions =>
     partition: numberFlag(flags, 'partition'),
     type: textFlag(flags, 'type'),
     key: textFlag(flags, 'key'),
+    sequence: textFlag(flags, 'sequence'),
     worker: textFlag(flags, 'worker'),
     metadata: metadataFlag(textFlag(flags, 'meta')),
     since: pastInstantFlag(flags, 'since'),
@@ -154,11 +156,14 @@ function metadataFlag(text: string | undefined): Readonly<Record<string, string>
 function showPage({ output }: CommandContext, page: JobPage): void {
   const { jobs, cursor, looked = 0 } = page
   output.result(page, () => {
-    if (jobs.length > 0) output.table(['JOB', 'TYPE', 'STATE', 'ATTEMPTS', 'AGE', 'ERROR'], jobs.map(toRow))
+    if (jobs.length > 0) showJobTable(output, jobs)
     else output.line(cursor === null ? 'No jobs.' : `No matches yet among the ${showNumber(looked)} jobs scanned.`)
     if (cursor !== null) output.line({ text: `More: --cursor ${cursor}`, style: 'dim' })
   })
 }
+
+export const showJobTable = (output: Output, jobs: readonly JobRecord[]): void =>
+  output.table(['JOB', 'TYPE', 'STATE', 'ATTEMPTS', 'AGE', 'ERROR'], jobs.map(toRow))
 
 function toRow(job: JobRecord): readonly Cell[] {
   // Earlier failures of a completed job are shown by `job` and `explain`, not in the list.
@@ -167,7 +172,7 @@ function toRow(job: JobRecord): readonly Cell[] {
   const message = failure?.message ?? ''
   return [
     { text: job.id, style: 'id' },
-    shorten(job.type, 40),
+    shorten(job.entity === undefined ? job.type : `${job.type} (${job.entity.message})`, 40),
     stateCell(job.state),
     `${job.attempts}/${job.maxAttempts}`,
     showSpan(Math.max(0, Date.now() - job.createdAt)),

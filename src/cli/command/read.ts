@@ -8,7 +8,7 @@ import { showExplanation, stateCell } from '../output/explanation.ts'
 import { loadTree, showTree } from '../output/job-tree.ts'
 import type { Cell } from '../output/output.ts'
 import { loadSteps, showSteps } from '../output/step-table.ts'
-import { shorten } from '../output/text.ts'
+import { shellWord, shorten } from '../output/text.ts'
 
 const VALUE_CHARS = 2_000
 /** How many of the most recent steps `job` shows. */
@@ -56,10 +56,19 @@ async function showGraph(context: CommandContext): Promise<void> {
   context.output.result(tree, () => showTree(context.output, tree))
 }
 
-const instantCell = (ms: number | null): Cell => (ms === null ? '-' : new Date(ms).toISOString())
-const valueCell = (value: unknown): Cell => shorten(toJson(value), VALUE_CHARS)
+export const instantCell = (ms: number | null): string => (ms === null ? '-' : new Date(ms).toISOString())
+export const valueCell = (value: unknown): Cell => shorten(toJson(value), VALUE_CHARS)
 
 const DEDUPLICATION_LABELS = { unique: 'unique key', throttle: 'unique-for key', debounce: 'debounce key' } as const
+
+function entityFields({ entity, queue, type }: JobDetail): readonly (readonly [string, Cell])[] {
+  if (entity === undefined) return []
+  const endOfFlags = [type, entity.key].some((word) => word.startsWith('-')) ? ' --' : ''
+  return [
+    ['message', entity.timer === undefined ? entity.message : `${entity.message}, from the timer ${entity.timer.name}`],
+    ['entity', `holdfast entity show --queue=${queue}${endOfFlags} ${type} ${shellWord(entity.key)}`],
+  ]
+}
 
 function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly AttemptRecord[]): void {
   const omitted = attempts.reduce((sum, { omittedBefore = 0 }) => sum + omittedBefore, 0)
@@ -68,6 +77,8 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
     ['type', job.type],
     ['queue', job.queue],
     ...(job.partition === null ? [] : [['partition', String(job.partition)] as const]),
+    ...(job.sequence === undefined ? [] : [['sequence', job.sequence] as const]),
+    ...entityFields(job),
     ['state', stateCell(job.state)],
     ['attempts', `${job.attempts} of ${job.maxAttempts}${omitted === 0 ? '' : `, ${omitted} no longer retained`}`],
     ['priority', String(job.priority)],

@@ -1,5 +1,6 @@
 /** `hf.entity()` and `hf.entities()`. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { EntityKind, ListedEntity } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseShortText, refuseUnknown } from '../../core/options/config.ts'
 import {
@@ -143,6 +144,15 @@ const failInTransaction = (backend: BackendActor, transaction: unknown, error: u
 
 async function listKeys(backend: BackendActor, entity: unknown, options: EntityListOptions = {}): Promise<EntityPage> {
   const { type: name, queue } = requireEntity(entity).job
+  const { entities, cursor } = await listEntities(backend, { queue, name }, options)
+  return { keys: entities.map(({ key }) => key), cursor }
+}
+
+export async function listEntities(
+  backend: BackendActor,
+  { queue, name }: EntityKind,
+  options: EntityListOptions,
+): Promise<{ readonly entities: readonly ListedEntity[]; readonly cursor: string | null }> {
   refuseUnknown(options, ENTITY_LIST_OPTIONS, 'options')
   const { prefix = '', limit = DEFAULTS.listLimit, cursor = null } = options
   const { entities } = await backend.ask('entity.list', {
@@ -153,8 +163,8 @@ async function listKeys(backend: BackendActor, entity: unknown, options: EntityL
     // One extra key shows whether there is a next page.
     limit: parseInteger(limit, 'limit', 1, LIMITS.listLimit) + 1,
   })
-  const keys = entities.slice(0, limit).map(({ key }) => key)
-  return { keys, cursor: entities.length > limit ? (keys.at(-1) ?? null) : null }
+  const page = entities.slice(0, limit)
+  return { entities: page, cursor: entities.length > limit ? (page.at(-1)?.key ?? null) : null }
 }
 
 export const entityCalls = (services: EntityServices): EntityClient => ({

@@ -28,7 +28,7 @@ const REJECTED_OPTIONS = {
  */
 export type SendOptions = Omit<EnqueueOptions, keyof typeof REJECTED_OPTIONS>
 
-const addressed = (job: JobContract, address: EntityMessage): JobContract & EnqueueTarget => ({
+export const addressed = (job: JobContract, address: EntityMessage): JobContract & EnqueueTarget => ({
   ...job,
   sequence: () => sequenceOf(job.type, address.key),
   entityMessage: address,

@@ -26,6 +26,7 @@ import type { HookStatus } from '../../explain/hook-status.ts'
 import type { ScheduleInfo } from '../../schedules/schedule-info.ts'
 import type { WorkerOptions } from '../../worker/worker.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
+import type { EntityAdmin } from '../entity-api.ts'
 
 /** The methods that the public client provides unchanged. */
 export interface ClientMethods {
@@ -103,6 +104,7 @@ export interface LinkedJob extends JobRecord {
 }
 
 export interface DataSource extends ClientMethods {
+  readonly entityAdmin: EntityAdmin
   /** Returns the jobs that exist, without their inputs and outputs. */
   linkedJobs(ids: readonly JobId[]): Promise<ReadonlyMap<JobId, LinkedJob>>
   /** A state is null if the job does not exist. */

@@ -34,7 +34,7 @@ export interface DashboardPerson {
 export interface DashboardAction {
   /** The name of the action, such as `replay` or `pause`. */
   readonly action: string
-  /** The affected job, queue, schedule or topic, or `QUEUE/KEY` for a concurrency key. */
+  /** The affected job, queue, schedule or topic, `QUEUE/KEY` for a concurrency key, or `QUEUE/NAME/KEY` for an entity. */
   readonly subject: string
   /** The number of jobs, for bulk actions. */
   readonly count?: number

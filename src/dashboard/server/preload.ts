@@ -40,6 +40,7 @@ export function preloadPath(parts: readonly string[], query: URLSearchParams): s
     case 'queues/:':
     case 'jobs/:/:':
     case 'schedules':
+    case 'entities':
     case 'topics':
     case 'streams':
     case 'workers':

@@ -12,6 +12,7 @@ import { cacheOf } from './cache.ts'
 import type { Access, RouteContext, Routes } from './context.ts'
 import type { DataSource } from './data-source.ts'
 import { showCauses } from './dead-letters/cause-scan.ts'
+import { entityRoutes } from './entities/entity-routes.ts'
 import { GRAPH_ROUTES } from './graph/graph-routes.ts'
 import { RequestDeduplicator } from './idempotent-requests.ts'
 import { ACTION_ROUTES } from './jobs/job-actions.ts'
@@ -184,6 +185,7 @@ export function createRoutes(source: DataSource): Routes {
     ...keyRoutes(cache, requests),
     ...scheduleRoutes(cache, requests),
     ...streamRoutes(source),
+    ...entityRoutes(requests),
     ...JOB_ROUTES,
   }
 }

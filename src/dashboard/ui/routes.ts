@@ -1,4 +1,5 @@
 /** Helpers for links and navigation within the dashboard. They add the base path at which it is mounted. */
+import type { EntityAddress, EntityKind } from '../../backends/protocol/index.ts'
 import { BASE } from './requests.ts'
 
 /** The route parameters and query string that a screen receives. */
@@ -27,6 +28,11 @@ export function jobPath(id: string, screen: 'jobs' | 'operations' = 'jobs'): str
   const slash = id.lastIndexOf('/')
   return buildPath(screen, id.slice(0, slash), id.slice(slash + 1))
 }
+
+export const kindPath = ({ queue, name }: EntityKind): string => buildPath('entities', queue, name)
+
+export const entityPath = (address: EntityAddress, view: 'entity' | 'state' = 'entity'): string =>
+  `${kindPath(address)}/${view}?key=${encodeURIComponent(address.key)}`
 
 /** Builds a path of the data API, which has no leading slash: `queues/mail`. */
 export const apiPath = (...names: readonly string[]): string => buildPath(...names).slice(1)

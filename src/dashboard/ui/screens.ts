@@ -7,6 +7,8 @@ import type { IconName } from './parts/icon.tsx'
 import type { ScreenProps } from './routes.ts'
 import { CauseScreen } from './screens/cause.tsx'
 import { DeadScreen } from './screens/dead.tsx'
+import { EntitiesScreen, EntityKeysScreen } from './screens/entities.tsx'
+import { EntityScreen } from './screens/entity.tsx'
 import { JobScreen } from './screens/job.tsx'
 import { JobsScreen } from './screens/jobs.tsx'
 import { OperationScreen } from './screens/operation.tsx'
@@ -35,6 +37,9 @@ export const SCREENS: readonly Screen[] = [
   { path: '/dead/:cause', component: CauseScreen },
   { path: '/operations/:queue/:id', component: OperationScreen },
   { path: '/schedules', component: SchedulesScreen, nav: { name: 'Schedules', icon: 'schedules', letter: 's' } },
+  { path: '/entities', component: EntitiesScreen, nav: { name: 'Entities', icon: 'entities', letter: 'e' } },
+  { path: '/entities/:queue/:name', component: EntityKeysScreen },
+  { path: '/entities/:queue/:name/entity', component: EntityScreen },
   { path: '/topics', component: TopicsScreen, nav: { name: 'Topics', icon: 'topics', letter: 't' } },
   { path: '/streams', component: StreamsScreen, nav: { name: 'Streams', icon: 'streams', letter: 'r' } },
   { path: '/workers', component: WorkersScreen, nav: { name: 'Workers', icon: 'workers', letter: 'w' } },

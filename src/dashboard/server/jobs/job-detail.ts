@@ -48,6 +48,7 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     cause: causeOfJob(job)?.id ?? null,
     hasOutput,
     hasLiveOutput,
+    isSequenceRedacted: redactedJob.sequence !== job.sequence || redactedJob.entity?.key !== job.entity?.key,
     hasRelatives: [calls[0], job.invokedBy, job.hookOf, explanation.hookJob, parents[0], children].some(Boolean),
     hasTriggeredHook: explanation.hookJob !== undefined,
     openCalls: calls.filter(({ outcome }) => outcome === 'open').map(({ name }) => name),
@@ -140,16 +141,25 @@ export async function showSteps(ctx: RouteContext): Promise<JobSteps> {
 
 /** Returns the value of one step. Requires permission to see outputs. */
 export async function showStepValue(ctx: RouteContext): Promise<StepValue | Response> {
-  const { source, params, query, redact } = ctx
+  const { source, params } = ctx
   requireInputs(ctx)
   const { id, type } = await requireJob(ctx)
   const step = (await source.steps(id)).find(({ number }) => String(number) === params.number)
   if (step === undefined) throw invalidArgument('number', 'expected the number of a step of this job')
-  const redacted = step.value === undefined ? null : (redact(step.value, { type, part: 'output' }) ?? null)
-  if (query.get('as') === 'file') return jsonDownload(redacted, `step-${step.number}`)
+  return valueReply(ctx, step.value, { type, part: 'output', fileName: `step-${step.number}` })
+}
+
+/** Redacts one stored value, and returns it for display or, with `as=file`, as a download. */
+export function valueReply(
+  { source, query, redact }: RouteContext,
+  stored: unknown,
+  { type, part, fileName }: { readonly type: string; readonly part: Part; readonly fileName: string },
+): StepValue | Response {
+  const redacted = stored === undefined ? null : (redact(stored, { type, part }) ?? null)
+  if (query.get('as') === 'file') return jsonDownload(redacted, fileName)
   const value = jsonable(redacted)
   const isTooLong = Buffer.byteLength(toJson(value)) > DISPLAY_BYTES_MAX
-  return { nowMs: source.now(), value: isTooLong ? null : value, hasValue: step.value !== undefined, isTooLong }
+  return { nowMs: source.now(), value: isTooLong ? null : value, hasValue: stored !== undefined, isTooLong }
 }
 
 /** The route for a job's live output. It has the same permissions and redaction as the job's output. */

@@ -64,10 +64,10 @@ const hasText =
   (expected: string): Predicate =>
   (job) => {
     const text = expected.toLowerCase()
+    const keys = [job.idempotencyKey, job.concurrencyKey, job.deduplication?.key, job.sequence]
     return (
-      [job.id, job.type, job.idempotencyKey, job.concurrencyKey, job.deduplication?.key, job.lastFailure?.message].some(
-        (value) => contains(value, text),
-      ) || Object.values(job.metadata ?? {}).some((value) => contains(stringify(value), text))
+      [job.id, job.type, ...keys, job.lastFailure?.message].some((value) => contains(value, text)) ||
+      Object.values(job.metadata ?? {}).some((value) => contains(stringify(value), text))
     )
   }
 
@@ -78,7 +78,7 @@ const stringify = (value: unknown): string => (typeof value === 'string' ? value
  * data.
  */
 export function jobMatcher(filter: JobFilter, redactJob: (job: JobRecord) => JobRecord = (job) => job): Predicate {
-  const { states, queue, partition, type, key, worker, meta, since, until, cause, text } = filter
+  const { states, queue, partition, type, key, sequence, worker, meta, since, until, cause, text } = filter
   const tests: readonly (Predicate | false)[] = [
     states !== undefined && ((job) => states.includes(job.state)),
     queue !== undefined && ((job) => job.queue === queue),
@@ -86,6 +86,7 @@ export function jobMatcher(filter: JobFilter, redactJob: (job: JobRecord) => Job
     type !== undefined && ((job) => job.type === type),
     key !== undefined &&
       ((job) => job.concurrencyKey === key || job.idempotencyKey === key || job.deduplication?.key === key),
+    sequence !== undefined && ((job) => job.sequence === sequence),
     worker !== undefined && ((job) => job.workerId === worker),
     meta !== undefined &&
       ((job) => Object.entries(meta).every(([name, value]) => stringify(job.metadata?.[name] ?? '') === value)),

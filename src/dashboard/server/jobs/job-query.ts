@@ -10,7 +10,7 @@ export interface ActiveFilter {
   readonly value: string
 }
 
-export const TEXT_PARAMS = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
+export const TEXT_PARAMS = ['queue', 'type', 'key', 'sequence', 'cause', 'worker', 'text'] as const
 const FILTER_PARAMS: readonly string[] = [...TEXT_PARAMS, 'partition', 'since', 'until']
 export const META_PREFIX = 'meta.'
 

@@ -2,6 +2,7 @@
 
 import type { AttemptRecord, Failure, JobRecord } from '../../../core/job.ts'
 import { jsonable } from '../../../core/values/json-value.ts'
+import { sequenceOf } from '../../../entities/header.ts'
 import type { Explanation } from '../../../explain/explain.ts'
 import { fatalReason } from '../../../explain/step-messages.ts'
 import type { JobRow } from '../../job-api.ts'
@@ -31,6 +32,18 @@ function redactMetadata({ metadata, type }: JobRecord, redact: Redact): JobRecor
   return typeof redacted === 'object' && redacted !== null ? { ...redacted } : {}
 }
 
+/** The sequence key and the idempotency key of a message both contain the key of its entity. */
+function redactSequence({ type, sequence, entity, idempotencyKey }: JobRecord, redact: Redact): Partial<JobRecord> {
+  if (entity === undefined) return sequence === undefined ? {} : { sequence: redactKey(sequence, type, redact) }
+  const key = redactKey(entity.key, type, redact)
+  if (key === entity.key) return {}
+  return {
+    entity: { ...entity, key },
+    ...(sequence !== undefined && { sequence: sequenceOf(type, key) }),
+    ...(idempotencyKey !== null && { idempotencyKey: HIDDEN }),
+  }
+}
+
 export function redactRecord<Job extends JobRecord>(job: Job, redact: Redact): Job {
   const { type, lastFailure, progress, idempotencyKey, concurrencyKey, deduplication } = job
   return {
@@ -41,6 +54,7 @@ export function redactRecord<Job extends JobRecord>(job: Job, redact: Redact): J
     ...(deduplication !== undefined && {
       deduplication: { ...deduplication, key: redactKey(deduplication.key, type, redact) },
     }),
+    ...redactSequence(job, redact),
     lastFailure: lastFailure === null ? null : redactFailure(lastFailure, type, redact),
     progress: progress === null ? null : jsonable(redact(progress, { type, part: 'progress' })),
   }
@@ -58,6 +72,7 @@ export function toJobRow(job: JobRecord): JobRow {
   return {
     ...fields,
     ...times,
+    ...(job.entity && { message: job.entity.message }),
     failure: lastFailure === null ? null : formatFailure(lastFailure),
     progress: normalizeProgress(progress),
   }
@@ -119,6 +134,7 @@ function replacementsFor(job: JobRecord, shown: JobRecord): readonly Replacement
     [job.concurrencyKey ?? '', shown.concurrencyKey ?? ''],
     [job.idempotencyKey ?? '', shown.idempotencyKey ?? ''],
     [job.deduplication?.key ?? '', shown.deduplication?.key ?? ''],
+    [job.entity?.key ?? job.sequence ?? '', shown.entity?.key ?? shown.sequence ?? ''],
   ]
   return pairs.filter(([before, after]) => before !== '' && before !== after)
 }

@@ -73,18 +73,21 @@ export function parseRequest({ body, access, source }: RouteContext): OperationI
 
 /** Reads the input of an operation's job. It is stored with the keys `lanes` and `filter.lane`, which every release reads. */
 export function readInput(input: unknown): OperationInput {
-  const { partitionFilter, ...task } = withCurrentNames(input as StoredInput)
-  return { ...task, filter: withCurrentNames(partitionFilter ?? task.filter) }
+  const { partitionFilter, sequenceFilter, ...task } = withCurrentNames(input as StoredInput)
+  return { ...task, filter: withCurrentNames(sequenceFilter ?? partitionFilter ?? task.filter) }
 }
 
-type StoredInput = OperationInput & { readonly partitionFilter?: JobFilter }
+type StoredInput = OperationInput & { readonly partitionFilter?: JobFilter; readonly sequenceFilter?: JobFilter }
 
 /**
  * A dashboard of release 0.2.0 may run the operation. It would ignore `filter.partition` and change the whole topic, so
- * such a filter is stored in another field, and `filter` matches no job.
+ * such a filter is stored in another field, and `filter` matches no job. Releases before 0.7.0 would ignore
+ * `filter.sequence` in the same way.
  */
-export const toStoredInput = (task: OperationInput): StoredInput =>
-  task.filter.partition === undefined ? task : { ...task, filter: { until: 0 }, partitionFilter: task.filter }
+export function toStoredInput(task: OperationInput): StoredInput {
+  if (task.filter.sequence !== undefined) return { ...task, filter: { until: 0 }, sequenceFilter: task.filter }
+  return task.filter.partition === undefined ? task : { ...task, filter: { until: 0 }, partitionFilter: task.filter }
+}
 
 function parseJobIds(ids: unknown): readonly JobId[] {
   if (Array.isArray(ids) && ids.length <= IDS_MAX && ids.every((id) => typeof id === 'string')) return [...new Set(ids)]

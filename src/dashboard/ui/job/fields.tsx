@@ -113,17 +113,24 @@ export function Values({ job: { job, hasOutput } }: { job: Job }) {
   const parts: readonly Part[] = hasOutput ? ['input', 'output'] : ['input']
   const loaded = values.value
   return parts.map((part) => (
-    <ValueSection key={part} part={part} values={loaded} file={`/api/${valuesPath}?part=${part}&as=file`} />
+    <ValueSection
+      key={part}
+      title={part === 'input' ? 'Input' : 'Output'}
+      value={loaded[part]}
+      isTooLong={loaded.tooLong.includes(part)}
+      file={`/api/${valuesPath}?part=${part}&as=file`}
+    />
   ))
 }
 
-function ValueSection({ part, values, file }: { part: Part; values: JobValues; file: string }) {
-  const isTooLong = values.tooLong.includes(part)
+export function ValueSection(props: { title: string; value: unknown; isTooLong: boolean; file: string }) {
+  const { title, value, isTooLong, file } = props
+  const part = title.toLowerCase()
   return (
     <section class="value">
       <h2>
-        {part === 'input' ? 'Input' : 'Output'}
-        {!isTooLong && <Copy subject={`the ${part}`} text={JSON.stringify(values[part], null, 2) ?? ''} />}
+        {title}
+        {!isTooLong && <Copy subject={`the ${part}`} text={JSON.stringify(value, null, 2) ?? ''} />}
       </h2>
       {isTooLong ? (
         <p>
@@ -134,7 +141,7 @@ function ValueSection({ part, values, file }: { part: Part; values: JobValues; f
         </p>
       ) : (
         <div class="tree code">
-          <Value value={values[part]} />
+          <Value value={value} />
         </div>
       )}
     </section>

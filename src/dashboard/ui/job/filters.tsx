@@ -23,6 +23,7 @@ const FIELDS = {
   partition: { name: 'Partition', hint: '3' },
   text: { name: 'Text', hint: 'in ID, key, metadata or error' },
   key: { name: 'Key', hint: 'order-4711' },
+  sequence: { name: 'Sequence', hint: 'account-7' },
   meta: { name: 'Metadata', hint: 'tenant=42' },
   worker: { name: 'Worker', hint: 'worker ID' },
   since: { name: 'Enqueued within', hint: '2h' },

@@ -3,15 +3,15 @@
  * actions also have a shortcut.
  */
 
-import { type Signal, signal } from '@preact/signals'
+import { signal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
-import { DUPLICATE_KEY, describeChange, scanJson } from '../../../core/values/json-text.ts'
 import type { OpenWait } from '../../../explain/step-status.ts'
 import type { Job, JobActionRequest, JobActionResult, JobValues } from '../../job-api.ts'
 import { type Shortcuts, useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { TextField } from '../parts/form.tsx'
+import { JsonField, parseJson } from '../parts/json-field.tsx'
 import { type Choice, Menu } from '../parts/menu.tsx'
 import { Banner } from '../parts/notice.tsx'
 import { Text } from '../parts/text.tsx'
@@ -97,36 +97,6 @@ async function editInput(id: JobId): Promise<void> {
     label: 'Replay with this input',
     run: () => replay(id, { input: parseJson(text.value) }),
   })
-}
-
-/** Moves the cursor to the start. Otherwise the browser scrolls to the end of the text. */
-const moveCursorToStart = (field: HTMLTextAreaElement | null): void => field?.setSelectionRange(0, 0)
-
-const JsonField = ({ label, rows, text }: { label: string; rows: number; text: Signal<string> }) => (
-  <label class="field">
-    <span>{label}</span>
-    <textarea
-      ref={moveCursorToStart}
-      class="code"
-      rows={rows}
-      spellcheck={false}
-      value={text.value}
-      onInput={(event) => (text.value = event.currentTarget.value)}
-    />
-  </label>
-)
-
-function parseJson(text: string): unknown {
-  const { changedNumber, duplicateKey } = scanJson(text, { depth: Infinity, heapBytes: Infinity })
-  if (changedNumber !== null) throw new Error(`${describeChange(changedNumber.text)}.`)
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch (error) {
-    throw new Error(`Invalid JSON: ${error instanceof Error ? error.message : error}`)
-  }
-  if (duplicateKey !== null) throw new Error(`${duplicateKey}: ${DUPLICATE_KEY}.`)
-  return value
 }
 
 const HookWarning = () => (

@@ -48,10 +48,10 @@ const COLUMNS: readonly Column<JobRow>[] = [
   {
     head: 'Type and queue',
     phone: 'above',
-    cell: ({ id, type, queue }) => (
+    cell: ({ id, type, queue, message }) => (
       <span class="job-name">
         <RowLink target={jobPath(id)}>
-          <Text>{type}</Text>
+          <Text>{message === undefined ? type : `${type} (${message})`}</Text>
           <span class="visually-hidden"> {id.slice(-6)}</span>
         </RowLink>{' '}
         <Text as="span" class="muted">

@@ -6,6 +6,7 @@ const PATHS = {
   jobs: 'M3 3h10v4H3zM3 9.5h10v3.5H3z',
   dead: 'M5.5 2h5L14 5.5v5L10.5 14h-5L2 10.5v-5zM6 6l4 4m0-4-4 4',
   schedules: 'M8 2a6 6 0 1 1 0 12A6 6 0 0 1 8 2M8 4.800V8l2.3 1.5',
+  entities: 'M8 2l5.5 3v6L8 14l-5.5-3V5zM2.5 5 8 8l5.5-3M8 8v6',
   topics: 'M3 3v10M8 3v10M13 3v10M3 6h0M1.5 6h3M6.5 10h3M11.5 5h3',
   streams: 'M2 5c2-2 4-2 6 0s4 2 6 0M2 10.500c2-2 4-2 6 0s4 2 6 0',
   workers: 'M3 3h10v7H3zM6 13h4M8 10v3',

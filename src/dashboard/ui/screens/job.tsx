@@ -1,4 +1,5 @@
 import { isTerminal, type JobId } from '../../../core/job.ts'
+import { sequenceOf } from '../../../entities/header.ts'
 import type { Job } from '../../job-api.ts'
 import { RelatedJobs } from '../graph/graph.tsx'
 import { Attempts } from '../job/attempts.tsx'
@@ -21,7 +22,7 @@ import { type Tab, Tabs } from '../parts/tabs.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { useResource } from '../requests.ts'
-import { jobApiPath, type ScreenProps } from '../routes.ts'
+import { entityPath, href, jobApiPath, type ScreenProps } from '../routes.ts'
 
 const RUNNING_EVERY_MS = 1_000
 const WAITING_EVERY_MS = 5_000
@@ -79,6 +80,7 @@ function Screen({ job: detail }: { job: Job }) {
                 </Text>
               </>
             )}
+            <SequenceLink job={detail} />
             <Relation label="invoked by" id={invokedBy} />
             <Relation label={`${hookOf?.hook} hook of`} id={hookOf?.id} />
             <Relation label="follow-up of" id={followUpOf} />
@@ -99,6 +101,27 @@ function Screen({ job: detail }: { job: Job }) {
       </div>
       <Details job={detail} />
     </div>
+  )
+}
+
+/** Links to the job's entity, or else to the other jobs of its sequence. */
+function SequenceLink({ job: { job, isSequenceRedacted } }: { job: Job }) {
+  const { queue, type: name, entity } = job
+  const sequence = entity === undefined ? job.sequence : sequenceOf(name, entity.key)
+  if (sequence === undefined) return null
+  const target = entity
+    ? entityPath({ queue, name, key: entity.key })
+    : `/jobs?${new URLSearchParams({ queue, sequence })}`
+  const text = (
+    <Text as="span" class="id">
+      {sequence}
+    </Text>
+  )
+  return (
+    <>
+      , <Text>{entity ? `message ${entity.message} to entity` : 'sequence'}</Text>{' '}
+      {isSequenceRedacted ? text : <a href={href(target)}>{text}</a>}
+    </>
   )
 }
 

@@ -1,0 +1,194 @@
+/**
+ * Serves the entity screens of the dashboard and the entity commands of the CLI. Neither has the application's
+ * definitions, so the message types and the version come from the heartbeats of the live workers.
+ */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { decodeForDisplay } from '../../backends/codec.ts'
+import type { EntityAddress, EntityKind, ListedEntity, PublishedEntity } from '../../backends/protocol/index.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import type { JobId, JobRecord } from '../../core/job.ts'
+import { DEFAULTS, parseName, show } from '../../core/options/config.ts'
+import { mayRun } from '../../core/worker-handlers.ts'
+import type { EntityAdmin, EntityRecord, KindInfo, MessageRequest, SentMessage } from '../../dashboard/entity-api.ts'
+import type { ClientMethods } from '../../dashboard/server/data-source.ts'
+import { parseEntityKey, parseUnreservedName } from '../../definitions/entity.ts'
+import { defineJob } from '../../definitions/job-definition.ts'
+import { DELETE_MESSAGE, parseHeader, sequenceOf } from '../../entities/header.ts'
+import { NO_STATE } from '../../entities/state.ts'
+import { seenWorkers } from '../../worker/worker-list.ts'
+import { clientInternals } from '../client-internals.ts'
+import { eachJob } from '../dependencies/relatives.ts'
+import { toRecord } from '../jobs/job-record.ts'
+import { listEntities } from './entity-client.ts'
+import { addressed, parseSendOptions } from './message-job.ts'
+
+const KEY_COUNT_MAX = 10_000
+const PENDING_MAX = 20
+
+const MISSING_KEY_WARNING =
+  'the message has no concurrency key, because no earlier message with one is retained. No limit or pause per key applies to it'
+
+/** The definition of one kind in one live worker. */
+type LiveDefinition = PublishedEntity & EntityKind
+
+interface AdminContext {
+  readonly client: Pick<ClientMethods, 'enqueue'>
+  readonly backend: BackendActor
+}
+
+export function entityAdmin(
+  client: AdminContext['client'],
+  backend: BackendActor = clientInternals(client).engine.backend,
+): EntityAdmin {
+  return {
+    kinds: () => listKinds(backend),
+    async list(kind, options) {
+      const { entities, cursor } = await listEntities(backend, parseKind(kind), options)
+      return { entities: entities.map(toEntityRecord), cursor }
+    },
+    get: async (address) => readEntity(backend, parseAddress(address)),
+    send: async (address, message) => sendMessage({ client, backend }, parseAddress(address), message),
+    delete: async (address, options = {}) => deleteEntity({ client, backend }, parseAddress(address), options),
+  }
+}
+
+const parseKind = ({ queue, name }: EntityKind): EntityKind => ({
+  queue: parseName(queue, 'queue'),
+  name: parseName(name, 'name'),
+})
+
+const parseAddress = (address: EntityAddress): EntityAddress => ({
+  ...parseKind(address),
+  key: parseEntityKey(address.key),
+})
+
+const ofKind = <Item extends EntityKind>(items: readonly Item[], { queue, name }: EntityKind): readonly Item[] =>
+  items.filter((item) => item.queue === queue && item.name === name)
+
+const messageTypesOf = (definitions: readonly LiveDefinition[]): readonly string[] =>
+  [...new Set(definitions.flatMap(({ messageTypes }) => messageTypes))].sort()
+
+function toEntityRecord({ key, header, updatedAt, writtenBy }: ListedEntity): EntityRecord {
+  const { version, timers } = parseHeader(header)
+  return { key, version, timers, updatedAt, writtenBy }
+}
+
+async function liveDefinitions(backend: BackendActor): Promise<readonly LiveDefinition[]> {
+  const { workers } = await seenWorkers(backend)
+  return workers
+    .filter(({ heartbeatAgoMs, isStopping }) => heartbeatAgoMs <= DEFAULTS.workerLiveMs && !isStopping)
+    .flatMap((worker) =>
+      (worker.definitions ?? []).flatMap(({ type, entity }) =>
+        entity !== undefined && mayRun(worker, { queue: entity.queue, type }) ? [{ ...entity, name: type }] : [],
+      ),
+    )
+}
+
+async function listKinds(backend: BackendActor): Promise<readonly KindInfo[]> {
+  const [{ kinds: stored }, live] = await Promise.all([
+    backend.ask('entity.kinds', { countMax: KEY_COUNT_MAX + 1 }),
+    liveDefinitions(backend),
+  ])
+  const distinct = new Map([...stored, ...live].map(({ queue, name }) => [`${queue}/${name}`, { queue, name }]))
+  return [...distinct.values()]
+    .sort((a, b) => a.name.localeCompare(b.name) || a.queue.localeCompare(b.queue))
+    .map((kind) => {
+      const count = ofKind(stored, kind)[0]?.count ?? 0
+      const definitions = ofKind(live, kind)
+      const keys = { count: Math.min(count, KEY_COUNT_MAX), isMore: count > KEY_COUNT_MAX }
+      return { ...kind, keys, workers: definitions.length, messageTypes: messageTypesOf(definitions) }
+    })
+}
+
+/** The sequence is read first, so that a message that completes in between is not missing from both results. */
+async function readStored(backend: BackendActor, address: EntityAddress) {
+  const sequence = sequenceOf(address.name, address.key)
+  const { ids, length } = await backend.ask('sequence.get', { queue: address.queue, key: sequence, limit: PENDING_MAX })
+  const { entities } = await backend.ask('entity.get', { queries: [address] })
+  return { sequence, stored: entities[0] ?? null, pendingIds: ids, pendingCount: length }
+}
+
+async function readJobs(backend: BackendActor, ids: readonly JobId[]): Promise<readonly JobRecord[]> {
+  const jobs: JobRecord[] = []
+  for await (const job of eachJob(ids, backend)) jobs.push(toRecord(job))
+  return jobs
+}
+
+async function readEntity(backend: BackendActor, address: EntityAddress): ReturnType<EntityAdmin['get']> {
+  const { sequence, stored, pendingIds, pendingCount } = await readStored(backend, address)
+  return {
+    record: stored && toEntityRecord(stored),
+    state: stored === null || stored.state === NO_STATE ? undefined : decodeForDisplay(stored.state),
+    sequence,
+    pending: await readJobs(backend, pendingIds),
+    pendingCount,
+  }
+}
+
+async function sendMessage(
+  context: AdminContext,
+  address: EntityAddress,
+  message: MessageRequest,
+): Promise<SentMessage> {
+  const type = parseUnreservedName(message.type, 'type')
+  const definitions = ofKind(await liveDefinitions(context.backend), address)
+  if (message.force !== true) requireHandler(address, type, definitions)
+  return enqueueMessage(context, address, message, definitions)
+}
+
+/** A message without a handler would block its key until it has used all of its attempts. */
+function requireHandler({ queue, name }: EntityKind, type: string, definitions: readonly LiveDefinition[]): void {
+  const known = messageTypesOf(definitions)
+  if (known.includes(type)) return
+  const refusal = (problem: string): HoldfastError => invalidArgument('type', `${problem}, or use the force option`)
+  if (definitions.length === 0)
+    throw refusal(`no live worker handles the entity '${name}' in the queue '${queue}'. Start a worker`)
+  if (known.length === 0)
+    throw refusal(`the workers of '${name}' do not publish its message types. List them in its messages option`)
+  throw refusal(`no live worker of '${name}' handles ${show(type)}. Choose one of ${known.join(', ')}`)
+}
+
+async function deleteEntity(
+  context: AdminContext,
+  address: EntityAddress,
+  options: Pick<MessageRequest, 'idempotencyKey'>,
+): Promise<SentMessage> {
+  const { stored, pendingCount } = await readStored(context.backend, address)
+  // A mistyped key must not look like a successful deletion.
+  if (stored === null && pendingCount === 0)
+    throw new HoldfastError('INVALID_STATE', `'${address.name}' has no entity ${show(address.key)}. Check the key`)
+  const definitions = ofKind(await liveDefinitions(context.backend), address)
+  return enqueueMessage(context, address, { ...options, type: DELETE_MESSAGE, input: undefined }, definitions)
+}
+
+async function enqueueMessage(
+  { client, backend }: AdminContext,
+  address: EntityAddress,
+  { type, input, idempotencyKey }: MessageRequest,
+  definitions: readonly LiveDefinition[],
+): Promise<SentMessage> {
+  const { queue, name, key } = address
+  // During a deployment, a worker that is too old for this type postpones the message instead of failing it.
+  const versions = definitions.filter(({ messageTypes }) => messageTypes.includes(type)).map(({ version }) => version)
+  const version = versions.length === 0 ? 1 : Math.min(...versions)
+  const concurrencyKey = await earlierConcurrencyKey(backend, address)
+  const { id, deduplicated } = await client.enqueue(
+    addressed(defineJob(name, { queue }), { key, message: type, version }),
+    input,
+    parseSendOptions(
+      { concurrencyKey, ...(idempotencyKey !== undefined && { idempotencyKey }) },
+      sequenceOf(name, key),
+    ),
+  )
+  if (definitions.length === 0)
+    return { id, deduplicated, warning: `the message will wait, because no live worker handles '${name}'` }
+  const isKeyMissing = concurrencyKey === null && definitions.some(({ hasConcurrencyKey }) => hasConcurrencyKey)
+  return { id, deduplicated, warning: isKeyMissing ? MISSING_KEY_WARNING : null }
+}
+
+/** The definition computes the concurrency key from the entity's key alone, so an earlier message has the same one. */
+async function earlierConcurrencyKey(backend: BackendActor, address: EntityAddress): Promise<string | null> {
+  const { stored, pendingIds } = await readStored(backend, address)
+  const jobs = await readJobs(backend, [...pendingIds.slice(-1), ...(stored === null ? [] : [stored.writtenBy])])
+  return jobs.find(({ concurrencyKey }) => concurrencyKey !== null)?.concurrencyKey ?? null
+}

@@ -1,0 +1,78 @@
+/** The types with which the dashboard and the CLI inspect entities. The conventions in `api.ts` apply. */
+import type { EntityAddress, EntityKind } from '../backends/protocol/index.ts'
+import type { JobId, JobRecord } from '../core/job.ts'
+import type { EntityHeader } from '../entities/header.ts'
+import type { ApiResponse, Count, JobRow } from './job-api.ts'
+
+export interface KindInfo extends EntityKind {
+  readonly keys: Count
+  /** The number of live workers that handle the kind. */
+  readonly workers: number
+  /** The message types that those workers have published. */
+  readonly messageTypes: readonly string[]
+}
+
+export interface EntityRecord extends Pick<EntityHeader, 'version' | 'timers'> {
+  readonly key: string
+  readonly updatedAt: number
+  /** The message that wrote the record. Its job may no longer be retained. */
+  readonly writtenBy: JobId
+}
+
+export interface RecordPage {
+  readonly entities: readonly EntityRecord[]
+  /** Null on the last page. */
+  readonly cursor: string | null
+}
+
+export interface EntitySnapshot<Message = JobRecord> {
+  /** Null if the entity has neither a state nor a timer. */
+  readonly record: EntityRecord | null
+  /** The sequence key of the entity's messages. */
+  readonly sequence: string
+  /** The first unfinished messages, in the order in which they run. */
+  readonly pending: readonly Message[]
+  readonly pendingCount: number
+}
+
+export interface MessageRequest {
+  readonly type: string
+  readonly input: unknown
+  /** Sends the message even if no live worker is known to handle its type. */
+  readonly force?: boolean
+  readonly idempotencyKey?: string
+}
+
+export interface SentMessage {
+  readonly id: JobId
+  readonly deduplicated: boolean
+  /** Text to show to the sender, or null. */
+  readonly warning: string | null
+}
+
+/** Reads entities and sends messages without the application's definitions. Every method validates its arguments. */
+export interface EntityAdmin {
+  /** Returns the kinds that have records or a live worker, ordered by name. */
+  kinds(): Promise<readonly KindInfo[]>
+  list(kind: EntityKind, options: { prefix?: string; cursor?: string | null; limit?: number }): Promise<RecordPage>
+  /** `state` is not migrated. It is undefined if the entity has none. */
+  get(address: EntityAddress): Promise<EntitySnapshot & { readonly state: unknown }>
+  send(address: EntityAddress, message: MessageRequest): Promise<SentMessage>
+  delete(address: EntityAddress, options?: Pick<MessageRequest, 'idempotencyKey'>): Promise<SentMessage>
+}
+
+/** `GET entities` */
+export interface EntityKinds extends ApiResponse {
+  readonly kinds: readonly KindInfo[]
+}
+
+/** `GET entities/:queue/:name?prefix=…&limit=50&cursor=…` */
+export interface EntityKeys extends ApiResponse, RecordPage {
+  /** True if the list is known to omit keys that `redact` changes. */
+  readonly hasHiddenKeys: boolean
+}
+
+/** `GET entities/:queue/:name/entity?key=…` */
+export interface EntityDetail extends ApiResponse, EntitySnapshot<JobRow> {
+  readonly hasState: boolean
+}

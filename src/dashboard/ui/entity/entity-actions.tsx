@@ -1,0 +1,81 @@
+/** The buttons and dialogs that send a message to an entity, and that delete it. */
+import { signal } from '@preact/signals'
+import type { EntityAddress } from '../../../backends/protocol/index.ts'
+import type { EntityKinds, SentMessage } from '../../entity-api.ts'
+import type { ApiResponse } from '../../job-api.ts'
+import { ActionButton } from '../parts/action-button.tsx'
+import { openDialog } from '../parts/dialog.tsx'
+import { SelectField, TextField } from '../parts/form.tsx'
+import { JsonField, parseJson } from '../parts/json-field.tsx'
+import { Banner } from '../parts/notice.tsx'
+import { Text } from '../parts/text.tsx'
+import { showToast } from '../parts/toast.tsx'
+import { fetchOnce, isAllowed, mutate } from '../requests.ts'
+import { apiPath, entityPath, navigate } from '../routes.ts'
+
+/** If the key is empty, the dialog asks for it. */
+export const SendButton = ({ address }: { address: EntityAddress }) =>
+  isAllowed('send') && <ActionButton label="Send message…" kind="main" run={() => promptMessage(address)} />
+
+export const DeleteButton = ({ address }: { address: EntityAddress }) =>
+  isAllowed('send') && isAllowed('remove') && <ActionButton label="Delete…" run={() => confirmDelete(address)} />
+
+async function post({ queue, name, key }: EntityAddress, action: 'send' | 'delete', body: object = {}): Promise<void> {
+  const { warning } = await mutate<ApiResponse & SentMessage>(apiPath('entities', queue, name, action), {
+    key,
+    ...body,
+  })
+  const outcome = action === 'send' ? 'Message sent' : 'Deletion requested'
+  showToast(warning === null ? `${outcome}.` : `${outcome}, but ${warning}.`)
+}
+
+async function promptMessage(address: EntityAddress): Promise<void> {
+  const { kinds } = await fetchOnce<EntityKinds>('entities')
+  const types = kinds.find(({ queue, name }) => queue === address.queue && name === address.name)?.messageTypes ?? []
+  const force = types.length === 0
+  const [key, type, json] = [signal(address.key), signal(types[0] ?? ''), signal('')]
+  openDialog({
+    title: 'Send a message',
+    body: (
+      <>
+        <p>The message runs after the entity's pending messages.</p>
+        {force && (
+          <Banner class="bar is-bad" role="alert">
+            No live worker publishes the message types of this entity. A mistyped type blocks the key while it retries.
+          </Banner>
+        )}
+        {address.key === '' && <TextField label="Key" text={key} autocomplete="off" />}
+        {force ? (
+          <TextField label="Type" text={type} autocomplete="off" />
+        ) : (
+          <SelectField label="Type" choice={type} options={types.map((each) => [each, each])} />
+        )}
+        <JsonField label="Value (JSON; leave empty for null)" rows={6} text={json} />
+      </>
+    ),
+    label: force ? 'Send unchecked' : 'Send',
+    isDestructive: force,
+    run: async () => {
+      const receiver = { ...address, key: key.value }
+      await post(receiver, 'send', { type: type.value, input: parseJson(json.value.trim() || 'null'), force })
+      if (address.key === '') navigate(entityPath(receiver))
+    },
+  })
+}
+
+const confirmDelete = (address: EntityAddress): void =>
+  openDialog({
+    title: 'Delete this entity?',
+    body: (
+      <p>
+        A worker permanently deletes the state and the timers of{' '}
+        <Text as="code" class="id">
+          {address.key}
+        </Text>{' '}
+        after its pending messages have run. A later message starts from the initial state.
+      </p>
+    ),
+    label: 'Delete entity',
+    isDestructive: true,
+    run: () => post(address, 'delete'),
+  })
