@@ -71,6 +71,17 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
       expect(await ways(hf)).toEqual(expected)
     })
 
+  it('reports only the jobs behind the head of a sequence as waiting', async () => {
+    const hf = await harness().connect(ALL)
+    const job = defineJob<string>('task')
+    const [head, next] = [
+      await hf.enqueue(job, 'head', { sequence: 'k' }),
+      await hf.enqueue(job, 'next', { sequence: 'k' }),
+    ]
+    await hf.runUntilEmpty({ handlers: [handle(job, () => {})] })
+    expect(await ways(hf)).toEqual({ [head.id]: WELL, [next.id]: `waiting 0, ${WELL}` })
+  })
+
   it('writes promotions, releases and reaped leases to the feed, but not resent requests', async () => {
     const [hf, raw] = [await harness().connect(ALL), await harness().raw()]
     const sent = await put(raw, { delayMs: 1_000 })
