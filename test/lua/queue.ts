@@ -331,7 +331,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       ...['r1', of('r1')],
       ...['3600000', '60000', 1, 'r2', of('r2'), 3, '=j2'],
       ...acks.flat(),
-      ...[1, 'cart\nk', ' default/r1\n{}', 'j1', 2, 'far', 'enqueue', '[]'],
+      ...[1, 'w', 'cart\nk', ' default/r1\n{}\nj1', 2, 'e', 'far', '[]'],
     ],
     key_change: ['a', 2, '5 1000 5', 3, 1, '[null,null]', 1000, '', 'b', '', '', '', 0, '[null,null]', '', ''],
     key_list: [10, '', 10_000],

@@ -97,6 +97,21 @@ describe('a numbered enqueue that takes several scripts', () => {
   })
 })
 
+it('releases the right jobs when one call completes heads whose successors have changed', async () => {
+  const round = () => [...'01234'].map((sequence) => definition({ sequence }))
+  const [heads, seconds, thirds] = [round(), round(), round()]
+  await healthy.call('job.enqueue', { jobs: [...heads, ...seconds, ...thirds] })
+  const [untouched, edited = '', cancelled = '', ...removed] = idsOf(seconds)
+  await healthy.call('job.edit', { id: edited, priority: 5 })
+  await healthy.call('job.cancel', { ids: [cancelled], force: false, retentionMs: null })
+  await healthy.call('job.remove', { ids: removed })
+  await healthy.call('job.enqueue', { jobs: seconds.slice(-1) })
+  const acks = (await claim(healthy, { limit: 99 })).map((job) => complete(job))
+  await healthy.call('job.ackAndClaim', { acks, claims: [], resend: false })
+  expect(await miscounts(server, NAMESPACE)).toEqual([])
+  expect(idsOf(await claim(healthy, { limit: 99 }))).toEqual([edited, untouched, ...idsOf(thirds.slice(2))])
+})
+
 describe('the relay', () => {
   const STEPS = ['outbox_read', 'job_enqueue', 'outbox_trim']
 
@@ -202,7 +217,9 @@ describe('maintenance', () => {
     const { backend, ready } = await startProcess()
     expect(await sendAck(backend, { ...complete(head), retentionMs: 0 })).toBe('applied')
     expect(ready).toHaveBeenCalledWith('default')
-    expect([await members(), await miscounts(server, NAMESPACE)]).toEqual([[jobs[2]?.id], []])
+    await maintain(healthy)
+    const last = await claimOne(healthy, { limit: 9 })
+    expect([await members(), await server.command('HKEYS', keyOf('run'))]).toEqual([[jobs[2]?.id], [localOf(last)]])
   })
 
   it('deletes old receipts, and then the idle queue', async () => {

@@ -7,11 +7,12 @@
 -- tells the client to wake a worker.
 local dedupe_state = { exists = false, has_sequences = false, has_released = false }
 
-local function free_dedupe_keys(ids)
+-- An ack that has just completed the jobs passes `are_completed`, which makes their sequences cheaper to advance.
+local function free_dedupe_keys(ids, are_completed)
   if dedupe_state.has_sequences then
     -- Included here, so that other queues do not pay for creating its functions.
 --@include sequences/advance_sequences
-    if leave_sequences(ids) then dedupe_state.has_released = true end
+    if leave_sequences(ids, are_completed) then dedupe_state.has_released = true end
   end
   if not dedupe_state.exists then return end
   -- Defines `parse_holders` and `leave_shared_key` only now, so that queues without such keys do not pay for them.

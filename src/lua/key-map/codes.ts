@@ -106,8 +106,10 @@ export const ScheduleCode = { APPLIED: 'a', MUST_ENQUEUE: 'e', CONFLICT: 'c', PR
 /** Follows the codes of a script that finishes jobs. */
 export const ReplySuffix = { FOLLOW_UP_RELEASED: '!' } as const
 
-/** Takes the place of an entity's header in the arguments of an effect (see completion_effects.lua). */
-export const EffectCode = { DELETE_ENTITY: 'delete', ENQUEUE: 'enqueue' } as const
+export const EffectCode = { WRITE_ENTITY: 'w', DELETE_ENTITY: 'd', ENQUEUE: 'e' } as const
+
+/** Takes the place of a job id in entity_read.lua. */
+export const KnownWriter = { NONE: '', ANY: '*' } as const
 
 export const ParentOutcome = { COMPLETED: 'w', FAILED: 'b', MISSING: 'u' } as const
 

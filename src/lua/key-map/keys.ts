@@ -62,11 +62,11 @@ export const Key = {
 
   // Sequences and entities.
   sequences: 'sequences', // sorted set: a `SequenceMember` per unfinished job that has a sequence key
-  sequence_positions: 'sequence_positions', // hash: id to its `SequenceMember`, without the id
+  sequence_positions: 'sequence_positions', // hash: id to `SequencePosition`
   receipts: 'receipts', // hash: `Sender` to the number of its last job that was created
   receipt_times: 'receipt_times', // sorted set: the senders whose receipts expire, by last change
-  entities: 'entities', // hash: entity records (see `EntityField`)
-  entity_index: 'entity_index', // sorted set: `<name>\n<key>` per entity, with score 0
+  entities: 'entities', // hash: `<name>\n<key>` to `EntityRecord`
+  entity_index: 'entity_index', // sorted set: the fields of `entities`, with score 0
   outbox: 'outbox', // sorted set: an `OutboxMember` per job that a completion has enqueued, until it is relayed
 
   // A topic has these instead of `fifo` and `ready`.
@@ -160,12 +160,6 @@ export const StepField = {
   OUTPUT_HEADER: 'o', // see output_header.lua
   OUTPUT_CHUNK: 'c', // `c<number> <sequence>`: `<number of its last value> <data>`
   DELETED_OUTPUT: 'd', // `d<sequence>`: the output header of a deleted job, while chunks remain
-} as const
-
-/** The prefixes of the fields in `Key.entities`. Each field name ends with `<name>\n<key>`. */
-export const EntityField = {
-  HEADER: 'h', // an `EntityHeader`
-  STATE: 's', // a value that starts with its `Encoding`
 } as const
 
 /** The members of the namespace's `Key.feed`. */

@@ -155,7 +155,7 @@ export const RunRecord = {
   unpadded_sequence: capture('^[^|]*|%d+|%d+|0*(%d+)|'),
   has_no_token: matches('^.|'),
   is_unclaimed: matches('^Q|'),
-  is_valid_unclaimed: matches('^Q|0|0|%d+|,%d+,%d+$'),
+  has_no_attempts: matches('^Q|0|0|'),
   is_running: matches('^[RX]'),
   is_unfinished: matches('^[RXQW]'),
   is_finished: matches('^[CKD]'),
@@ -424,15 +424,20 @@ export const SequenceMember = {
   digest: slice(1, 20),
   number: slice(21, 34),
   id: slice(35),
-  first: (set: string, digest: string): string =>
-    `redis.call('ZRANGEBYLEX', ${set}, '[' .. ${digest}, '(' .. ${digest} .. '${SortsAfter.DIGITS}', 'LIMIT', '0', '1')[1]`,
+  position: slice(1, 34),
 }
+
+/**
+ * A `SequenceMember` without its id. `<sequence number 14><id>` of the next job follows, if that job was enqueued to run
+ * at once with the default priority. The next job may have changed or finished since.
+ */
+export const SequencePosition = { next_number: slice(35, 48), next_id: slice(49) }
 
 /** The name of a client, or RELAY_PREFIX and the queue from whose outbox the jobs come. */
 export const Sender = { RELAY_PREFIX: 'from ', is_relay: matches('^from ') }
 
-/** `<updated 13> <full id of the job that wrote the record>\n<version and timers as JSON>` */
-export const EntityHeader = { writer: capture('^%d+ ([^\n]+)') }
+/** `<updated 13> <full id of the job that wrote it>\n<version and timers as JSON>\n<Encoding><state>` */
+export const EntityRecord = { writer: capture('^%d+ ([^\n]+)'), without_state: capture('^[^\n]*\n?[^\n]*\n?') }
 
 /** `<target queue> <number 16> <a JSON list with the job>`, with score 0. */
 export const OutboxMember = {

@@ -19,6 +19,7 @@ local function drop_lost(id, member)
   redis.call('ZREM', Key.sequences, member)
   redis.call('HDEL', Key.sequence_positions, id)
   redis.call('ZREM', Key.waiting_index, id)
+  if redis.call('HEXISTS', Key.definitions, id) == 0 then redis.call('HDEL', Key.runs, id) end
   -- The priority of a deleted job is unknown, so this finds only a job with the default priority.
   redis.call('ZREM', Key.scheduled, Delayed.member(SequenceMember.number(member), '0', id))
 end
@@ -39,7 +40,8 @@ end
 
 -- Releases the first job of a sequence if it is blocked.
 local function advance_sequence(changes, digest)
-  local member = SequenceMember.first(Key.sequences, digest)
+  local min, max = '[' .. digest, '(' .. digest .. SortsAfter.DIGITS
+  local member = redis.call('ZRANGEBYLEX', Key.sequences, min, max, 'LIMIT', '0', '1')[1]
   if not member then return end
   local id = SequenceMember.id(member)
   local header = parse_header(redis.call('HGET', Key.definitions, id) or '')
@@ -54,11 +56,15 @@ local function advance_sequence(changes, digest)
   end
 end
 
--- Takes distinct digests. Returns whether a job was released, and how many lost jobs were dropped.
-local function advance_sequences(digests)
+-- Takes a list of texts that start with a digest. Returns whether a job was released, and how many lost jobs were
+-- dropped.
+local function advance_sequences(positions)
   local changes = { unscheduled = {}, scheduled = {}, ready = {}, runs = {}, lost_count = 0 }
-  for _, digest in ipairs(digests) do
-    advance_sequence(changes, digest)
+  local is_advanced = {}
+  for _, position in ipairs(positions) do
+    local digest = SequenceMember.digest(position)
+    if not is_advanced[digest] then advance_sequence(changes, digest) end
+    is_advanced[digest] = true
   end
   batch_write('HSET', Key.runs, changes.runs)
   batch_write('ZREM', Key.scheduled, changes.unscheduled)
@@ -67,19 +73,53 @@ local function advance_sequences(digests)
   return #changes.runs > 0, changes.lost_count
 end
 
--- Ignores jobs that are in no sequence. Returns whether a job was released.
-local function leave_sequences(ids)
-  local members, digests, is_listed = {}, {}, {}
-  for index, position in ipairs(batch_read('HMGET', Key.sequence_positions, ids)) do
-    if position then
-      local digest = SequenceMember.digest(position)
-      members[#members + 1] = position .. ids[index]
-      if not is_listed[digest] then digests[#digests + 1] = digest end
-      is_listed[digest] = true
+-- The fast path for completed heads, which sends no command per job: it releases the next job that each
+-- `SequencePosition` names. Returns the positions for which that is not possible.
+local function release_next_jobs(positions)
+  local ids, numbers, scheduled_members = {}, {}, {}
+  for index = 1, #positions do
+    ids[index] = SequencePosition.next_id(positions[index])
+  end
+  for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
+    -- A job with a run record was edited or has finished.
+    local number = not run_record and ids[index] ~= '' and SequencePosition.next_number(positions[index])
+    if number then scheduled_members[#scheduled_members + 1] = Delayed.member(number, '0', ids[index]) end
+    numbers[index] = number
+  end
+  if #scheduled_members == 0 then return positions end
+  local is_any_deleted = redis.call('ZREM', Key.scheduled, unpack(scheduled_members)) < #scheduled_members
+
+  local runs, ready, remaining, length = {}, {}, {}, 0
+  for index = 1, #ids do
+    local id, number = ids[index], numbers[index]
+    local is_deleted = is_any_deleted and Definition.sequence(redis.call('HGET', Key.definitions, id) or '') ~= number
+    if number and not is_deleted then
+      length = length + 2
+      runs[length - 1], runs[length] = id, RunRecord.unclaimed(number, now_text, now_text)
+      ready[length - 1], ready[length] = '0', now_text .. number .. id
+      if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
+    else
+      remaining[#remaining + 1] = positions[index]
     end
   end
-  if #members == 0 then return false end
+  batch_write('HSET', Key.runs, runs)
+  batch_write('ZADD', Key.ready, ready)
+  return remaining
+end
+
+-- Ignores jobs that are in no sequence. Only a head can run, so completed jobs are known to be heads. Returns whether a
+-- job was released.
+local function leave_sequences(ids, are_completed)
+  local members, positions, count = {}, {}, 0
+  for index, position in ipairs(batch_read('HMGET', Key.sequence_positions, ids)) do
+    if position then
+      count = count + 1
+      members[count], positions[count] = SequenceMember.position(position) .. ids[index], position
+    end
+  end
+  if count == 0 then return false end
   batch_write('ZREM', Key.sequences, members)
   batch_write('HDEL', Key.sequence_positions, ids)
-  return advance_sequences(digests)
+  local remaining = are_completed and release_next_jobs(positions) or positions
+  return advance_sequences(remaining) or #remaining < count
 end

@@ -3,20 +3,24 @@
 
 AssertType.sorted_set(Key.sequences)
 AssertType.hash(Key.sequence_positions)
--- The sequences that this call has appended to, and the arguments of the commands in `save_sequences`.
-local digest_by_sequence_key, new_members, new_positions = {}, {}, {}
+-- The last `SequenceMember` of each sequence that this call has appended to, and the arguments for `save_sequences`.
+local last_member_by_key, new_members, new_positions = {}, {}, {}
 
 -- Returns whether the job has to wait for an earlier job. `number` is its sequence number in the queue.
-local function join_sequence(id, key, number)
-  local digest, must_wait = digest_by_sequence_key[key], true
-  if not digest then
-    digest = Digest.short(redis.sha1hex(key))
-    digest_by_sequence_key[key] = digest
-    must_wait = SequenceMember.first(Key.sequences, digest) ~= nil
+local function join_sequence(id, key, number, spec)
+  local previous = last_member_by_key[key]
+  local digest = SequenceMember.digest(previous or redis.sha1hex(key))
+  if not previous then
+    local max, min = '(' .. digest .. SortsAfter.DIGITS, '[' .. digest
+    previous = redis.call('ZRANGE', Key.sequences, max, min, 'BYLEX', 'REV', 'LIMIT', '0', '1')[1]
   end
-  add_pair(new_members, '0', digest .. number .. id)
+  last_member_by_key[key] = digest .. number .. id
+  add_pair(new_members, '0', last_member_by_key[key])
   add_pair(new_positions, id, digest .. number)
-  return must_wait
+  if previous and spec.priority == '0' and spec.run_at <= now then
+    add_pair(new_positions, SequenceMember.id(previous), SequenceMember.position(previous) .. number .. id)
+  end
+  return previous ~= nil
 end
 
 local function save_sequences()

@@ -19,5 +19,5 @@ for index, member in ipairs(redis.call('ZRANGEBYLEX', Key.sequences, min, max, '
 end
 local position = redis.call('HGET', Key.sequence_positions, id)
 local is_member = position and SequenceMember.digest(position) == digest
-local ahead = is_member and redis.call('ZLEXCOUNT', Key.sequences, min, '(' .. position)
+local ahead = is_member and redis.call('ZLEXCOUNT', Key.sequences, min, '(' .. SequenceMember.position(position))
 return { ids, redis.call('ZLEXCOUNT', Key.sequences, min, max), ahead }

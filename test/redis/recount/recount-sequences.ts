@@ -24,9 +24,9 @@ export function sequenceFaults(columns: ReadonlyMap<string, Column>): readonly s
   )
   const comparisons: Record<string, readonly [found: string[], expected: string[]]> = {
     'jobs in sequences': [[...positions.keys()], unfinished],
-    'members of sequences': [members, [...positions].map(([id, position]) => position + id)],
+    'members of sequences': [members, [...positions].map(([id, position]) => position.slice(0, 34) + id)],
     'blocked jobs of sequences': [blocked.filter((id) => positions.has(id)), behindHead.map((each) => each.slice(34))],
-    'fields of entities': [names('entities'), names('entity_index').flatMap((name) => [`h${name}`, `s${name}`])],
+    'fields of entities': [names('entities'), names('entity_index')],
   }
   return Object.entries(comparisons).flatMap(([what, [found, expected]]) =>
     found.sort().join() === expected.sort().join() ? [] : `the ${what} are ${found}, not ${expected}`,

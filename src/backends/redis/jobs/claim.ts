@@ -82,7 +82,9 @@ export function readClaimReply(reply: readonly RedisReply[], claimant: Claimant)
   const corruptJobs: { local: string; token: string }[] = []
   ids.forEach((id, index) => {
     const previous = optionalText(previousRuns?.[index])
-    const run = previous === null || previous === '' ? null : parseRun(previous)
+    // A job that has moved before its first claim has only its run time here.
+    const runAt = previous ? Number(previous) : null
+    const run = previous && Number.isNaN(runAt) ? parseRun(previous) : null
     const token = leaseToken(nextEpochUs(run?.leaseEpoch ?? 0, nowUs), workerId, nonce, ordinal + index)
     const local = textOf(id)
     try {
@@ -96,7 +98,7 @@ export function readClaimReply(reply: readonly RedisReply[], claimant: Claimant)
           terms: readTerms(terms?.[index]),
           nowMs,
           startedAt: nowMs,
-          runAt: run?.runAt ?? null,
+          runAt: run?.runAt ?? runAt,
           isResumed: run !== null && run.leaseEpoch !== null,
         }),
       )

@@ -1,13 +1,13 @@
-/** Reads entity records, and encodes the effects that write them. `EntityField` in the key map has the format. */
+/** Reads entity records, and encodes the effects that write them. `EntityRecord` in the key map has the format. */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
-import { EffectCode } from '../../../lua/key-map/codes.ts'
-import { EntityField, Key } from '../../../lua/key-map/keys.ts'
+import { EffectCode, KnownWriter } from '../../../lua/key-map/codes.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
 import type { CompletionEffects, ListedEntity, Reply, Request, StoredEntity } from '../../protocol/index.ts'
-import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import type { RedisArgument } from '../connection/servers.ts'
 import { encodeJobs } from '../jobs/job-json.ts'
 import { valueArgument } from '../jobs/update.ts'
-import { listOf, numberOf, storedValue, textOf } from '../reply.ts'
+import { bufferOf, listOf, numberOf, storedValue, textOf } from '../reply.ts'
 import { BATCH, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
 import { afterPrefix, readGroups } from './member-groups.ts'
 
@@ -18,11 +18,16 @@ const memberOf = (name: string, key: string): string => name + SEPARATOR + key
 /** Encodes the effects of the ack at `position`, as `completion_effects.lua` decodes them. */
 export function effectArguments(id: JobId, { entity, jobs }: CompletionEffects, position: number): RedisArgument[] {
   const args: RedisArgument[] = []
-  for (const job of jobs) args.push(position, job.queue, EffectCode.ENQUEUE, encodeJobs([job]))
+  for (const job of jobs) args.push(position, EffectCode.ENQUEUE, job.queue, encodeJobs([job]))
   if (entity === null) return args
   const { name, key, content } = entity
-  const header = content === null ? EffectCode.DELETE_ENTITY : ` ${id}\n${content.header}`
-  args.push(position, memberOf(name, key), header, valueArgument(content?.state ?? ''))
+  const record = content === null ? '' : valueArgument(content.state, ` ${id}\n${content.header}\n`)
+  args.push(
+    position,
+    content === null ? EffectCode.DELETE_ENTITY : EffectCode.WRITE_ENTITY,
+    memberOf(name, key),
+    record,
+  )
   return args
 }
 
@@ -35,9 +40,14 @@ export function effectBytes({ entity, jobs }: CompletionEffects): number {
   return jobs.reduce((bytes, { payload }) => bytes + OUTBOX_JOB_BYTES + payload.length, entityBytes)
 }
 
-function decodeHeader(key: string, reply: RedisReply): ListedEntity {
-  const [, updatedAt, writtenBy, header = ''] = /^(\d+) ([^\n]+)\n(.*)$/s.exec(textOf(reply)) ?? []
-  if (writtenBy !== undefined) return { key, header, writtenBy, updatedAt: Number(updatedAt) }
+const NEWLINE = 10
+
+function decodeRecord(key: string, record: Buffer): StoredEntity {
+  const stateStart = record.indexOf(NEWLINE, record.indexOf(NEWLINE) + 1) + 1
+  const [, updatedAt, writtenBy, header = ''] =
+    /^(\d+) ([^\n]+)\n([^\n]*)/.exec(record.toString('utf8', 0, stateStart)) ?? []
+  const state = storedValue(record.subarray(stateStart)) ?? ''
+  if (writtenBy !== undefined) return { key, header, state, writtenBy, updatedAt: Number(updatedAt) }
   throw new HoldfastError('STORE_CORRUPT', `The stored record of the entity with the key '${key}' is corrupt`, {
     details: { outcome: 'refused' },
   })
@@ -53,14 +63,14 @@ export async function getEntities(
     for (let readCount = 0; readCount < items.length; ) {
       const batch = items.slice(readCount, readCount + BATCH.claimJobs)
       const args: RedisArgument[] = [BATCH.bytes]
-      for (const { item } of batch) args.push(memberOf(item.name, item.key), item.unlessWrittenBy ?? '')
+      for (const { item } of batch) args.push(memberOf(item.name, item.key), item.unlessWrittenBy ?? KnownWriter.NONE)
       const [now, ...records] = listOf(await session.run('entity_read', queue, args))
       batch.forEach(({ item, index }, position) => {
-        const [header, state] = [records[2 * position], records[2 * position + 1]]
-        if (header) entities[index] = Object.assign(decodeHeader(item.key, header), { state: storedValue(state) ?? '' })
+        const record = records[position]
+        if (record) entities[index] = decodeRecord(item.key, bufferOf(record))
       })
       nowMs = numberOf(now)
-      readCount += records.length / 2
+      readCount += records.length
     }
   })
   await Promise.all(calls)
@@ -71,7 +81,7 @@ export async function listEntities(
   session: RedisSession,
   { queue, name, prefix, after, limit }: Request<'entity.list'>,
 ): Promise<Reply<'entity.list'>> {
-  const [index, records] = [session.keys(queue).key(Key.entity_index), session.keys(queue).key(Key.entities)]
+  const index = session.keys(queue).key(Key.entity_index)
   const startsAtPrefix = after === null || Buffer.compare(Buffer.from(after), Buffer.from(prefix)) < 0
   let from = startsAtPrefix ? `[${memberOf(name, prefix)}` : `(${memberOf(name, after)}`
   const entities: ListedEntity[] = []
@@ -81,12 +91,10 @@ export async function listEntities(
     const range = [index, from, afterPrefix(memberOf(name, prefix)), 'LIMIT', 0, count]
     const members = listOf(await session.servers.command('ZRANGEBYLEX', index, range)).map(textOf)
     if (members.length === 0) break
-    const fields = members.map((member) => EntityField.HEADER + member)
-    const headers = listOf(await session.servers.command('HMGET', records, [records, ...fields]))
-    members.forEach((member, position) => {
-      const header = headers[position]
-      if (header) entities.push(decodeHeader(member.slice(memberOf(name, '').length), header))
-    })
+    const keys = members.map((member) => member.slice(memberOf(name, '').length))
+    const queries = keys.map((key) => ({ queue, name, key, unlessWrittenBy: KnownWriter.ANY }))
+    const found = (await getEntities(session, { queries })).entities.filter((entity) => entity !== null)
+    for (const { state: _state, ...listed } of found) entities.push(listed)
     from = `(${members.at(-1)}`
   }
   return { entities }

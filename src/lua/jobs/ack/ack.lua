@@ -67,5 +67,5 @@ local function ack_unretained(count)
 --@if dependencies
   record_completed(completed_leases, completed_runs) -- for the job event feed
 --@end
-  delete_records(completed_leases)
+  delete_records(completed_leases, true)
 end

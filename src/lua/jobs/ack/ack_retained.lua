@@ -86,7 +86,7 @@ local function ack_retained()
   batch_write('ZADD', Key.completed, writes.completed)
   batch_write('ZADD', Key.job_expiry, writes.job_expiry)
   batch_write('ZADD', Key.output_expiry, writes.output_expiry)
-  free_dedupe_keys(completed_ids)
+  free_dedupe_keys(completed_ids, true)
 --@if dependencies
   record_completed(completed_ids, completed_runs) -- for the job event feed
   after_jobs_completed(completed_ids, parent_records, group.is_retained)

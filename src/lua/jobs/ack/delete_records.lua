@@ -39,7 +39,7 @@ local has_left_partition = {}
 
 --@end
 -- Deletes everything that is stored under these ids. It does not notify jobs that depend on them.
-local function delete_records(ids)
+local function delete_records(ids, are_completed)
 --@if topic
   leave_partitions(ids)
   for _, id in ipairs(ids) do
@@ -47,7 +47,7 @@ local function delete_records(ids)
   end
   batch_write('HDEL', Key.placements, ids)
 --@end
-  free_dedupe_keys(ids)
+  free_dedupe_keys(ids, are_completed)
   batch_write('HDEL', Key.definitions, ids)
   batch_write('HDEL', Key.runs, ids)
 

@@ -66,9 +66,8 @@ local function prepare_leases(claimable)
     local id, entry, definition = claimable.ids[index], claimable.entries[index], claimable.definitions[index]
     if definition then
       local previous_record = claimable.runs[index]
-      -- A job that its sequence has released has a record without attempts, which need not be parsed.
-      local is_first_claim = previous_record and RunRecord.is_valid_unclaimed(previous_record)
-      if is_first_claim then leases.has_run = true end
+      -- A job that has only moved, such as one that its sequence has released, needs no parsing.
+      local is_first_claim = previous_record and RunRecord.has_no_attempts(previous_record)
       local previous_run = previous_record and not is_first_claim and parse_run(previous_record)
       local epoch, counts = first_epoch, RunRecord.FIRST_ATTEMPT_COUNTS
       if previous_run then
@@ -81,7 +80,8 @@ local function prepare_leases(claimable)
         .. times .. run_at
       count, next_ordinal = count + 1, next_ordinal + 1
       leases.ids[count], leases.definitions[count] = id, definition
-      leases.previous_records[count] = previous_record or ''
+      leases.previous_records[count] = is_first_claim and run_at or previous_record or ''
+      if is_first_claim then leases.has_moved = true end
       Pairs.set(leases.runs, count, id, run_record)
       Pairs.set(leases.members, count, expires_at, id)
     end
@@ -90,7 +90,7 @@ local function prepare_leases(claimable)
 end
 
 -- Leases the jobs. Returns their ids, definitions, previous runs and retry settings, all in the same order. The last
--- two lists are empty if no job has run before.
+-- two lists may be empty if no job has run before. For a job that has only moved, its run time replaces the record.
 local function lease_jobs(claimable, placeholder_count)
   if move_feed then move_feed.flush_moves() end
   local has_other_writes = placeholder_count > 0 or claimable.update_parked
@@ -114,5 +114,6 @@ local function lease_jobs(claimable, placeholder_count)
       move_feed.add_move(id, FeedState.RUNNING)
     end
   end
-  return ids, leases.definitions, leases.has_run and leases.previous_records or {}, retry_settings
+  local previous_records = (leases.has_run or leases.has_moved) and leases.previous_records or {}
+  return ids, leases.definitions, previous_records, retry_settings
 end
