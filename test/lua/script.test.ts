@@ -251,14 +251,14 @@ describe('operator scripts', () => {
   })
 
   test('queue_maintain removes expired outputs and jobs, and promotes due jobs', async () => {
-    expect(await queue.run('queue_maintain', [100])).toEqual([0, 0, 0, 0, 1, 0, 0])
+    expect(await queue.run('queue_maintain', [100])).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0])
     clock.set(120_000)
-    expect(await queue.run('queue_maintain', [100])).toEqual([0, 1, 2, 0, 1, 0, 0])
+    expect(await queue.run('queue_maintain', [100])).toEqual([0, 1, 2, 0, 1, 0, 0, 0, 0])
     expect(await queue.redis.hexists(queue.key('outputs'), 'c1')).toBe(0)
     clock.set(2 * HOUR)
-    expect(await queue.run('queue_maintain', [1])).toEqual([1, 0, 0, 1, 1, 0, 0])
+    expect(await queue.run('queue_maintain', [1])).toEqual([1, 0, 0, 1, 1, 0, 0, 0, 0])
     expect(await queue.redis.hexists(queue.key('defs'), 'c1')).toBe(0)
-    expect(await queue.run('queue_maintain', [1])).toEqual([0, 0, 0, 0, 1, 0, 0])
+    expect(await queue.run('queue_maintain', [1])).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0])
   })
 
   test('queue_maintain drops a malformed member, and counts it as an orphan', async () => {

@@ -124,7 +124,22 @@ test.each([1, 2, 3, 4])('gives the same replies and data as the general script, 
   expect(usual.quick).toBeGreaterThan(5)
 })
 
-const UNUSED = ['key_expiry', 'key_order', 'key_state', 'stepped', 'fifo', 'ready', 'idempotency', 'cancelled', 'dlq']
+const UNUSED = [
+  'entities',
+  'entity_index',
+  'outbox',
+  'sequences',
+  'sequence_positions',
+  'key_expiry',
+  'key_order',
+  'key_state',
+  'stepped',
+  'fifo',
+  'ready',
+  'idempotency',
+  'cancelled',
+  'dlq',
+]
 const BESIDE = ['keyed', 'failures', 'terms', 'history', 'progress', 'logs', 'concurrency']
 test.each([
   ['is not retained', [0, 1, 0, 0], [], ['completed', 'keep', 'keep_outputs']],

@@ -11,7 +11,7 @@
 --!   has_parked           1 if claims have set runnable jobs aside in `Key.parked`
 --!   is_keyed             1 if the queue indexes jobs by concurrency key, and so needs key_maintain
 --!   has_released         1 if a job that waited for a deduplication key can now run
---!   has_sequences        1 if the queue needs sequence_maintain, else absent
+--!   has_sequences        1 if the queue needs sequence_maintain
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/waiting/promote_due jobs/ack/finish lib/check_keys lib/permissions limits/pause_end
 --@include deduplication/free_keys lib/count_due
@@ -124,5 +124,5 @@ return {
   redis.call('EXISTS', Key.parked),
   Limits.is_keyed(limits_text or '') and 1 or 0,
   dedupe_state.has_released and 1 or 0,
-  dedupe_state.has_sequences and 1 or nil,
+  dedupe_state.has_sequences and 1 or 0,
 }

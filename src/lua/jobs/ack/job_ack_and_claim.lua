@@ -46,6 +46,7 @@ end
 
 -- Returns an `AckCode` per ack. The completions read their own arguments, and add their codes to `ack_results`.
 local function apply_acks(other_acks)
+  local had_ready = has_ready
   if unretained_count ~= '0' then ack_unretained(tonumber(unretained_count)) end
   for _ = 1, tonumber(retained_groups) do
     ack_retained()
@@ -53,6 +54,8 @@ local function apply_acks(other_acks)
   for _, ack in ipairs(other_acks) do
     ack_results[#ack_results + 1] = ack_other(ack)
   end
+  -- Busy sequences release jobs in every call. If jobs were ready before, idle workers have been woken already.
+  dedupe_state.needs_wake_up = dedupe_state.has_released and not (dedupe_state.has_sequences and had_ready)
   -- Jobs may have been put back into the queue, so the claim cannot skip the keys that were empty before.
   if #other_acks > 0 or dedupe_state.has_released then
     has_secondary_sets, has_ready = true, true
@@ -100,7 +103,7 @@ batch_write('ZREM', Key.leases, completed_leases)
 
 -- Add the consequences of the acks to the reply.
 if awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
-if dedupe_state.has_released then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
+if dedupe_state.needs_wake_up then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
 if unread_signals and #unread_signals > 0 then
   -- A nil would end the reply.
   reply[ReplyIndex.THROTTLE] = reply[ReplyIndex.THROTTLE] or false
