@@ -178,7 +178,7 @@ export type {
   LaneStats,
 } from './deprecated.ts'
 export type { EntityContext } from './entities/context.ts'
-export type { MessageHandlers } from './entities/handler.ts'
+export type { InlineEntityHandler, MessageHandlers } from './entities/handler.ts'
 export { handleEntity } from './entities/handler.ts'
 export type { Blocker } from './explain/blockers.ts'
 export type { ExplainEvent, Explanation, NextAction } from './explain/explain.ts'

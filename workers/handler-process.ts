@@ -67,7 +67,7 @@ const port: MainPort = {
 }
 
 const channel = new MainChannel(port, consumedLines)
-let runner = new ModuleRunner([], channel)
+let runner = new ModuleRunner({ modules: [], uses: [] }, channel)
 
 /** Sends the outcome. A few values can be cloned to a thread but not serialized to another process. */
 function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['reply']): void {
@@ -83,7 +83,7 @@ function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['r
 function receive(message: ProcessMessage): void {
   switch (message.type) {
     case 'modules':
-      runner = new ModuleRunner(message.modules, channel, new StartedPrograms())
+      runner = new ModuleRunner(message, channel, new StartedPrograms())
       return
     case 'load':
       void runner.tryLoad(message.moduleIndex).then((problem) => post({ type: 'loaded', problem }))

@@ -21,6 +21,20 @@ import type { CommitOrder } from '../src/transactions/step-commit.ts'
 /** The `workerData` of a handler thread: the modules that it may load. Tasks refer to them by index. */
 export interface ThreadData {
   readonly modules: readonly string[]
+  readonly uses: readonly ModuleUse[]
+}
+
+/** What one `inThread()` call expects of its module. `entity` is undefined for a job definition. */
+export interface ModuleUse {
+  readonly href: string
+  readonly entity: EntityIdentity | undefined
+}
+
+/** The part of an entity definition on which a worker and its handler module must agree. */
+export interface EntityIdentity {
+  readonly name: string
+  readonly version: number
+  readonly job: { readonly queue: string }
 }
 
 /** An emptied `RunMessage`: the task was abandoned before it could be sent. */
@@ -57,7 +71,7 @@ export interface PortMessage {
 
 /** Messages from the main process to a handler process. The list of modules comes first, then one run at a time. */
 export type ProcessMessage =
-  | { readonly type: 'modules'; readonly modules: readonly string[] }
+  | ({ readonly type: 'modules' } & ThreadData)
   | { readonly type: 'load'; readonly moduleIndex: LoadMessage }
   | { readonly type: 'run'; readonly message: RunMessage }
   | MainMessage

@@ -15,7 +15,7 @@ capOutput()
 const channel = new MessageChannel()
 const consumedLines = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 const mainChannel = new MainChannel(channel.port1, consumedLines)
-const runner = new ModuleRunner((workerData as ThreadData).modules, mainChannel)
+const runner = new ModuleRunner(workerData as ThreadData, mainChannel)
 const portMessage: PortMessage = { type: 'holdfast.port', port: channel.port2, consumedLines }
 parentPort?.postMessage(portMessage, [channel.port2])
 if (parentPort !== null) capMessages(parentPort)

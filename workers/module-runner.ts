@@ -12,21 +12,33 @@ import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
 import type { JobContext } from '../src/definitions/job-context.ts'
 import { type Middleware, parseMiddleware, withHook } from '../src/definitions/middleware.ts'
-import type { RunMessage } from '../src/entities/exchange.ts'
+import type { ModuleInput } from '../src/entities/exchange.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { runBatch } from './batch-runner.ts'
-import { entityFunctionOf, entityHandler } from './entity-runner.ts'
-import type { LoadMessage, LoadReply, RunReply } from './handler-protocol.ts'
+import {
+  type ExportedEntity,
+  exportedEntities,
+  findExportProblem,
+  type ModuleHandler,
+  runMessage,
+} from './entity-runner.ts'
+import type { LoadMessage, LoadReply, ModuleUse, RunReply, ThreadData } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
 import { wrapHandler } from './module-middleware.ts'
-import { decodeInput, prepareOutput, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'
+import {
+  decodeInput,
+  type PreparedOutput,
+  prepareOutput,
+  requireBeforeDeadline,
+  toHandlerFailure,
+} from './run-values.ts'
 import type { StartedPrograms } from './started-programs.ts'
 import { createContext, type ModuleSetup } from './thread-transport.ts'
 
 interface LoadedModule extends ModuleSetup {
-  readonly handler: (input: unknown, context: JobContext<unknown>) => unknown
-  /** True if the default export comes from `handleEntity`. */
-  readonly isEntity: boolean
+  /** The default export. It is not a function if it comes from `handleEntity`. */
+  readonly handler: ModuleHandler
+  readonly entities: readonly ExportedEntity[]
   /** The module's middleware that has a `run` hook. */
   readonly runMiddleware: readonly Middleware[]
 }
@@ -95,20 +107,28 @@ function awaitUnlessSuspended(scope: TaskScope, output: unknown): unknown {
   })
 }
 
+/** Returns undefined if the request is for an ordinary job. */
+function entityFor({ handler, entities }: LoadedModule, { job }: RunRequest): ExportedEntity | undefined {
+  if (typeof handler !== 'function') return entities[0]
+  return entities.find(({ entity }) => entity.name === job.type && entity.job.queue === job.queue)
+}
+
 /** Distinguishes a failure to load the module from an error of its handler. */
 class ModuleLoadError extends Error {}
 
 /** Runs attempts with the modules of one thread or process. */
 export class ModuleRunner {
   readonly #modules: readonly string[]
+  readonly #uses: readonly ModuleUse[]
   readonly #channel: MainChannel
   readonly #loaded: LoadedModule[] = []
   /** Null in a thread, whose programs outlive it. */
   readonly #programs: StartedPrograms | null
 
-  constructor(modules: readonly string[], channel: MainChannel, programs: StartedPrograms | null = null) {
+  constructor({ modules, uses }: ThreadData, channel: MainChannel, programs: StartedPrograms | null = null) {
     this.#programs = programs
     this.#modules = modules
+    this.#uses = uses
     this.#channel = channel
   }
 
@@ -130,15 +150,16 @@ export class ModuleRunner {
       const context = createContext(scope, this.#channel, request, module)
       if (request.reportsStart) this.#channel.post(scope, { type: 'started', task: scope.task })
       const { runMiddleware } = module
-      const withHooks = (inner: LoadedModule['handler']): LoadedModule['handler'] =>
+      const withHooks = (inner: ModuleHandler): ModuleHandler =>
         runMiddleware.length === 0 ? inner : wrapHandler(inner, runMiddleware, request, scope)
-      const handler = module.isEntity
-        ? entityHandler(module.handler as RunMessage, module.enqueueMiddleware, withHooks)
-        : withHooks(module.handler)
+      const call = (handler: ModuleHandler, value: unknown): unknown =>
+        awaitUnlessSuspended(scope, withHooks(handler)(value, context))
+      const entity = entityFor(module, request)
       this.#programs?.begin()
-      const outcome = request.isBatch
-        ? ([await runBatch(handler, input as readonly ItemMessage[], context)] as const)
-        : prepareOutput(await awaitUnlessSuspended(scope, handler(input, context)))
+      let outcome: PreparedOutput
+      if (request.isBatch) outcome = [await runBatch(withHooks(module.handler), input as ItemMessage[], context)]
+      else if (entity === undefined) outcome = prepareOutput(await call(module.handler, input))
+      else outcome = await runMessage(entity, input as ModuleInput, module.enqueueMiddleware, call)
       if (scope.detachedSent !== null) await awaitUnlessSuspended(scope, scope.detachedSent)
       this.#warnOfPrograms(context)
       this.#channel.flushAttempt(scope)
@@ -183,6 +204,13 @@ export class ModuleRunner {
     return module
   }
 
+  #checkExport(href: string, exported: unknown): void {
+    for (const use of this.#uses) {
+      const problem = use.href === href ? findExportProblem(exported, use) : null
+      if (problem !== null) throw invalidModule(href, problem)
+    }
+  }
+
   /**
    * Node caches imports, so a module that has thrown while loading keeps throwing for the life of this thread or
    * process.
@@ -191,11 +219,9 @@ export class ModuleRunner {
     const href = this.#modules[moduleIndex]
     if (href === undefined) throw new HoldfastError('INTERNAL', `no handler module has the index ${moduleIndex}`)
     const namespace = await importHandlerModule(href)
-    const exported = readExport(namespace, 'default')
-    const ofEntity = entityFunctionOf(exported ?? Reflect.get(namespace, 'default'))
-    const handler = ofEntity ?? exported
-    if (typeof handler !== 'function')
-      throw invalidModule(href, 'expected `export default` of a function (input, ctx) => output')
+    const handler = readExport(namespace, 'default') ?? Reflect.get(namespace, 'default')
+    // A function can be checked only after `setup()`, in which a Nest thread module finds its entities.
+    if (typeof handler !== 'function') this.#checkExport(href, handler)
     const middleware = readMiddleware(namespace, href)
     const setup = readExport(namespace, 'setup')
     let context: unknown
@@ -204,9 +230,10 @@ export class ModuleRunner {
     } catch (error) {
       throw invalidModule(href, `its setup() failed: ${describeError(error)}`, error)
     }
+    this.#checkExport(href, handler)
     const module: LoadedModule = {
-      handler: handler as LoadedModule['handler'],
-      isEntity: ofEntity !== null,
+      handler: handler as ModuleHandler,
+      entities: exportedEntities(handler),
       runMiddleware: withHook(middleware, 'run'),
       enqueueMiddleware: withHook(middleware, 'enqueue'),
       context,

@@ -36,7 +36,7 @@ export function decodeInput({ input, isEncoded }: Pick<RunRequest, 'input' | 'is
 }
 
 /** The elements of a successful `RunReply` that follow the message count. */
-type PreparedOutput = readonly [output: unknown, failure?: undefined, omitted?: OmittedOutput | null]
+export type PreparedOutput = readonly [output: unknown, failure?: undefined, omitted?: OmittedOutput | null]
 
 /** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
 export function prepareOutput(output: unknown): PreparedOutput {

@@ -5,7 +5,7 @@
 export type { MountOptions } from './mount.ts'
 export { dashboard } from './nest/dashboard.ts'
 export type { BatchHandlerOptions, HandlerDecorator, JobHandlerOptions } from './nest/decorators.ts'
-export { BatchHandler, InjectHoldfast, JobHandler } from './nest/decorators.ts'
+export { BatchHandler, EntityHandler, InjectHoldfast, JobHandler } from './nest/decorators.ts'
 export type { HealthIndicatorResult } from './nest/health-indicator.ts'
 export { HoldfastHealthIndicator } from './nest/health-indicator.ts'
 export { HoldfastModule } from './nest/module.ts'

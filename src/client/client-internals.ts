@@ -6,9 +6,10 @@ import type { DefinitionContext } from './jobs/enqueue.ts'
 export interface ClientInternals {
   readonly engine: Engine
   readonly definition: DefinitionContext
-  /** Closing these ends the viewers of live output and of progress with CLOSED. */
+  /** Closing these ends the viewers of live output, progress and entity states with CLOSED. */
   readonly outputs: { close(): void }
   readonly feeds: { close(): void }
+  readonly stateWatches: { close(): void }
 }
 
 const internalsByClient = new WeakMap<object, ClientInternals>()

@@ -345,9 +345,10 @@ function createServices(platform: Platform) {
     },
   })
   const streams = new StreamOperations(shared)
+  const stateWatches = new StateWatches(shared)
   const engine: Engine = {
     ...shared,
-    ...{ dependencyResolver, schedulers, lateHooks, release, inspect, middleware },
+    ...{ dependencyResolver, schedulers, lateHooks, stateWatches, release, inspect, middleware },
     enqueue: (job, input, enqueueOptions, added) => jobs.enqueue(job, input, enqueueOptions, added),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
     prepareMessage: (message, middleware) => prepareMessage(message, { ...shared.definition, middleware }),
@@ -357,7 +358,6 @@ function createServices(platform: Platform) {
   const store = storeCalls({ ...engine, fireSchedules: () => schedules.fireDue(), workers: () => [...runtimes] })
   const metrics = createMetrics({ ...shared, topics, streams, runtimes, outputs, registry: options.metrics })
   const operations = { jobs, schedules, store, topics, streams }
-  const stateWatches = new StateWatches(shared)
   return { ...shared, ...waiters, ...operations, engine, stateWatches, runtimes, metrics, feed: options.feed }
 }
 

@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto'
 import type { HookName, JobDefinition, JobId, JobRecord, JobState } from './job.ts'
 import { DEFAULTS } from './options/config.ts'
-import { type HookSettings, originOf } from './origin.ts'
+import { type HookSettings, isTimerJob, originOf } from './origin.ts'
 import { ulidOf } from './random.ts'
 import type { Warn } from './telemetry.ts'
 import { triggerId } from './trigger.ts'
@@ -23,7 +23,7 @@ export interface DueHook {
 export type HookTargets = Readonly<Partial<Record<HookName, Pick<HookSettings, 'type' | 'queue'>>>>
 
 /** A job's late hooks are visible only if it was read with `childrenAfter: BEFORE_HOOK_TRIGGERS`. */
-type HookedJob = Pick<JobRecord, 'metadata'> & { readonly children?: { readonly ids: readonly string[] } }
+type HookedJob = Pick<JobRecord, 'metadata' | 'sequence'> & { readonly children?: { readonly ids: readonly string[] } }
 
 export const HOOK_TRIGGER = triggerId('hook')
 
@@ -51,7 +51,8 @@ export const hookTargets = (hooks: HookTargets, names = HOOK_NAMES): HookTargets
 /** Returns the id of the trigger that gives the job those of `hooks` that it lacks, or null if it lacks none. */
 export function lateHookTrigger(job: HookedJob, hooks: HookTargets): string | null {
   const names = HOOK_NAMES.filter((name) => hooks[name] !== undefined && findHook(job, name) === undefined)
-  if (names.length === 0) return null
+  // The hooks of an entity apply only to its messages.
+  if (names.length === 0 || isTimerJob(job)) return null
   return LATE_PREFIX + Buffer.from(JSON.stringify(hookTargets(hooks, names))).toString('base64url')
 }
 

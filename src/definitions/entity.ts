@@ -33,9 +33,11 @@ export interface EntityOptions<State = unknown>
   readonly messages?: MessageSchemas
   /** Raise the version when the state or the messages change. Older workers then leave the entity alone. Default 1. */
   readonly version?: number
-  /** Converts a state that an earlier version has stored. Without it, the messages of such an entity wait. */
-  // biome-ignore lint/suspicious/noExplicitAny: each earlier version has a type that only the application knows
-  readonly migrate?: (state: any, fromVersion: number) => NoInfer<State> | Promise<NoInfer<State>>
+  /**
+   * Converts a state that an earlier version has stored. Annotate `state` with its earlier type. Without this option,
+   * the messages of such an entity wait.
+   */
+  migrate?(state: unknown, fromVersion: number): NoInfer<State> | Promise<NoInfer<State>>
   /** Deletes an entity that has no pending timer and has handled no message for this long. Default: never. */
   readonly idle?: Duration
   /** Returns the concurrency key of an entity's messages, such as its tenant id, or null for no key. */

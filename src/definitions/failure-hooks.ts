@@ -1,7 +1,7 @@
 /** The options `onDead` and `onCancelled` of a job definition, and their validation. */
 import { invalidArgument, invalidJobOption } from '../core/errors.ts'
 import { HOOK_NAMES } from '../core/hooks.ts'
-import type { Failure, HookName, JobId, RetryPolicy } from '../core/job.ts'
+import type { EntityMessage, Failure, HookName, JobId, RetryPolicy } from '../core/job.ts'
 import { show } from '../core/options/config.ts'
 import type { FailureHooks, HookSettings } from '../core/origin.ts'
 
@@ -17,6 +17,8 @@ export interface HookInput<Input = unknown> {
   readonly metadata: Readonly<Record<string, unknown>> | null
   /** For `onDead`, the job's last error. For `onCancelled`, a failure with the code CANCELLED or PARENT_FAILED. */
   readonly failure: Failure
+  /** The entity's key and the message type, if that job was a message to an entity. */
+  readonly entity?: Pick<EntityMessage, 'key' | 'message'>
 }
 
 /** A job definition that accepts `HookInput<Input>` as its input. */

@@ -47,6 +47,13 @@ export const asPermanent = (error: unknown): unknown =>
 
 type OwnMembers = Omit<EntityContext, Exclude<keyof JobContext, 'step' | 'transaction'>>
 
+/** Includes the getters of the object's classes. */
+function memberNames(object: object): readonly string[] {
+  const prototype: object | null = Object.getPrototypeOf(object)
+  if (prototype === null) return []
+  return [...Object.getOwnPropertyNames(object).filter((name) => name !== 'constructor'), ...memberNames(prototype)]
+}
+
 /** The functions are getters that return bound functions, so that `const { send } = ctx` works. */
 class EntityMembers implements OwnMembers {
   readonly #job: JobContext<unknown>
@@ -63,6 +70,10 @@ class EntityMembers implements OwnMembers {
     get: (members, name) => Reflect.get(name in members ? members : members.#job, name),
     set: (members, name, value) => Reflect.set(members, name, value),
     has: (members, name) => name in members || name in members.#job,
+    // These two traps make `{ ...ctx }` copy every member.
+    ownKeys: (members) => [...new Set([members, members.#job].flatMap(memberNames))],
+    getOwnPropertyDescriptor: (members, name) =>
+      name in members || name in members.#job ? { enumerable: true, configurable: true } : undefined,
   }
 
   get key(): string {

@@ -128,6 +128,6 @@ export class EntityDraft {
 
 export function tooManyTimers(): HoldfastError {
   const limit = LIMITS.entityTimers
-  const problem = `setTimer: an entity can have at most ${limit} timers. Keep the times in its state, and set one timer for the earliest`
+  const problem = `setTimer: an entity can have at most ${limit} timers, including cancelled and failed ones that were not cleared. Keep the times in its state, and set one timer for the earliest`
   return new HoldfastError('INVALID_ARGUMENT', problem, { details: { field: 'setTimer', limit } })
 }

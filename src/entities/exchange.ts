@@ -58,8 +58,10 @@ export interface ModuleInput extends Pick<Exchange, 'delivery'> {
   readonly message: unknown
 }
 
-export interface ModuleOutput extends Pick<Exchange, 'outcome'> {
+/** Each part is made cloneable on its own, so that a reply that cannot be sent does not affect the outcome. */
+export interface ModuleOutput {
   readonly reply: unknown
+  readonly outcome: unknown
 }
 
 export function outgoingMessage(entity: AnyEntity, key: string, type: string, payload: Payload): OutgoingMessage {

@@ -25,6 +25,17 @@ export type MessageHandlers<State, Messages, Replies = unknown, Parsed = Message
   ) => ReplyOf<Replies, Type> | Promise<ReplyOf<Replies, Type>>
 }
 
+/** The handler of an entity, as returned by `handleEntity()`. */
+export interface InlineEntityHandler<
+  State = unknown,
+  Messages = Record<string, unknown>,
+  Replies = unknown,
+  Context = AppContext,
+> extends InlineHandler<Context> {
+  /** The definition of the entity. */
+  readonly entity: EntityDefinition<State, Messages, Replies, unknown>
+}
+
 type MessageHandler = (message: unknown, context: EntityContext) => unknown
 
 /**
@@ -34,10 +45,10 @@ type MessageHandler = (message: unknown, context: EntityContext) => unknown
 export function handleEntity<State, Messages, Replies, Parsed, Context = AppContext>(
   entity: EntityDefinition<State, Messages, Replies, Parsed>,
   handlers: MessageHandlers<NoInfer<State>, NoInfer<Messages>, NoInfer<Replies>, NoInfer<Parsed>, Context>,
-): InlineHandler<Context>
+): InlineEntityHandler<State, Messages, Replies, Context>
 export function handleEntity(definition: unknown, handlers: object): InlineHandler {
   const entity = requireEntity(definition)
-  const byType = parseHandlers(handlers, `handleEntity('${entity.name}')`)
+  const byType = parseHandlers(handlers, entity)
   const run: RunMessage = async (message, jobContext, exchange) => {
     const { type, state: stored, stateVersion } = exchange.delivery
     const handler = byType.get(type)
@@ -67,9 +78,13 @@ export function handleEntity(definition: unknown, handlers: object): InlineHandl
   }
 }
 
-function parseHandlers(handlers: unknown, caller: string): ReadonlyMap<string, MessageHandler> {
+function parseHandlers(handlers: unknown, { name, messages }: AnyEntity): ReadonlyMap<string, MessageHandler> {
+  const caller = `handleEntity('${name}')`
   const entries = typeof handlers === 'object' && handlers !== null ? Object.entries(handlers) : []
   if (entries.length === 0) throw invalidArgument(caller, 'expected an object with a function for each message type')
+  const missing = Object.keys(messages ?? {}).find((listed) => !entries.some(([type]) => type === listed))
+  if (missing !== undefined)
+    throw invalidArgument(caller, `the definition lists the message type ${show(missing)}. Add a handler for it`)
   return new Map(
     entries.map(([type, handler]) => [
       parseUnreservedName(type, caller),

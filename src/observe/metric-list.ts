@@ -58,6 +58,19 @@ export const METRICS = {
     ['queue', 'hook'],
     'Hook jobs created, by the queue of the failed job and by hook: onDead or onCancelled',
   ),
+  holdfast_entity_messages_total: counter(
+    ['queue', 'type', 'message', 'outcome'],
+    'Finished attempts of entity messages, by entity name (type), message type and outcome: completed, failed (will be retried), dlq, cancelled or released',
+  ),
+  holdfast_entity_postponements_total: counter(
+    ['queue', 'type'],
+    'Times that a worker postponed a message because of ENTITY_MISMATCH or a failed read of the state',
+  ),
+  holdfast_entity_timers_fired_total: counter(
+    ['queue', 'type'],
+    'Entity timers that became due and sent their message',
+  ),
+  holdfast_entity_state_bytes_total: counter(['queue', 'type'], 'Encoded size of the entity states that were stored'),
   holdfast_live_output_values_total: counter(['queue'], 'Values of ctx.emit that were stored'),
   holdfast_live_output_bytes_total: counter(['queue'], 'Encoded size of the values of ctx.emit that were stored'),
   holdfast_live_output_viewers: processGauge([], 'Open iterators of watch() and streams of watchResponse()'),

@@ -5,10 +5,12 @@
 
 import type { Meter } from '../actors/kernel/meter.ts'
 import { parseChunk } from '../actors/live-output/chunk.ts'
+import { sizeOf } from '../backends/codec.ts'
 import type {
   Ack,
   AckResult,
   ClaimedJob,
+  CompletionEffects,
   MessageType,
   OutputChunk,
   PauseChange,
@@ -20,7 +22,7 @@ import type {
 import { queueOf } from '../backends/shared/retention.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
 import { FAILURE_CLASSES, isTerminal, type JobId, type JobState } from '../core/job.ts'
-import { originOf } from '../core/origin.ts'
+import { isTimerJob, originOf } from '../core/origin.ts'
 import { readUlidTime } from '../core/random.ts'
 import { bucketsIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
 import {
@@ -168,6 +170,12 @@ function countLiveOutput(metrics: ProcessSeries, id: JobId, chunks: readonly Out
   }
 }
 
+function countEffects(metrics: ProcessSeries, job: ClaimedJob, { entity, jobs }: CompletionEffects): void {
+  for (const { queue, type } of jobs) metrics.holdfast_jobs_enqueued_total.at(queue, type, 'created').value += 1
+  if (isTimerJob(job)) metrics.holdfast_entity_timers_fired_total.at(job.queue, job.type).value += 1
+  else metrics.holdfast_entity_state_bytes_total.at(job.queue, job.type).value += sizeOf(entity?.content?.state ?? '')
+}
+
 function countDeadLetter(metrics: ProcessSeries, id: string, code: string): void {
   metrics.holdfast_dead_letters_total.at(queueOf(id), codeLabel(code)).value += 1
 }
@@ -242,10 +250,15 @@ export class Tally implements Meter {
     }
   }
 
-  ended({ id, queue, type, waitedMs }: ClaimedJob, ack: Ack, state: JobState, nowMs?: number): void {
+  ended(job: ClaimedJob, ack: Ack, state: JobState, nowMs?: number): void {
     if (ack.kind === 'release' && !ack.started) return
     const metrics = this.#metrics
-    metrics.holdfast_attempts_total.at(queue, type, OUTCOMES[state] ?? 'released').value += 1
+    const { id, queue, type, waitedMs } = job
+    const outcome = OUTCOMES[state] ?? 'released'
+    metrics.holdfast_attempts_total.at(queue, type, outcome).value += 1
+    const message = job.sequence === undefined ? undefined : originOf(job.metadata)?.entity?.message
+    if (message !== undefined) metrics.holdfast_entity_messages_total.at(queue, type, message, outcome).value += 1
+    if (ack.kind === 'complete' && ack.effects !== undefined) countEffects(metrics, job, ack.effects)
     metrics.holdfast_attempt_duration_seconds.at(queue, type).add(ack.durationMs)
     if (ack.kind === 'release' && ack.delayMs !== undefined) metrics.holdfast_snoozes_total.at(queue, type).value += 1
     if (waitedMs !== undefined) metrics.holdfast_job_wait_duration_seconds.at(queue).add(waitedMs)
@@ -265,6 +278,10 @@ export class Tally implements Meter {
 
   signalsUnread({ queue, type }: ClaimedJob, count: number): void {
     this.#metrics.holdfast_signals_unread_total.at(queue, type).value += count
+  }
+
+  messagePostponed({ queue, type }: ClaimedJob): void {
+    this.#metrics.holdfast_entity_postponements_total.at(queue, type).value += 1
   }
 
   blocked(ms: number): void {

@@ -2,7 +2,7 @@
  * Creates OpenTelemetry spans for each enqueue, attempt and step. The trace context is stored in the job's metadata, so
  * one trace spans all processes. The OpenTelemetry API is loaded only if the application has registered a provider.
  */
-import type { Attributes, Baggage, Context, Span } from '@opentelemetry/api'
+import type { Attributes, Baggage, Context, Link, Span } from '@opentelemetry/api'
 import type { Meter } from '../actors/kernel/meter.ts'
 import type { ConsumeAttempt, Spans, StepTry } from '../actors/kernel/spans.ts'
 import type { Backend } from '../backends/backend.ts'
@@ -86,13 +86,15 @@ class OpenTelemetry implements Tracing {
   enqueue<T>(jobs: readonly JobDefinition[], store: (jobs: readonly JobDefinition[]) => T): T {
     const [first] = jobs
     if (first === undefined) return store(jobs)
-    const { context, propagation, SpanKind, trace } = this.#api
+    const { context, propagation, ROOT_CONTEXT, SpanKind, trace } = this.#api
     const batch =
       jobs.length === 1 ? { 'messaging.message.id': first.id } : { 'messaging.batch.message_count': jobs.length }
-    const attributes = { ...jobAttributes(first, 'enqueue', 'send'), ...batch }
-    const span = this.#tracer.startSpan(`enqueue ${first.type}`, { kind: SpanKind.PRODUCER, attributes })
+    const attributes = { ...jobAttributes(first, 'enqueue', 'send'), ...entityAttributes(first), ...batch }
+    const links = this.#timerLinks(first)
+    const parent = links.length === 0 ? context.active() : ROOT_CONTEXT
+    const span = this.#tracer.startSpan(`enqueue ${first.type}`, { kind: SpanKind.PRODUCER, attributes, links }, parent)
     const carrier: Record<string, string> = {}
-    const inSpan = trace.setSpan(context.active(), span)
+    const inSpan = trace.setSpan(parent, span)
     propagation.inject(inSpan, carrier)
     const { traceId } = span.spanContext()
     const traced = jobs.map((job) => ({
@@ -103,7 +105,16 @@ class OpenTelemetry implements Tracing {
     return context.with(inSpan, () => this.#endAfter(span, () => store(traced)))
   }
 
-  /** A replayed job joins the caller's trace but keeps its original baggage. Returns null if the job has none. */
+  /** The message of a timer starts a new trace with a link to its cause, or a repeating timer's trace would never end. */
+  #timerLinks({ metadata, replayOf }: JobDefinition): Link[] {
+    const origin = originOf(metadata)
+    if (origin?.entity?.timer === undefined || replayOf !== null) return []
+    const { propagation, ROOT_CONTEXT, trace } = this.#api
+    const cause = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, origin.trace ?? {}))
+    return cause === undefined ? [] : [{ context: cause }]
+  }
+
+  /** A replay or a timer's message changes its trace but keeps its baggage. Returns null if the job has none. */
   #replayCarrier(job: JobDefinition, active: Context): Record<string, string> | null {
     const stored = originOf(job.metadata)?.trace
     if (stored === undefined) return null
@@ -144,6 +155,7 @@ class OpenTelemetry implements Tracing {
     const startedAt = this.#clock.now()
     const attributes = {
       ...jobAttributes(job, 'process', 'process'),
+      ...entityAttributes(job),
       'messaging.message.id': job.id,
       'holdfast.job.attempt': job.attempt,
     }
@@ -272,6 +284,17 @@ const jobAttributes = (job: QueueAndType, operationName: string, operationType: 
   ...messagingAttributes(job.queue, operationName, operationType),
   'holdfast.job.type': job.type,
 })
+
+function entityAttributes({ type, metadata }: Pick<ClaimedJob, 'type' | 'metadata'>): Attributes {
+  const entity = originOf(metadata)?.entity
+  if (entity === undefined) return {}
+  return {
+    'holdfast.entity.name': type,
+    'holdfast.entity.key': entity.key,
+    'holdfast.entity.message': entity.message,
+    ...(entity.timer && { 'holdfast.entity.timer': entity.timer.name }),
+  }
+}
 
 /** Returns a view of `target` in which every method that has no override runs inside `around`. */
 function wrapMethods<T extends object>(target: T, around: <R>(run: () => R) => R, overrides: Partial<T> = {}): T {

@@ -8,9 +8,13 @@ import { invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import { createLogger } from '../core/telemetry.ts'
 import type { AppContext } from '../definitions/app-context.ts'
+import type { ReplyOf } from '../definitions/entity.ts'
 import type { InlineHandler } from '../definitions/handler.ts'
 import type { StepRecord } from '../definitions/step.ts'
+import type { RunMessage } from '../entities/exchange.ts'
+import type { InlineEntityHandler } from '../entities/handler.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
+import { type EntityRehearsal, messageAsJob, type RehearsedJob, type RehearsedMessage } from './entity-rehearsal.ts'
 import { mismatchError, Pass } from './pass.ts'
 import type { Invocation, Rehearsal, RehearseOptions, SubJobStub } from './rehearsal.ts'
 
@@ -19,19 +23,33 @@ const TIMES = /\d{4}-\d\d-\d\d|(?<!\d)\d{10}(?=(?:\d{3})?(?!\d))/g
 /** A date in any time zone starts within this time of now. */
 const NEAR_MS = 2 * 86_400_000
 
-export type { Invocation, Rehearsal, RehearseOptions, SubJobStub }
+export type { EntityRehearsal, Invocation, Rehearsal, RehearsedMessage, RehearseOptions, SubJobStub }
 
 const OPTIONS = new Set(['results', 'subJobs', 'signals', 'crash', 'context', 'transaction', 'middleware'])
 
+/**
+ * Runs one message of an entity like a job, and also returns the new state, the timers and the sends. With the `crash`
+ * option, they must be the same after simulated crashes.
+ */
+export function rehearse<State, Messages, Replies, Type extends keyof Messages & string, Context = AppContext>(
+  handler: InlineEntityHandler<State, Messages, Replies, Context>,
+  input: RehearsedMessage<Type, NoInfer<Messages>[Type]>,
+  options?: RehearseOptions<Context>,
+): Promise<EntityRehearsal<State, ReplyOf<Replies, Type>>>
 /**
  * Runs a handler to completion in a test, without waiting for sleeps, `waitFor` timeouts or retry delays. Rejects with
  * JOB_DEAD if the job is dead-lettered. With the `crash` option, it also simulates a crash after each checkpoint. It
  * rejects with BAD_STEP if the handler behaves differently after such a crash.
  */
-export async function rehearse<Context = AppContext>(
+export function rehearse<Context = AppContext>(
   handler: InlineHandler<Context>,
   input: unknown,
-  options: RehearseOptions<Context> = {},
+  options?: RehearseOptions<Context>,
+): Promise<Rehearsal>
+export async function rehearse(
+  handler: InlineHandler<unknown>,
+  input: unknown,
+  options: RehearseOptions<unknown> = {},
 ): Promise<Rehearsal> {
   if (handler?.kind !== 'inline')
     throw invalidArgument(
@@ -44,8 +62,21 @@ export async function rehearse<Context = AppContext>(
       "a batch handler has no steps to rehearse; test it with runUntilEmpty() on connect('memory:')",
     )
   checkOptions(options)
-  const baselinePass = new Pass(handler as InlineHandler<unknown>, options, null)
-  const baseline = await baselinePass.play(input)
+  if (handler.entity === undefined) return rehearseJob({ handler, input, readChanges: () => ({}) }, options)
+  const job = await messageAsJob(
+    handler.entity,
+    handler.run as RunMessage,
+    input as RehearsedMessage,
+    options.middleware ?? [],
+  )
+  const rehearsal = await rehearseJob(job, options)
+  return Object.assign(rehearsal, { reply: rehearsal.output })
+}
+
+async function rehearseJob(job: RehearsedJob, options: RehearseOptions<unknown>): Promise<Rehearsal> {
+  const { handler, input, readChanges } = job
+  const baselinePass = new Pass(handler, options, null)
+  const baseline = { ...(await baselinePass.play(input)), ...readChanges() }
   const unused = Object.keys(options.results ?? {}).find((name) => !baselinePass.names.has(name))
   if (unused !== undefined)
     throw invalidArgument(
@@ -61,23 +92,24 @@ export async function rehearse<Context = AppContext>(
         `the handler never waited for the signal '${name}'; it waited for ${inspect([...baselinePass.signals])}`,
       )
   if (options.crash === undefined) return baseline
-  const crashPass = new Pass(handler as InlineHandler<unknown>, options, baselinePass)
+  const crashPass = new Pass(handler, options, baselinePass)
   const crashResult = await crashPass.play(input).catch((error: unknown) => {
     throw isHoldfastError(error) && error.code === 'JOB_DEAD' ? mismatchError(`the job fails: ${error.message}`) : error
   })
   const skipped = baseline.steps.find(({ name }) => !crashPass.names.has(name))?.name
   const advice = 'return state from a step instead of keeping it in an outer variable'
   if (skipped !== undefined) throw mismatchError(`the handler skips '${skipped}'; ${advice}`, skipped)
-  if (!isDeepStrictEqual(crashResult.output, baseline.output))
-    throw mismatchError(
-      `the output is ${inspect(crashResult.output)} instead of ${inspect(baseline.output)}; ${advice}`,
-    )
+  for (const [field, value] of Object.entries({ output: crashResult.output, ...readChanges() })) {
+    const original: unknown = Reflect.get(baseline, field)
+    const subject = field === 'output' ? 'the output' : `the value of ${field}`
+    if (!isDeepStrictEqual(value, original))
+      throw mismatchError(`${subject} is ${inspect(value)} instead of ${inspect(original)}; ${advice}`)
+  }
   const { crash: _crash, ...withoutCrash } = options
-  const createPass = (withCrashes: boolean) =>
-    new Pass(handler as InlineHandler<unknown>, withCrashes ? options : withoutCrash, baselinePass)
+  const createPass = (withCrashes: boolean) => new Pass(handler, withCrashes ? options : withoutCrash, baselinePass)
   warnOfTimedNames(input, baseline.steps)
   const changed = await findLostState([...crashPass.changedResults.keys()], createPass, input)
-  if (changed === undefined) return { ...crashResult, invocations: baseline.invocations, emitted: baseline.emitted }
+  if (changed === undefined) return { ...baseline, steps: crashResult.steps, runs: crashResult.runs }
   const actual = inspect(crashPass.changedResults.get(changed))
   const inputs = baseline.invocations.find(({ step }) => step === changed)?.inputs
   if (inputs !== undefined)

@@ -3,7 +3,7 @@
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
-import { EntityService } from '../actors/entities/entity-service.ts'
+import { EntityService, type WriteObserver } from '../actors/entities/entity-service.ts'
 import type { ActorServices } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import { type SpanSwitch, traced } from '../actors/kernel/spans.ts'
@@ -96,6 +96,7 @@ export interface Engine extends ActorServices {
   readonly publish: PublishEvent
   /** Builds the job of an entity's message, and runs the `enqueue` hooks of exactly this middleware. */
   readonly prepareMessage: (message: OutgoingMessage, middleware: readonly Middleware[]) => JobDefinition
+  readonly stateWatches: WriteObserver
   readonly dependencyResolver: DependencyResolver
   readonly lateHooks: LateHookService
   readonly subJobs: AttemptEnvironment['subJobs']
@@ -127,7 +128,7 @@ export function bindMiddleware(
 export function createEntityService(engine: Engine, settings: WorkerSettings): EntityService {
   const { prepareMessage, spans } = engine
   const middleware = withHook([...engine.middleware, ...settings.middleware], 'enqueue')
-  return new EntityService(engine, (message, isInternal) => {
+  return new EntityService(engine, engine.stateWatches, (message, isInternal) => {
     const prepared = prepareMessage(message, isInternal ? [] : middleware)
     return isInternal ? prepared : traced(spans, [prepared], ([job = prepared]) => job)
   })

@@ -14,9 +14,19 @@ import {
   UseInterceptors,
 } from '@nestjs/common'
 import { ContextIdFactory, type ContextIdStrategy, NestFactory, REQUEST } from '@nestjs/core'
-import { type BatchJob, defineJob, type Holdfast, handle, type JobContext, retry } from 'holdfast'
+import {
+  type BatchJob,
+  defineEntity,
+  defineJob,
+  type EntityContext,
+  type Holdfast,
+  handle,
+  type JobContext,
+  retry,
+} from 'holdfast'
 import {
   BatchHandler,
+  EntityHandler,
   HOLDFAST,
   HoldfastHealthIndicator,
   HoldfastModule,
@@ -182,7 +192,9 @@ describe('handlers', () => {
   })
 
   it('runs a method in a thread with injected providers, and starts no worker there', async () => {
-    const { inspect, inspectCopy, ThreadFeature } = await import(new URL('./nest-thread.mjs', import.meta.url).href)
+    const { inspect, inspectCopy, visits, ThreadFeature } = await import(
+      new URL('./nest-thread.mjs', import.meta.url).href
+    )
     const { hf, workers } = await start({ imports: [ThreadFeature] })
     const job = await hf.enqueue(inspect, null)
     expect(await job.result()).toEqual({ isMainThread: false, workers: 0 })
@@ -190,6 +202,8 @@ describe('handlers', () => {
     // The same job type has another method in another queue.
     expect(await (await hf.enqueue(inspectCopy, null)).result()).toBe('copy')
     expect((await rehearse(workers.handler(inspectCopy), null)).output).toBe('copy')
+    expect(await (await hf.entity(visits, 'k').send('add', 'ada')).result()).toBe(1)
+    expect(await hf.entity(visits, 'k').state()).toEqual([{ name: 'ada', isMainThread: false }])
   })
 
   it('gives the remaining queues to the worker that lists none', async () => {
@@ -421,4 +435,42 @@ it('warns of guards and interceptors, which do not apply to handlers', async () 
     expect.stringMatching(/^@UseGuards\(\) .* Guarded\.run in Feature/),
     expect.stringMatching(/^@UseInterceptors\(\) .* Guarded\.run in Feature/),
   ])
+})
+
+describe('entities', () => {
+  const counter = defineEntity<number, { add: number; scale: number }>('counter', { initial: () => 1 })
+
+  function provider(type: 'add' | 'scale', options = {}) {
+    class Counter {
+      run(value: number, ctx: EntityContext<number>): number {
+        ctx.state = type === 'add' ? ctx.state + value : ctx.state * value
+        return ctx.state
+      }
+    }
+    decorate(Counter, 'run', EntityHandler(counter, type, options))
+    return Counter
+  }
+
+  it('joins the methods of several providers into one handler, and ends watches before the last hooks', async () => {
+    const scoped = provider('scale')
+    Injectable({ scope: Scope.REQUEST })(scoped)
+    const viewer = { provide: 'viewer', useValue: { onApplicationShutdown: () => watching } }
+    const { app, hf, workers } = await start({ imports: [forRoot()], providers: [provider('add'), scoped, viewer] })
+    const ref = hf.entity(counter, 'k')
+    const watching: Promise<unknown> = codeOf(async () => {
+      for await (const _ of ref.watch());
+    })
+    await ref.send('add', 2)
+    expect(await (await ref.send('scale', 5)).result()).toBe(15)
+    expect((await rehearse(workers.handler(counter), { key: 'k', type: 'add', message: 3 })).state).toBe(4)
+    await within(app.close(), 'the shutdown')
+    expect(await watching).toBe('CLOSED')
+  })
+
+  it.each([
+    ['DUPLICATE_HANDLER', provider('add')],
+    ['INVALID_ARGUMENT', provider('scale', { thread: { module: '/app/thread.js' } })],
+  ])('rejects conflicting methods with %s', async (code, other) => {
+    expect(await codeOf(start({ imports: [forRoot()], providers: [provider('add'), other] }))).toBe(code)
+  })
 })

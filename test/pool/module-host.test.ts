@@ -43,7 +43,7 @@ test('crashes a run for which no thread or process can be created, and frees its
   const { isolation } = task(null)
   const { services } = recorder()
   const host = new Exhausted({
-    ...{ isolation, moduleUrls: [behaviour.href], slots: 2, timers: systemTimers },
+    ...{ isolation, moduleUrls: [behaviour.href], uses: [], slots: 2, timers: systemTimers },
     ...{
       lost: new LostSlots(),
       moduleFailures: new ModuleFailures(systemTimers, () => undefined),

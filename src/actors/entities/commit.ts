@@ -8,6 +8,7 @@ import { tooManyTimers } from '../../entities/draft.ts'
 import { type EntityChanges, type OutgoingMessage, outgoingMessage } from '../../entities/exchange.ts'
 import { type EntityHeader, IDLE_TIMER, type StoredTimer } from '../../entities/header.ts'
 import { NO_STATE } from '../../entities/state.ts'
+import { type SpanSwitch, traced } from '../kernel/spans.ts'
 
 /** Builds the job of a message. Messages that the application did not send itself skip its enqueue middleware. */
 export type PrepareMessage = (message: OutgoingMessage, isInternal: boolean) => JobDefinition
@@ -64,20 +65,24 @@ export class CommitBuilder {
     const { entity, header, state } = this.loaded
     if (entity.idleMs !== null) {
       const idleAt = Math.max(header.activeAt, this.#timers.at(-1)?.dueAt ?? 0) + entity.idleMs
-      if (idleAt <= dueAt) return this.deletion()
+      // `retryNow` can run the timer early, which must not delete an entity that is still in use.
+      if (idleAt <= Math.min(dueAt, this.now)) return this.deletion()
       this.#checkIdleBy(idleAt)
     }
     return this.#write(state, header)
   }
 
   /** The job of a due timer only adds the timer's message to the sequence. */
-  dueTimer(): Commit {
+  dueTimer(spans: SpanSwitch): Commit {
     const { entity, job, address } = this.loaded
     const outgoing = outgoingMessage(entity, address.key, address.message, job.payload)
     const message = this.prepare(this.#toOwnQueue({ ...outgoing, address, metadata: ownMetadata(job.metadata) }), true)
     const trace = originOf(job.metadata)?.trace
-    const metadata = trace === undefined ? message.metadata : withOrigin(message.metadata, { trace })
-    return { effects: { entity: null, jobs: [{ ...message, metadata, traceId: job.traceId }] }, obsoleteTimers: [] }
+    const jobs =
+      trace === undefined
+        ? [message]
+        : traced(spans, [{ ...message, metadata: withOrigin(message.metadata, { trace }) }], (linked) => linked)
+    return { effects: { entity: null, jobs }, obsoleteTimers: [] }
   }
 
   /** An earlier check can stay, so that most messages of a busy entity need no new timer. */

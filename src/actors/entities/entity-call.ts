@@ -6,6 +6,7 @@ import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { InContext } from '../../core/async-context.ts'
 import type { EntityMessage, Failure, Payload } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
+import { fromCloneable } from '../../core/values/structured-clone.ts'
 import { type AnyEntity, schemaOf } from '../../definitions/entity.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
 import { asPermanent } from '../../entities/context.ts'
@@ -76,11 +77,11 @@ export class EntityCall extends HandlerCall {
 
   /** After an outage, several timers are due at once. They must still join the sequence in the order of their times. */
   async #joinSequence(timer: StoredTimer): Promise<void> {
-    const { entities } = this.owner.env
+    const { entities, spans } = this.owner.env
     const { timers } = this.#loaded.header
     const earlier = timers.slice(0, timers.indexOf(timer)).filter(({ dueAt }) => dueAt <= entities.storeTime + 1)
     const unfinished = await entities.countUnfinished(earlier.map(({ id }) => id))
-    if (unfinished === 0) this.#commit(this.#builder.dueTimer(), '')
+    if (unfinished === 0) this.#commit(this.#builder.dueTimer(spans), '')
     else this.#snooze(unfinished * EARLIER_TIMER_MS)
   }
 
@@ -131,14 +132,14 @@ export class EntityCall extends HandlerCall {
     const input: ModuleInput = { message, delivery: this.#delivery }
     const finished = await super.startInPool(handler, input, inHooks)
     if (finished.kind !== 'succeeded') return finished
-    const { reply, outcome = null }: Partial<ModuleOutput> = finished.output ?? {}
-    const accept = (): void => this.#accept(outcome)
+    const { reply, outcome } = finished.output as ModuleOutput
+    const accept = (): void => this.#accept(fromCloneable(outcome) as MessageOutcome)
     try {
       ;(inHooks ?? env.inContext)(() => (env.spans.on === null ? accept() : env.spans.on.within(job, accept)))
     } catch (error) {
       return { kind: 'failed', failure: failureOf(error, env.clock) }
     }
-    return { ...finished, output: reply }
+    return { ...finished, output: fromCloneable(reply) }
   }
 
   /** Call it in the handler's async context, from which enqueue middleware and tracing take their values. */
@@ -153,14 +154,14 @@ export class EntityCall extends HandlerCall {
   protected override completeWith(reply: Payload | null): void {
     const result = this.#result
     if (result === null) {
-      const message = `the handler module of the entity '${this.#entity.name}' returned no state. Its default export must be handleEntity(entity, handlers), and its reply must be serializable`
+      const message = `the handler of the entity '${this.#entity.name}' returned no state. Pass the result of handleEntity() to the worker unchanged, and use middleware to wrap it`
       this.owner.fail({ code: 'BAD_OUTPUT', message })
     } else if ('mismatch' in result) this.#postpone({ code: 'ENTITY_MISMATCH', message: result.mismatch })
     else this.#commit(result, reply)
   }
 
   #commit(commit: Commit, reply: Payload | null): void {
-    this.owner.env.entities.beforeCommit(commit)
+    this.owner.env.entities.beforeCommit(this.owner.job, commit)
     this.owner.complete(reply, commit.effects)
   }
 
@@ -171,7 +172,7 @@ export class EntityCall extends HandlerCall {
     const text = `postponed a message without using an attempt: ${message}`
     env.warn({ code, job_id: job.id, type: job.type, queue: job.queue }, text)
     this.#log('warn', { code }, text)
-    this.#snooze(env.entities.nextPostponement())
+    this.#snooze(env.entities.nextPostponement(job))
   }
 
   #snooze(retryAfterMs: number): void {

@@ -1,9 +1,10 @@
 /** The store calls that a worker makes for entities, apart from the acks. Concurrent messages share each call. */
-import type { CompletionEffects, EntityAddress, StoredEntity } from '../../backends/protocol/index.ts'
+import type { ClaimedJob, CompletionEffects, EntityAddress, StoredEntity } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { batched } from '../kernel/merger.ts'
+import type { MeterSwitch } from '../kernel/meter.ts'
 import type { Commit, PrepareMessage } from './commit.ts'
 
 /** A state can be as large as a payload. */
@@ -14,16 +15,33 @@ const POSTPONE_MAX_MS = 60_000
 /** Postponed messages become due this far apart, so that many blocked entities do not keep the worker busy. */
 const POSTPONE_SPACING_MS = 10
 
+export type WrittenEntity = Pick<StoredEntity, 'header' | 'state' | 'writtenBy'>
+export type RecordListener = (record: WrittenEntity | null) => void
+
+/** The watches of the worker's client. */
+export interface WriteObserver {
+  /** Called before a write is sent. The listeners are called if the store applies it. */
+  expectWrite(address: EntityAddress): readonly RecordListener[]
+}
+
+type Services = ActorServices & { readonly meter: MeterSwitch }
+
+interface PendingCommit extends Pick<Commit, 'obsoleteTimers'> {
+  readonly listeners: readonly RecordListener[]
+  readonly record: WrittenEntity | null
+}
+
 export class EntityService {
-  readonly #services: ActorServices
-  readonly #obsoleteTimers = new WeakMap<CompletionEffects, readonly JobId[]>()
+  readonly #services: Services
+  readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
   /** The store's time minus the monotonic time, as of the last read. */
   #clockOffsetMs = 0
   #lastPostponedTo = Number.NEGATIVE_INFINITY
 
   constructor(
-    services: ActorServices,
+    services: Services,
+    private readonly watches: WriteObserver,
     readonly prepare: PrepareMessage,
   ) {
     this.#services = services
@@ -71,22 +89,29 @@ export class EntityService {
   }
 
   /** Returns how long to postpone a message that this worker cannot handle, in milliseconds. */
-  nextPostponement(): number {
+  nextPostponement(job: ClaimedJob): number {
+    this.#services.meter.on?.messagePostponed?.(job)
     const now = this.#services.clock.monotonic()
     const spaced = Math.max(now + POSTPONE_MIN_MS, this.#lastPostponedTo + POSTPONE_SPACING_MS)
     this.#lastPostponedTo = Math.min(now + POSTPONE_MAX_MS, spaced)
     return Math.round(this.#lastPostponedTo - now)
   }
 
-  beforeCommit({ effects, obsoleteTimers }: Commit): void {
-    if (obsoleteTimers.length > 0) this.#obsoleteTimers.set(effects, obsoleteTimers)
+  beforeCommit({ id, queue }: ClaimedJob, { effects, obsoleteTimers }: Commit): void {
+    if (effects.entity === null) return
+    const { name, key, content } = effects.entity
+    const listeners = this.watches.expectWrite({ queue, name, key })
+    if (listeners.length > 0 || obsoleteTimers.length > 0)
+      this.#pendingCommits.set(effects, { obsoleteTimers, listeners, record: content && { ...content, writtenBy: id } })
   }
 
-  /** Removes the jobs of replaced timers. Returns null if there are none. Never rejects. */
+  /** Notifies the watches, and removes the jobs of replaced timers. Returns null if there are none. Never rejects. */
   afterCommit(effects: CompletionEffects): Promise<void> | null {
-    const ids = this.#obsoleteTimers.get(effects)
-    if (ids === undefined) return null
-    return this.#removeJobs(ids).then(
+    const commit = this.#pendingCommits.get(effects)
+    if (commit === undefined) return null
+    for (const listener of commit.listeners) listener(commit.record)
+    if (commit.obsoleteTimers.length === 0) return null
+    return this.#removeJobs(commit.obsoleteTimers).then(
       () => undefined,
       ({ code }: HoldfastError) =>
         this.#services.warn({ code }, 'could not remove the job of a replaced timer; it is ignored when it is due'),

@@ -17,6 +17,8 @@ export interface Meter {
   stepped(job: ClaimedJob, outcome: 'done' | 'failed', ms: number): void
   /** A job completed with `count` signals that it did not consume. The meters of older releases lack this method. */
   signalsUnread?(job: ClaimedJob, count: number): void
+  /** A worker could not handle the message of an entity. The meters of older releases lack this method. */
+  messagePostponed?(job: ClaimedJob): void
   /** The event loop was blocked for `ms` milliseconds. */
   blocked(ms: number): void
   /** Called for every store call, with the promise of its reply. */
@@ -49,6 +51,10 @@ const combineMeters = (first: Meter, second: Meter): Meter => ({
   signalsUnread(job, count) {
     first.signalsUnread?.(job, count)
     second.signalsUnread?.(job, count)
+  },
+  messagePostponed(job) {
+    first.messagePostponed?.(job)
+    second.messagePostponed?.(job)
   },
   blocked(ms) {
     first.blocked(ms)

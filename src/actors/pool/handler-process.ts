@@ -41,7 +41,7 @@ export interface ProcessListener {
   onExitBeforeStart(child: HandlerProcess, run: PoolRun): void
 }
 
-type ProcessOptions = Pick<HostOptions, 'isolation' | 'moduleUrls' | 'timers'>
+type ProcessOptions = Pick<HostOptions, 'isolation' | 'moduleUrls' | 'uses' | 'timers'>
 
 function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[] {
   return [
@@ -110,7 +110,7 @@ export class HandlerProcess {
         if (child.pid === undefined) onClosed()
       })
     })
-    this.#post({ type: 'modules', modules: moduleUrls })
+    this.#post({ type: 'modules', modules: moduleUrls, uses: options.uses })
     child.unref()
     for (const stream of [child.stdout, child.stderr]) unref(stream)
     this.#keepAliveHandle?.unref()

@@ -5,7 +5,7 @@
  */
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
-import type { RunReply } from '../../../workers/handler-protocol.ts'
+import type { ModuleUse, RunReply } from '../../../workers/handler-protocol.ts'
 import type { Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -35,6 +35,7 @@ export interface HostOptions {
   readonly isolation: Isolation
   /** The URLs of the handler modules. Runs refer to them by index. */
   readonly moduleUrls: readonly string[]
+  readonly uses: readonly ModuleUse[]
   readonly slots: number
   readonly timers: Timers
   readonly lost: LostSlots

@@ -21,7 +21,7 @@ export interface PoolOptions {
   /** The maximum number of threads or processes for each set of isolation options. */
   readonly threads: number
   readonly timers: Timers
-  readonly modules: readonly Pick<ThreadHandler, 'module' | 'isolation'>[]
+  readonly modules: readonly Pick<ThreadHandler, 'module' | 'isolation' | 'entity'>[]
   /** Records the threads and processes that cannot be terminated. */
   readonly lost?: LostSlots
   /** Called when an idle thread or process dies, for example because of a timer that a handler left behind. */
@@ -97,7 +97,11 @@ export class PoolActor {
     for (const [key, modules] of modulesByIsolation) {
       const [{ isolation }] = modules
       const moduleUrls = [...new Set(modules.map(({ module }) => module.href))]
-      const options = { isolation, moduleUrls, slots, timers, lost, moduleFailures, onIdleCrash }
+      const uses = modules.map(({ module, entity }) => ({
+        href: module.href,
+        entity: entity && { name: entity.name, version: entity.version, job: { queue: entity.job.queue } },
+      }))
+      const options = { isolation, moduleUrls, uses, slots, timers, lost, moduleFailures, onIdleCrash }
       this.#hosts.set(key, isolation.kind === 'thread' ? new ThreadHost(options) : new ProcessHost(options))
     }
   }

@@ -72,7 +72,7 @@ export class ThreadHost extends ModuleHost {
       recordTiming: false,
       execArgv: inheritedFlags(),
       env: handlerEnvironment(process.env),
-      workerData: { modules: moduleUrls } satisfies ThreadData,
+      workerData: { modules: moduleUrls, uses: options.uses } satisfies ThreadData,
       loadBalancer: this.#chooseThread,
       ...resourceLimitOptions(isolation),
     })

@@ -2,11 +2,19 @@
 import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import { parseBatch } from '../../definitions/batch-options.ts'
+import {
+  type AnyEntity,
+  type EntityDefinition,
+  parseMessageType,
+  type ReplyOf,
+  requireEntity,
+} from '../../definitions/entity.ts'
 import { requireDefinition } from '../../definitions/handler.ts'
+import type { EntityContext } from '../../entities/context.ts'
 import type { BatchContext, BatchJob, BatchOptions, IsolationOptions, JobContext, JobContract } from '../../index.ts'
 import { HOLDFAST } from './options.ts'
 
-/** Options of `@JobHandler()`. */
+/** Options of `@JobHandler()` and `@EntityHandler()`. */
 export interface JobHandlerOptions {
   /**
    * Runs the method in a worker thread or a child process. `module` is the absolute path or `file:` URL of a file that
@@ -38,6 +46,8 @@ export interface Declaration {
   readonly key: string | symbol
   readonly batch: BatchOptions | undefined
   readonly thread: JobHandlerOptions['thread']
+  /** Set by `@EntityHandler()`. */
+  readonly message?: { readonly entity: AnyEntity; readonly type: string }
 }
 
 /** Keyed by prototype and not by function, so that other decorators can wrap the method in any order. */
@@ -90,6 +100,21 @@ export function BatchHandler<Input, Parsed, Output, Returned = Output>(
   const { thread, ...batch } = options
   parseBatch(batch, caller)
   return createDecorator(caller, { contract: job as JobContract, batch, thread })
+}
+
+/**
+ * Makes a provider method the handler of one message type of an entity. The method receives `(message, ctx)`, as in
+ * `handleEntity()`. All methods of an entity must have the same `thread` option.
+ */
+export function EntityHandler<State, Messages, Replies, Parsed, Type extends keyof Parsed & string>(
+  entity: EntityDefinition<State, Messages, Replies, Parsed>,
+  type: Type,
+  options: JobHandlerOptions = {},
+): HandlerDecorator<Parsed[Type], EntityContext<State, Messages>, ReplyOf<Replies, Type>> {
+  const caller = `@EntityHandler('${requireEntity(entity).name}')`
+  refuseUnknown(options, HANDLER_OPTIONS, caller)
+  const message = { entity, type: parseMessageType(entity, type) }
+  return createDecorator(caller, { contract: entity.job, batch: undefined, thread: options.thread, message })
 }
 
 /** The functions that `reflect-metadata` adds. Nest loads that package. */

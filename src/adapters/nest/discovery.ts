@@ -1,8 +1,11 @@
 /** Finds the decorated methods of an application, and turns them into handlers. */
+import { isDeepStrictEqual } from 'node:util'
 import type { ContextId, ModuleRef, ModulesContainer } from '@nestjs/core'
-import { HoldfastError } from '../../core/errors.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { groupBy } from '../../core/values/chunks.ts'
 import { handleBatch } from '../../definitions/batch-handler.ts'
 import { type Handler, handle, inThread } from '../../definitions/handler.ts'
+import { handleEntity } from '../../entities/handler.ts'
 import { type Declaration, findDeclarations, findEnhancers } from './decorators.ts'
 import type { Nest } from './load-nest.ts'
 
@@ -14,6 +17,8 @@ export interface HandlerMethod extends Declaration {
   /** The decorators of the method or its provider that Nest applies only to routes, such as `@UseGuards()`. */
   readonly ignoredDecorators: readonly string[]
   readonly run: (input: unknown, context: object) => unknown
+  /** Set on the entry that represents all methods of an entity. */
+  readonly entityHandler?: Handler
 }
 
 /** Throws DUPLICATE_HANDLER if two methods, or a method and one of `others`, handle the same type and queue. */
@@ -38,8 +43,26 @@ export function discoverMethods(nest: Nest, modules: ModulesContainer, others: r
       }
     }
   }
-  rejectDuplicates([...methods, ...others.map(({ contract }) => ({ contract, label: 'the handlers option' }))])
-  return methods
+  const merged = [...groupBy(methods, (method) => method.message?.entity ?? method).values()].map(mergeEntityMethods)
+  rejectDuplicates([...merged, ...others.map(({ contract }) => ({ contract, label: 'the handlers option' }))])
+  return merged
+}
+
+/** An entity is one job type, so its methods form one handler. The method of a job is returned unchanged. */
+function mergeEntityMethods(methods: readonly [HandlerMethod, ...HandlerMethod[]]): HandlerMethod {
+  const [first] = methods
+  if (first.message === undefined) return first
+  for (const sameType of groupBy(methods, ({ message }) => message?.type).values()) rejectDuplicates(sameType)
+  const other = methods.find(({ thread }) => !isDeepStrictEqual(thread, first.thread))
+  if (other !== undefined)
+    throw invalidArgument('thread', `${first.label} and ${other.label} handle one entity. Give both the same option`)
+  const byType = Object.fromEntries(methods.map(({ message, run }) => [message?.type, run]))
+  return {
+    ...first,
+    label: methods.map(({ label }) => label).join(', '),
+    ignoredDecorators: [...new Set(methods.flatMap(({ ignoredDecorators }) => ignoredDecorators))],
+    entityHandler: handleEntity(first.message.entity, byType),
+  }
 }
 
 /** The `metatype` of a factory provider is the factory, and a value provider has none. */
@@ -74,13 +97,14 @@ function rejectDuplicates(handlers: readonly Pick<HandlerMethod, 'contract' | 'l
 }
 
 /** Returns a handler that calls the method on this thread, even if the method has the `thread` option. */
-export const toInlineHandler = ({ contract, batch, run }: HandlerMethod): Handler =>
-  batch === undefined ? handle(contract, run) : handleBatch(contract, run, batch)
+export const toInlineHandler = ({ contract, batch, run, entityHandler }: HandlerMethod): Handler =>
+  entityHandler ?? (batch === undefined ? handle(contract, run) : handleBatch(contract, run, batch))
 
 export function toHandler(method: HandlerMethod): Handler {
   if (method.thread === undefined) return toInlineHandler(method)
   const { module, ...isolation } = method.thread
-  return inThread(method.contract, module, { ...isolation, ...(method.batch !== undefined && { batch: method.batch }) })
+  const definition = method.message?.entity ?? method.contract
+  return inThread(definition, module, { ...isolation, ...(method.batch !== undefined && { batch: method.batch }) })
 }
 
 type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>

@@ -57,9 +57,10 @@ export class Lifecycle {
   /** Nest closes its HTTP server before the client, and waits for every open response. */
   endViewers(): void {
     if (!this.#context.ownsClient) return
-    const { outputs, feeds } = clientInternals(this.hf)
+    const { outputs, feeds, stateWatches } = clientInternals(this.hf)
     outputs.close()
     feeds.close()
+    stateWatches.close()
   }
 
   /** Closes the client on the second call, so that all other shutdown hooks can still enqueue jobs. */

@@ -19,26 +19,28 @@ export function threadModule(module: object): {
   readonly handler: (input: unknown, ctx: { readonly type: string; readonly queue?: string }) => unknown
 } {
   let methods: HandlerTable<HandlerMethod> | null = null
-  return {
-    setup: async () => {
-      hasThreadContext = true
-      const nest = await loadNest()
-      const { NestFactory, ModulesContainer } = nest.core
-      const app = await NestFactory.createApplicationContext(module as never, {
-        abortOnError: false,
-        logger: ['warn', 'error', 'fatal'],
-      })
-      methods = new HandlerTable(discoverMethods(nest, app.get(ModulesContainer), []))
-      return app
-    },
-    handler: (input, ctx) => {
-      const method = methods?.get({ type: ctx.type, queue: ctx.queue ?? DEFAULTS.queue })
-      if (method !== undefined) return method.run(input, ctx)
-      const message =
-        methods === null
-          ? 'the thread file does not export setup. Export both results of threadModule()'
-          : `the module passed to threadModule() has no handler for the job type '${ctx.type}'. Add its provider`
-      throw new HoldfastError('HANDLER_MODULE_INVALID', message)
-    },
+  const handler = (input: unknown, ctx: { readonly type: string; readonly queue?: string }): unknown => {
+    const method = methods?.get({ type: ctx.type, queue: ctx.queue ?? DEFAULTS.queue })
+    if (method !== undefined) return method.run(input, ctx)
+    const message =
+      methods === null
+        ? 'the thread file does not export setup. Export both results of threadModule()'
+        : `the module passed to threadModule() has no handler for the job type '${ctx.type}'. Add its provider`
+    throw new HoldfastError('HANDLER_MODULE_INVALID', message)
   }
+  const setup = async (): Promise<object> => {
+    hasThreadContext = true
+    const nest = await loadNest()
+    const { NestFactory, ModulesContainer } = nest.core
+    const app = await NestFactory.createApplicationContext(module as never, {
+      abortOnError: false,
+      logger: ['warn', 'error', 'fatal'],
+    })
+    const found = discoverMethods(nest, app.get(ModulesContainer), [])
+    methods = new HandlerTable(found.filter(({ entityHandler }) => entityHandler === undefined))
+    // `workers/entity-runner.ts` reads this property of the default export.
+    Object.assign(handler, { entityHandlers: found.flatMap(({ entityHandler }) => entityHandler ?? []) })
+    return app
+  }
+  return { setup, handler }
 }

@@ -1,8 +1,9 @@
 /** The provider that gives access to the workers and handlers of an application. */
 import { invalidArgument } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
+import { type AnyEntity, type EntityDefinition, isEntityDefinition } from '../../definitions/entity.ts'
 import { HandlerTable } from '../../definitions/handler-table.ts'
-import type { Handler, Holdfast, InlineHandler, Worker } from '../../index.ts'
+import type { Handler, Holdfast, InlineEntityHandler, InlineHandler, Worker } from '../../index.ts'
 import type { ModuleWorkerOptions } from './options.ts'
 
 /** The state that the module passes to `HoldfastWorkers`. */
@@ -35,8 +36,14 @@ export class HoldfastWorkers {
     return this.#source.hf.runUntilEmpty({ ...options, handlers: this.#source.inlineHandlers() })
   }
 
+  /** Returns the inline handler of an entity, such as for `rehearse()`. Throws INVALID_ARGUMENT if there is none. */
+  handler<State, Messages, Replies>(
+    entity: EntityDefinition<State, Messages, Replies, unknown>,
+  ): InlineEntityHandler<State, Messages, Replies>
   /** Returns the inline handler of a job definition, such as for `rehearse()`. Throws INVALID_ARGUMENT if there is none. */
-  handler({ type, queue = DEFAULTS.queue }: { readonly type: string; readonly queue?: string }): InlineHandler {
+  handler(job: { readonly type: string; readonly queue?: string }): InlineHandler
+  handler(definition: AnyEntity | { readonly type: string; readonly queue?: string }): InlineHandler {
+    const { type, queue = DEFAULTS.queue } = isEntityDefinition(definition) ? definition.job : definition
     const handler = new HandlerTable(this.#source.inlineHandlers()).get({ type, queue })
     if (handler?.kind === 'inline') return handler
     if (handler !== undefined)

@@ -1,13 +1,18 @@
-/** Serves `ref.watch()`. All watches of a client share their polls, and a finished job in the queue prompts the next. */
+/**
+ * Serves `ref.watch()`. The workers of the same client report each state that they store. Other states are polled: all
+ * watches share their polls, and a finished job in the queue prompts the next one.
+ */
+import type { RecordListener, WriteObserver, WrittenEntity } from '../../actors/entities/entity-service.ts'
 import { isSamePayload } from '../../backends/codec.ts'
-import type { EntityQuery, StoredEntity } from '../../backends/protocol/index.ts'
-import type { Payload } from '../../core/job.ts'
+import type { EntityAddress, EntityQuery } from '../../backends/protocol/index.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
 import { parseHeader } from '../../entities/header.ts'
 import { loadState, NO_STATE } from '../../entities/state.ts'
-import { type DueJobs, JobPoller, type PollContext, type PollLimits } from '../results/job-poller.ts'
-import { PolledIterator } from '../results/polled-iterator.ts'
+import { type DueJobs, JobPoller, type PollContext, type PollLimits, type Subscriber } from '../results/job-poller.ts'
 
+/** A watch that is this many states behind drops the oldest one. */
+const UNREAD_MAX = 100
 const BACKOFF_FIRST_MS = 20
 const POLL_LIMITS: PollLimits = {
   callGapMs: 2,
@@ -19,7 +24,8 @@ const POLL_LIMITS: PollLimits = {
 
 /**
  * Iterates over the states of an entity, starting with the current one. A value is undefined while the entity has no
- * state. If the state changes faster than it is read, the iterator skips to the newest state.
+ * state. The iterator always reaches the newest state. It can skip a short-lived state that a worker of another client
+ * has stored, and it buffers at most 100 unread states. Leave the loop or call `return()` to stop its polling.
  */
 export interface StateWatch<State = unknown> extends AsyncIterableIterator<State | undefined, void, undefined> {
   /** Ends the iteration, even while `next()` is pending. */
@@ -27,59 +33,119 @@ export interface StateWatch<State = unknown> extends AsyncIterableIterator<State
   [Symbol.asyncIterator](): StateWatch<State>
 }
 
-export const stateOf = async (entity: AnyEntity, record: StoredEntity | null): Promise<unknown> =>
+export const stateOf = async (entity: AnyEntity, record: WrittenEntity | null): Promise<unknown> =>
   record === null || record.state === NO_STATE
     ? undefined
     : loadState(entity, record.state, parseHeader(record.header).version)
 
-class Watch extends PolledIterator implements StateWatch {
+/** Starts with the queue, like a job id, which is how the poller finds the notifications for a watch. */
+const watchId = ({ queue, name, key }: EntityAddress): string => `${queue}/${name}/${key}`
+
+class Watch implements StateWatch, Subscriber {
+  readonly id: string
+  /** Polling continues while the application processes a state. */
+  readonly isWaiting = true
   backoffMs = BACKOFF_FIRST_MS
   dueAt = 0
   query: EntityQuery
-  #lastState: Payload | null = null
+  #phase: 'new' | 'open' | 'ended' = 'new'
+  #error: unknown = null
+  /** Undefined until the first record has arrived. */
+  #latest: WrittenEntity | null | undefined
+  #recordCount = 0
+  readonly #unread: (WrittenEntity | null)[] = []
+  readonly #waitingCalls: (() => void)[] = []
 
-  /** `id` starts with the queue, like a job id, which is how the poller finds the notifications for it. */
   constructor(
-    poller: JobPoller<Watch>,
-    readonly id: string,
+    private readonly poller: JobPoller<Watch>,
     private readonly entity: AnyEntity,
-    key: string,
+    private readonly address: EntityAddress,
   ) {
-    super(poller)
-    this.query = { queue: entity.job.queue, name: entity.name, key }
+    this.id = watchId(address)
+    this.query = address
   }
 
-  /** Returns true if the state has changed. */
-  onPolled(record: StoredEntity | null): boolean {
-    if (!this.isWaiting || (record !== null && record.writtenBy === this.query.unlessWrittenBy)) return false
-    if (record !== null) this.query = { ...this.query, unlessWrittenBy: record.writtenBy }
-    const state = record?.state ?? NO_STATE
-    if (isSamePayload(state, this.#lastState)) return false
-    this.#lastState = state
+  /**
+   * Call this before a read or a write is sent, and pass its record to the returned function. The record is dropped if
+   * another one has arrived in between, because that one may be newer.
+   */
+  expectRecord(): RecordListener {
+    const countBefore = this.#recordCount
+    return (record) => {
+      if (this.#recordCount === countBefore) this.#accept(record)
+      else this.poller.pollNow(this.id)
+    }
+  }
+
+  #accept(record: WrittenEntity | null): void {
+    const previous = this.#latest
+    if (previous !== undefined && previous?.writtenBy === record?.writtenBy) return
+    this.#latest = record
+    this.#recordCount += 1
+    this.query = { ...this.address, ...(record && { unlessWrittenBy: record.writtenBy }) }
     this.backoffMs = BACKOFF_FIRST_MS
-    // Notifications are missed until the next call of `next()`, so that call must poll at once.
-    this.dueAt = 0
-    this.resolvePending({ done: false, value: record })
-    return true
+    this.poller.resetHintBackoff(this.id)
+    if (previous !== undefined && isSamePayload(previous?.state ?? NO_STATE, record?.state ?? NO_STATE)) return
+    if (this.#unread.push(record) > UNREAD_MAX) this.#unread.shift()
+    this.#wakeCalls()
   }
 
-  override async next(): Promise<IteratorResult<unknown, void>> {
-    const next = await super.next()
-    return next.done ? next : { done: false, value: await stateOf(this.entity, next.value as StoredEntity | null) }
+  async next(): Promise<IteratorResult<unknown, void>> {
+    if (this.#phase === 'new') {
+      this.poller.add(this)
+      this.#phase = 'open'
+    }
+    while (this.#phase === 'open' && this.#unread.length === 0)
+      await new Promise<void>((resolve) => this.#waitingCalls.push(resolve))
+    try {
+      if (this.#error !== null) throw this.#error
+      if (this.#phase === 'ended') return { done: true, value: undefined }
+      return { done: false, value: await stateOf(this.entity, this.#unread.shift() ?? null) }
+    } catch (error) {
+      // A `for await` loop does not call `return()` after a rejection.
+      this.#end(null)
+      throw error
+    }
+  }
+
+  async return(): Promise<IteratorReturnResult<void>> {
+    this.#end(null)
+    return { done: true, value: undefined }
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this
+  }
+
+  fail(error: unknown): void {
+    if (this.#phase === 'open') this.#end(error)
+  }
+
+  #end(error: unknown): void {
+    this.#phase = 'ended'
+    this.#error = error
+    this.poller.remove(this)
+    this.#wakeCalls()
+  }
+
+  #wakeCalls(): void {
+    for (const wake of this.#waitingCalls.splice(0)) wake()
   }
 }
 
-export class StateWatches {
+export class StateWatches implements WriteObserver {
   readonly #poller: JobPoller<Watch>
-  #openedCount = 0
 
   constructor(private readonly context: PollContext) {
     this.#poller = new JobPoller(context, { ...POLL_LIMITS, read: (due) => this.#poll(due) })
   }
 
   open(entity: AnyEntity, key: string): StateWatch {
-    this.#openedCount += 1
-    return new Watch(this.#poller, `${entity.job.queue}/${this.#openedCount}`, entity, key)
+    return new Watch(this.#poller, entity, { queue: entity.job.queue, name: entity.name, key })
+  }
+
+  expectWrite(address: EntityAddress): readonly RecordListener[] {
+    return this.#poller.subscribersOf(watchId(address)).map((watch) => watch.expectRecord())
   }
 
   close(): void {
@@ -87,9 +153,10 @@ export class StateWatches {
   }
 
   async #poll(due: DueJobs<Watch>): Promise<void> {
-    const watches = [...due.values()].flat()
-    const { entities } = await this.context.backend.ask('entity.get', { queries: watches.map(({ query }) => query) })
-    for (const [index, watch] of watches.entries())
-      if (watch.onPolled(entities[index] ?? null)) this.#poller.resetHintBackoff(watch.id)
+    for (const watches of batchesOf([...due.values()].flat(), POLL_LIMITS.queriesMax)) {
+      const listeners = watches.map((watch) => watch.expectRecord())
+      const { entities } = await this.context.backend.ask('entity.get', { queries: watches.map(({ query }) => query) })
+      for (const [index, listener] of listeners.entries()) listener(entities[index] ?? null)
+    }
   }
 }

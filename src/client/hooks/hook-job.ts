@@ -31,6 +31,7 @@ export function buildHookJob(source: StoredJob, hook: DueHook, context: HookJobC
 /** The hook's schema is left to its worker, so that a mismatch becomes a visible dead letter. */
 function prepareHookJob(source: StoredJob, { name, settings }: DueHook, context: HookJobContext): JobDefinition {
   const { id, type } = source
+  const entity = originOf(source.metadata)?.entity
   // The source's input was within the limit of its producer, and the other fields are small.
   // No middleware runs, because any process may enqueue the hook job, in an unrelated async context.
   const unlimited = { ...context.definition, middleware: [], payloadBytesMax: Number.MAX_SAFE_INTEGER }
@@ -41,6 +42,7 @@ function prepareHookJob(source: StoredJob, { name, settings }: DueHook, context:
       input,
       metadata: ownMetadata(source.metadata),
       failure: toHookFailure(source),
+      ...(entity && { entity: { key: entity.key, message: entity.message } }),
     }
     return prepareJob(
       { ...settings, input: null },

@@ -32,7 +32,8 @@ export function entityMessagesSuite({ harness }: SuiteContext): void {
       await harness().worker(hf, { handlers })
       const jobs = await Promise.all([...'abcde'].map((item) => ref.send('add', item)))
       expect(await Promise.all(jobs.map((job) => job.result()))).toEqual([1, 2, 3, 4, 5])
-      expect([await ref.state(), (await watch.next()).value]).toEqual([[...'abcde'], [...'abcde']])
+      expect(await ref.state()).toEqual([...'abcde'])
+      for (const state of ['a', 'ab', 'abc', 'abcd', 'abcde']) expect((await watch.next()).value).toEqual([...state])
       expect(await hf.entities(list)).toEqual({ keys: ['17'], cursor: null })
       expect((await ref.messages({ limit: 1 })).jobs).toMatchObject([
         { id: jobs[4]?.id, entity: { key: '17', message: 'add' } },

@@ -1,0 +1,96 @@
+/** Rehearses one message of an entity as an ordinary job, and reports the changes instead of storing them. */
+import { decodeValue } from '../backends/codec.ts'
+import { LIMITS, parseInteger, refuseUnknown } from '../core/options/config.ts'
+import { type AnyEntity, type EntityKey, parseEntityKey, parseMessageType, schemaOf } from '../definitions/entity.ts'
+import type { InlineHandler } from '../definitions/handler.ts'
+import type { Middleware } from '../definitions/middleware.ts'
+import type { Delivery, EntityChanges, Exchange, OutgoingMessage, RunMessage } from '../entities/exchange.ts'
+import { encodeState, loadState, NO_STATE } from '../entities/state.ts'
+import type { Rehearsal } from './rehearsal.ts'
+
+/** The input of `rehearse()` for an entity handler. */
+export interface RehearsedMessage<Type = string, Message = unknown> {
+  /** The key of the entity. */
+  readonly key: EntityKey
+  /** The stored state before the message. Default: none, so the handler starts from the initial state. */
+  readonly state?: unknown
+  /** The version that stored `state`. Pass an earlier one to test `migrate`. Default: the current version. */
+  readonly version?: number
+  /** The message type. */
+  readonly type: Type
+  /** The value of the message. */
+  readonly message: Message
+}
+
+/** The result of `rehearse()` for an entity handler. */
+export interface EntityRehearsal<State = unknown, Reply = unknown> extends Rehearsal {
+  /** The handler's reply, which is also the `output`. */
+  readonly reply: Reply
+  /** The new state, or undefined if the handler has deleted it. */
+  readonly state: State | undefined
+  /** The timers that the handler has set. `due` is a duration in milliseconds, or a time. */
+  readonly timers: readonly { name: string; due: number | Date; type: string; message: unknown }[]
+  /** The names of the timers that the handler has cleared and not set again, or `all` after `ctx.deleteState()`. */
+  readonly clearedTimers: readonly string[] | 'all'
+  /** The calls of `ctx.send`, in order. `entity` is the name of the receiver's definition. */
+  readonly sends: readonly { entity: string; key: string; type: string; message: unknown }[]
+}
+
+/** The job that a rehearsal runs. */
+export interface RehearsedJob {
+  readonly handler: InlineHandler<unknown>
+  readonly input: unknown
+  /** Returns the results of the last successful run, apart from its output. */
+  readChanges(): Readonly<Record<string, unknown>>
+}
+
+const FIELDS = new Set(['key', 'state', 'version', 'type', 'message'])
+
+/** Rejects with ENTITY_MISMATCH if a worker would postpone the message. */
+export async function messageAsJob(
+  entity: AnyEntity,
+  runMessage: RunMessage,
+  given: RehearsedMessage,
+  middleware: readonly Middleware[],
+): Promise<RehearsedJob> {
+  refuseUnknown(given, FIELDS, 'input')
+  const payloadBytesMax = LIMITS.payloadBytes
+  const delivery: Delivery = {
+    key: parseEntityKey(given.key),
+    type: parseMessageType(entity, given.type),
+    state: given.state === undefined ? NO_STATE : encodeState(given.state, payloadBytesMax),
+    stateVersion: parseInteger(given.version ?? entity.version, 'version', 1, Number.MAX_SAFE_INTEGER),
+    payloadBytesMax,
+  }
+  if (delivery.state !== NO_STATE) await loadState(entity, delivery.state, delivery.stateVersion)
+  let exchange: Exchange
+  const run: InlineHandler<unknown>['run'] = (message, context) => {
+    exchange = { delivery, middleware, outcome: null }
+    return runMessage(message, context, exchange)
+  }
+  return {
+    handler: { kind: 'inline', contract: { ...entity.job, input: schemaOf(entity, delivery.type) }, run },
+    input: given.message,
+    readChanges: () => decodeChanges(exchange.outcome as EntityChanges),
+  }
+}
+
+const contentOf = ({ address, payload }: OutgoingMessage): { type: string; message: unknown } => ({
+  type: address.message,
+  message: decodeValue(payload),
+})
+
+function decodeChanges(changes: EntityChanges): Pick<EntityRehearsal, keyof EntityChanges> {
+  const { state, timers, clearedTimers, sends } = changes
+  const staysCleared = (name: string): boolean => !timers.some((timer) => timer.name === name)
+  return {
+    state: state === NO_STATE ? undefined : decodeValue(state),
+    timers: timers.map(({ name, due, ...timer }) => ({
+      name,
+      due: 'until' in due ? new Date(due.until) : due.spanMs,
+      ...contentOf(timer),
+    })),
+    clearedTimers: clearedTimers === 'all' ? 'all' : [...new Set(clearedTimers)].filter(staysCleared),
+    sends: sends.map((send) => ({ entity: send.job.type, key: send.address.key, ...contentOf(send) })),
+  }
+}
