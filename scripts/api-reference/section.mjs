@@ -9,8 +9,9 @@ const KINDS = {
 }
 /** The variable names that the guides use for these interfaces. */
 const RECEIVERS = [
-  [/^(Holdfast|(Schedule|Topic|Stream|Step|Deduplication|Metrics|Dashboard)Client)$/, 'hf'],
-  [/^(Job|Step)Context$/, 'ctx'],
+  [/^(Holdfast|(Schedule|Topic|Stream|Step|Deduplication|Entity|Metrics|Dashboard)Client)$/, 'hf'],
+  [/^(Job|Step|Entity)Context$/, 'ctx'],
+  [/^EntityRef$/, 'ref'],
   [/^JobLogger$/, 'ctx.log'],
   [/^EventStream$/, 'stream'],
 ]
