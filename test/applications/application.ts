@@ -20,8 +20,8 @@ export interface Job {
 
 /** Loads the named features, or all of them. */
 export async function loadFeatures(names?: readonly string[]): Promise<Feature[]> {
-  const files = names?.map((name) => `${name}.ts`) ?? readdirSync(new URL('features', import.meta.url)).sort()
-  const modules = files.map((file) => import(new URL(`features/${file}`, import.meta.url).href))
+  const files = names?.map((name) => `${name}.ts`) ?? readdirSync(new URL('features', import.meta.url))
+  const modules = files.sort().map((file) => import(new URL(`features/${file}`, import.meta.url).href))
   return (await Promise.all(modules)).map((module: { default: Feature }) => module.default)
 }
 

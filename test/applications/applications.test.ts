@@ -46,6 +46,9 @@ const SITUATIONS = [
   'a signal arrives after a wait lost its race',
   'a step fails after it enqueued a job',
   'several jobs share a topic key',
+  'several jobs share a sequence',
+  'an entity sends to another queue',
+  'an entity replaces or clears a timer',
 ]
 
 test('generated applications behave as expected on the memory store in virtual time', { timeout }, async () => {

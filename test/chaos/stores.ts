@@ -7,11 +7,13 @@ import * as redis from '../redis/stage.ts'
 import { miscounts } from '../sqlite/dump.ts'
 import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
-import { RedisCluster } from '../support/servers/redis-cluster.ts'
+import { RedisCluster, type RedisClusterOptions } from '../support/servers/redis-cluster.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import type { ChaosStore } from './processes.suite.ts'
 
-interface InspectedStore extends ChaosStore {
+export interface InspectedStore extends ChaosStore {
+  /** Empty on SQLite. */
+  readonly servers: readonly (PostgresServer | RedisServer)[]
   /** Names the tables that have rows, or the keys that exist, apart from those that describe queues and workers. */
   storedJobData(namespace: string): Promise<readonly string[]>
 }
@@ -77,6 +79,7 @@ export const CHAOS_STORES: Readonly<Record<string, () => Promise<CountedStore>>>
     const path = freshPath()
     return {
       url: `sqlite:${path}`,
+      servers: [],
       miscounts: async () => miscounts(path),
       storedKeys: async () => sqliteKeys(path),
       storedJobData: async () => sqliteJobTables(path),
@@ -87,6 +90,7 @@ export const CHAOS_STORES: Readonly<Record<string, () => Promise<CountedStore>>>
     const server = await PostgresServer.start()
     return {
       url: server.urlOf({ parameters: postgres.MIXED_LEASES }),
+      servers: [server],
       miscounts: () => postgres.miscounts(server),
       storedKeys: () => postgresKeys(server),
       storedJobData: () => postgresJobTables(server),
@@ -97,6 +101,7 @@ export const CHAOS_STORES: Readonly<Record<string, () => Promise<CountedStore>>>
     const server = await RedisServer.start({ appendOnly: true, appendFsync: 'always' })
     return {
       url: server.url,
+      servers: [server],
       miscounts: (namespace) => redis.miscounts(server, namespace),
       storedKeys: async (namespace) => Number(await server.command('HLEN', `hf:{${namespace}:default}:dedupe`)),
       storedJobData: (namespace) => redisJobKeys(server, namespace),
@@ -106,10 +111,11 @@ export const CHAOS_STORES: Readonly<Record<string, () => Promise<CountedStore>>>
 }
 
 /** A Redis Cluster of three primaries. */
-export async function clusterStore(): Promise<InspectedStore> {
-  const cluster = await RedisCluster.start({ replicas: 0 })
+export async function clusterStore(options: RedisClusterOptions = {}): Promise<InspectedStore> {
+  const cluster = await RedisCluster.start({ ...options, replicas: 0 })
   return {
     url: cluster.url,
+    servers: cluster.nodes,
     miscounts: async (namespace) => recount(await dumpOf(cluster, namespace), namespace),
     storedJobData: async (namespace) =>
       (await Promise.all(cluster.nodes.map((node) => redisJobKeys(node, namespace)))).flat(),

@@ -831,6 +831,38 @@ export const MUTANTS = [
     test: 'topic preserves the order of every key when a topic is repartitioned',
   },
 
+  // Sequences and entities
+  {
+    guard: 'memory-only-head-releases-next-job',
+    change: 'drop',
+    file: 'test/simulation/sequences.test.ts',
+    test: 'sequenced jobs, messages and timers take effect once and in order',
+  },
+  {
+    guard: 'memory-receipt-stops-resend',
+    change: 'false',
+    file: 'test/simulation/sequences.test.ts',
+    test: 'sequenced jobs, messages and timers take effect once and in order',
+  },
+  {
+    guard: 'entity-skips-replaced-timer',
+    change: 'false',
+    file: 'test/simulation/sequences.test.ts',
+    test: 'sequenced jobs, messages and timers take effect once and in order',
+  },
+  {
+    guard: 'sql-enqueue-stores-receipt',
+    change: 'drop',
+    file: 'test/sqlite/model.test.ts',
+    test: 'gives the same replies as the memory store, seed 1',
+  },
+  {
+    guard: 'sql-effects-need-applied-finish',
+    change: 'true',
+    file: 'test/chaos/entities.test.ts',
+    test: 'entities on sqlite refuse the state, sends and timers of a worker that was frozen past its lease',
+  },
+
   // Schedules
   {
     guard: 'memory-schedule-checks-revision',

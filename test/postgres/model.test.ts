@@ -40,6 +40,9 @@ const TABLES = [
   'event_waiting',
   'publish_receipt',
   'stream_group',
+  'sequence',
+  'enqueue_receipt',
+  'entity',
 ]
 
 let clock: ServerClock

@@ -51,6 +51,10 @@ export class Child {
     return this.#errors.join('')
   }
 
+  get wasKilled(): boolean {
+    return this.#process.signalCode === 'SIGKILL'
+  }
+
   get pid(): number {
     return this.#process.pid ?? 0
   }

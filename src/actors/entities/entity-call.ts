@@ -65,6 +65,7 @@ export class EntityCall extends HandlerCall {
     const header = record === null ? NEW_ENTITY : parseHeader(record.header)
     this.#loaded = { entity, job, address, header, state: record?.state ?? NO_STATE }
     const timer = header.timers.find(({ id }) => id === address.timer?.id)
+    // @guard entity-skips-replaced-timer
     if (address.timer !== undefined && timer === undefined) this.#skipObsoleteTimer()
     else if (timer !== undefined && job.sequence === undefined) await this.#joinSequence(timer)
     else this.#deliver(timer)

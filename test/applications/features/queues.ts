@@ -1,4 +1,4 @@
-/** Puts a job into another queue, or into a topic where jobs with the same key run one at a time and in order. */
+/** Puts a job into another queue, a topic or a sequence. Jobs with the same key run one at a time and in order. */
 import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Trait } from '../feature.ts'
@@ -21,12 +21,34 @@ const inTopic = (key: string): Trait => ({
   },
 })
 
+const SEQUENCE_KEY = 'account'
+
+const inSequence: Trait = {
+  describe: () => 'in the sequence, unless it has parents',
+  configure: (job, { contract, enqueue }, run) => {
+    // Features are configured in the order of their file names, so `graphs.ts` has already set the parents.
+    if (enqueue.after !== undefined) return
+    contract.sequence = () => SEQUENCE_KEY
+    keys(run).set(job, SEQUENCE_KEY)
+  },
+}
+
 export default {
   connect: { topics: { ordered: { partitions: 2 } } },
-  trait: fc.constantFrom(null, null, null, otherQueue, inTopic('a'), inTopic('a'), inTopic('b')),
+  trait: fc.constantFrom(
+    null,
+    null,
+    null,
+    otherQueue,
+    inTopic('a'),
+    inTopic('a'),
+    inTopic('b'),
+    inSequence,
+    inSequence,
+  ),
   check: (run) => {
     const ordered = run.executions.filter(({ job }) => keys(run).has(job))
-    for (const executions of groupBy(ordered, ({ job }) => keys(run).get(job) as string).values()) {
+    for (const [key, executions] of groupBy(ordered, ({ job }) => keys(run).get(job) as string)) {
       for (const [index, { jobId, start }] of executions.entries()) {
         // A forced cancel or a shutdown releases the partition before the handler is told to stop.
         const running = executions
@@ -36,7 +58,8 @@ export default {
           run.expect('jobs with the same key do not overlap', false, `${run.label(jobId)} overlaps ${running.work}`)
       }
       const order = executions.filter(({ job, jobId }) => jobId === run.idOf(job)).map(({ job }) => job.name)
-      if (new Set(order).size > 1) run.reached.add('several jobs share a topic key')
+      if (new Set(order).size > 1)
+        run.reached.add(`several jobs share a ${key === SEQUENCE_KEY ? 'sequence' : 'topic key'}`)
       run.expect('jobs with the same key run in order', `${order}` === `${order.toSorted()}`, `the order was ${order}`)
     }
   },

@@ -5,6 +5,7 @@ import { JOB_STATES, type JobDefinition } from '#dist/src/core/job.js'
 import { fc } from '../../support/fast-check.ts'
 import { heartbeatOf } from '../../support/protocol.ts'
 import { seed } from '../../support/seeds.ts'
+import { sequenceCommands } from './sequence-commands.ts'
 import type { Lease, Pair } from './store-pair.ts'
 import { STREAM_COMMANDS } from './stream-commands.ts'
 import { topicCommands } from './topic-commands.ts'
@@ -406,6 +407,8 @@ const command = fc.oneof(
 
 /** Streams are independent of jobs, so they get their own runs. */
 const ofStreams = fc.oneof(...STREAM_COMMANDS, { weight: 1, arbitrary: advance })
+/** Only some runs have sequences, because a store takes other paths in a queue without them. */
+const withSequences = fc.oneof(...sequenceCommands(PLAIN), { weight: 14, arbitrary: command })
 const stepsOf = (step: fc.Arbitrary<Command>) => fc.array(step, { minLength: 20, maxLength: 60, size: 'max' })
 
 export interface ModelRun {
@@ -415,7 +418,11 @@ export interface ModelRun {
 
 export const modelRun: fc.Arbitrary<ModelRun> = fc
   .record({
-    commands: fc.oneof({ weight: 5, arbitrary: stepsOf(command) }, { weight: 1, arbitrary: stepsOf(ofStreams) }),
+    commands: fc.oneof(
+      { weight: 5, arbitrary: stepsOf(command) },
+      { weight: 1, arbitrary: stepsOf(ofStreams) },
+      { weight: 2, arbitrary: stepsOf(withSequences) },
+    ),
     isForgetful: fc.boolean(),
   })
   // The pair logs each call on failure. Printing the source of the commands would add nothing.
@@ -430,7 +437,7 @@ export async function play({ commands }: ModelRun, pair: Pair, seen: Set<string>
 }
 
 /** The states that the runs must reach. Without this check, trivial runs would always agree. */
-export const ALL_STATES = JOB_STATES.filter((state) => state !== 'waiting').sort()
+export const ALL_STATES = JOB_STATES.toSorted()
 
 export const MODEL_OPTIONS = {
   numRuns: Number(process.env.HOLDFAST_MODEL_RUNS ?? 100),

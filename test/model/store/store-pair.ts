@@ -225,8 +225,19 @@ const byText = (a: unknown, b: unknown): number => (JSON.stringify(a) < JSON.str
 const withoutPositionValue = (job: object | null): object | null =>
   job !== null && 'position' in job ? { ...job, position: typeof job.position } : job
 
+/** If one call finishes a head and its successor, a store may release the successor first, which sets its run time. */
+function withoutUnusedRunTime(job: Partial<StoredJob> | null): object | null {
+  const finishedUnstarted = job?.attempts === 0 && (job.state === 'cancelled' || job.state === 'dlq')
+  return finishedUnstarted && job.sequence !== undefined ? { ...job, runAt: null } : job
+}
+
 /** Sorts lists that the protocol leaves unordered, and drops empty queue entries. */
 function normal(reply: Reply<MessageType>): unknown {
+  if ('finishedParents' in reply && reply.finishedParents?.every(({ children }) => children.length === 0)) {
+    // An entry without children is only a hint to wake workers for the jobs that a sequence has released.
+    const { finishedParents: _, ...withoutHints } = reply
+    return normal(withoutHints)
+  }
   if ('claimResults' in reply) {
     // A store may flag any job that ran before as resumed.
     const jobsOf = ({ jobs }: ClaimResult) => jobs.map(({ resumed: _, ...job }) => job)
@@ -237,7 +248,7 @@ function normal(reply: Reply<MessageType>): unknown {
     })
     return { ...reply, claimResults: reply.claimResults.map(normalGrant) }
   }
-  if ('jobs' in reply) return { ...reply, jobs: reply.jobs.map(withoutPositionValue) }
+  if ('jobs' in reply) return { ...reply, jobs: reply.jobs.map(withoutUnusedRunTime).map(withoutPositionValue) }
   if ('expired' in reply) return { ...reply, expired: [...reply.expired].sort(byText) }
   if ('workers' in reply) return { ...reply, workers: [...reply.workers].sort(byText) }
   if ('policies' in reply) return { ...reply, policies: [...reply.policies].sort(byText) }

@@ -15,6 +15,8 @@ export const args = rest
 const platform = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
 const more = JSON.parse(process.env.HOLDFAST_CHILD_OPTIONS ?? '{}')
 export const openRaw = () => openBackend(url, { ...platform, namespace })
+export const connectTo = (backend) =>
+  connectWith({ ...platform, timers: systemTimers, backend, options: { namespace, ...more } })
 
 /** `onCall` runs before every store call, and may return a callback for the reply. */
 export const connect = async (onCall) => {
@@ -30,7 +32,7 @@ export const connect = async (onCall) => {
       return said
     })
   }
-  return connectWith({ ...platform, timers: systemTimers, backend, options: { namespace, ...more } })
+  return connectTo(backend)
 }
 
 /** Connects, and also returns a function that resolves once the lease thread has opened its connection. */
@@ -46,7 +48,7 @@ export async function connectWithLeaseThread() {
     while (keeping?.isReady === false) await new Promise((resolve) => setTimeout(resolve, 10))
   }
   return {
-    hf: connectWith({ ...platform, timers: systemTimers, backend, options: { namespace, ...more } }),
+    hf: connectTo(backend),
     threadReady,
   }
 }

@@ -37,6 +37,7 @@ export class Sequences {
     const name = inQueue(row.definition.queue, key)
     const sequence = this.sequences.get(name)
     sequence?.waiting.delete(row)
+    // @guard memory-only-head-releases-next-job
     if (sequence?.head !== row) return
     const next = sequence.cursor.next().value
     if (next === undefined) {
@@ -60,6 +61,7 @@ export class Sequences {
   }
 
   hasReceived(queue: string, sender: string, number: number): boolean {
+    // @guard memory-receipt-stops-resend
     return number <= (this.receipts.get(inQueue(queue, sender))?.number ?? -1)
   }
 

@@ -171,7 +171,10 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
       }),
     ),
   )
-  const appliedFinishes = finishes.filter((_, index) => outcome.written[index] === true)
+  const appliedFinishes = finishes.filter((_, index) => {
+    // @guard sql-effects-need-applied-finish
+    return outcome.written[index] === true
+  })
   yield* change('child_drop', byId(appliedFinishes.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
   const parents = appliedFinishes.filter(isParent)
   yield* change('parent_finish', parents.map(parentRow))

@@ -30,6 +30,7 @@ export function* enqueueOnce(
     return result
   })
   const receipts = [...lastNumbers].map(([queue, number]) => ({ queue, sender: order.sender, number }))
+  // @guard sql-enqueue-stores-receipt
   yield* change('enqueue_receipt_set', receipts)
   return results
 }
