@@ -2,15 +2,18 @@
 // and in the CommonJS copy. As plain text, they would take 2 MB.
 import { basename } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { gzipSync } from 'node:zlib'
+import { brotliCompressSync, constants } from 'node:zlib'
+
+/** Higher qualities make the build several seconds slower. */
+const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }
 
 export const compressTexts = {
   name: 'compress-texts',
   async load(id) {
     if (basename(id) !== 'texts.js') return null
     const { TEXTS } = await import(pathToFileURL(id).href)
-    const compressed = gzipSync(JSON.stringify(TEXTS)).toString('base64')
-    return `import { gunzipSync } from 'node:zlib'
-      export const TEXTS = JSON.parse(gunzipSync(Buffer.from('${compressed}', 'base64')).toString())`
+    const compressed = brotliCompressSync(JSON.stringify(TEXTS), BROTLI_OPTIONS).toString('base64')
+    return `import { brotliDecompressSync } from 'node:zlib'
+      export const TEXTS = JSON.parse(brotliDecompressSync(Buffer.from('${compressed}', 'base64')).toString())`
   },
 }
