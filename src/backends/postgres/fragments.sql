@@ -14,10 +14,10 @@
 -- Checks the namespace of a row that is found by another column. `+ 0` rules out indexes that start with the namespace.
 {table}.namespace_id + 0 = :ns
 
--- fragment: lookup_namespace(table)
--- Starts a `lookup` in an index that begins with the namespace. The term `0 * input.i` makes the value depend on the
+-- fragment: lookup_namespace(table, row)
+-- Starts a `lookup` in an index that begins with the namespace. The term `0 * row.i` makes the value depend on the
 -- input row, so that the planner cannot scan the whole namespace before the join.
-@lookup({table}.namespace_id, :ns + 0 * input.i::integer)
+@lookup({table}.namespace_id, :ns + 0 * {row}.i::integer)
 
 -- fragment: no_index_only_scan(table)
 -- Always true. Reading a column from the table rules out an index-only scan, which might read the whole index.
@@ -27,19 +27,20 @@
 -- Means NOT EXISTS, but cannot be turned into a join that scans the whole table.
 (SELECT {table}.{required_column} FROM holdfast.{table} AS {table} WHERE {condition} LIMIT 1) IS NULL
 
--- fragment: job_by_id
--- Only the index on the id can serve this condition: all other indexes that start with the namespace are partial.
-@lookup_namespace(job) AND job.id = input.id
+-- fragment: job_by_id(row)
+-- Matches the `job` whose id is `row.id`. Only the index on the id can serve this condition: all other indexes that
+-- start with the namespace are partial.
+@lookup_namespace(job, {row}) AND job.id = {row}.id
 
--- fragment: job_by_seq
-@lookup(job.seq, input.seq) AND @in_namespace(job)
+-- fragment: job_by_seq(row)
+@lookup(job.seq, {row}.seq) AND @in_namespace(job)
 
--- fragment: archive_by_id
-@in_namespace(archive) AND @lookup(archive.id, input.id)
+-- fragment: archive_by_id(row)
+@in_namespace(archive) AND @lookup(archive.id, {row}.id)
 
--- fragment: jobs_by_id
+-- fragment: select_input_jobs
 -- The unfinished jobs whose ids are in the input rows.
-(SELECT job.* FROM :input_rows JOIN holdfast.job AS job ON @job_by_id) AS job
+SELECT job.* FROM :input_rows JOIN holdfast.job AS job ON @job_by_id(input)
 
 -- fragment: claim_order
 job.priority DESC, job.run_at, job.seq

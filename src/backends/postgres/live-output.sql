@@ -27,7 +27,7 @@ leased AS MATERIALIZED (
   FROM unnest(:rows) WITH ORDINALITY AS input (id, token, last_number, is_text, data, i)
   JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
     AND job.token = input.token
-    AND @job_by_id
+    AND @job_by_id(input)
   FOR NO KEY UPDATE OF job
 ),
 added_emitters AS (
@@ -54,11 +54,11 @@ CROSS JOIN LATERAL (
   SELECT job.seq, coalesce(batch_state, job.state) AS state
   FROM holdfast.job AS job
   --@include batch_lease_of_job
-  WHERE @job_by_id
+  WHERE @job_by_id(input)
   UNION ALL
   SELECT archive.seq, archive.state
   FROM holdfast.archive AS archive
-  WHERE @archive_by_id
+  WHERE @archive_by_id(input)
   LIMIT 1
 ) AS target_job
 CROSS JOIN LATERAL (@last_emitted_number(target_job)) AS newest
@@ -73,21 +73,21 @@ LEFT JOIN LATERAL (
   LIMIT input."limit"
 ) AS page ON page.bytes_before < input.bytes
 
--- fragment: job_of_emitter
+-- fragment: job_of_emitter(emitter)
 -- Finds the unfinished or archived job of the emitter `input`. Ids can be reused, so `seq` must match too. `+ 0` keeps
 -- the planner on the id index. `dropped_at` is the end of the day on which the archived job expires, if it has one.
 SELECT job.seq, NULL::bigint AS dropped_at
 FROM holdfast.job AS job
-WHERE job.seq + 0 = input.job_seq AND @job_by_id
+WHERE job.seq + 0 = {emitter}.job_seq AND @job_by_id({emitter})
 UNION ALL
-SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * 86400000::bigint END
+SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * @day_ms::bigint END
 FROM holdfast.archive AS archive
-WHERE archive.seq + 0 = input.job_seq AND @archive_by_id
+WHERE archive.seq + 0 = {emitter}.job_seq AND @archive_by_id({emitter})
 LIMIT 1
 
--- fragment: next_emitter_check(dropped_at)
+-- fragment: next_emitter_check(dropped_at, now)
 -- The time at which the job is dropped, but at least a minute and at most a day from now.
-greatest(clock.now + 60000, least({dropped_at}, clock.now + 86400000))
+greatest({now} + 60000, least({dropped_at}, {now} + @day_ms))
 
 -- name: chunk_prune (PostgreSQL only)
 -- Checks up to `limit` emitters that are due. It deletes the chunks of the jobs that no longer exist, and schedules the
@@ -105,11 +105,11 @@ due AS MATERIALIZED (
 checked AS MATERIALIZED (
   SELECT input.job_seq, target_job.seq IS NULL AS is_gone, target_job.dropped_at
   FROM (SELECT job_seq, id, row_number() OVER () AS i FROM due) AS input
-  LEFT JOIN LATERAL (@job_of_emitter) AS target_job ON true
+  LEFT JOIN LATERAL (@job_of_emitter(input)) AS target_job ON true
 ),
 rescheduled AS (
   UPDATE holdfast.job_emitter AS emitter
-  SET check_at = @next_emitter_check(checked.dropped_at)
+  SET check_at = @next_emitter_check(checked.dropped_at, clock.now)
   FROM clock, checked
   WHERE NOT checked.is_gone AND @lookup(emitter.job_seq, checked.job_seq)
 ),

@@ -5,9 +5,9 @@
 -- The find, list and due statements always return a row, with the store's time and the earliest `check_at` (`next_at`).
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
--- fragment: schedule_by_id
+-- fragment: schedule_by_id(row)
 -- Forces one index lookup per schedule id (see job_by_id).
-@lookup_namespace(schedule) AND schedule.id = input.id
+@lookup_namespace(schedule, {row}) AND schedule.id = {row}.id
 
 -- fragment: next_schedule_check
 -- The earliest time at which any schedule must be checked, or NULL if there is none.
@@ -48,7 +48,7 @@ FROM clock
 LEFT JOIN (
   SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
   FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-  JOIN holdfast.schedule AS schedule ON @schedule_by_id
+  JOIN holdfast.schedule AS schedule ON @schedule_by_id(input)
 ) AS page ON true
 
 -- name: schedule_list
@@ -84,7 +84,7 @@ LEFT JOIN LATERAL (
 --! rows: id text
 SELECT schedule.id, schedule.revision
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-JOIN holdfast.schedule AS schedule ON @schedule_by_id
+JOIN holdfast.schedule AS schedule ON @schedule_by_id(input)
 ORDER BY schedule.id
 FOR UPDATE OF schedule
 
@@ -97,11 +97,11 @@ SET
   check_at = input.check_at,
   body = input.body
 FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, check_at, body, i)
-WHERE @schedule_by_id
+WHERE @schedule_by_id(input)
 
 -- name: schedule_remove
 -- Deletes schedules that `schedule_lock` has locked.
 --! rows: id text
 DELETE FROM holdfast.schedule AS schedule
 USING unnest(:id) WITH ORDINALITY AS input (id, i)
-WHERE @schedule_by_id
+WHERE @schedule_by_id(input)

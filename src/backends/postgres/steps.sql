@@ -22,7 +22,7 @@ leased AS MATERIALIZED (
   FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, head, value, takes, i)
   JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
     AND job.token = input.token
-    AND @job_by_id
+    AND @job_by_id(input)
 ),
 consumed_signals AS (
   UPDATE holdfast.job_signal AS signal
@@ -73,7 +73,7 @@ marked AS (
     FROM unnest(:id) WITH ORDINALITY AS step (id, i)
     GROUP BY id
   ) AS input
-  WHERE @job_by_id
+  WHERE @job_by_id(input)
   RETURNING job.seq, job.id
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
@@ -91,7 +91,7 @@ FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i)
 CROSS JOIN LATERAL (
   SELECT job.seq, coalesce(job.signals, 0) AS signals
   FROM holdfast.job AS job
-  WHERE @job_by_id
+  WHERE @job_by_id(input)
   UNION ALL
   SELECT
     archive.seq,
@@ -100,20 +100,20 @@ CROSS JOIN LATERAL (
       FROM json_to_recordset(archive.steps) AS archived (signal integer)
     )
   FROM holdfast.archive AS archive
-  WHERE @archive_by_id
+  WHERE @archive_by_id(input)
   LIMIT 1
 ) AS target_job
 
--- fragment: checkpoints_of_job
+-- fragment: checkpoints_of_job(row)
 -- The checkpoints of the job `input`, whether it is unfinished or archived.
 SELECT live.number, live.at, live.head, live.value
 FROM holdfast.job_step AS live
-WHERE live.job_seq = input.seq
+WHERE live.job_seq = {row}.seq
 UNION ALL
 SELECT archived.number, archived.at, archived.head, archived.value
 FROM holdfast.archive AS archive
 CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (number integer, at bigint, head text, value text)
-WHERE archive.steps IS NOT NULL AND @archive_by_id
+WHERE archive.steps IS NOT NULL AND @archive_by_id({row})
 
 -- name: step_list
 -- Lists one page of a job's checkpoints, limited by count and size, with the number of its `last` one.
@@ -126,7 +126,7 @@ CROSS JOIN LATERAL (
     SELECT
       step.number, step.at, step.head, step.value, max(step.number) OVER () AS last,
       sum(length(step.value)) OVER (ORDER BY step.number) - length(step.value) AS bytes_before
-    FROM (@checkpoints_of_job) AS step
+    FROM (@checkpoints_of_job(input)) AS step
     WHERE step.number > input.after
   ) AS remaining
   WHERE bytes_before < input.bytes
@@ -155,7 +155,7 @@ SET
   run_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.run_at END,
   updated_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.updated_at END
 FROM clock, new_signals AS input
-WHERE @job_by_seq
+WHERE @job_by_seq(input)
 RETURNING input.i, clock.now
 
 -- name: signal_find
@@ -183,7 +183,7 @@ CROSS JOIN LATERAL (
   SELECT archived.key
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (key text)
-  WHERE (left(archived.key, 1) = '>' OR archived.key = input.key) AND @archive_by_id
+  WHERE (left(archived.key, 1) = '>' OR archived.key = input.key) AND @archive_by_id(input)
 ) AS entry
 
 -- name: signal_forward
@@ -193,7 +193,7 @@ CROSS JOIN LATERAL (
 UPDATE holdfast.archive AS archive
 SET steps = (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
 FROM unnest(:rows) AS input (id, key)
-WHERE @archive_by_id
+WHERE @archive_by_id(input)
 RETURNING 1
 
 -- name: signal_list
@@ -209,6 +209,6 @@ CROSS JOIN LATERAL (
   SELECT archived.signal, archived.at, archived.name, archived.value
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (signal integer, at bigint, name text, value text)
-  WHERE archived.name IS NOT NULL AND @archive_by_id
+  WHERE archived.name IS NOT NULL AND @archive_by_id(input)
   ORDER BY number
 ) AS unconsumed

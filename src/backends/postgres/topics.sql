@@ -56,17 +56,17 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_at = excluded.rate_at,
   topic = excluded.topic
 
--- fragment: old_partition_has_later_job
+-- fragment: old_partition_has_later_job(row)
 -- Whether an old partition that can hold the new job's key has a job with a greater position. An old and a new
 -- partition share keys if their numbers are equal modulo the greatest common divisor of the two partition counts.
 EXISTS (
   SELECT
   FROM holdfast.job AS other
-  WHERE other.namespace_id = :ns AND other.queue = input.queue
+  WHERE other.namespace_id = :ns AND other.queue = {row}.queue
     AND other.partition_queue >= first_partition_queue - @partition_range_size
     AND other.partition_queue < first_partition_queue
-    AND (other.partition_queue % @partition_range_size - input.key_hash) % gcd(partitions, partitions_before) = 0
-    AND coalesce(other.position, other.seq) > input.position
+    AND (other.partition_queue % @partition_range_size - {row}.key_hash) % gcd(partitions, partitions_before) = 0
+    AND coalesce(other.position, other.seq) > {row}.position
 )
 
 -- name: topic_enqueue
@@ -97,7 +97,7 @@ inserted_keys AS (
   SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id)
+    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id(input))
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
@@ -116,7 +116,7 @@ inserted_jobs AS (
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     concurrency_key, true, key_hash, input.position,
     CASE
-      WHEN input.position IS NOT NULL AND @old_partition_has_later_job
+      WHEN input.position IS NOT NULL AND @old_partition_has_later_job(input)
         THEN first_partition_queue - @partition_range_size + (key_hash % partitions_before)::integer
       ELSE first_partition_queue + (key_hash % partitions)::integer
     END
@@ -218,7 +218,7 @@ claimed AS (
       AND (:bytes IS NULL OR bytes_before < :bytes)
     ORDER BY rank
   )) WITH ORDINALITY AS input (seq, i)
-  WHERE @unindexed(job.state) = 'queued' AND @job_by_seq
+  WHERE @unindexed(job.state) = 'queued' AND @job_by_seq(input)
   RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
 --@include claimed_jobs

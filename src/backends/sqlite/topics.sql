@@ -51,13 +51,13 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_at = excluded.rate_at,
   topic = excluded.topic
 
--- fragment: old_partition_has_later_job
+-- fragment: old_partition_has_later_job(topic)
 -- Whether an old partition that can hold the new job's key has a job with a greater position. An old and a new
 -- partition share keys if their numbers are equal modulo the greatest common divisor of the two partition counts.
 EXISTS (
   -- SQLite has no gcd(). The row with b = 0 has the greatest common divisor in `a`.
   WITH RECURSIVE euclid (a, b) AS (
-    SELECT topic.partitions, topic.partitions_before
+    SELECT {topic}.partitions, {topic}.partitions_before
     UNION ALL
     SELECT b, a % b FROM euclid WHERE b > 0
   )
@@ -66,8 +66,8 @@ EXISTS (
   CROSS JOIN holdfast_job AS other
   WHERE euclid.b = 0
     AND other.namespace_id = :ns AND other.queue = :queue
-    AND other.partition_queue >= topic.first_partition_queue - @partition_range_size
-    AND other.partition_queue < topic.first_partition_queue
+    AND other.partition_queue >= {topic}.first_partition_queue - @partition_range_size
+    AND other.partition_queue < {topic}.first_partition_queue
     AND (other.partition_queue % @partition_range_size - :key_hash) % euclid.a = 0
     AND other.position > :position
 )
@@ -91,7 +91,7 @@ SELECT
   1, :key_hash,
   coalesce(:position, new_job.seq),
   CASE
-    WHEN :position IS NOT NULL AND @old_partition_has_later_job
+    WHEN :position IS NOT NULL AND @old_partition_has_later_job(topic)
       THEN topic.first_partition_queue - @partition_range_size + :key_hash % topic.partitions_before
     ELSE topic.first_partition_queue + :key_hash % topic.partitions
   END

@@ -37,7 +37,7 @@ WHERE locked IS NOT NULL
 WITH locked AS MATERIALIZED (
   SELECT key.name
   FROM :input_rows
-  JOIN holdfast.deduplication AS key ON @key_by_name
+  JOIN holdfast.deduplication AS key ON @key_by_name(input)
   FOR UPDATE OF key
   -- @guard postgres-ack-skips-locked-key
   SKIP LOCKED
@@ -60,17 +60,21 @@ RETURNING name
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   input.name, key.owner_id, key.follow_up_id, key.debounced_id, key.expires_at, key.senders, clock.now,
-  (SELECT job.state FROM @job_of_key(key.owner_id)) AS owner_state,
-  (SELECT job.state FROM @job_of_key(key.follow_up_id)) AS follow_up_state,
-  (SELECT CASE WHEN @is_never_claimed THEN job.created_at END FROM @job_of_key(key.debounced_id)) AS unclaimed_since,
-  (SELECT job.run_at FROM @job_of_key(key.debounced_id)) AS debounced_run_at,
+  (SELECT job.state FROM holdfast.job AS job WHERE @is_job(key.namespace_id, key.owner_id)) AS owner_state,
+  (SELECT job.state FROM holdfast.job AS job WHERE @is_job(key.namespace_id, key.follow_up_id)) AS follow_up_state,
+  (
+    SELECT CASE WHEN @is_never_claimed THEN job.created_at END
+    FROM holdfast.job AS job
+    WHERE @is_job(key.namespace_id, key.debounced_id)
+  ) AS unclaimed_since,
+  (SELECT job.run_at FROM holdfast.job AS job WHERE @is_job(key.namespace_id, key.debounced_id)) AS debounced_run_at,
   @queue_is_topic(input.queue)::integer AS is_topic
 FROM clock
 CROSS JOIN :input_rows
 LEFT JOIN LATERAL (
   SELECT key.*
   FROM holdfast.deduplication AS key
-  WHERE @key_by_name
+  WHERE @key_by_name(input)
   LIMIT 1
 ) AS key ON true
 
@@ -85,14 +89,14 @@ SET
   expires_at = input.expires_at,
   senders = input.senders
 FROM :input_rows
-WHERE @key_by_name
+WHERE @key_by_name(input)
 
 -- name: deduplication_drop
 -- Deletes deduplication keys that no job holds any more. The caller has locked them.
 --! rows: name text
 DELETE FROM holdfast.deduplication AS key
 USING :input_rows
-WHERE @key_by_name
+WHERE @key_by_name(input)
 
 -- name: deduplication_any_deferred (PostgreSQL only)
 -- Returns a row if any key is deferred.
@@ -120,7 +124,7 @@ input AS MATERIALIZED (
 )
 DELETE FROM holdfast.deduplication AS key
 USING input
-WHERE @key_by_name
+WHERE @key_by_name(input)
 
 -- name: deduplication_take_deferred (PostgreSQL only)
 -- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0).
@@ -131,14 +135,14 @@ WITH available AS MATERIALIZED (
   LEFT JOIN LATERAL (
     SELECT key.name
     FROM holdfast.deduplication AS key
-    WHERE @key_by_name
+    WHERE @key_by_name(input)
     LIMIT 1
     FOR UPDATE SKIP LOCKED
   ) AS locked ON true
   WHERE input.namespace_id = :ns
     AND (
       locked.name IS NOT NULL
-      OR (SELECT true FROM holdfast.deduplication AS key WHERE @key_by_name) IS NULL
+      OR (SELECT true FROM holdfast.deduplication AS key WHERE @key_by_name(input)) IS NULL
     )
   ORDER BY input.seq
   LIMIT :limit
@@ -171,7 +175,7 @@ SET
   parked = false,
   own_key = NULL
 FROM :input_rows
-WHERE @is_never_claimed AND @job_by_id
+WHERE @is_never_claimed AND @job_by_id(input)
 RETURNING input.i, input.updated_at AS now
 
 -- name: job_edit
@@ -200,14 +204,14 @@ FROM (
   FROM clock
   OFFSET 0
 ) AS input
-WHERE @job_by_seq
+WHERE @job_by_seq(input)
 RETURNING job.state
 
--- fragment: key_by_name
-@in_namespace(key) AND @lookup(key.name, input.name)
+-- fragment: key_by_name(row)
+@in_namespace(key) AND @lookup(key.name, {row}.name)
 
--- fragment: job_of_key(id)
-holdfast.job AS job WHERE job.namespace_id = key.namespace_id AND job.id = {id}
+-- fragment: is_job(namespace, id)
+job.namespace_id = {namespace} AND job.id = {id}
 
 -- fragment: is_not_being_replaced
 -- Skips a debounced job that an open transaction is replacing, so that the claim does not wait for it. Otherwise it

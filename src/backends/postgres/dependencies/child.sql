@@ -23,7 +23,7 @@ inserted_children AS (
 UPDATE holdfast.job AS job
 SET state = 'waiting', has_dependencies = true, @undo_fair_enqueue
 FROM :input_rows
-WHERE @is_never_claimed AND @job_by_id
+WHERE @is_never_claimed AND @job_by_id(input)
 RETURNING input.i
 
 -- name: child_find
@@ -32,8 +32,8 @@ RETURNING input.i
 --! rows: id text
 SELECT job.id, job.state, job.token, child.waits::text, @now_ms AS now
 FROM :input_rows
-JOIN holdfast.job AS job ON @job_by_id
-JOIN holdfast.child AS child ON @child_by_id
+JOIN holdfast.job AS job ON @job_by_id(input)
+JOIN holdfast.child AS child ON @child_by_id(input)
 FOR UPDATE OF job, child
 
 -- name: child_set
@@ -42,7 +42,7 @@ FOR UPDATE OF job, child
 UPDATE holdfast.child AS child
 SET waits = input.waits::json
 FROM :input_rows
-WHERE @child_by_id
+WHERE @child_by_id(input)
 
 -- name: child_release
 -- Lets children run, after `delay_ms` if that is set. `has_dependencies` becomes NULL, which makes a job cheaper to
@@ -52,7 +52,7 @@ WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 deleted_children AS (
   DELETE FROM holdfast.child AS child
   USING :input_rows
-  WHERE @child_by_id
+  WHERE @child_by_id(input)
 )
 UPDATE holdfast.job AS job
 SET
@@ -61,10 +61,10 @@ SET
   updated_at = clock.now,
   has_dependencies = CASE
     WHEN job.deduplication IS NOT NULL THEN true
-    ELSE (SELECT true FROM holdfast.parent AS parent WHERE @parent_by_id)
+    ELSE (SELECT true FROM holdfast.parent AS parent WHERE @parent_by_id(input))
   END
 FROM clock, :input_rows
-WHERE @unindexed(job.state) = 'waiting' AND @job_by_id
+WHERE @unindexed(job.state) = 'waiting' AND @job_by_id(input)
 RETURNING input.i, clock.now
 
 -- name: child_poll
@@ -84,7 +84,9 @@ input AS MATERIALIZED (
 )
 SELECT
   id, waits::text, polls,
-  EXISTS (SELECT FROM holdfast.job AS job WHERE @unindexed(job.state) = 'waiting' AND @job_by_id)::integer AS is_waiting
+  EXISTS (
+    SELECT FROM holdfast.job AS job WHERE @unindexed(job.state) = 'waiting' AND @job_by_id(input)
+  )::integer AS is_waiting
 FROM input
 
 -- name: child_defer
@@ -94,14 +96,14 @@ WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.child AS child
 SET poll_at = clock.now + input.in_ms, polls = child.polls + 1
 FROM clock, :input_rows
-WHERE @child_by_id
+WHERE @child_by_id(input)
 
 -- name: child_drop
 -- Deletes a job's `child` row, which lists the parents that it waits for.
 --! rows: id text
 DELETE FROM holdfast.child AS child
 USING :input_rows
-WHERE @child_by_id
+WHERE @child_by_id(input)
 
 -- name: dependency_add
 -- Registers a child under a parent. `notified_version` is the last outcome of the parent that the child knows of:
@@ -120,7 +122,7 @@ FROM :input_rows
 CROSS JOIN LATERAL (
   SELECT count(*)::integer AS children, (count(*) FILTER (WHERE @is_trigger))::integer AS triggers
   FROM holdfast.dependency AS dependency
-  WHERE @dependency_by_parent
+  WHERE @dependency_by_parent(input)
 ) AS counts
 ORDER BY input.i
 
@@ -145,8 +147,8 @@ WHERE EXISTS (SELECT FROM holdfast.parent WHERE namespace_id = :ns AND is_notify
 UPDATE holdfast.dependency AS dependency
 SET notified_version = parent.outcome_version
 FROM unnest(:parent, :child) AS input (id, child)
-JOIN holdfast.parent AS parent ON @parent_by_id
-WHERE dependency.child = input.child AND @dependency_by_parent
+JOIN holdfast.parent AS parent ON @parent_by_id(input)
+WHERE dependency.child = input.child AND @dependency_by_parent(input)
 
 -- name: dependency_pending
 -- Lists the children that have not been notified of a parent's latest outcome.
@@ -165,15 +167,15 @@ CROSS JOIN LATERAL (
   WHERE @is_trigger
     AND dependency.notified_version = 0
     AND (dependency.child LIKE '~hook/%' OR dependency.child LIKE '~caller/%')
-    AND @dependency_by_parent
+    AND @dependency_by_parent(input)
   LIMIT 1
 ) AS pending
 
--- fragment: child_by_id
-@in_namespace(child) AND @lookup(child.id, input.id)
+-- fragment: child_by_id(row)
+@in_namespace(child) AND @lookup(child.id, {row}.id)
 
--- fragment: dependency_by_parent
-@in_namespace(dependency) AND @lookup(dependency.parent, input.id)
+-- fragment: dependency_by_parent(row)
+@in_namespace(dependency) AND @lookup(dependency.parent, {row}.id)
 
 -- fragment: children_page(condition)
 -- For each parent in the input, selects the first `limit` children that meet the condition.
@@ -182,7 +184,7 @@ FROM :input_rows
 CROSS JOIN LATERAL (
   SELECT dependency.parent, dependency.child
   FROM holdfast.dependency AS dependency
-  WHERE {condition} AND @dependency_by_parent
+  WHERE {condition} AND @dependency_by_parent(input)
   ORDER BY dependency.child
   LIMIT input."limit"
 ) AS page

@@ -18,14 +18,14 @@ WITH locked_jobs AS MATERIALIZED (
   SELECT job.seq
   FROM :input_rows
   JOIN holdfast.job AS job ON :waits = 0
-    AND @job_by_id
+    AND @job_by_id(input)
   FOR UPDATE OF job SKIP LOCKED
 ),
 marked AS (
   UPDATE holdfast.job AS job
   SET has_dependencies = true
   FROM :input_rows
-  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs))) AND @job_by_id
+  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs))) AND @job_by_id(input)
   RETURNING job.id, input.i
 ),
 inserted AS (
@@ -53,11 +53,11 @@ ON CONFLICT DO NOTHING
 --! rows: id text, token text, has_effects integer
 SELECT
   job.id, job.replay_of, job.queue, job.type, job.deduplication, job.sequence, job.seq, job.signals,
-  EXISTS (SELECT FROM holdfast.parent AS parent WHERE @parent_by_id)::integer AS is_parent
+  EXISTS (SELECT FROM holdfast.parent AS parent WHERE @parent_by_id(input))::integer AS is_parent
 FROM :input_rows
 JOIN holdfast.job AS job
   ON (job.has_dependencies OR job.replay_of IS NOT NULL OR job.signals IS NOT NULL OR input.has_effects = 1)
-  AND @job_by_id
+  AND @job_by_id(input)
 FOR UPDATE OF job
 
 -- name: parent_states
@@ -73,17 +73,17 @@ CROSS JOIN LATERAL (
   FROM holdfast.job AS job
   -- Adds `batch_state`, which is set if the job is running under a lease that it shares with other jobs.
   --@include batch_lease_of_job
-  WHERE @job_by_id
+  WHERE @job_by_id(input)
   UNION ALL
   SELECT archive.id, archive.state, archive.replay_of, archive.resolved_by, false
   FROM holdfast.archive AS archive
-  WHERE @archive_by_id
+  WHERE @archive_by_id(input)
   LIMIT 1
 ) AS parent_job
 LEFT JOIN LATERAL (
   SELECT parent.id, parent.state
   FROM holdfast.parent AS parent
-  WHERE @parent_by_id
+  WHERE @parent_by_id(input)
   LIMIT 1
 ) AS parent ON true
 
@@ -97,7 +97,7 @@ INSERT INTO holdfast.parent (
 )
 SELECT
   :ns, input.id, input.queue, input.state,
-  (SELECT archive.seq FROM holdfast.archive AS archive WHERE @archive_by_id),
+  (SELECT archive.seq FROM holdfast.archive AS archive WHERE @archive_by_id(input)),
   1,
   @has_children,
   now, now + input.keep_ms, now + input.keep_output_ms, now + input.check_in_ms
@@ -112,7 +112,7 @@ WITH resolved AS (
   UPDATE holdfast.archive AS archive
   SET resolved_by = input.by
   FROM :input_rows
-  WHERE @unindexed(archive.state) <> 'completed' AND @archive_by_id
+  WHERE @unindexed(archive.state) <> 'completed' AND @archive_by_id(input)
 )
 UPDATE holdfast.parent AS parent
 SET
@@ -121,7 +121,7 @@ SET
 FROM :input_rows
 WHERE parent.state <> 'completed'
   AND parent.outcome_version = 1
-  AND @parent_by_id
+  AND @parent_by_id(input)
 
 -- name: parent_list_pending
 -- Lists the finished parents that still have children to notify.
@@ -140,8 +140,9 @@ UPDATE holdfast.parent AS parent
 SET is_notifying = false
 FROM :input_rows
 WHERE parent.is_notifying::integer = 1
-  AND @has_no_row(dependency, notified_version, notified_version < parent.outcome_version AND @dependency_by_parent)
-  AND @parent_by_id
+  AND @has_no_row(dependency, notified_version, notified_version < parent.outcome_version
+    AND @dependency_by_parent(input))
+  AND @parent_by_id(input)
 
 -- name: parent_pin
 -- Pins the archive record of an already finished parent, so that retention and partition drops skip it. Children
@@ -150,7 +151,7 @@ WHERE parent.is_notifying::integer = 1
 WITH before_pin AS MATERIALIZED (
   SELECT archive.*, input.i
   FROM :input_rows
-  JOIN holdfast.archive AS archive ON @archive_by_id
+  JOIN holdfast.archive AS archive ON @archive_by_id(input)
 ),
 pinned AS (
   UPDATE holdfast.archive AS archive
@@ -159,7 +160,7 @@ pinned AS (
     output_until = NULL,
     expiry_day = @no_expiry_day
   FROM before_pin AS input
-  WHERE @archive_by_id
+  WHERE @archive_by_id(input)
   RETURNING archive.id
 )
 INSERT INTO holdfast.parent (
@@ -170,7 +171,7 @@ SELECT
   CASE WHEN input.resolved_by IS NULL THEN 1 ELSE 2 END,
   EXISTS (
     SELECT FROM holdfast.dependency AS dependency
-    WHERE dependency.notified_version = 0 AND @dependency_by_parent
+    WHERE dependency.notified_version = 0 AND @dependency_by_parent(input)
   ),
   input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)
 FROM before_pin AS input
@@ -197,7 +198,7 @@ WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.parent AS parent
 SET check_at = clock.now + input.in_ms, checks = parent.checks + 1
 FROM clock, :input_rows
-WHERE @parent_by_id
+WHERE @parent_by_id(input)
 
 -- name: parent_unpin
 -- Deletes a parent's dependency rows and restores normal retention for its archive record.
@@ -205,7 +206,7 @@ WHERE @parent_by_id
 WITH deleted_parents AS (
   DELETE FROM holdfast.parent AS parent
   USING :input_rows
-  WHERE @parent_by_id
+  WHERE @parent_by_id(input)
   RETURNING parent.id, parent.state, parent.keep_until, parent.output_until
 ),
 unpinned AS (
@@ -214,12 +215,12 @@ unpinned AS (
     keep_until = input.keep_until,
     output_until = input.output_until
   FROM deleted_parents AS input
-  WHERE input.state IS NOT NULL AND @archive_by_id
+  WHERE input.state IS NOT NULL AND @archive_by_id(input)
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency
   USING :input_rows
-  WHERE @dependency_by_parent
+  WHERE @dependency_by_parent(input)
 )
 SELECT 1
 FROM deleted_parents
@@ -231,24 +232,24 @@ WITH deleted_parents AS (
   DELETE FROM holdfast.parent AS parent
   USING :input_rows
   WHERE NOT parent.is_notifying
-    AND @has_no_row(job, seq, @job_by_id)
-    AND @has_no_row(archive, seq, @archive_by_id)
-    AND @parent_by_id
+    AND @has_no_row(job, seq, @job_by_id(input))
+    AND @has_no_row(archive, seq, @archive_by_id(input))
+    AND @parent_by_id(input)
   RETURNING parent.id
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency
   USING deleted_parents AS input
-  WHERE @dependency_by_parent
+  WHERE @dependency_by_parent(input)
 )
 SELECT 1
 FROM deleted_parents
 
--- fragment: parent_by_id
-@in_namespace(parent) AND @lookup(parent.id, input.id)
+-- fragment: parent_by_id(row)
+@in_namespace(parent) AND @lookup(parent.id, {row}.id)
 
 -- fragment: has_children
-EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent)
+EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent(input))
 
 -- fragment: overwrite_parent
 -- Stores the outcome in the existing row of a job that was registered as a parent before it finished.

@@ -14,7 +14,13 @@
 --! rows: id text
 SELECT archived.*
 FROM :input_rows
-CROSS JOIN LATERAL (SELECT id, state FROM @archived_job(input.id)) AS archived
+CROSS JOIN LATERAL (
+  SELECT id, state
+  FROM holdfast.archive AS archive
+  WHERE @is_archived_job(input.id)
+  -- The limit forces one index lookup per id.
+  LIMIT 1
+) AS archived
 
 -- name: archive_list
 -- Lists one page of archived jobs from all queues, newest first, without payloads or outputs. Skips from queue to queue
@@ -51,18 +57,33 @@ WITH totals AS MATERIALIZED (
 SELECT page.*
 FROM :input_rows
 CROSS JOIN LATERAL (
-  SELECT input.state <> 'completed' AND (@total_with_same(state)) < (@total_with_same(queue)) AS is_by_state
+  SELECT input.state <> 'completed'
+    AND (SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.state = input.state)
+      < (SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.queue = input.queue) AS is_by_state
   -- Makes the planner evaluate the choice once, instead of copying it into both branches.
   OFFSET 0
 ) AS strategy
 CROSS JOIN LATERAL (
   SELECT @archived_columns, @no_payload
   FROM (
-    (SELECT * FROM @archive_page(NOT is_by_state AND queue = input.queue AND state = input.state))
+    (
+      SELECT *
+      FROM holdfast.archive AS archive
+      WHERE archive.namespace_id = :ns
+        AND NOT is_by_state AND queue = input.queue AND state = input.state
+        AND @matches_listing(input)
+      ORDER BY archive.seq DESC
+      LIMIT input."limit"
+    )
     UNION ALL
     (
       SELECT *
-      FROM @archive_page(is_by_state AND @unindexed(queue) = input.queue AND @has_unsuccessful_state(input.state))
+      FROM holdfast.archive AS archive
+      WHERE archive.namespace_id = :ns
+        AND is_by_state AND @unindexed(queue) = input.queue AND @has_unsuccessful_state(input.state)
+        AND @matches_listing(input)
+      ORDER BY archive.seq DESC
+      LIMIT input."limit"
     )
   ) AS archive
 ) AS page
@@ -75,7 +96,12 @@ SELECT page.*
 FROM :input_rows
 CROSS JOIN LATERAL (
   SELECT @archived_columns, @no_payload
-  FROM @archive_page(@has_unsuccessful_state(input.state))
+  FROM holdfast.archive AS archive
+  WHERE archive.namespace_id = :ns
+    AND @has_unsuccessful_state(input.state)
+    AND @matches_listing(input)
+  ORDER BY archive.seq DESC
+  LIMIT input."limit"
 ) AS page
 
 -- name: archive_scan
@@ -84,11 +110,11 @@ CROSS JOIN LATERAL (
 --! args: queue text, state text, after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 scanned AS (
-  (@scan_archive(:state = 'completed' AND queue = :queue))
+  (@select_next_records(:state = 'completed' AND queue = :queue))
   UNION ALL
-  (@scan_archive(:state <> 'completed' AND @has_unsuccessful_state(:state)))
+  (@select_next_records(:state <> 'completed' AND @has_unsuccessful_state(:state)))
 )
-SELECT seq, id, queue, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueued_ms
+SELECT seq, id, queue, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueue_age_ms
 FROM scanned, clock
 ORDER BY seq
 
@@ -107,7 +133,7 @@ ORDER BY queue
 UPDATE holdfast.archive AS archive
 SET token = NULL
 FROM :input_rows
-WHERE archive.token = input.token AND @archive_by_id
+WHERE archive.token = input.token AND @archive_by_id(input)
 
 -- name: archive_remove
 -- Deletes archived jobs, decrements the counters and frees the jobs' idempotency keys.
@@ -115,27 +141,36 @@ WHERE archive.token = input.token AND @archive_by_id
 WITH deleted AS (
   DELETE FROM holdfast.archive AS archive
   USING :input_rows
-  WHERE @no_index_only_scan(archive) AND @archive_by_id
+  WHERE @no_index_only_scan(archive) AND @archive_by_id(input)
   RETURNING @deleted_columns, input.i
 ),
 --@include clean_up_deleted
 SELECT i
 FROM deleted
 
+-- fragment: undated_day
+-- The value of `expiry_day` that puts a record into `archive_undated`.
+-1
+
+-- fragment: has_undated_partition
+-- `to_regclass` returns NULL for a table that does not exist.
+to_regclass('holdfast.archive_undated') IS NOT NULL
+
 -- name: archive_prune
--- Deletes expired records from `archive_undated` and `archive_rest`. Daily partitions are dropped whole instead. The
--- `to_regclass` check avoids a scan of `archive_rest` when `archive_undated` does not exist.
+-- Deletes expired records from `archive_undated` and `archive_rest`. Daily partitions are dropped whole instead.
+-- `archive_undated` may not exist, so it is reached through the parent table. Without `has_undated_partition`, that
+-- would then scan `archive_rest`.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 deleted_undated AS (
   DELETE FROM holdfast.archive AS archive
-  WHERE to_regclass('holdfast.archive_undated') IS NOT NULL
-    AND archive.expiry_day = -1
+  WHERE @has_undated_partition
+    AND archive.expiry_day = @undated_day
     AND archive.ctid = ANY (ARRAY(
       SELECT expired.ctid
       FROM holdfast.archive AS expired
-      WHERE to_regclass('holdfast.archive_undated') IS NOT NULL
-        AND expired.expiry_day = -1
+      WHERE @has_undated_partition
+        AND expired.expiry_day = @undated_day
         AND expired.namespace_id = :ns
         AND expired.keep_until <= (SELECT now FROM clock)
       ORDER BY expired.keep_until
@@ -198,7 +233,7 @@ WITH expired_parents AS (
     ORDER BY pinned.seq
     LIMIT :limit
   ) AS input
-  WHERE @parent_by_id
+  WHERE @parent_by_id(input)
 ),
 picked AS MATERIALIZED (
   SELECT surplus.namespace_id, surplus.queue, surplus.seq
@@ -240,27 +275,18 @@ FROM (
   LIMIT :limit
 ) AS input
 -- `+ 0` makes the planner find the record by its id, and not in the index of expiring outputs.
-WHERE archive.output_until + 0 IS NOT NULL AND @archive_by_id
+WHERE archive.output_until + 0 IS NOT NULL AND @archive_by_id(input)
 
--- fragment: archive_page(condition)
--- Ends a subquery that reads the page which an input row asks for.
-holdfast.archive AS archive
-WHERE archive.namespace_id = :ns
-  AND {condition}
-  AND archive.seq < input.before
-  AND archive.seq >= input.floor
-  AND (input.type IS NULL OR archive.type = input.type)
-ORDER BY archive.seq DESC
-LIMIT input."limit"
+-- fragment: matches_listing(request)
+archive.seq < {request}.before
+AND archive.seq >= {request}.floor
+AND ({request}.type IS NULL OR archive.type = {request}.type)
 
 -- fragment: has_unsuccessful_state(state)
 -- The redundant test against `completed` lets the planner use the partial index of unsuccessful jobs.
 archive.state = {state} AND archive.state <> 'completed'
 
--- fragment: total_with_same(column)
-SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.{column} = input.{column}
-
--- fragment: scan_archive(condition)
+-- fragment: select_next_records(condition)
 SELECT seq, id, queue, state, token, finished_at, created_at
 FROM holdfast.archive
 WHERE namespace_id = :ns AND {condition} AND seq > :after
@@ -293,15 +319,18 @@ freed_keys AS (
     AND key.id = deleted.id
 )
 
--- fragment: archived_job(id)
--- Ends a subquery that reads one archived job. The LIMIT forces one index lookup per id.
-holdfast.archive AS archive WHERE @in_namespace(archive) AND archive.id = {id} LIMIT 1
+-- fragment: is_archived_job(id)
+@in_namespace(archive) AND archive.id = {id}
+
+-- fragment: day_ms
+86400000
 
 -- fragment: expiry_day(now, keep_ms)
 -- The partition key of a new record. Retention of two days or more is rounded to the day, so that whole partitions can
 -- be dropped. Shorter retention is exact to the millisecond.
-CASE WHEN {keep_ms} >= 2 * 86400000 THEN ({now} + {keep_ms}) / 86400000 ELSE (SELECT @no_expiry_day) END
+CASE WHEN {keep_ms} >= 2 * @day_ms THEN ({now} + {keep_ms}) / @day_ms ELSE (SELECT @no_expiry_day) END
 
 -- fragment: no_expiry_day
--- The partition key of a record outside the daily partitions: -1 once the table owner has created `archive_undated`.
-CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END
+-- The partition key of a record outside the daily partitions. Day 0 has no partition, so until the table owner has
+-- created `archive_undated`, the record goes to `archive_rest`.
+CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE @undated_day END

@@ -23,9 +23,9 @@ finished AS (
   WHERE job.state = input."from"
     -- @guard postgres-finish-checks-token
     AND job.token IS NOT DISTINCT FROM input.token
-    AND @passes_expiry_check
-    AND (input.has_dependencies = 1 OR @finishes_alone)
-    AND @job_by_id
+    AND @passes_expiry_check(input, clock.now)
+    AND (input.has_dependencies = 1 OR @finishes_alone(input))
+    AND @job_by_id(input)
   RETURNING
     job.*, clock.now, input.i, input."to", input.keep_ms, input.outcome, input.attempt_failure, input.duration_ms,
     input.failure, input.failure_if_none, input.crashes AS new_crashes, input.dlq_code, input.output,
@@ -74,7 +74,7 @@ WHERE job.state = input."from"
   AND @is_plain_job
   AND job.idempotency_key IS NULL
   AND NOT EXISTS (SELECT FROM feed)
-  AND @job_by_id
+  AND @job_by_id(input)
 RETURNING input.i
 
 -- name: job_retry
@@ -99,9 +99,9 @@ retried AS (
     -- @guard postgres-retry-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
-    AND @passes_expiry_check
-    AND @job_by_id
-  RETURNING @attempt_columns, input.i, input.outcome, input.duration_ms, input.failure
+    AND @passes_expiry_check(input, clock.now)
+    AND @job_by_id(input)
+  RETURNING @attempt_columns(clock.now), input.i, input.outcome, input.duration_ms, input.failure
 ),
 recorded_attempts AS (@record_attempt(attempts, outcome, duration_ms, failure::json) FROM retried)
 SELECT i, now
@@ -126,9 +126,9 @@ requeued AS (
     AND job.token = input.token
     AND NOT job.cancel_requested
     -- @guard postgres-reap-checks-expiry
-    AND @passes_expiry_check
-    AND @job_by_id
-  RETURNING @attempt_columns, input.i, input.failure
+    AND @passes_expiry_check(input, clock.now)
+    AND @job_by_id(input)
+  RETURNING @attempt_columns(clock.now), input.i, input.failure
 ),
 recorded_attempts AS (@record_attempt(attempts, 'crashed', NULL, failure::json) FROM requeued)
 SELECT i, now
@@ -155,9 +155,9 @@ released AS (
     -- @guard postgres-release-checks-token
     AND job.token = input.token
     AND NOT job.cancel_requested
-    AND @passes_expiry_check
-    AND @job_by_id
-  RETURNING @attempt_columns, input.i, input.duration_ms, input.started
+    AND @passes_expiry_check(input, clock.now)
+    AND @job_by_id(input)
+  RETURNING @attempt_columns(clock.now), input.i, input.duration_ms, input.started
 ),
 recorded_attempts AS (@record_attempt(attempts + 1, 'released', duration_ms, NULL) FROM released WHERE started <> 0)
 SELECT i, now
@@ -170,8 +170,8 @@ FROM released
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
 SET
-  state = CASE WHEN @has_missed_signal THEN 'queued' ELSE 'scheduled' END,
-  run_at = clock.now + CASE WHEN @has_missed_signal THEN 0 ELSE input.delay_ms END,
+  state = CASE WHEN @has_missed_signal(input) THEN 'queued' ELSE 'scheduled' END,
+  run_at = clock.now + CASE WHEN @has_missed_signal(input) THEN 0 ELSE input.delay_ms END,
   awaits = input.awaits,
   attempts = 0,
   crashes = 0,
@@ -182,7 +182,7 @@ FROM clock, :input_rows
 WHERE @unindexed(job.state) = 'running'
   AND job.token = input.token
   AND NOT job.cancel_requested
-  AND @job_by_id
+  AND @job_by_id(input)
 RETURNING input.i, clock.now
 
 -- name: job_promote
@@ -195,7 +195,7 @@ SET
   run_at = clock.now,
   updated_at = clock.now
 FROM clock, :input_rows
-WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait') AND @job_by_id
+WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait') AND @job_by_id(input)
 RETURNING input.i, clock.now
 
 -- name: cancel_request
@@ -213,7 +213,7 @@ WHERE (
       WHERE lease.epoch > job.lease_epoch AND job.seq = ANY (lease.seqs)
     )
   )
-  AND @job_by_id
+  AND @job_by_id(input)
 RETURNING input.i
 
 -- fragment: archive_finished
@@ -267,26 +267,26 @@ seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({
 replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, payload_bytes, progress, progress_bytes,
 trimmed_attempts, partition_queue, position, key_hash, deduplication, dlq_code, steps
 
--- fragment: finishes_alone
+-- fragment: finishes_alone(ack)
 -- Whether finishing the job needs no further work. A job with dependencies must notify other jobs. A completed replay
 -- must resolve the failed job that it reran, and a completed job must report its unread signals.
-(job.has_dependencies IS NULL AND ((job.replay_of IS NULL AND job.signals IS NULL) OR input."to" <> 'completed'))
+(job.has_dependencies IS NULL AND ((job.replay_of IS NULL AND job.signals IS NULL) OR {ack}."to" <> 'completed'))
 
 -- fragment: is_plain_job
 -- Whether the job has no rows in other tables and affects no other job. The fast paths finish only such jobs.
 NOT job.has_history AND job.has_dependencies IS NULL AND job.replay_of IS NULL
 
--- fragment: passes_expiry_check
+-- fragment: passes_expiry_check(ack, now)
 -- The reaper, which recovers expired leases, sets `if_expired`. It then skips a lease that was renewed in the meantime.
-(input.if_expired = 0 OR job.lease_expires_at <= clock.now)
+({ack}.if_expired = 0 OR job.lease_expires_at <= {now})
 
--- fragment: has_missed_signal
+-- fragment: has_missed_signal(ack)
 -- Whether the job awaits a signal, and has received more signals than the attempt has read (`seen`).
 -- The count is in the job's row, because a statement that has waited for that row's lock rereads no other table.
-input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen
+{ack}.is_awaiting = 1 AND coalesce(job.signals, 0) > {ack}.seen
 
--- fragment: attempt_columns
-job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now
+-- fragment: attempt_columns(now)
+job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, {now}
 
 -- fragment: record_attempt(number, outcome, duration_ms, failure)
 -- Adds an attempt to the history. A FROM clause follows, which provides the `attempt_columns`.

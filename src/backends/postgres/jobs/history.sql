@@ -21,7 +21,7 @@ WITH updated AS (
   WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-job-update-checks-token
     AND job.token = input.token
-    AND @job_by_id
+    AND @job_by_id(input)
   RETURNING job.seq, job.lease_epoch, input.has_lines, input.first_number, input.room, input.i
 ),
 trimmed AS (
@@ -48,11 +48,17 @@ FROM updated
 SELECT job.id, @value_as_text(job.progress) AS progress
 FROM :input_rows
 JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)
-  AND @job_by_id
+  AND @job_by_id(input)
 UNION ALL
 SELECT archived.id, @value_as_text(archived.progress)
 FROM :input_rows
-CROSS JOIN LATERAL (SELECT id, progress, progress_bytes FROM @archived_job(input.id)) AS archived
+CROSS JOIN LATERAL (
+  SELECT id, progress, progress_bytes
+  FROM holdfast.archive AS archive
+  WHERE @is_archived_job(input.id)
+  -- The limit forces one index lookup per id.
+  LIMIT 1
+) AS archived
 WHERE archived.progress IS NOT NULL OR archived.progress_bytes IS NOT NULL
 
 -- name: log_add
@@ -64,7 +70,7 @@ SELECT job.seq, job.lease_epoch, input.number, input.line
 FROM :input_rows
 JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
   AND job.token = input.token
-  AND @job_by_id
+  AND @job_by_id(input)
 WHERE NOT EXISTS (
   SELECT 1
   FROM holdfast.job_log AS log
@@ -101,7 +107,7 @@ LIMIT :limit
 SELECT
   job.id, attempt.attempt, attempt.outcome, attempt.worker_id, attempt.lease_epoch, attempt.started_at,
   attempt.finished_at, attempt.duration_ms, attempt.failure::text
-FROM @jobs_by_id
+FROM (@select_input_jobs) AS job
 JOIN holdfast.attempt AS attempt ON @lookup(attempt.job_seq, job.seq)
 UNION ALL
 SELECT
@@ -125,7 +131,7 @@ SELECT
   coalesce(batch_worker_id, worker_id) AS worker_id, coalesce(batch_epoch, lease_epoch) AS lease_epoch,
   coalesce(batch_started_at, started_at) AS started_at, coalesce(batch_started_at, updated_at) AS updated_at,
   NULL::bigint AS finished_at, NULL::float8 AS duration_ms, trimmed_attempts
-FROM @jobs_by_id
+FROM (@select_input_jobs) AS job
 --@include batch_lease_of_job
 UNION ALL
 SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, trimmed_attempts
@@ -140,7 +146,7 @@ WHERE @in_namespace(archive) AND id = ANY (:id)
 WITH locked AS MATERIALIZED (
   SELECT job.seq, (@nth_epoch(:first, ASC)) AS first_epoch, (@nth_epoch(:newest, DESC)) AS newest_epoch
   FROM holdfast.job AS job, :input_rows
-  WHERE job.has_history AND @job_by_id
+  WHERE job.has_history AND @job_by_id(input)
   FOR UPDATE OF job SKIP LOCKED
 ),
 deleted AS (
@@ -158,7 +164,7 @@ FROM (
   FROM deleted
   GROUP BY job_seq
 ) AS input
-WHERE job.has_history AND @job_by_seq
+WHERE job.has_history AND @job_by_seq(input)
 
 -- fragment: nth_epoch(n, direction)
 -- The epoch of the nth oldest (ASC) or nth newest (DESC) attempt of `job`.

@@ -16,7 +16,7 @@ SELECT
   @unfinished_columns, @value_as_text(payload) AS payload, NULL::text AS output,
   (SELECT waits::text FROM holdfast.child AS child WHERE @in_namespace(child) AND @lookup(child.id, job.id)) AS waits,
   @is_parent(job)::integer AS is_parent
-FROM @jobs_by_id
+FROM (@select_input_jobs) AS job
 --@include batch_lease_of_job
 UNION ALL
 SELECT @archived_columns, @value_as_text(payload), @value_as_text(output), NULL::text, @is_parent(archive)::integer
@@ -30,12 +30,18 @@ SELECT
   job.id, coalesce(batch_state, job.state) AS state, coalesce(batch_token, job.token) AS token,
   job.cancel_requested::integer
 FROM :input_rows
-JOIN holdfast.job AS job ON @job_by_id
+JOIN holdfast.job AS job ON @job_by_id(input)
 --@include batch_lease_of_job
 UNION ALL
 SELECT archived.*
 FROM :input_rows
-CROSS JOIN LATERAL (SELECT id, state, token, cancel_requested::integer FROM @archived_job(input.id)) AS archived
+CROSS JOIN LATERAL (
+  SELECT id, state, token, cancel_requested::integer
+  FROM holdfast.archive AS archive
+  WHERE @is_archived_job(input.id)
+  -- The limit forces one index lookup per id.
+  LIMIT 1
+) AS archived
 
 -- name: job_lock
 -- Locks a job before it is edited or gets a signal, so that a concurrent claim or suspend sees the whole change. After
@@ -45,7 +51,7 @@ SELECT
   job.seq, job.id, CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state, job.awaits,
   coalesce(job.signals, 0) AS signals
 FROM :input_rows
-JOIN holdfast.job AS job ON @job_by_id
+JOIN holdfast.job AS job ON @job_by_id(input)
 --@include batch_lease_of_job
 FOR NO KEY UPDATE OF job
 
@@ -157,7 +163,7 @@ scanned AS (
   ORDER BY seq
   LIMIT :limit
 )
-SELECT seq, id, queue, state, token, clock.now - created_at AS age_ms, clock.now - created_at AS enqueued_ms
+SELECT seq, id, queue, state, token, clock.now - created_at AS age_ms, clock.now - created_at AS enqueue_age_ms
 FROM scanned, clock
 ORDER BY seq
 
@@ -189,7 +195,7 @@ JOIN holdfast.job AS job ON @unindexed(job.state) = 'queued'
   AND job.concurrency_key IS NULL
   AND job.partition_queue IS NULL
   AND job.seq NOT IN (SELECT seq FROM batch_leased)
-  AND @job_by_id
+  AND @job_by_id(input)
 
 -- fragment: unfinished_columns
 seq, id, queue, coalesce(batch_state, state) AS state, type, priority, created_at,

@@ -93,22 +93,28 @@ LIMIT 1
 -- fragment: age_of_ready
 -- Ready jobs are indexed by priority and then by time, so the oldest job is the first job of some priority. After 100
 -- priorities, the remaining jobs are scanned instead.
-SELECT queue, 'queued', 0, clock.now - CASE WHEN number <= 100 THEN (@oldest_at_level) ELSE (@oldest_from_level) END, 0
+SELECT
+  queue, 'queued', 0,
+  clock.now - CASE
+    WHEN number <= 100 THEN (@oldest_at_level(priority_level))
+    ELSE (@oldest_from_level(priority_level))
+  END,
+  0
 FROM clock, priority_level
 
--- fragment: oldest_at_level
+-- fragment: oldest_at_level(level)
 SELECT job.run_at
 FROM holdfast.job AS job
-WHERE @is_unclaimed_in(priority_level.queue) AND job.priority = priority_level.priority
+WHERE @is_unclaimed_in({level}.queue) AND job.priority = {level}.priority
 ORDER BY job.run_at
 LIMIT 1
 
--- fragment: oldest_from_level
+-- fragment: oldest_from_level(level)
 SELECT min(capped.run_at)
 FROM (
   SELECT job.run_at
   FROM holdfast.job AS job
-  WHERE @is_unclaimed_in(priority_level.queue) AND job.priority <= priority_level.priority
+  WHERE @is_unclaimed_in({level}.queue) AND job.priority <= {level}.priority
   ORDER BY @claim_order
   LIMIT :limit
 ) AS capped

@@ -38,7 +38,7 @@ FROM (
   FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns) WHERE queues && :queue) AS input
   JOIN holdfast.job AS job ON @unindexed(job.queue) = ANY (:queue)
     AND job.lease_epoch < input.epoch
-    AND @job_by_seq
+    AND @job_by_seq(input)
 ) AS running
 GROUP BY 1
 
@@ -65,7 +65,7 @@ SET
 FROM unnest(:rows) AS input (seq, label)
 WHERE EXISTS (SELECT FROM batch_guard_off)
   AND @unindexed(job.state) = 'queued'
-  AND @job_by_seq
+  AND @job_by_seq(input)
 
 -- name: parked_count
 -- Counts a queue's jobs that are parked under a concurrency key or type label. Topic jobs are parked without a key, so

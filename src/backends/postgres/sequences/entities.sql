@@ -10,7 +10,7 @@ SELECT
   entity.key, header, written_by, updated_at,
   CASE WHEN written_by IS DISTINCT FROM input.known_writer THEN @value_as_text(state) END AS state, @now_ms AS now
 FROM :input_rows
-LEFT JOIN LATERAL (SELECT * FROM holdfast.entity AS entity WHERE @entity_by_key LIMIT 1) AS entity ON true
+LEFT JOIN LATERAL (SELECT * FROM holdfast.entity AS entity WHERE @entity_by_key(input) LIMIT 1) AS entity ON true
 ORDER BY input.i
 
 -- name: entity_set
@@ -33,13 +33,14 @@ ON CONFLICT (namespace_id, queue, name, key) DO UPDATE SET
 --! rows: queue text, name text, key text
 DELETE FROM holdfast.entity AS entity
 USING :input_rows
-WHERE @entity_by_key
+WHERE @entity_by_key(input)
 
 -- name: entity_list
 -- Lists one page of records in key order. It starts at `prefix`, or after the key `after` if that is later.
 --! args: queue text, name text, prefix text, after text, limit bigint
 SELECT key, header, written_by, updated_at
-FROM @entities_in(:queue)
+FROM holdfast.entity AS entity
+WHERE @is_entity_in(:queue)
   AND name = :name
   AND key >= greatest(:prefix COLLATE "C", :after)
   AND key IS DISTINCT FROM :after
@@ -61,16 +62,26 @@ SELECT
   queue, name,
   (
     SELECT count(*)
-    FROM (SELECT 1 FROM @entities_in(kind.queue) AND entity.name = kind.name ORDER BY entity.key LIMIT :limit) AS capped
+    FROM (
+      SELECT 1
+      FROM holdfast.entity AS entity
+      WHERE @is_entity_in(kind.queue) AND entity.name = kind.name
+      ORDER BY entity.key
+      LIMIT :limit
+    ) AS capped
   ) AS count
 FROM kind
 WHERE name IS NOT NULL
 
 -- fragment: next_entity_name(queue, after)
-SELECT entity.name FROM @entities_in({queue}) AND entity.name > {after} ORDER BY entity.name LIMIT 1
+SELECT entity.name
+FROM holdfast.entity AS entity
+WHERE @is_entity_in({queue}) AND entity.name > {after}
+ORDER BY entity.name
+LIMIT 1
 
--- fragment: entities_in(queue)
-holdfast.entity AS entity WHERE entity.namespace_id = :ns AND entity.queue = {queue}
+-- fragment: is_entity_in(queue)
+entity.namespace_id = :ns AND entity.queue = {queue}
 
--- fragment: entity_by_key
-@lookup_namespace(entity) AND entity.queue = input.queue AND entity.name = input.name AND entity.key = input.key
+-- fragment: entity_by_key(row)
+@lookup_namespace(entity, {row}) AND entity.queue = {row}.queue AND entity.name = {row}.name AND entity.key = {row}.key

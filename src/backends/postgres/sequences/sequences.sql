@@ -25,7 +25,13 @@ DELETE FROM holdfast.sequence_deferred
 WHERE ctid = ANY (ARRAY(
   SELECT oldest.ctid
   FROM :input_rows
-  CROSS JOIN LATERAL (SELECT ctid FROM @deferred_in(input.queue) LIMIT input."limit" FOR UPDATE SKIP LOCKED) AS oldest
+  CROSS JOIN LATERAL (
+    SELECT ctid
+    FROM holdfast.sequence_deferred AS deferred
+    WHERE deferred.namespace_id = :ns AND deferred.queue = input.queue
+    ORDER BY deferred.seq
+    LIMIT input."limit" FOR UPDATE SKIP LOCKED
+  ) AS oldest
 ))
 RETURNING queue, key AS sequence
 
@@ -44,10 +50,12 @@ SELECT
     FROM holdfast.sequence AS sequence
     WHERE namespace_id = :ns AND queue = :queue AND key = :key
   ) AS head_id,
-  array_to_json(ARRAY(SELECT id FROM @waiting_in_sequence ORDER BY sequence, seq LIMIT :limit))::text AS waiting_ids,
-  (SELECT count(*) FROM @waiting_in_sequence) AS waiting,
+  array_to_json(ARRAY(
+    SELECT id FROM holdfast.job WHERE @is_waiting_for_key ORDER BY sequence, seq LIMIT :limit
+  ))::text AS waiting_ids,
+  (SELECT count(*) FROM holdfast.job WHERE @is_waiting_for_key) AS waiting,
   (
-    SELECT (SELECT count(*) FILTER (WHERE seq < requested.seq) FROM @waiting_in_sequence)
+    SELECT (SELECT count(*) FILTER (WHERE seq < requested.seq) FROM holdfast.job WHERE @is_waiting_for_key)
     FROM holdfast.job AS requested
     WHERE namespace_id = :ns AND id = :id AND queue = :queue AND sequence = :key AND @unindexed(state) = 'waiting'
   ) AS waiting_ahead
@@ -86,11 +94,6 @@ WHERE ctid = ANY (ARRAY(
 -- fragment: waits_in_sequence
 sequence IS NOT NULL AND state = 'waiting'
 
--- fragment: waiting_in_sequence
+-- fragment: is_waiting_for_key
 -- With `=` in place of BETWEEN, the planner could get the order from the primary key, and scan all jobs.
-holdfast.job WHERE namespace_id = :ns AND queue = :queue AND sequence BETWEEN :key AND :key AND state = 'waiting'
-
--- fragment: deferred_in(queue)
-holdfast.sequence_deferred AS deferred
-WHERE deferred.namespace_id = :ns AND deferred.queue = {queue}
-ORDER BY deferred.seq
+namespace_id = :ns AND queue = :queue AND sequence BETWEEN :key AND :key AND state = 'waiting'

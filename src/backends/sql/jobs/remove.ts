@@ -80,7 +80,7 @@ interface ScannedRow extends RemovableRow {
   readonly queue: string
   /** The time since the job finished or, for a live job, since it was enqueued. */
   readonly age_ms: number
-  readonly enqueued_ms: number
+  readonly enqueue_age_ms: number
 }
 
 /**
@@ -108,7 +108,7 @@ export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge
   const last = rows.at(-1)
   // Jobs are scanned in enqueue order, so once a job is too recent, all later ones are too. `SET_BACK_MS` allows for a
   // clock that was set back in between.
-  const isScanComplete = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
+  const isScanComplete = last === undefined || rows.length < limit || last.enqueue_age_ms < olderThanMs - SET_BACK_MS
   const next = isScanComplete ? { order: order + 1, after: 0 } : { order, after: last.seq }
   const cursor = next.order < scans.length ? toPurgeCursor(next) : null
   const pending = keptIds.length > 0 && { pending: keptIds }

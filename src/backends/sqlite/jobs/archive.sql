@@ -55,7 +55,7 @@ LIMIT :limit
 -- name: archive_scan
 -- Reads one page of a queue's archived jobs in one state, oldest first, with the time since each job finished and since
 -- it was enqueued.
-SELECT seq, id, queue, state, token, :now - finished_at AS age_ms, :now - created_at AS enqueued_ms
+SELECT seq, id, queue, state, token, :now - finished_at AS age_ms, :now - created_at AS enqueue_age_ms
 FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
 WHERE namespace_id = :ns AND queue = :queue AND state = :state AND seq > :after
 ORDER BY seq

@@ -61,6 +61,6 @@ FROM (
 -- fragment: sequence_has_jobs
 -- A completion inserts its new jobs before it releases the next head, so a sequence can have only waiting jobs here.
 (
-  EXISTS (SELECT 1 FROM @head_of_sequence(new_job.ns, new_job.queue, new_job.sequence))
-  OR EXISTS (SELECT 1 FROM @waiting_in_sequence(new_job.ns, new_job.queue, new_job.sequence))
+  EXISTS (SELECT 1 FROM @job_index(sequence_head) WHERE @is_head_of(new_job.ns, new_job.queue, new_job.sequence))
+  OR EXISTS (SELECT 1 FROM @job_index(sequence) WHERE @is_waiting_in(new_job.ns, new_job.queue, new_job.sequence))
 )

@@ -80,13 +80,23 @@ FROM parked_queue
 SELECT
   queue, each_state.value,
   @count_to_limit(@job_index(timed), @is_delayed_in(delayed_queue.queue) AND state = each_state.value),
-  (SELECT CASE WHEN partition_queue IS NULL THEN :now - run_at END FROM @due_in(delayed_queue.queue) LIMIT 1),
-  (SELECT count(*) FROM (SELECT state FROM @due_in(delayed_queue.queue) LIMIT :limit) WHERE state = each_state.value)
+  (
+    SELECT CASE WHEN partition_queue IS NULL THEN :now - run_at END
+    FROM @job_index(due)
+    WHERE @is_due_in(delayed_queue.queue)
+    ORDER BY run_at
+    LIMIT 1
+  ),
+  (
+    SELECT count(*)
+    FROM (SELECT state FROM @job_index(due) WHERE @is_due_in(delayed_queue.queue) ORDER BY run_at LIMIT :limit)
+    WHERE state = each_state.value
+  )
 FROM delayed_queue
 CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
 
--- fragment: due_in(queue)
-@job_index(due) WHERE @is_delayed_in({queue}) AND run_at <= :now ORDER BY run_at
+-- fragment: is_due_in(queue)
+@is_delayed_in({queue}) AND run_at <= :now
 
 -- fragment: count_waiting
 -- Each waiting job has a row in `holdfast_child`, unless it is in a sequence.

@@ -28,7 +28,8 @@ WHERE @entity_by_key
 -- name: entity_list
 -- Lists one page of records in key order. It starts at `prefix`, or after the key `after` if that is later.
 SELECT key, header, written_by, updated_at
-FROM @entities_in(:queue) AND name = :name AND key >= max(:prefix, coalesce(:after, '')) AND key IS NOT :after
+FROM holdfast_entity AS entity INDEXED BY holdfast_entity_key
+WHERE @is_entity_in(:queue) AND name = :name AND key >= max(:prefix, coalesce(:after, '')) AND key IS NOT :after
 ORDER BY key
 LIMIT :limit
 
@@ -46,17 +47,26 @@ SELECT
   queue, name,
   (
     SELECT count(*)
-    FROM (SELECT 1 FROM @entities_in(kind.queue) AND entity.name = kind.name ORDER BY entity.key LIMIT :limit) AS capped
+    FROM (
+      SELECT 1
+      FROM holdfast_entity AS entity INDEXED BY holdfast_entity_key
+      WHERE @is_entity_in(kind.queue) AND entity.name = kind.name
+      ORDER BY entity.key
+      LIMIT :limit
+    ) AS capped
   ) AS count
 FROM kind
 WHERE name IS NOT NULL
 
 -- fragment: next_entity_name(queue, after)
-SELECT entity.name FROM @entities_in({queue}) AND entity.name > {after} ORDER BY entity.name LIMIT 1
+SELECT entity.name
+FROM holdfast_entity AS entity INDEXED BY holdfast_entity_key
+WHERE @is_entity_in({queue}) AND entity.name > {after}
+ORDER BY entity.name
+LIMIT 1
 
--- fragment: entities_in(queue)
-holdfast_entity AS entity INDEXED BY holdfast_entity_key
-WHERE entity.namespace_id = :ns AND entity.queue = {queue}
+-- fragment: is_entity_in(queue)
+entity.namespace_id = :ns AND entity.queue = {queue}
 
 -- fragment: entity_by_key
 namespace_id = :ns AND queue = :queue AND name = :name AND key = :key

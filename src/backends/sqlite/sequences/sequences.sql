@@ -8,27 +8,28 @@
 --! positional
 UPDATE holdfast_job
 SET state = iif(run_at > :now, 'scheduled', 'queued'), run_at = max(run_at, :now), updated_at = :now
-WHERE seq = (SELECT seq FROM @waiting_in_sequence(:ns, :queue, :key) ORDER BY seq LIMIT 1)
-  AND NOT EXISTS (SELECT 1 FROM @head_of_sequence(:ns, :queue, :key));
+WHERE seq = (SELECT seq FROM @job_index(sequence) WHERE @is_waiting_in(:ns, :queue, :key) ORDER BY seq LIMIT 1)
+  AND NOT EXISTS (SELECT 1 FROM @job_index(sequence_head) WHERE @is_head_of(:ns, :queue, :key));
 
 --! positional
-SELECT id, state FROM @head_of_sequence(:ns, :queue, :key)
+SELECT id, state FROM @job_index(sequence_head) WHERE @is_head_of(:ns, :queue, :key)
 
 -- name: sequence_join
 -- Returns the head of a sequence that has new jobs. `job_enqueue` has already given each job its state.
 --! positional
-SELECT id, state FROM @head_of_sequence(:ns, :queue, :key)
+SELECT id, state FROM @job_index(sequence_head) WHERE @is_head_of(:ns, :queue, :key)
 
 -- name: sequence_get
 -- Describes a sequence. `SequenceRow` in sql/sequences/sequences.ts explains the columns.
 SELECT
-  (SELECT id FROM @head_of_sequence(:ns, :queue, :key)) AS head_id,
+  (SELECT id FROM @job_index(sequence_head) WHERE @is_head_of(:ns, :queue, :key)) AS head_id,
   (
-    SELECT json_group_array(id) FROM (SELECT id FROM @waiting_in_sequence(:ns, :queue, :key) ORDER BY seq LIMIT :limit)
+    SELECT json_group_array(id)
+    FROM (SELECT id FROM @job_index(sequence) WHERE @is_waiting_in(:ns, :queue, :key) ORDER BY seq LIMIT :limit)
   ) AS waiting_ids,
-  (SELECT count(*) FROM @waiting_in_sequence(:ns, :queue, :key)) AS waiting,
+  (SELECT count(*) FROM @job_index(sequence) WHERE @is_waiting_in(:ns, :queue, :key)) AS waiting,
   (
-    SELECT (SELECT count(*) FROM @waiting_in_sequence(:ns, :queue, :key) AND seq < requested.seq)
+    SELECT (SELECT count(*) FROM @job_index(sequence) WHERE @is_waiting_in(:ns, :queue, :key) AND seq < requested.seq)
     FROM holdfast_job AS requested INDEXED BY holdfast_job_id
     WHERE namespace_id = :ns AND id = :id AND queue = :queue AND sequence = :key AND state = 'waiting'
   ) AS waiting_ahead
@@ -58,10 +59,8 @@ WHERE (namespace_id, queue, sender) IN (
 -- fragment: waits_in_sequence
 sequence IS NOT NULL AND state = 'waiting'
 
--- fragment: waiting_in_sequence(namespace, queue, key)
-holdfast_job INDEXED BY holdfast_job_sequence
-WHERE namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state = 'waiting'
+-- fragment: is_waiting_in(namespace, queue, key)
+namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state = 'waiting'
 
--- fragment: head_of_sequence(namespace, queue, key)
-holdfast_job INDEXED BY holdfast_job_sequence_head
-WHERE namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state <> 'waiting'
+-- fragment: is_head_of(namespace, queue, key)
+namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state <> 'waiting'

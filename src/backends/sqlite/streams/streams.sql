@@ -94,9 +94,9 @@ WHERE partition_id = :partition_id
 -- The stored name of the queue field in feed events.
 'lane'
 
--- fragment: finishing_job
+-- fragment: select_finishing_job
 -- The job that `job_finish` is about to finish. Empty if that statement will skip the job.
-(SELECT * FROM holdfast_job WHERE @may_finish)
+SELECT * FROM holdfast_job WHERE @may_finish
 
 -- name: feed_add_finished (SQLite only)
 -- Appends a job's outcome to the feed. It runs just before `job_finish`, with the same parameters. `to` is the job's
@@ -105,7 +105,7 @@ UPDATE holdfast_stream_partition
 SET last = last + 1
 WHERE (stream_id, partition) = (
   SELECT stream.stream_id, job.seq % stream.partitions
-  FROM @finishing_job AS job
+  FROM (@select_finishing_job) AS job
   JOIN holdfast_stream AS stream ON stream.namespace_id = job.namespace_id AND stream.stream = '$jobs'
 );
 
@@ -120,7 +120,7 @@ SELECT
     ),
     json_object('code', :dlq_code)
   )
-FROM @finishing_job AS job
+FROM (@select_finishing_job) AS job
 JOIN holdfast_stream AS stream ON stream.namespace_id = job.namespace_id AND stream.stream = '$jobs'
 JOIN holdfast_stream_partition AS stream_partition
   ON stream_partition.stream_id = stream.stream_id AND stream_partition.partition = job.seq % stream.partitions

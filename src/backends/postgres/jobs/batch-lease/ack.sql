@@ -48,7 +48,7 @@ acked_batch AS MATERIALIZED (@lock_acked_batches),
 completion AS (SELECT * FROM :input_rows),
 finished AS (
   --@include batch_delete_completed
-  RETURNING @batch_archived_columns
+  RETURNING @batch_archived_columns(input)
 ),
 --@include batch_remove_finished,
 --@include archive_finished
@@ -89,7 +89,10 @@ WHERE job.ctid = input.tid
 SELECT
   input.*, acked_batch.epoch, acked_batch.started_at, acked_batch.worker_id, acked_batch.token AS batch_token,
   acked_batch.seqs[input.member + 1] AS seq,
-  coalesce(acked_batch.tids[input.member + 1], (SELECT job.ctid FROM holdfast.job AS job WHERE @job_by_id)) AS tid
+  coalesce(
+    acked_batch.tids[input.member + 1],
+    (SELECT job.ctid FROM holdfast.job AS job WHERE @job_by_id(input))
+  ) AS tid
 FROM acked_batch
 CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
 -- Counting the batches locks all of them before the first job.
@@ -98,20 +101,20 @@ WHERE (SELECT count(*) FROM acked_batch, batch_guard_off) > 0
   AND NOT EXISTS (SELECT FROM feed)
 OFFSET 0
 
--- fragment: batch_archived_columns
+-- fragment: batch_archived_columns(ack)
 -- The columns that `archive_finished` needs. The most used ones come first, because PostgreSQL decodes a row only up to
 -- the column that it needs.
-input.keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id, job.type,
+{ack}.keep_ms, {ack}.i, {ack}.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id, job.type,
 job.created_at, job.run_at, @each_option(job.{column}), job.priority, job.crashes, job.cancel_requested,
 job.has_history, job.replay_of, job.last_failure, job.payload, job.payload_bytes, job.progress, job.progress_bytes,
 job.trimmed_attempts, job.partition_queue, job.position, job.key_hash, job.concurrency_key, job.own_key,
 job.deduplication,
 -- The claim did not write to a member's row, so the attempt and the lease come from the batch.
-job.attempts + (input.member IS NOT NULL)::integer AS attempts,
-coalesce(input.epoch, job.lease_epoch) AS lease_epoch, coalesce(input.started_at, job.started_at) AS started_at,
-coalesce(input.worker_id, job.worker_id) AS worker_id,
-coalesce(input.row_token, input.batch_token || input.member::text) AS token,
-(SELECT now FROM clock), @completed_outcome
+job.attempts + ({ack}.member IS NOT NULL)::integer AS attempts,
+coalesce({ack}.epoch, job.lease_epoch) AS lease_epoch, coalesce({ack}.started_at, job.started_at) AS started_at,
+coalesce({ack}.worker_id, job.worker_id) AS worker_id,
+coalesce({ack}.row_token, {ack}.batch_token || {ack}.member::text) AS token,
+(SELECT now FROM clock), @completed_outcome({ack})
 
 -- fragment: batch_remove_finished
 -- Removes the jobs in `finished` from the batches in `acked_batch`, and deletes the batches that are then empty.
@@ -132,13 +135,13 @@ remaining_batch AS MATERIALIZED (
 emptied_batch AS (
   DELETE FROM holdfast.batch_lease AS lease
   USING remaining_batch
-  WHERE remaining_batch.seqs IS NULL AND @batch_by_token
+  WHERE remaining_batch.seqs IS NULL AND @batch_by_token(remaining_batch.token)
 ),
 reduced_batch AS (
   UPDATE holdfast.batch_lease AS lease
   SET seqs = remaining_batch.seqs
   FROM remaining_batch
-  WHERE remaining_batch.seqs IS NOT NULL AND @batch_by_token
+  WHERE remaining_batch.seqs IS NOT NULL AND @batch_by_token(remaining_batch.token)
 )
 
 -- fragment: lock_acked_batches
@@ -155,7 +158,7 @@ LEFT JOIN LATERAL (
   FOR UPDATE
 ) AS lease ON true
 
--- fragment: batch_by_token
+-- fragment: batch_by_token(token)
 -- Finds the row of `remaining_batch`. `0 * length(…)` makes the namespace depend on the batch, so that the planner uses
 -- one primary key lookup per batch instead of scanning the namespace.
-lease.namespace_id = ANY (ARRAY[:ns + 0 * length(remaining_batch.token)]) AND lease.token = remaining_batch.token
+lease.namespace_id = ANY (ARRAY[:ns + 0 * length({token})]) AND lease.token = {token}

@@ -25,18 +25,18 @@ claim_lock_result AS MATERIALIZED (
       WHEN holdfast.claim_lock_wait(key, :lock_wait_ms) THEN 'waited'
       ELSE 'timeout'
     END AS result
-  FROM clock, status, @queue_lock_key AS key
+  FROM clock, status, @queue_lock_key(clock) AS key
 ),
 claim_lock AS MATERIALIZED (
   SELECT result, CASE WHEN result = 'free' THEN 0 ELSE @now_ms - clock.now END AS waited_ms
   FROM claim_lock_result, clock
 )
 
--- fragment: queue_lock_key
+-- fragment: queue_lock_key(clock)
 -- A queue has one lock for claims of 500 jobs, five for claims of 100, and so on, so that small claims share commits.
 -- The keys change every 3 s, because a client that does not read a large reply keeps the lock.
 hashtextextended(
-  concat_ws('/', :ns, (:queues)[1], clock.now / 3000, clock.now_us % greatest(1, 500 / greatest(1, :limit))),
+  concat_ws('/', :ns, (:queues)[1], {clock}.now / 3000, {clock}.now_us % greatest(1, 500 / greatest(1, :limit))),
   'holdfast.batch_lease'::regclass::oid::bigint
 )
 

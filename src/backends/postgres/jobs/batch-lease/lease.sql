@@ -79,4 +79,4 @@ SELECT job.seq, job.queue
 FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS input
 JOIN holdfast.job AS job ON input.seq <> 0
   AND job.lease_epoch < input.epoch
-  AND @job_by_seq
+  AND @job_by_seq(input)

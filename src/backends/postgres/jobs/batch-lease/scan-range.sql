@@ -15,7 +15,12 @@ contention AS MATERIALIZED (
 scan_range AS MATERIALIZED (
   SELECT claimable_queue.queue, bounds.*
   FROM claimable_queue
-  LEFT JOIN LATERAL (@last_claimed_by_process UNION ALL (@last_claimed_by_batches) LIMIT 1) AS last ON true
+  LEFT JOIN LATERAL (
+    @last_claimed_by_process(claimable_queue.queue)
+    UNION ALL
+    (@last_claimed_by_batches(claimable_queue.queue))
+    LIMIT 1
+  ) AS last ON true
   CROSS JOIN (SELECT -9000000000000000000 AS low, 9000000000000000000 AS high) AS extreme
   CROSS JOIN LATERAL (
     VALUES
@@ -30,20 +35,20 @@ scan_range AS MATERIALIZED (
   WHERE bounds.max_priority IS NOT NULL AND (SELECT result <> 'timeout' FROM claim_lock)
 )
 
--- fragment: last_claimed_by_process
+-- fragment: last_claimed_by_process(queue)
 -- Under low contention, the job that this process claimed last. An entry of `positions` is `queue/priority/run_at/seq`.
 SELECT
   split_part(entry, '/', 2)::integer AS priority, split_part(entry, '/', 3)::bigint AS run_at,
   split_part(entry, '/', 4)::bigint AS seq
 FROM unnest(:positions) AS entry
-WHERE split_part(entry, '/', 1) = claimable_queue.queue AND NOT (SELECT is_high FROM contention)
+WHERE split_part(entry, '/', 1) = {queue} AND NOT (SELECT is_high FROM contention)
 
--- fragment: last_claimed_by_batches
+-- fragment: last_claimed_by_batches(queue)
 -- Under high contention, the last job of all open batches. About one claim in 16 ignores it and starts at the front, so
 -- that a job which becomes ready there does not wait for the backlog.
 SELECT last_priority, last_run_at, last_seq
 FROM open_batch
-WHERE last_queue = claimable_queue.queue
+WHERE last_queue = {queue}
   AND (SELECT is_high AND (SELECT now_us FROM clock) % 16 <> 0 FROM contention)
 ORDER BY last_priority, last_run_at DESC, last_seq DESC
 LIMIT 1

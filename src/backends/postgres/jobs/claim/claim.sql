@@ -33,9 +33,9 @@ finished AS (
     AND job.token = input.token
     AND @is_plain_job
     AND NOT EXISTS (SELECT FROM feed)
-    AND @job_by_id
+    AND @job_by_id(input)
   -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
-  RETURNING input.keep_ms, input.i, job.*, clock.now, @completed_outcome
+  RETURNING input.keep_ms, input.i, job.*, clock.now, @completed_outcome(input)
 ),
 --@include archive_finished,
 --@include claim
@@ -98,11 +98,11 @@ selected AS (SELECT :seqs AS seqs),
 --@include feed,
 --@include batch_guard_off
 
--- fragment: completed_outcome
+-- fragment: completed_outcome(ack)
 -- The columns that `archive_finished` needs in addition to those of a completed job.
-'completed'::text AS "to", NULL::text AS outcome, NULL::text AS attempt_failure, input.duration_ms,
+'completed'::text AS "to", NULL::text AS outcome, NULL::text AS attempt_failure, {ack}.duration_ms,
 NULL::text AS failure, NULL::text AS failure_if_none, NULL::integer AS new_crashes, NULL::text AS dlq_code,
-input.output, input.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
+{ack}.output, {ack}.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
 
 -- fragment: precise_clock
 -- Reads the store's time once, in milliseconds (`now`) and in microseconds (`now_us`).
@@ -181,7 +181,13 @@ claimable_queue AS MATERIALIZED (
 ),
 -- The first job of a deferred sequence counts as due. The caller releases it and claims again (see sequences.sql).
 deferred_queue AS MATERIALIZED (
-  SELECT unpaused.queue FROM unpaused WHERE (SELECT deferred.seq FROM @deferred_in(unpaused.queue) LIMIT 1) IS NOT NULL
+  SELECT unpaused.queue FROM unpaused WHERE (
+    SELECT deferred.seq
+    FROM holdfast.sequence_deferred AS deferred
+    WHERE deferred.namespace_id = :ns AND deferred.queue = unpaused.queue
+    ORDER BY deferred.seq
+    LIMIT 1
+  ) IS NOT NULL
 ),
 -- The end of a timed pause counts as a due time. The caller then resumes the queue and claims again.
 next_times AS MATERIALIZED (
@@ -269,7 +275,7 @@ claimed AS (
   FROM clock, unnest((SELECT seqs FROM selected)) WITH ORDINALITY AS input (seq, i)
   WHERE EXISTS (SELECT FROM batch_guard_off)
     AND @unindexed(job.state) = 'queued'
-    AND @job_by_seq
+    AND @job_by_seq(input)
   RETURNING
     job.seq, id, type, queue, payload, payload_bytes, attempts, crashes, @each_option({column}), lease_epoch, token,
     run_at, has_history, concurrency_key, own_key, input.i - 1 + :ordinal AS ordinal

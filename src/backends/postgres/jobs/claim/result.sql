@@ -41,7 +41,7 @@ FROM status, picked_total, claim_lock, last_taken
 
 -- fragment: claimed_jobs
 -- One row for each job in `claimed`.
-SELECT 1 AS kind, claimed.ordinal AS i, @claim_columns(run_at)
+SELECT 1 AS kind, claimed.ordinal AS i, @claim_columns(run_at, clock.now)
 FROM clock, claimed
 
 -- fragment: has_more_ready_jobs
@@ -69,10 +69,10 @@ OR picked_total.jobs >= :limit
     ) AS ready
   )
 
--- fragment: claim_columns(run_at)
+-- fragment: claim_columns(run_at, now)
 -- The columns of a claimed job. `ClaimRow` in sql/jobs/row.ts reads them by position.
 seq, id, type, queue, @value_as_text(payload) AS payload, attempts, crashes, lease_epoch, token, {run_at} AS run_at,
-has_history::integer, @real_concurrency_key AS key, @each_option({column}::{wire_type}), clock.now
+has_history::integer, @real_concurrency_key AS key, @each_option({column}::{wire_type}), {now}
 
 -- fragment: claim_padding
 -- A NULL for each of the `claim_columns` after `type`, for the rows that are not jobs.

@@ -38,7 +38,7 @@ inserted_keys AS (
   SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id)
+    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id(input))
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
@@ -128,18 +128,18 @@ SELECT
   key.queue, key.key, key.id,
   coalesce(
     (SELECT @actual_state FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = key.id),
-    (SELECT archive.state FROM @archived_job(key.id))
+    (SELECT archive.state FROM holdfast.archive AS archive WHERE @is_archived_job(key.id) LIMIT 1)
   ) AS state,
   @queue_is_topic(key.queue)::integer AS is_topic
 FROM :input_rows
-JOIN holdfast.key AS key ON @lookup_namespace(key) AND key.queue = input.queue AND key.key = input.key
+JOIN holdfast.key AS key ON @lookup_namespace(key, input) AND key.queue = input.queue AND key.key = input.key
 
 -- name: idempotency_key_free (PostgreSQL only)
 -- Frees idempotency keys. The caller passes only keys whose job no longer exists.
 --! rows: queue text, key text, id text
 DELETE FROM holdfast.key AS key
 USING :input_rows
-WHERE @lookup_namespace(key)
+WHERE @lookup_namespace(key, input)
   AND key.queue = input.queue
   AND key.key = input.key
   AND key.id = input.id

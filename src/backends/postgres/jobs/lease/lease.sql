@@ -14,7 +14,7 @@ FROM clock, :input_rows
 WHERE @unindexed(job.state) = 'running'
   -- @guard postgres-renew-checks-token
   AND job.token = input.token
-  AND @job_by_id
+  AND @job_by_id(input)
 RETURNING job.id, job.token, job.cancel_requested::integer
 
 -- name: lease_list_by_worker
@@ -23,7 +23,7 @@ RETURNING job.id, job.token, job.cancel_requested::integer
 --! arrays
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
-SELECT @claim_columns(run_at + clock.now - started_at)
+SELECT @claim_columns(run_at + clock.now - started_at, clock.now)
 FROM clock, holdfast.job
 WHERE namespace_id = :ns AND state = 'running' AND worker_id = :worker_id
 
@@ -48,5 +48,5 @@ FROM :input_rows
 WHERE job.state <> 'running'
   -- @guard postgres-token-reset-checks-token
   AND job.token = input.token
-  AND @job_by_id
+  AND @job_by_id(input)
 RETURNING input.i
