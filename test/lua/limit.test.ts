@@ -131,3 +131,18 @@ test('jobs that an earlier release parked are found, and are not overtaken while
   }
   expect(second.sort()).toEqual(keys.map((_, n) => `b${n}`).sort())
 })
+
+test('a type that one fair claim restores twice does not go first in the next claim', async () => {
+  await queue.run('queue_policy', ['-', '-', '-', 1, '-', '', '', '', 1, '-'])
+  const definition = 'type\n{"concurrencyKey":"a"}\nu'
+  const jobs = Array.from({ length: 300 }, (_, index) => [...withKey(`a${index}`, 'a'), definition])
+  await queue.run('job_enqueue', jobs.flat())
+  // A worker without their handler sets the jobs aside, a batch per claim.
+  for (let round = 0; round < 3; round += 1) await queue.run('job_claim', [1, 'w', 'n', 60_000, 0, 'other'])
+  await queue.run('job_enqueue', [...withKey('c0', 'c'), 'other\n\nu', ...withKey('c1', 'c'), 'other\n\nu'])
+  expect(claimed(await queue.run('job_claim', [1, 'w', 'n', 60_000, 0, 'other']))).toEqual(['c0'])
+  // The limit per key leaves this claim short, so it restores a second batch.
+  expect(await claim(2)).toEqual(['a0'])
+  await limit('', '', '')
+  expect(await claim(1)).toEqual(['c1'])
+})

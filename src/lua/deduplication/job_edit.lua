@@ -102,8 +102,12 @@ local function move_job(definition, header, job, stored_run)
   add_in_state(id, header, state, previous_state)
 end
 
+local function is_empty_or_integer(text)
+  return text == '' or Counter.is_integer(text)
+end
+
 -- Redis does not roll back a script that fails, so all checks come before the first write.
-local are_integers = string.find(priority .. ' ' .. run_at .. ' ' .. delay_ms, '^%-?%d* %-?%d* %d*$')
+local are_integers = is_empty_or_integer(priority) and is_empty_or_integer(run_at) and string.find(delay_ms, '^%d*$')
 if not are_integers then return redis.error_reply('HOLDFAST_ARGUMENTS job_edit') end
 check_waiting_sets()
 AssertType.list(Key.fifo)

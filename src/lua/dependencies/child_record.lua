@@ -29,7 +29,7 @@ local function index_parents(id, child_record)
   local parent_ids, pending_members, expired_parents = split_ids(inline_parents), {}, ''
   for index, parent_record in ipairs(batch_read('HMGET', Key.parents, parent_ids)) do
     if not ParentRecord.is_completed(parent_record or '') then
-      add_pair(pending_members, 0, ParentMember.of(id, full_id(parent_ids[index])))
+      add_pair(pending_members, Score.LEXICAL, ParentMember.of(id, full_id(parent_ids[index])))
     elseif ParentRecord.is_completed_and_expired(parent_record) then
       expired_parents = expired_parents .. ' ' .. parent_ids[index]
     end

@@ -51,7 +51,7 @@ local function satisfy_dependencies(dependencies)
     local was_pending = redis.call('ZREM', Key.pending_parents, ParentMember.of(child_id, full_id(parent_id))) == 1
     if was_pending then
       satisfied[#satisfied + 1] = dependency
-      add_pair(notified_members, '0', parent_id .. ChildStatus.NOTIFIED .. full_id(child_id))
+      add_pair(notified_members, Score.LEXICAL, parent_id .. ChildStatus.NOTIFIED .. full_id(child_id))
     end
   end
   batch_write('ZREM', Key.children, pluck(satisfied, 'member'))
@@ -76,7 +76,8 @@ local function complete_other_parents(parent_records, is_retained)
   end
   batch_write('HSET', Key.parents, parent_fields)
   local dependencies = find_same_queue_dependencies(parents)
-  local has_released = #dependencies > 0 and satisfy_dependencies(dependencies)
+  local has_released = false
+  if #dependencies > 0 then has_released = satisfy_dependencies(dependencies) end
   for id, parent in pairs(parents) do
     if report_finished(id, parent) then add_pair(to_notify, now_text, id) end
   end
@@ -102,8 +103,10 @@ local function after_jobs_completed(ids, parent_records, is_retained)
 
   -- Each path takes the parents that the paths before it have left in `with_children`.
   if next(with_children) then complete_trigger_parents(ids, with_children, is_retained) end
-  local has_released_inline = next(with_children) and inline_path.complete_parents(with_children, is_retained)
-  local has_released_other = next(with_children) and complete_other_parents(with_children, is_retained)
+  local has_released_inline = false
+  if next(with_children) then has_released_inline = inline_path.complete_parents(with_children, is_retained) end
+  local has_released_other = false
+  if next(with_children) then has_released_other = complete_other_parents(with_children, is_retained) end
   if has_released_inline or has_released_other then
     -- These flags of check_claim_keys.lua make the claim that follows the ack look for the released jobs.
     has_secondary_sets, has_ready = true, true

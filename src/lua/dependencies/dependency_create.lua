@@ -65,7 +65,7 @@ for id, child in each_pair(ARGV) do
   local parent = registered[id]
   replies[#replies + 1] = parent and parent.reply or StateCode.NOT_FOUND
   if parent and can_add_child(id, child, parent.child_status) then
-    add_pair(new_members, 0, id .. parent.child_status .. child)
+    add_pair(new_members, Score.LEXICAL, id .. parent.child_status .. child)
   end
 end
 batch_write('ZADD', Key.children, new_members)

@@ -47,11 +47,11 @@ local function advance_children(parent_ids, parents)
     if is_only_child and not has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) then
       -- The common case needs no command of its own.
       old_members[#old_members + 1] = only_child[id]
-      add_pair(new_members, '0', id .. ChildStatus.NOTIFIED .. child)
+      add_pair(new_members, Score.LEXICAL, id .. ChildStatus.NOTIFIED .. child)
       is_done[id] = true
     elseif parent then
       local status = take_next_status(id, parent, child)
-      if status then add_pair(new_members, '0', id .. status .. child) end
+      if status then add_pair(new_members, Score.LEXICAL, id .. status .. child) end
     end
   end
   batch_write('ZREM', Key.children, old_members)

@@ -43,7 +43,7 @@ local function store_as_child(id, record, parents, sequence)
     record = record .. ' ' .. Format.sequence(sequence) .. ' ' .. parents
   else
     for parent in IdList.each(parents) do
-      add_pair(writes.pending_parents, '0', ParentMember.of(id, with_queue_name(parent)))
+      add_pair(writes.pending_parents, Score.LEXICAL, ParentMember.of(id, with_queue_name(parent)))
     end
   end
   add_pair(writes.blocked_children, id, record)
@@ -59,7 +59,7 @@ local function store_as_parent(id, children, replayed)
     add_pair(writes.parents, id, ParentRecord.UNFINISHED .. replayed .. ' ' .. children)
   else
     for child in IdList.each(children) do
-      add_pair(writes.children, '0', id .. ChildStatus.UNNOTIFIED .. with_queue_name(child))
+      add_pair(writes.children, Score.LEXICAL, id .. ChildStatus.UNNOTIFIED .. with_queue_name(child))
     end
     add_pair(writes.parents, id, ParentRecord.UNFINISHED .. replayed)
   end
@@ -109,7 +109,7 @@ local function add_trigger(id, trigger)
   index_children(id, parent)
   set_flag(parent, ParentFlag.HAS_CHILDREN)
   save_parent(id, parent)
-  redis.call('ZADD', Key.children, 0, id .. ChildStatus.UNNOTIFIED .. trigger)
+  redis.call('ZADD', Key.children, Score.LEXICAL, id .. ChildStatus.UNNOTIFIED .. trigger)
 end
 
 -- A debounced job that was merged into an existing job passes its triggers on to that job. `owner_ids` has the existing

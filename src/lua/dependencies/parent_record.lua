@@ -63,7 +63,7 @@ local function index_children(id, parent)
   local status = parent.state == ParentState.COMPLETED and ChildStatus.NOTIFIED or ChildStatus.UNNOTIFIED
   local members = {}
   for child in IdList.each(parent.inline) do
-    add_pair(members, 0, id .. status .. full_id(child))
+    add_pair(members, Score.LEXICAL, id .. status .. full_id(child))
   end
   parent.inline = ''
   batch_write('ZADD', Key.children, members)

@@ -63,6 +63,9 @@ export const SortedSet = {
   lowest_score: (key: string): string => `tonumber(redis.call('ZRANGE', ${key}, 0, 0, 'WITHSCORES')[2])`,
 }
 
+/** All members of a set that is read with ZRANGEBYLEX have this score, so that they sort by their text. */
+export const Score = { LEXICAL: '0' } as const
+
 /** Ends a ZRANGEBYLEX over a prefix: each character sorts after those that can follow the prefix. */
 export const SortsAfter = { SPACE: '!', SLASH: '0', DIGITS: ':', HEX: 'g', ALL: '~' } as const
 
@@ -318,6 +321,7 @@ export const KeyMember = { digest: slice(1, 40), key: slice(41) }
  */
 export const KeyOrder = {
   HEAD: '-1',
+  FIRST_TURN: '0',
   BLOCKED: 1e15,
   BELOW_BLOCKED: '(1000000000000000',
   INDEXED: 'indexed', // sorts after every digest, so earlier releases accept it as a cursor

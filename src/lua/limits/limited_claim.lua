@@ -4,7 +4,7 @@
 -- so that other queues, and calls that only ack, do not pay for them.
 
 -- Validates the queue's limits. Returns the claim function, and whether workers must treat the queue as limited.
-local function limited_claims(limits_text)
+local function prepare_limited_claim(limits_text)
 --@include limits/read_limits limits/keys/key_policy
   local limits, policy = read_limits(limits_text or Limits.NONE), read_key_policy()
 
@@ -18,3 +18,6 @@ local function limited_claims(limits_text)
   local has_limit = limits.in_flight or limits.rate or limits.per_key or policy.rate or policy.has_state
   return claim, has_limit or (not policy.is_fair and redis.call('EXISTS', Key.parked, Key.key_order) == 2)
 end
+
+-- Fails if the limits are corrupt. Preparing a claim checks them, and writes nothing.
+local check_limits = prepare_limited_claim

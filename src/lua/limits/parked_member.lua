@@ -1,23 +1,22 @@
 -- Builds the members of `Key.parked`, which holds the runnable jobs that a claim had to skip. Members sort by group and
 -- then in claim order (see `Parked`), so one lookup finds the first job of a group, or the next group.
-local PRIORITY_MAX = 2147483647
 
 -- Turns a score of `Key.ready`, which is the negated priority, into text that sorts the same way.
 local function priority_rank(score)
+  local PRIORITY_MAX = 2147483647
   return string.format('%010.0f', PRIORITY_MAX + score)
 end
 
 -- `group` is a concurrency key or a `TypeLabel`. In a fair queue, a label has both a type and a key. Its digest then
 -- joins half of the digest of each, so that the groups of one type are adjacent.
-local function parked_member(group, priority, entry)
+local function group_digest(group)
   local label, key = TypeLabel.label_and_key(group)
-  local digest
-  if label then
-    digest = Digest.short(redis.sha1hex(label)) .. Digest.short(redis.sha1hex(key))
-  else
-    digest = redis.sha1hex(group)
-  end
-  return digest .. priority_rank(-priority) .. entry
+  if not label then return redis.sha1hex(group) end
+  return Digest.short(redis.sha1hex(label)) .. Digest.short(redis.sha1hex(key))
+end
+
+local function parked_member(group, priority, entry)
+  return group_digest(group) .. priority_rank(-priority) .. entry
 end
 
 -- Returns the first `count` members of the group with this digest, or the first after the member `after`.

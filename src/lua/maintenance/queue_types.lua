@@ -33,7 +33,7 @@ end
 local function listed_parked_types(max_count)
   local types = {}
   for _, entry in ipairs(parse_labels(redis.call('HGET', Key.meta, Meta.TYPE_LABELS) or '')) do
-    if #types < max_count and first_parked_under(entry) then table.insert(types, entry.type) end
+    if #types < max_count and first_parked_under(entry.type) then table.insert(types, entry.type) end
   end
   return types
 end

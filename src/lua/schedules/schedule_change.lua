@@ -25,7 +25,7 @@ local function replace_schedule(id, revision, check_at, record)
     redis.call('ZREM', Key.schedule_ids, id)
   else
     redis.call('HSET', Key.schedules, id, record)
-    redis.call('ZADD', Key.schedule_ids, 0, id)
+    redis.call('ZADD', Key.schedule_ids, Score.LEXICAL, id)
   end
   if check_at == '' then
     redis.call('ZREM', Key.schedule_checks, ScheduleCheck.SCHEDULE .. id)

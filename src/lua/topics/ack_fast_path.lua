@@ -105,9 +105,8 @@ local function prepare_leases(ids, type_list)
     if type_list ~= '\n' and not string.find(type_list, '\n' .. type_line, 1, true) then return nil end
     local token_number = ordinal + index - 1
     local run_record = state_and_token .. token_number .. RunRecord.FIRST_ATTEMPT_COUNTS .. sequence .. times .. created
-    local pair_end = index * 2
-    run_fields[pair_end - 1], run_fields[pair_end] = id, run_record
-    lease_members[pair_end - 1], lease_members[pair_end] = expires_at, id
+    Pairs.set(run_fields, index, id, run_record)
+    Pairs.set(lease_members, index, expires_at, id)
   end
   return { ids = ids, definitions = definitions, run_fields = run_fields, lease_members = lease_members }
 end

@@ -5,10 +5,8 @@
 -- `completed_leases` (ack.lua) lists the jobs that this call has completed, whose leases are removed after the claim.
 --@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/parked_member
 
-local HEADS_MAX = 1024
-
--- job_ack_and_claim calls this to validate the limits before any write.
-local limited_claims = read_limits
+-- Fails if the limits are corrupt. Reading them checks them, and writes nothing.
+local check_limits = read_limits
 
 -- Parses the `limit` argument: a count, then `,<hex number>` per partition, then `\n<name>` per job type. In the
 -- result, `types` is nil if the worker handles all types.
@@ -24,6 +22,7 @@ end
 
 -- Returns the heads in the worker's partitions, and whether this call has created a head for another worker.
 local function read_heads(request)
+  local HEADS_MAX = 1024
   local members_and_scores = redis.call('ZRANGE', Key.heads, 0, HEADS_MAX - 1, 'WITHSCORES')
   local heads, should_wake_others = {}, false
   -- After a change of the partition count, a new partition is closed until the old ones with its keys have drained.
@@ -62,7 +61,7 @@ local function pick_heads(heads, max_count, types, max_per_key)
   local function pick_or_skip(head, id, definition, key)
     local entry = Format.time(head.run_at) .. Definition.sequence(definition or '') .. id
     if definition and types and not types[parse_job_type(definition)] then
-      add_pair(picked.unhandled, 0, unhandled_member(definition, entry))
+      add_pair(picked.unhandled, Score.LEXICAL, unhandled_member(definition, entry))
     elseif key and (running_by_key[key] or 0) >= max_per_key then
       picked.is_blocked_by_key = true
     else
@@ -114,7 +113,8 @@ local function claim_heads(request, limits, result)
   local picked = pick_heads(heads, allowance.max_jobs, request.types, limits.per_key)
   picked.ready_ids, picked.runs = picked.ids, batch_read('HMGET', Key.runs, picked.ids)
   if #picked.ids + #picked.unhandled > 0 then picked.update_parked = update_heads end
-  result.ids, result.definitions, result.previous_runs, result.retry_settings = lease_jobs(picked, 0)
+  local placeholder_count = 0 -- only `Key.fifo` has placeholders, and a topic does not use it
+  result.ids, result.definitions, result.previous_runs, result.retry_settings = lease_jobs(picked, placeholder_count)
   local count = #result.ids
   use_tokens(limits, count)
 

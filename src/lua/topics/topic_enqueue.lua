@@ -51,7 +51,7 @@ local function move_to_front(id, member, placement)
   local front = Placement.partition(placement) .. Placement.FRONT_POSITION
   local run_at, original_position = Placement.run_at(placement), Placement.position_and_sequence(placement)
   redis.call('ZREM', Key.partition_queues, member)
-  redis.call('ZADD', Key.partition_queues, 0, front .. id)
+  redis.call('ZADD', Key.partition_queues, Score.LEXICAL, front .. id)
   redis.call('HSET', Key.placements, id, front .. run_at .. original_position)
 end
 
@@ -87,7 +87,7 @@ local function add_to_partition(batch, topic, index, sequence)
   end
   -- Only a replay, or a job in an empty partition, can become the head.
   if is_replay or not first_in_partition(partition) then partitions_needing_head[partition] = true end
-  add_pair(topic.new_members, 0, partition .. position .. sequence .. id)
+  add_pair(topic.new_members, Score.LEXICAL, partition .. position .. sequence .. id)
   add_pair(topic.new_placements, id, partition .. position .. sequence .. Format.time(batch.specs[index].run_at))
 end
 

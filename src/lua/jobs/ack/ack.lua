@@ -4,19 +4,8 @@
 
 -- The `AckCode` of each ack so far.
 local ack_results = {}
--- The ids of the completed jobs. The script removes their leases after it has added the new ones, because Redis
--- rebuilds an emptied sorted set in a slower encoding.
+-- The ids of the completed jobs. job_ack_and_claim.lua removes their leases after its claim.
 local completed_leases = {}
--- The states that a job can be in after each kind of ack, used to recognise a resend. See STATES_AFTER in rules.ts.
-local STATES_AFTER = {
-  complete = RunState.COMPLETED,
-  retry = RunState.WAITING .. RunState.QUEUED .. RunState.CANCELLED,
-  dead = RunState.DEAD,
-  cancel = RunState.CANCELLED,
-  release = RunState.QUEUED .. RunState.WAITING .. RunState.CANCELLED,
-  requeue = RunState.QUEUED .. RunState.WAITING,
-  wait = RunState.WAITING .. RunState.QUEUED .. RunState.CANCELLED,
-}
 
 -- Returns the `AckCode` of an ack whose token does not hold the lease. A resend gets ALREADY_APPLIED.
 local function unapplied_result(id, run_record, token, kind)
@@ -28,6 +17,16 @@ local function unapplied_result(id, run_record, token, kind)
     return AckCode.GONE
   end
   if not run_record or not has_token(run_record, token) then return AckCode.LEASE_LOST end
+  -- The states that a job can be in after each kind of ack, used to recognise a resend. See STATES_AFTER in rules.ts.
+  local STATES_AFTER = {
+    complete = RunState.COMPLETED,
+    retry = RunState.WAITING .. RunState.QUEUED .. RunState.CANCELLED,
+    dead = RunState.DEAD,
+    cancel = RunState.CANCELLED,
+    release = RunState.QUEUED .. RunState.WAITING .. RunState.CANCELLED,
+    requeue = RunState.QUEUED .. RunState.WAITING,
+    wait = RunState.WAITING .. RunState.QUEUED .. RunState.CANCELLED,
+  }
   local state = RunRecord.state(run_record)
   if not string.find(STATES_AFTER[kind], state, 1, true) then return AckCode.LEASE_LOST end
   -- Retries and suspensions have the same state, so the set that holds the job shows which one was applied.

@@ -124,23 +124,23 @@ function APPLY.cancel(ack, job)
   job.state = RunState.CANCELLED
 end
 
--- Applies an ack, and returns its `AckCode`. `is_reaped` marks an ack that the reaper sends for a worker that is gone.
--- It applies only if the lease has expired, and revokes the token.
-local function ack_other(ack, is_reaped)
+-- Applies an ack, and returns its `AckCode`. The reaper sets `ack.is_reaped` when it acks for a worker that is gone.
+-- Such an ack applies only if the lease has expired, and revokes the token.
+local function ack_other(ack)
   local run_record = redis.call('HGET', Key.runs, ack.id)
   if not run_record or not holds_lease(run_record, ack.token) then
     -- A release with a delay schedules the job, as a wait does.
     local kind = ack.kind == 'release' and ack.delay_ms and 'wait' or ack.kind
     local result = unapplied_result(ack.id, run_record, ack.token, kind)
     -- The reaper uses the worker's token, so an ack that is already applied may be the worker's. Report a lost lease.
-    if is_reaped and result == AckCode.ALREADY_APPLIED then return AckCode.LEASE_LOST end
+    if ack.is_reaped and result == AckCode.ALREADY_APPLIED then return AckCode.LEASE_LOST end
     return result
   end
 
   local definition = redis.call('HGET', Key.definitions, ack.id)
   if not definition then return AckCode.GONE end
   -- @guard redis-reap-checks-expiry
-  if is_reaped and tonumber(redis.call('ZSCORE', Key.leases, ack.id) or 0) > now then return AckCode.LEASE_LOST end
+  if ack.is_reaped and tonumber(redis.call('ZSCORE', Key.leases, ack.id) or 0) > now then return AckCode.LEASE_LOST end
   local job = parse_run(run_record)
   local header = parse_header(definition)
   local kind = ack.kind
@@ -160,7 +160,7 @@ local function ack_other(ack, is_reaped)
   redis.call('ZREM', Key.leases, ack.id)
   APPLY[kind](ack, job, header)
   -- @guard redis-reap-clears-token
-  if is_reaped then job.token = revoked_token(job.token) end
+  if ack.is_reaped then job.token = revoked_token(job.token) end
   if kind == 'dead' then
     finish(ack.id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = ack.retention_ms, code = ack.code })
   elseif kind == 'cancel' then

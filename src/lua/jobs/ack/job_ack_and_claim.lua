@@ -33,6 +33,13 @@
 --@include jobs/claim/claim_and_reply
 --@end
 
+-- The state that this script shares with its includes, by owner:
+-- - The loader: `args_read` is the position of the last argument read. Reading updates or completions advances it.
+-- - ack.lua: each ack adds its code to `ack_results`, and each completion adds its job's id to `completed_leases`.
+-- - check_keys.lua: `has_ready`, `has_secondary_sets` and `has_steps` are false if those keys are empty, which lets
+--   later steps skip them.
+-- - free_keys.lua: `dedupe_state.has_released` becomes true if a finished job unblocks the next job with its key.
+
 -- Returns the position of the last argument of the completions, which follow position `offset`.
 local function skip_completions(offset)
   offset = offset + unretained_count * ArgCount.UNRETAINED_ACK
@@ -72,11 +79,12 @@ if #ARGV < effects_offset or (#ARGV - effects_offset) % ArgCount.EFFECT ~= 0 the
 end
 local other_acks = read_other_acks(completions_end, effects_offset)
 
--- Check the queue. This also sets `has_ready`, `has_secondary_sets` and `has_steps`, which say what keys exist.
+-- Check the queue.
 local paused, placeholder_count, limits_text, awaited_until = check_keys_and_read_meta()
 --@if dependencies
--- A queue that has only the feed takes unretained completions. They lack the output that a parent must store for its
--- children, so the client sends them again as retained completions if the queue has gained dependencies.
+-- An unretained completion carries no output, but a parent must store its output for its children. The client sends one
+-- here if it knows of no dependencies, and needs this variant of the script only to write the job event feed. If the
+-- queue has dependencies after all, this error makes the client resend the completions with their outputs.
 -- @guard redis-feed-ack-refuses-dependencies
 if unretained_count ~= '0' and redis.call('EXISTS', Key.parents, Key.blocked_children) > 0 then
   return redis.error_reply(ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies')
@@ -88,10 +96,13 @@ if #ARGV > effects_offset then
 --@include entities/completion_effects
   apply_effects = prepare_effects(effects_offset + 1)
 end
--- Parse the limits now, so that corrupt limits fail the call before any write.
-if limits_text then limited_claims(limits_text) end
-local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
-check_permissions(Key.meta, is_plain_fifo and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' } or MOVE_COMMANDS)
+if limits_text then check_limits(limits_text) end
+do
+  -- Each permission check takes time, so a plain FIFO queue checks only the commands that it needs.
+  local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
+  local write_commands = is_plain_fifo and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' } or MOVE_COMMANDS
+  check_permissions(Key.meta, write_commands)
+end
 
 -- Write. Unread signals are collected after the updates, which consume signals, and before the acks, which delete them.
 if #updates > 0 then apply_updates(updates) end
@@ -99,13 +110,14 @@ local unread_signals = has_steps and find_unread_signals()
 local ack_codes = apply_acks(other_acks)
 if apply_effects then apply_effects(ack_results) end
 local reply = claim_and_reply(ack_codes, paused, placeholder_count, limits_text)
+-- Remove the old leases only after adding the new ones: Redis rebuilds an emptied sorted set in a slower encoding.
 batch_write('ZREM', Key.leases, completed_leases)
 
 -- Add the consequences of the acks to the reply.
 if awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
 if dedupe_state.needs_wake_up then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
 if unread_signals and #unread_signals > 0 then
-  -- A nil would end the reply.
+  -- Redis cuts a reply off at its first nil, so fill the gap before the signals.
   reply[ReplyIndex.THROTTLE] = reply[ReplyIndex.THROTTLE] or false
   reply[ReplyIndex.UNREAD_SIGNALS] = unread_signals
 end

@@ -1,7 +1,9 @@
 -- Claims jobs from an ordinary queue, for job_claim and job_ack_and_claim. It first promotes the delayed jobs that are
 -- due, which makes them runnable, and then leases as many jobs as the script's `limit` argument asks for.
 --
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`. `has_ready` and
+-- `has_secondary_sets` (check_claim_keys.lua) are false if those sets are empty, and `completed_leases` (ack.lua) lists
+-- the jobs that this call has completed.
 --@include lib/check_claim_keys jobs/claim/lease_jobs limits/limited_claim
 
 -- The job types that the claim covers, as a set. nil means all types.
@@ -47,7 +49,7 @@ local function claim_and_reply(ack_codes, paused, placeholder_count, limits_text
   end
   local claim_limited, is_limited = nil, false
   if limits_text or types then
-    claim_limited, is_limited = limited_claims(limits_text)
+    claim_limited, is_limited = prepare_limited_claim(limits_text)
   end
   local result = { flags = '', throttle = '', ids = {}, definitions = {}, runs = {}, retry_settings = {} }
   if limit ~= ClaimLimit.NO_CLAIM then

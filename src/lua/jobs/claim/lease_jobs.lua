@@ -7,7 +7,9 @@
 -- - taken, placeholders_taken: the entries to remove from the queue (see remove_claimed.lua).
 -- - update_parked: an optional function that makes the claim's further writes.
 --
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
+-- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`. `has_ready` and
+-- `has_secondary_sets` (check_claim_keys.lua) are false if those sets are empty. `move_feed` (move_hook.lua) is set if
+-- the job event feed records every state change.
 --@include jobs/claim/ready_order lib/permissions lib/move_hook
 
 -- Returns the previous runs by position, and the ids of the jobs from `Key.ready`. Only those can have run before.
@@ -99,7 +101,8 @@ local function lease_jobs(claimable, placeholder_count)
   local ids = leases.ids
   local retry_settings = leases.has_run and batch_read('HMGET', Key.retry_settings, ids) or {}
   local uses_only_fifo = not (has_secondary_sets or has_ready or has_other_writes)
-  check_permissions(Key.meta, uses_only_fifo and { 'ZADD', 'LTRIM' } or MOVE_COMMANDS)
+  local write_commands = uses_only_fifo and { 'ZADD', 'LTRIM' } or MOVE_COMMANDS
+  check_permissions(Key.meta, write_commands)
 
   batch_write('HSET', Key.runs, leases.runs)
   remove_claimed(claimable.taken, claimable.placeholders_taken, placeholder_count)

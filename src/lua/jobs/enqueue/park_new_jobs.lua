@@ -20,7 +20,7 @@ local function park_new_jobs(batch, queue)
       table.insert(key_members, digest_by_key[key] .. key)
     end
     -- All scores are 0, so the members sort as text: by key, then priority, then time.
-    add_pair(parked_members, '0', digest_by_key[key] .. rank .. entry)
+    add_pair(parked_members, Score.LEXICAL, digest_by_key[key] .. rank .. entry)
     return true
   end
 

@@ -75,7 +75,8 @@ local decisions = read_other_acks(args_read, #ARGV)
 check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 for index, ack in ipairs(decisions) do
-  ack_results[index] = ack_other(ack, true)
+  ack.is_reaped = true
+  ack_results[index] = ack_other(ack)
 end
 local expired = find_expired()
 local codes = table.concat(ack_results) .. released_suffix()

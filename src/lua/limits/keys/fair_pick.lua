@@ -1,21 +1,25 @@
 -- Picks the jobs of a fair queue in weighted round robin over its concurrency keys. Each key has a group of runnable
--- jobs in `Key.parked`, and a member in the rotation (key_order.lua). A key whose turn has ended goes to the end of the
--- rotation. If the claim is full in the middle of a turn, the key stays in front and continues in the next claim.
+-- jobs in `Key.parked`. The keys take turns, in an order called the rotation, which `Key.key_order` stores. A key whose
+-- turn has ended goes to the end. If the claim is full in the middle of a turn, the key continues in the next claim.
+--
+-- A `visit` is a key that this claim has reached: its `key_member` in the rotation, its `state` (limits and weight), a
+-- `cursor` over its jobs, and its new place in the rotation (`turn`) once a turn has ended.
 --@include limits/keys/key_pick
 
 -- A turn also ends after this many jobs that the worker does not handle, so that they cannot delay other keys.
 local UNHANDLED_PER_TURN = 20
 
 -- Serves one turn of a key. If the turn ends and the key has more jobs, the key joins `rotation.next_round`.
-local function serve_turn(rotation, pick, state)
+local function serve_turn(rotation, pick, visit)
+  local state, cursor = visit.state, visit.cursor
   if not can_start(pick, state) then return end
   local weight, start_count, unhandled_count = state.weight or 1, state.turn_starts or 0, 0
-  while peek(state, math.min(weight * rotation.expected_rounds, pick.max_jobs) + 1) do
+  while peek(cursor, math.min(weight * rotation.expected_rounds, pick.max_jobs) + 1) do
     if not has_room(pick) then
       state.turn_starts = start_count > 0 and start_count or nil
       return
     end
-    if take_parked(pick, state) then
+    if take_parked(pick, state, cursor) then
       start_count = start_count + 1
     else
       unhandled_count = unhandled_count + 1
@@ -23,8 +27,8 @@ local function serve_turn(rotation, pick, state)
     if start_count >= weight or unhandled_count >= UNHANDLED_PER_TURN or not can_start(pick, state) then break end
   end
   rotation.last_turn = rotation.last_turn + 1
-  state.turn, state.turn_starts = rotation.last_turn, nil
-  if peek(state, 2) then table.insert(rotation.next_round, state) end
+  visit.turn, state.turn_starts = rotation.last_turn, nil
+  if peek(cursor, SHORT_READ) then table.insert(rotation.next_round, visit) end
 end
 
 -- Serves the only turn of a key that has no limit, pause or weight. It does the same as `serve_turn` without building
@@ -55,23 +59,23 @@ local function serve_first_round(rotation, pick, policy, key_members)
     if allows_plain_turns and not stored_records[keys[index]] then
       serve_plain_turn(rotation, pick, key_members[index])
     else
-      local state = get_state(keys[index])
-      state.digest = KeyMember.digest(key_members[index])
-      table.insert(rotation.visited, state)
-      serve_turn(rotation, pick, state)
+      local cursor = new_cursor(KeyMember.digest(key_members[index]))
+      local visit = { key_member = key_members[index], state = get_state(keys[index]), cursor = cursor, turn = false }
+      table.insert(rotation.visited, visit)
+      serve_turn(rotation, pick, visit)
     end
   end
 end
 
 local function write_rotation(rotation, policy)
-  for _, state in ipairs(rotation.visited) do
-    local key_member, unblocks_at = state.digest .. state.key, blocked_until(state)
-    if state.is_drained and not peek(state, 2) then
+  for _, visit in ipairs(rotation.visited) do
+    local key_member, unblocks_at = visit.key_member, blocked_until(visit.state)
+    if visit.cursor.is_drained and not peek(visit.cursor, SHORT_READ) then
       table.insert(rotation.drained_members, key_member)
     elseif unblocks_at then
       add_pair(rotation.new_scores, time_score(policy, unblocks_at), key_member)
-    elseif state.turn then
-      add_pair(rotation.new_scores, state.turn, key_member)
+    elseif visit.turn then
+      add_pair(rotation.new_scores, visit.turn, key_member)
     end
   end
   batch_write('ZADD', Key.key_order, rotation.new_scores)
@@ -80,12 +84,13 @@ end
 
 -- Reads up to `max_keys` keys. Returns a function that writes the new order of the keys.
 local function pick_fair(policy, pick, max_keys)
-  local key_members = redis.call('ZRANGEBYSCORE', Key.key_order, '0', KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, max_keys)
+  local key_members =
+    redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.FIRST_TURN, KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, max_keys)
   local rotation = {
     last_turn = last_turn(),
     has_unread_keys = #key_members >= max_keys,
     expected_rounds = math.ceil(pick.max_jobs / math.max(1, #key_members)),
-    visited = {}, -- the states of the keys that were offered a turn
+    visited = {}, -- a `visit` per key that was offered a turn
     next_round = {},
     new_scores = {}, -- to write to `Key.key_order`
     drained_members = {}, -- to remove from it
@@ -98,8 +103,8 @@ local function pick_fair(policy, pick, max_keys)
   while #rotation.next_round > 0 do
     local round = rotation.next_round
     rotation.next_round = {}
-    for _, state in ipairs(round) do
-      if has_room(pick) then serve_turn(rotation, pick, state) end
+    for _, visit in ipairs(round) do
+      if has_room(pick) then serve_turn(rotation, pick, visit) end
     end
   end
   return function()

@@ -60,7 +60,7 @@ end
 local function index_key(policy, state)
   local member, unblocks_at = redis.sha1hex(state.key) .. state.key, blocked_until(state)
   if has_override(state) or state.paused_until then
-    redis.call('ZADD', Key.key_settings, '0', member)
+    redis.call('ZADD', Key.key_settings, Score.LEXICAL, member)
   else
     redis.call('ZREM', Key.key_settings, member)
   end

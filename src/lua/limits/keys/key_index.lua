@@ -1,5 +1,6 @@
 -- Maintains the index through which claims find parked jobs. A parked job is runnable, but waits in `Key.parked`, in a
 -- group for its concurrency key or for its type. `Key.key_order` lists the keys, and `Meta.TYPE_LABELS` the types.
+-- A digest (SHA-1) identifies a group. In a fair queue the keys take turns, in an order called the rotation.
 --
 -- Each function does one bounded batch, so any later claim or maintenance call can continue the work.
 --@include limits/keys/key_store limits/keys/key_labels limits/keys/job_keys jobs/claim/remove_claimed
@@ -32,7 +33,7 @@ local function park_in_rotation(jobs)
       digests[job.key] = redis.sha1hex(job.key)
       key_members[#key_members + 1] = digests[job.key] .. job.key
     end
-    add_pair(parked_members, '0', digests[job.key] .. job.order)
+    add_pair(parked_members, Score.LEXICAL, digests[job.key] .. job.order)
   end
   batch_write('ZADD', Key.parked, parked_members)
   join_rotation(key_members)
@@ -100,7 +101,8 @@ end
 -- Does one batch of the pending work. Returns whether more remains.
 local function index_keys(policy, max_count)
   if policy.index_cursor then continue_rebuild(policy, max_count) end
-  local has_due_keys = policy.is_keyed and reorder_due_keys(policy, max_count)
+  local has_due_keys = false
+  if policy.is_keyed then has_due_keys = reorder_due_keys(policy, max_count) end
   return has_due_keys or policy.index_cursor
 end
 

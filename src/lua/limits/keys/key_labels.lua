@@ -23,9 +23,9 @@ local function format_label(label)
   return label.last_digest .. (label.is_skipped_next and '+' or '') .. ' ' .. label.type .. '\n'
 end
 
--- Returns the first job of a label, or with `after_digest` the first job of the group after that one.
-local function first_parked_under(label, after_digest)
-  local prefix = label_prefix(label.type)
+-- Returns the first job under a type's label, or with `after_digest` the first job of the group after that one.
+local function first_parked_under(job_type, after_digest)
+  local prefix = label_prefix(job_type)
   local range_start = after_digest and '(' .. after_digest .. SortsAfter.DIGITS or '[' .. prefix
   return redis.call('ZRANGEBYLEX', Key.parked, range_start, '(' .. prefix .. SortsAfter.HEX, 'LIMIT', '0', '1')[1]
 end
@@ -34,7 +34,7 @@ end
 local function next_groups(label, max_count)
   local digests, digest = {}, label.last_digest ~= '' and label.last_digest
   while #digests < max_count do
-    local member = digest and first_parked_under(label, digest) or first_parked_under(label)
+    local member = digest and first_parked_under(label.type, digest) or first_parked_under(label.type)
     digest = member and Parked.digest(member)
     if not digest or digest == digests[1] then break end
     digests[#digests + 1] = digest

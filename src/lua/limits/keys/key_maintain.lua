@@ -46,12 +46,15 @@ for _, set in ipairs({ Key.ready, Key.waiting_index, Key.parked, Key.key_order, 
   AssertType.sorted_set(set)
 end
 AssertType.hash(Key.concurrency_keys)
-read_counter(Meta.ORPHAN_COUNT)
+read_counter(Meta.ORPHAN_COUNT) -- fails now if `index_runnable` could not increment it
 local placeholder_count, had_backlog = read_counter(Meta.PLACEHOLDER_COUNT), has_backlog(policy)
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 -- The call ends after the first step that has more work, which keeps it short.
 if index_keys(policy, BATCH) then return 1 end
 if had_backlog then index_runnable(BATCH, placeholder_count) end
-local has_more = has_backlog(policy) or expire_keys(policy) or drop_outdated(policy) or drop_unused_state(policy)
-return has_more and 1 or 0
+if has_backlog(policy) then return 1 end
+if expire_keys(policy) then return 1 end
+if drop_outdated(policy) then return 1 end
+if drop_unused_state(policy) then return 1 end
+return 0

@@ -6,9 +6,10 @@
 
 -- Returns the score of the last key in the rotation, or 0 if the rotation is empty.
 local function last_turn()
-  return tonumber(
-    redis.call('ZREVRANGEBYSCORE', Key.key_order, KeyOrder.BELOW_BLOCKED, '0', 'WITHSCORES', 'LIMIT', 0, 1)[2]
-  ) or 0
+  local member_and_score = redis.call(
+    'ZREVRANGEBYSCORE', Key.key_order, KeyOrder.BELOW_BLOCKED, KeyOrder.FIRST_TURN, 'WITHSCORES', 'LIMIT', 0, 1
+  )
+  return tonumber(member_and_score[2]) or 0
 end
 
 -- Adds keys to the end of the rotation, and returns how many were new. A key that has a turn or is blocked stays where

@@ -3,10 +3,17 @@
 --
 -- A skipped job is parked: it moves to a group in `Key.parked`. The group is that of its concurrency key, or a label
 -- for its type if the worker has no handler for it. A `state` has the limits of one key (see key_state.lua).
+--
+-- Three strings stand for a job, and each contains the one before:
+-- - entry: its run time, enqueue number and id.
+-- - order: its priority and entry. These strings sort in claim order.
+-- - member: the digest (SHA-1) of its group, and its order. This is what `Key.parked` stores.
 --@include limits/keys/key_index
 
 -- Bounds the work of one claim that starts no job.
 local SKIPPED_MAX = 250
+-- The members that one read of a group gets. Two are enough to take a job and see whether another follows.
+local SHORT_READ, LONG_READ = 2, 250
 
 local function new_pick(request, max_jobs)
   return {
@@ -23,9 +30,9 @@ local function new_pick(request, max_jobs)
     count = 0,
     entries = {},
     ids = {},
-    may_have_run = {},
-    taken = { ready = 0, fifo = 0 },
-    placeholders_taken = 0,
+    may_have_run = {}, -- by position: whether to look for an earlier run
+    taken = { ready = 0, fifo = 0 }, -- how many entries to remove from `Key.ready` and `Key.fifo`
+    placeholders_taken = 0, -- how many of those entries were left by removed jobs
   }
 end
 
@@ -43,7 +50,7 @@ local function is_full(pick, state)
   if not state.max then return false end
   local request = pick.request
   request.running_by_key = request.running_by_key or count_running_by_key(request.completed_ids)
-  return (request.running_by_key[state.key] or 0) + state.taken >= state.max
+  return (request.running_by_key[state.key] or 0) + state.picked_count >= state.max
 end
 
 local function can_start(pick, state)
@@ -52,22 +59,26 @@ local function can_start(pick, state)
   return not (state.max and is_full(pick, state))
 end
 
--- Returns the next member of the group with the digest `reader.digest`, without consuming it. The first read gets
--- `count` members, and later reads double. The state of a key also serves as the reader of its group.
-local function peek(reader, count)
-  local members = reader.members
-  if members and (members[reader.next_index] or reader.is_drained) then return members[reader.next_index] end
-  if members then count = math.min(2 * #members, SKIPPED_MAX) end
+-- A cursor reads one group in pages. `members` is the current page, and `is_drained` is true on the last one.
+local function new_cursor(digest)
+  return { digest = digest, members = false, next_index = 1, is_drained = false }
+end
+
+-- Returns the next member without consuming it. The first page has `count` members, and later pages double.
+local function peek(cursor, count)
+  local members = cursor.members
+  if members and (members[cursor.next_index] or cursor.is_drained) then return members[cursor.next_index] end
+  if members then count = math.min(2 * #members, LONG_READ) end
   -- Passing the most common count as a string saves Redis from formatting a float.
-  members = read_group(reader.digest, count == 2 and '2' or count, members and members[#members])
-  reader.members, reader.next_index, reader.is_drained = members, 1, #members < count
+  members = read_group(cursor.digest, count == 2 and '2' or count, members and members[#members])
+  cursor.members, cursor.next_index, cursor.is_drained = members, 1, #members < count
   return members[1]
 end
 
 -- Consumes and returns the member that `peek` returned.
-local function unpark_next(pick, reader)
-  local member = reader.members[reader.next_index]
-  reader.next_index = reader.next_index + 1
+local function unpark_next(pick, cursor)
+  local member = cursor.members[cursor.next_index]
+  cursor.next_index = cursor.next_index + 1
   pick.unparked_members[#pick.unparked_members + 1] = member
   return member
 end
@@ -117,19 +128,20 @@ local function take(pick, state, entry, may_have_run)
   local position = pick.count + 1
   pick.count, pick.may_have_run[position] = position, may_have_run
   pick.entries[position], pick.ids[position] = entry, Entry.id(entry)
-  if state.taken == 0 and (state.rate or state.weight) then pick.changed_keys[#pick.changed_keys + 1] = state end
-  state.taken = state.taken + 1
+  if state.picked_count == 0 and (state.rate or state.weight) then pick.changed_keys[#pick.changed_keys + 1] = state end
+  state.picked_count = state.picked_count + 1
   -- @guard redis-start-takes-key-token
   if state.rate then state.debt = state.debt + state.rate.period_ms end
 end
 
 -- Consumes the next parked job of a key. Returns whether it was picked.
-local function take_parked(pick, state)
-  local member = unpark_next(pick, state)
+local function take_parked(pick, state, cursor)
+  local member = unpark_next(pick, cursor)
   if pick.request.types and skip_if_unhandled(pick, { order = Parked.order(member), key = state.key }) then
     return false
   end
-  take(pick, state, Parked.entry(member), true)
+  local may_have_run = true -- a member does not show whether its job is new
+  take(pick, state, Parked.entry(member), may_have_run)
   return true
 end
 
@@ -137,11 +149,11 @@ end
 local function park_by_type(policy, jobs)
   local members, label_fields, digests, job_types, has_new_type = {}, {}, {}, {}, false
   for _, job in ipairs(jobs) do
-    if not job_types[job.type] and not first_parked_under({ type = job.type }) then has_new_type = true end
+    if not job_types[job.type] and not first_parked_under(job.type) then has_new_type = true end
     job_types[job.type] = true
     local label = type_label(job.type) .. (policy.is_fair and TypeLabel.KEY_SEPARATOR .. job.key or '')
-    digests[label] = digests[label] or Parked.digest(parked_member(label, 0, ''))
-    add_pair(members, '0', digests[label] .. job.order)
+    digests[label] = digests[label] or group_digest(label)
+    add_pair(members, Score.LEXICAL, digests[label] .. job.order)
     add_pair(label_fields, Order.id(job.order), label)
   end
   batch_write('ZADD', Key.parked, members)
@@ -155,10 +167,10 @@ end
 local function write_pick(policy, pick)
   batch_write('ZREM', Key.parked, pick.unparked_members)
   restore_own_keys(pick.unlabelled)
-  pick.has_new_type = #pick.unhandled > 0 and park_by_type(policy, pick.unhandled)
+  if #pick.unhandled > 0 then pick.has_new_type = park_by_type(policy, pick.unhandled) end
   local blocked_members = {}
   for _, job in ipairs(pick.blocked) do
-    add_pair(blocked_members, '0', job.key_digest .. job.order)
+    add_pair(blocked_members, Score.LEXICAL, job.key_digest .. job.order)
   end
   batch_write('ZADD', Key.parked, blocked_members)
   keep_listed(pick.blocked)

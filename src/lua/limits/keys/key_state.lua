@@ -12,9 +12,9 @@
 -- a new epoch, which refills every bucket without touching it. A malformed record is treated as absent.
 local KEY_RECORD = '^(%d*) (%d* %d* %d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (.*)$'
 
--- `taken` counts the jobs of the current claim. The empty key stands for jobs without a key, and has no limits.
+-- `picked_count` counts the jobs of this claim. The empty key stands for jobs without a key, and has no limits.
 local function parse_key(policy, key, record)
-  local state = { key = key, taken = 0, debt = 0 }
+  local state = { key = key, picked_count = 0, debt = 0 }
   if key == '' then return state end
   state.max, state.rate = policy.per_key, policy.rate
   if not record then return state end

@@ -69,7 +69,7 @@ local function read_heads(max_count)
 end
 
 -- Gives each key the member in `Key.key_order` that its first parked job and its state call for. In a fair queue, a key
--- that can start a job goes to the end of the rotation.
+-- that can start a job goes to the end of the rotation, the order in which keys take turns.
 local function reorder_keys(policy, states)
   local old_members, scored_members, rotation_members = {}, {}, {}
   for index, state in ipairs(states) do

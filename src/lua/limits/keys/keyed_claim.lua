@@ -2,7 +2,8 @@
 -- `Key.parked`, where claims find it through an index of keys and job types. The cost of a claim therefore depends on
 -- the number of claimed and running jobs, but not on the backlog or the number of keys.
 --
--- A `request` has the wanted `count` of jobs, and the set of `types` that the worker handles (nil means all).
+-- A `request` has the wanted `count` of jobs, and the set of `types` that the worker handles (nil means all). The
+-- `policy` has the queue's settings for keys, and `policy.labels_text` lists the job types that wait for a handler.
 --@include limits/keys/restore_labels limits/keys/fair_pick limits/keys/ordered_pick
 
 -- Bounds of one claim: jobs or keys indexed, outdated keys removed, and types checked for other workers.
@@ -53,15 +54,19 @@ end
 
 -- Picks and leases jobs, and adds them to `result`. Returns whether jobs that could start may have been left unread.
 local function start_jobs(policy, request, allowance, result)
-  local has_restored = policy.is_fair
-    and policy.labels_text ~= ''
-    and restore_to_front(policy, request.types, allowance.max_jobs)
+  local has_restored = false
+  if policy.is_fair and policy.labels_text ~= '' then
+    has_restored = restore_to_front(policy, request.types, allowance.max_jobs)
+  end
   local pick = pick_jobs(policy, request, allowance)
   result.ids, result.definitions, result.runs, result.retry_settings =
     lease_jobs(pick, policy.is_fair and 0 or request.placeholder_count)
   if pick.has_new_type then result.flags = ClaimFlag.NEW_PARKED_TYPE end
-  -- The restored jobs belonged to blocked keys, so the next claim needs more of them.
-  if has_restored and #result.ids < allowance.max_jobs and restore_to_back(policy, request.types) then return true end
+  if has_restored and #result.ids < allowance.max_jobs then
+    -- The restored jobs belonged to blocked keys, so the next claim needs more of them.
+    local has_restored_more = restore_to_back(policy, request.types)
+    if has_restored_more then return true end
+  end
   return pick.is_truncated or #result.ids < pick.count
 end
 
@@ -71,7 +76,7 @@ local function prune_types(policy, types)
   for index, label in ipairs(parse_labels(policy.labels_text)) do
     local is_handled = handles(types, label.type)
     local is_checked = index <= OTHER_TYPES_MAX or (is_handled and not has_jobs)
-    if not is_checked or first_parked_under(label) then
+    if not is_checked or first_parked_under(label.type) then
       lines[#lines + 1] = format_label(label)
       has_jobs = has_jobs or is_handled
     end
@@ -115,8 +120,14 @@ local function claim_with_limits(limits, policy, request, result)
   if result.has_more then return end
 
   local allowance = read_allowance(limits, request.count, #request.completed_ids)
-  if allowance.max_jobs > 0 and start_jobs(policy, request, allowance, result) then has_unread = true end
-  if policy.labels_text ~= '' and prune_types(policy, request.types) then has_unread = true end
+  if allowance.max_jobs > 0 then
+    local has_unread_jobs = start_jobs(policy, request, allowance, result)
+    has_unread = has_unread_jobs or has_unread
+  end
+  if policy.labels_text ~= '' then
+    local has_parked_jobs = prune_types(policy, request.types)
+    has_unread = has_parked_jobs or has_unread
+  end
   use_tokens(limits, #result.ids)
 
   if #result.ids >= request.count then

@@ -3,7 +3,13 @@
 -- - the window: the jobs at the front of the queue, which no claim has looked at yet.
 -- - the heads: the members of `Key.key_order`, each of which stands for the first parked job of one concurrency key.
 -- - the open groups: the parked jobs of the keys whose head was reached, and of the types that the worker handles.
+--
+-- An `order` is a string that sorts jobs in claim order. An open group has a `cursor` over its jobs, the `order` of the
+-- next one, and either `is_type` or the `state` (limits) of its key.
 --@include limits/keys/key_pick
+
+-- Bounds the groups that one claim opens for job types.
+local TYPE_GROUPS_MAX = 250
 
 local function read_window(scan_size, placeholder_count)
   local entries, scores, fifo_taken, all_taken = first_waiting(scan_size, placeholder_count)
@@ -47,7 +53,7 @@ end
 
 -- Inserts a group into the open groups by binary search, unless it has no job left.
 local function open_group(merge, group)
-  local member = peek(group, 2)
+  local member = peek(group.cursor, SHORT_READ)
   if not member then return end
   group.order = Parked.order(member)
   local groups = merge.open_groups
@@ -67,8 +73,8 @@ local function open_handled_types(merge, policy)
   local pick = merge.pick
   for _, label in ipairs(parse_labels(policy.labels_text)) do
     if handles(pick.request.types, label.type) then
-      for _, digest in ipairs(next_groups(label, SKIPPED_MAX - #merge.open_groups)) do
-        open_group(merge, { digest = digest, is_type = true })
+      for _, digest in ipairs(next_groups(label, TYPE_GROUPS_MAX - #merge.open_groups)) do
+        open_group(merge, { cursor = new_cursor(digest), order = false, is_type = true })
       end
     end
   end
@@ -83,7 +89,9 @@ end
 
 local function open_key(merge, state)
   mark_moved(merge, state)
-  if not state.is_opened and can_start(merge.pick, state) then open_group(merge, state) end
+  if not state.is_opened and can_start(merge.pick, state) then
+    open_group(merge, { cursor = new_cursor(state.digest), order = false, state = state })
+  end
   state.is_opened = true
 end
 
@@ -102,7 +110,8 @@ end
 -- Takes a job that the worker handles, or parks it under its key if the key cannot start a job.
 local function take_or_park(merge, job)
   local pick, state = merge.pick, merge.get_state(job.key)
-  if can_start(pick, state) then return take(pick, state, Order.entry(job.order), not job.is_from_fifo or nil) end
+  local may_have_run = not job.is_from_fifo or nil -- `Key.fifo` has only new jobs
+  if can_start(pick, state) then return take(pick, state, Order.entry(job.order), may_have_run) end
   mark_moved(merge, state)
   job.key_digest = state.digest
   skip(pick, pick.blocked, job)
@@ -111,13 +120,13 @@ end
 local function visit_first_group(merge)
   local pick, group = merge.pick, table.remove(merge.open_groups)
   if group.is_type then
-    local job = read_labelled_job(pick, unpark_next(pick, group))
+    local job = read_labelled_job(pick, unpark_next(pick, group.cursor))
     table.insert(pick.unlabelled, job)
     take_or_park(merge, job)
-  elseif can_start(pick, group) then
-    take_parked(pick, group)
+  elseif can_start(pick, group.state) then
+    take_parked(pick, group.state, group.cursor)
   end
-  if group.is_type or can_start(pick, group) then open_group(merge, group) end
+  if group.is_type or can_start(pick, group.state) then open_group(merge, group) end
 end
 
 -- Reads up to `scan_size` jobs and heads. Returns a function that writes the new heads.

@@ -1,9 +1,17 @@
--- Returns jobs to the rotation of a fair queue. A worker without their handler has set them aside under a label for
--- their type, in one group per concurrency key. A claim that handles the type moves some of them back to their keys,
--- where they are claimed like any other job.
+-- Makes jobs of a fair queue claimable again after a worker without their handler has set them aside.
+--
+-- A fair queue keeps its runnable jobs in `Key.parked`, in one group per concurrency key. The keys take turns, in an
+-- order called the rotation. Jobs that were set aside are outside the rotation, under a label for their type, again in
+-- one group per key. A claim that handles the type restores some of them: it moves them back to their keys.
 --@include limits/keys/key_pick
 
--- Adds about `max_count` jobs of a label to `batch`, in equal shares from the groups whose turn is next.
+-- A batch with this many jobs takes no further type, which bounds the work of one claim.
+local RESTORE_BATCH_MAX = 500
+-- The jobs of each type that are restored for later claims.
+local RESTORE_AHEAD_COUNT = 250
+
+-- Adds about `max_count` jobs of a label to `batch`, in equal shares from its next groups. A digest identifies a group,
+-- and `label.last_digest` records where the next call continues.
 local function read_label(batch, label, max_count)
   local digests = next_groups(label, max_count)
   for _, digest in ipairs(digests) do
@@ -16,15 +24,12 @@ local function read_label(batch, label, max_count)
   end
 end
 
--- Restores about `max_count` jobs of each type in the set `types` (nil means all), unless `is_skipped(label)`. Returns
--- the rotation members of their keys.
-local function restore_jobs(policy, types, max_count, is_skipped)
+-- Calls `fill_batch(batch, label)` for each type in the set `types` (nil means all), saves the changes to the labels,
+-- and restores the batch. Returns the jobs' keys, as members of `Key.key_order`.
+local function restore_jobs(policy, types, fill_batch)
   local batch, lines = { jobs = {}, members = {}, bytes = 0 }, {}
   for index, label in ipairs(parse_labels(policy.labels_text)) do
-    if handles(types, label.type) and #batch.jobs < 2 * SKIPPED_MAX then
-      if not is_skipped(label) then read_label(batch, label, max_count) end
-      label.is_skipped_next = not label.is_skipped_next
-    end
+    if handles(types, label.type) and #batch.jobs < RESTORE_BATCH_MAX then fill_batch(batch, label) end
     lines[index] = format_label(label)
   end
   save_labels(policy, table.concat(lines))
@@ -34,15 +39,16 @@ local function restore_jobs(policy, types, max_count, is_skipped)
 end
 
 -- Restores jobs for the current claim, and returns whether there were any. Their keys get the next turns, which a
--- worker with other handlers could otherwise take every time. To leave room for the other keys, each type is skipped by
--- every second claim.
+-- worker with other handlers could otherwise take every time.
 local function restore_to_front(policy, types, max_count)
-  local key_members = restore_jobs(policy, types, max_count, function(label)
-    return label.is_skipped_next
+  local key_members = restore_jobs(policy, types, function(batch, label)
+    -- Every second claim skips the type, to leave turns for the other keys.
+    if not label.is_skipped_next then read_label(batch, label, max_count) end
+    label.is_skipped_next = not label.is_skipped_next
   end)
   local first_turns = {}
   for _, member in ipairs(key_members) do
-    add_pair(first_turns, '0', member)
+    add_pair(first_turns, KeyOrder.FIRST_TURN, member)
   end
   batch_write('ZADD', Key.key_order, first_turns)
   return #key_members > 0
@@ -50,8 +56,8 @@ end
 
 -- Restores a large batch for later claims, and returns whether there were any jobs. Their keys wait for their turns.
 local function restore_to_back(policy, types)
-  local key_members = restore_jobs(policy, types, SKIPPED_MAX, function()
-    return false
+  local key_members = restore_jobs(policy, types, function(batch, label)
+    read_label(batch, label, RESTORE_AHEAD_COUNT)
   end)
   return #key_members > 0
 end
