@@ -29,6 +29,9 @@ const encode = (state: unknown): Payload => encodeValue(state, 'state', Number.P
 export class StepGuard {
   /** Counts the uses of `ctx.state` outside steps, and the steps that have finished. */
   #outsideActivity = 0
+  /** The steps that were called, and whose function has not succeeded in this run. */
+  #openSteps = 0
+  #mayOverlap = false
 
   constructor(
     private readonly draft: { readonly state: unknown },
@@ -64,6 +67,8 @@ export class StepGuard {
   wrap<Argument, Result>(name: string, run: (argument: Argument) => Result): (argument: Argument) => Result {
     // The step itself reports an invalid function.
     if (typeof run !== 'function') return run
+    this.#openSteps += 1
+    this.#mayOverlap ||= this.#openSteps > 1
     return (argument) => {
       const scope: StepScope = { guard: this, name, copy: null }
       const stateBefore = encode(this.draft.state)
@@ -72,7 +77,8 @@ export class StepGuard {
         const { copy } = scope
         if (copy !== null && !isSamePayload(encode(copy.value), copy.original))
           throw changedInStep(name, 'changed ctx.state')
-        if (this.#outsideActivity === activityBefore) this.#warnIfChanged(name, stateBefore)
+        if (this.#outsideActivity === activityBefore) this.#reportChange(name, stateBefore)
+        this.#openSteps -= 1
         this.#outsideActivity += 1
         return result
       }
@@ -82,9 +88,10 @@ export class StepGuard {
     }
   }
 
-  /** A step can reach the real state through a variable. So can code that runs beside it, so this is only a warning. */
-  #warnIfChanged(step: string, stateBefore: Payload): void {
+  /** A step can reach the real state through a variable. If steps may overlap, other code may have made the change. */
+  #reportChange(step: string, stateBefore: Payload): void {
     if (isSamePayload(encode(this.draft.state), stateBefore)) return
+    if (!this.#mayOverlap) throw changedInStep(step, 'was running when the state changed through a variable')
     this.context.log.warn(
       { code: 'STATE_CHANGED_IN_STEP', step },
       `the entity's state changed while a step ran. ${FIX}`,

@@ -5,7 +5,7 @@ import { LIMITS } from '../../core/options/config.ts'
 import { originOf, ownMetadata, withOrigin } from '../../core/origin.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
 import { tooManyTimers } from '../../entities/draft.ts'
-import { type EntityChanges, type OutgoingMessage, outgoingMessage } from '../../entities/exchange.ts'
+import { type EntityChanges, type NewTimer, type OutgoingMessage, outgoingMessage } from '../../entities/exchange.ts'
 import { type EntityHeader, IDLE_TIMER, type StoredTimer } from '../../entities/header.ts'
 import { NO_STATE } from '../../entities/state.ts'
 import { type SpanSwitch, traced } from '../kernel/spans.ts'
@@ -48,8 +48,10 @@ export class CommitBuilder {
     const { version, idleMs } = this.loaded.entity
     this.#timers = this.#timers.filter(({ name }) => clearedTimers !== 'all' && !clearedTimers.includes(name))
     for (const send of sends) this.#jobs.push(this.prepare(send, false))
-    for (const { name, due, ...message } of timers)
-      this.#addTimer(name, 'until' in due ? due.until : this.now + due.spanMs, message)
+    const dueAt = ({ due }: NewTimer): number => ('until' in due ? due.until : this.now + due.spanMs)
+    // A store may enqueue the jobs in several steps, and a timer can wait only for earlier timers that exist.
+    for (const timer of timers.toSorted((left, right) => dueAt(left) - dueAt(right)))
+      this.#addTimer(timer.name, dueAt(timer), timer)
     if (this.#timers.filter(({ name }) => name !== IDLE_TIMER).length > LIMITS.entityTimers) throw tooManyTimers()
     if (idleMs !== null && state !== NO_STATE) this.#checkIdleBy(this.now + idleMs)
     return this.#write(state, { version, activeAt: this.now })

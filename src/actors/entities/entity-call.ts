@@ -6,6 +6,7 @@ import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { InContext } from '../../core/async-context.ts'
 import type { EntityMessage, Failure, Payload } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
+import { readUlidTime } from '../../core/random.ts'
 import { fromCloneable } from '../../core/values/structured-clone.ts'
 import { type AnyEntity, schemaOf } from '../../definitions/entity.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
@@ -31,6 +32,8 @@ const NEW_ENTITY: EntityHeader = { version: 0, timers: [], activeAt: 0 }
 
 /** How long a due timer waits for each earlier timer that has not joined the sequence yet. */
 const EARLIER_TIMER_MS = 10
+/** Allows for the time that a due timer needs to join the sequence, and for the clock of a message's sender. */
+const OVERTAKE_TOLERANCE_MS = 1_000
 
 export class EntityCall extends HandlerCall {
   readonly #entity: AnyEntity
@@ -162,22 +165,43 @@ export class EntityCall extends HandlerCall {
   }
 
   #commit(commit: Commit, reply: Payload | null): void {
+    if (commit.obsoleteTimers.length > 0) this.#warnOfOvertakenTimer(commit)
     this.owner.env.entities.beforeCommit(this.owner.job, commit)
     this.owner.complete(reply, commit.effects)
+  }
+
+  /** A worker adds a due timer to the sequence. During an outage or a backlog, a later message can get there first. */
+  #warnOfOvertakenTimer({ obsoleteTimers }: Commit): void {
+    const { job, address, header } = this.#loaded
+    if (address.timer !== undefined) return
+    const sentAt = readUlidTime(job.id)
+    const overtaken = header.timers.find(
+      ({ id, name, dueAt }) =>
+        dueAt + OVERTAKE_TOLERANCE_MS < sentAt && name !== IDLE_TIMER && obsoleteTimers.includes(id),
+    )
+    if (overtaken === undefined) return
+    this.#warn(
+      'TIMER_OVERTAKEN',
+      `a message replaced or cleared the timer '${overtaken.name}', which was overdue and unhandled when the message was sent. For a strict deadline, keep the time in the state and check it in the handler`,
+    )
   }
 
   /** The message is not at fault, so it keeps its place and its attempts. */
   #postpone({ code, message }: Pick<Failure, 'code' | 'message'>): void {
     const { env, job, isOver } = this.owner
     if (isOver) return
-    const text = `postponed a message without using an attempt: ${message}`
-    env.warn({ code, job_id: job.id, type: job.type, queue: job.queue }, text)
-    this.#log('warn', { code }, text)
+    this.#warn(code, `postponed a message without using an attempt: ${message}`)
     this.#snooze(env.entities.nextPostponement(job))
   }
 
   #snooze(retryAfterMs: number): void {
     this.owner.fail({ code: 'SNOOZE', message: 'the message was postponed', snoozeScope: 'job', retryAfterMs })
+  }
+
+  #warn(code: string, text: string): void {
+    const { env, job } = this.owner
+    env.warn({ code, job_id: job.id, type: job.type, queue: job.queue }, text)
+    this.#log('warn', { code }, text)
   }
 
   #log(level: 'info' | 'warn', fields: object, message: string): void {

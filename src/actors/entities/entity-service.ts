@@ -35,8 +35,8 @@ export class EntityService {
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
-  /** The store's time minus the monotonic time, as of the last read. */
-  #clockOffsetMs = 0
+  /** An upper bound on the store's time minus the monotonic time. A lower value would make timers fire early. */
+  #clockOffsetMs = Number.POSITIVE_INFINITY
   #lastPostponedTo = Number.NEGATIVE_INFINITY
 
   constructor(
@@ -49,8 +49,11 @@ export class EntityService {
 
   readonly #readRecords = batched<EntityAddress, StoredEntity | null>(async (queries) => {
     const { backend, clock } = this.#services
+    const sentAt = clock.monotonic()
     const { entities, nowMs } = await backend.ask('entity.get', { queries })
-    this.#clockOffsetMs = nowMs - clock.monotonic()
+    // The store read its clock at some moment of the call. A tighter bound stays until that clock has moved beyond it.
+    const isStillValid = this.#clockOffsetMs >= nowMs - clock.monotonic()
+    this.#clockOffsetMs = isStillValid ? Math.min(this.#clockOffsetMs, nowMs - sentAt) : nowMs - sentAt
     return entities
   }, READ_BATCH_SIZE)
 

@@ -20,6 +20,7 @@ import { conflictsWithTopic } from '../../definitions/topic.ts'
 import { type DefinitionContext, parseMetadata, parsePriority, toTarget } from '../jobs/enqueue.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { toRecord } from '../jobs/job-record.ts'
+import { warnIfSequenceIsKept } from '../jobs/replay.ts'
 import { notFound } from '../results/result-outcome.ts'
 
 /** The changes for `update()`. Omitted fields stay as they are. */
@@ -106,6 +107,7 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
   if (result.outcome === 'not_found') throw notFound(id, namespace)
   if (result.outcome === 'started') throw alreadyStarted(id, result.state)
   if (edit.payload !== undefined) warnIfInputSkipsHooks(id, definition.middleware, context.warn)
+  if (edit.payload !== undefined && target?.sequence === undefined) warnIfSequenceIsKept(job, context.warn)
   if (changes.metadata !== undefined) warnOfRemovedMetadata(toRecord(job), changes.metadata ?? {}, context)
 }
 

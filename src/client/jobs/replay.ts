@@ -9,6 +9,7 @@ import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { parseName } from '../../core/options/config.ts'
 import { originOf, replayMetadata } from '../../core/origin.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { parseRunAt } from '../../core/time/instant.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { type ChainContext, warnIfChildrenKeepWaiting } from '../dependencies/replay-chain.ts'
@@ -26,6 +27,7 @@ export async function buildReplay(
   context: ReplayContext & ChainContext,
 ): Promise<JobDefinition> {
   const replay = replayed(source, options, context)
+  if ('input' in options) warnIfSequenceIsKept(source, context.warn)
   const children = await childrenOf(source, context.backend)
   if (children.length === 0) return replay
   await warnIfChildrenKeepWaiting({ source, queue: replay.queue, children }, context)
@@ -80,4 +82,13 @@ export function replayed(
     ...(deduplication !== undefined &&
       deduplication.kind !== 'throttle' && { deduplication: { kind: 'unique', key: deduplication.key } }),
   })
+}
+
+/** Call this when a job's input is replaced without its definition, which alone could compute the key again. */
+export function warnIfSequenceIsKept(job: StoredJob, warn: Warn): void {
+  if (job.sequence === undefined || originOf(job.metadata)?.entity !== undefined) return
+  warn(
+    { code: 'SEQUENCE_KEY_KEPT', job_id: job.id },
+    'the new input of an update or a replay keeps the sequence key of the job. If it belongs to another key, enqueue a new job instead',
+  )
 }

@@ -69,6 +69,15 @@ function enqueueTests({ harness, capabilities }: SuiteContext): void {
     expect(withCode('SEQUENCE_KEY_MISSING')).toMatchObject([{ job_id: id }])
   })
 
+  it.each(['update', 'replay'] as const)('warns that %s keeps the key for a new input', async (method) => {
+    const { logger, withCode } = captureWarnings()
+    const hf = await harness().connect({ logger })
+    const { id } = await hf.enqueue(entry, 'a1')
+    if (method === 'replay') await hf.cancel(id)
+    await hf[method](id, { input: 'b1' })
+    expect(withCode('SEQUENCE_KEY_KEPT')).toMatchObject([{ job_id: id }])
+  })
+
   it('appends the ticks and manual runs of a schedule', async () => {
     const hf = await harness().connect()
     await hf.enqueue(entry, 'a1', { delay: 1.5 * HOUR })

@@ -1,8 +1,10 @@
 /** Tests the timers, idle deletion, versions, schemas and watches of entities. None of them depends on the store. */
+import { setTimeout } from 'node:timers/promises'
 import { defineEntity, type EntityContext, type EntityOptions, handleEntity, retry } from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
+import type { Backend } from '#dist/src/backends/backend.js'
 import type { Harness, HarnessConnectOptions } from '../../conformance/harness.ts'
 import { HOUR } from '../../support/deduplication.ts'
 import { memoryHarness, timerJobs } from '../../support/entities.ts'
@@ -46,6 +48,34 @@ const add: Script = (ctx) => ctx.state.push('a')
 const remind: Script = (ctx) => ctx.setTimer('t', '1h', 'add', 'timer')
 
 describe('a timer', () => {
+  it('is not due early if the reply with the time of the store was slow', async () => {
+    let repliedAt = 0
+    const wrap = (backend: Backend): Backend => {
+      const call: Backend['call'] = async (type, request) => {
+        const reply = await backend.call(type, request)
+        if (type !== 'entity.get' || repliedAt > 0) return reply
+        // This delay is the fault. It does not wait for a condition.
+        await setTimeout(50)
+        repliedAt = Date.now()
+        return reply
+      }
+      return Object.assign(Object.create(backend), { call })
+    }
+    const { hf, run } = await deploy({}, undefined, { wrap })
+    await run(remind)
+    // Both clocks are rounded to a millisecond.
+    expect((await hf.list({ state: 'scheduled' })).jobs[0]?.runAt).toBeGreaterThanOrEqual(repliedAt + HOUR - 1)
+  })
+
+  it('is reported if a message that was sent after its due time replaces it', async () => {
+    const { harness, run, withCode } = await deploy()
+    await run(remind)
+    await run(remind)
+    await harness.advance(2 * HOUR)
+    const { id } = await run(remind)
+    expect(withCode('TIMER_OVERTAKEN')).toMatchObject([{ job_id: id }])
+  })
+
   it.each<[string, Script, unknown]>([
     ['replaced', (ctx) => ctx.setTimer('t', 0, 'add', 'new'), ['new']],
     ['cleared', (ctx) => ctx.clearTimer('t'), []],
@@ -198,9 +228,11 @@ describe('validation', () => {
   it('reports a change through a variable in a step, a change after the return, and a changed queue', async () => {
     const { harness, run, withCode } = await deploy()
     let late = (): unknown => null
+    const alone = await run(({ state, step }) => step('push', () => state.push(1)))
+    expect(alone).toMatchObject({ state: 'dlq', lastFailure: { code: 'BAD_STEP' } })
     await run(({ state, step, deleteState }) => {
       late = deleteState
-      return step('push', () => state.push(1))
+      return Promise.all([step('push', async () => state.push(1)), step('other', async () => 1)])
     })
     expect([withCode('STATE_CHANGED_IN_STEP'), await codeOf(late)]).toMatchObject([[{ step: 'push' }], 'INVALID_STATE'])
     const moved = await deploy({ queue: 'moved' }, harness)
