@@ -12,6 +12,7 @@ import type { Failure, Payload } from '../../core/job.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
+import type { RecordRead } from '../entities/entity-service.ts'
 import type { ThreadOutcome, ThreadRun, ThreadTask } from '../pool/thread-run.ts'
 import { storedLogLevel } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
@@ -28,6 +29,8 @@ import { failureOf, isThenable, type Schema, validateWithSchema } from './user-v
 export interface CallOwner extends AttemptOwner {
   /** Milliseconds until the job's deadline, or null if it has none. */
   readonly deadlineInMs: number | null
+  /** The read of the entity's record, if the job is a message or a timer. */
+  readonly recordRead?: RecordRead | null
   /** Resolves once the lease is renewed after a stall of the event loop. Returns null if there was no stall. */
   renewIfStalled(): Promise<void> | null
   /** Called right before the handler. Returns false if the handler must not be called any more. */

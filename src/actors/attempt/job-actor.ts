@@ -17,6 +17,7 @@ import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure, Payload } from '../../core/job.ts'
 import type { Handler } from '../../definitions/handler.ts'
 import { EntityCall } from '../entities/entity-call.ts'
+import type { RecordRead } from '../entities/entity-service.ts'
 import { earliestTimeLimit } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
@@ -73,6 +74,7 @@ export interface JobHooks {
 export class JobActor implements CallOwner, Member {
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
+  readonly recordRead: RecordRead | null
   private startedAt: number
   private phase: 'claimed' | 'validating' | 'running' = 'claimed'
   readonly lifecycle: Lifecycle
@@ -99,7 +101,9 @@ export class JobActor implements CallOwner, Member {
   private updateBuffer: AttemptUpdates | null = null
 
   constructor(job: ClaimedJob, env: AttemptEnvironment, hooks: JobHooks) {
-    this.job = withDefaults(job, env.handlers.get(job)?.contract)
+    const handler = env.handlers.get(job)
+    this.job = withDefaults(job, handler?.contract)
+    this.recordRead = handler?.entity === undefined ? null : env.entities.read(job)
     this.env = env
     this.hooks = hooks
     this.startedAt = hooks.claimedAt

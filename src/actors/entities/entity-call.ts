@@ -4,8 +4,7 @@
  */
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { InContext } from '../../core/async-context.ts'
-import type { EntityMessage, Failure, Payload } from '../../core/job.ts'
-import { originOf } from '../../core/origin.ts'
+import type { Failure, Payload } from '../../core/job.ts'
 import { readUlidTime } from '../../core/random.ts'
 import { fromCloneable } from '../../core/values/structured-clone.ts'
 import { type AnyEntity, schemaOf } from '../../definitions/entity.ts'
@@ -27,6 +26,7 @@ import { serializeLogLine } from '../attempt/log-line.ts'
 import { failureOf, type Schema } from '../attempt/user-values.ts'
 import type { ThreadOutcome } from '../pool/thread-run.ts'
 import { type Commit, CommitBuilder, type LoadedMessage } from './commit.ts'
+import type { RecordRead } from './entity-service.ts'
 
 const NEW_ENTITY: EntityHeader = { version: 0, timers: [], activeAt: 0 }
 
@@ -48,20 +48,20 @@ export class EntityCall extends HandlerCall {
 
   override start(): void {
     const { owner } = this
-    const address = originOf(owner.job.metadata)?.entity
-    if (address !== undefined && (owner.job.sequence !== undefined || address.timer !== undefined))
-      this.#load(address).catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
+    const { recordRead: read = null } = owner
+    if (read !== null && (owner.job.sequence !== undefined || read.address.timer !== undefined))
+      this.#load(read).catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
     else {
       const message = `'${owner.job.type}' is an entity, but this job is not in an entity's sequence. Send messages with hf.entity(entity, key).send(), to a queue that is not a topic`
       owner.fail({ code: 'BAD_PAYLOAD', message })
     }
   }
 
-  async #load(address: EntityMessage): Promise<void> {
+  async #load({ address, records, index }: RecordRead): Promise<void> {
     const { owner } = this
-    const { job, env } = owner
+    const { job } = owner
     const entity = this.#entity
-    const record = await env.entities.read({ queue: job.queue, name: entity.name, key: address.key })
+    const record = (await records)[index] ?? null
     const renewal = owner.renewIfStalled()
     if (renewal !== null) await renewal
     if (owner.isOver) return

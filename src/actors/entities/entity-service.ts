@@ -1,7 +1,8 @@
 /** The store calls that a worker makes for entities, apart from the acks. Concurrent messages share each call. */
 import type { ClaimedJob, CompletionEffects, EntityAddress, StoredEntity } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
+import { type EntityMessage, isTerminal, type JobId, type JobState } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { batched } from '../kernel/merger.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
@@ -31,12 +32,26 @@ interface PendingCommit extends Pick<Commit, 'obsoleteTimers'> {
   readonly record: WrittenEntity | null
 }
 
+type Records = readonly (StoredEntity | null)[]
+
+interface ReadBatch {
+  readonly queries: EntityAddress[]
+  readonly records: Promise<Records>
+}
+
+/** The read for one job. Its record is at `index` in `records`. */
+export interface RecordRead extends Pick<ReadBatch, 'records'> {
+  readonly address: EntityMessage
+  readonly index: number
+}
+
 export class EntityService {
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
   /** An upper bound on the store's time minus the monotonic time. A lower value would make timers fire early. */
   #clockOffsetMs = Number.POSITIVE_INFINITY
+  #openBatch: ReadBatch | null = null
   #lastPostponedTo = Number.NEGATIVE_INFINITY
 
   constructor(
@@ -47,15 +62,17 @@ export class EntityService {
     this.#services = services
   }
 
-  readonly #readRecords = batched<EntityAddress, StoredEntity | null>(async (queries) => {
+  async #readRecords(queries: readonly EntityAddress[]): Promise<Records> {
     const { backend, clock } = this.#services
     const sentAt = clock.monotonic()
     const { entities, nowMs } = await backend.ask('entity.get', { queries })
     // The store read its clock at some moment of the call. A tighter bound stays until that clock has moved beyond it.
     const isStillValid = this.#clockOffsetMs >= nowMs - clock.monotonic()
     this.#clockOffsetMs = isStillValid ? Math.min(this.#clockOffsetMs, nowMs - sentAt) : nowMs - sentAt
+    for (const [index, address] of queries.entries())
+      if (entities[index] === null && !this.#checkedNames.has(address.name)) await this.#warnIfMoved(address)
     return entities
-  }, READ_BATCH_SIZE)
+  }
 
   readonly #readStates = batched<JobId, JobState | null>(
     async (ids) => (await this.#services.backend.ask('job.states', { ids })).states,
@@ -65,10 +82,29 @@ export class EntityService {
     async (ids) => (await this.#services.backend.ask('job.remove', { ids, states: ['scheduled', 'queued'] })).outcomes,
   )
 
-  async read(address: EntityAddress): Promise<StoredEntity | null> {
-    const [record = null] = await this.#readRecords([address])
-    if (record === null && !this.#checkedNames.has(address.name)) await this.#warnIfMoved(address)
-    return record
+  /**
+   * Starts to read the record for a job that was just claimed, so that a prefetched message need not wait for it in its
+   * slot. Returns null if the job does not name an entity.
+   */
+  read({ queue, type: name, metadata }: ClaimedJob): RecordRead | null {
+    const address = originOf(metadata)?.entity
+    if (address === undefined) return null
+    if (this.#openBatch === null || this.#openBatch.queries.length >= READ_BATCH_SIZE)
+      this.#openBatch = this.#newBatch()
+    const { queries, records } = this.#openBatch
+    return { address, records, index: queries.push({ queue, name, key: address.key }) - 1 }
+  }
+
+  /** The batch is sent in a microtask, after all jobs of the claim have joined it. */
+  #newBatch(): ReadBatch {
+    const queries: EntityAddress[] = []
+    const records = Promise.resolve().then(() => {
+      if (this.#openBatch?.queries === queries) this.#openBatch = null
+      return this.#readRecords(queries)
+    })
+    // A job that is released before it starts never awaits its record.
+    records.catch(() => undefined)
+    return { queries, records }
   }
 
   /** Valid after a read. */
