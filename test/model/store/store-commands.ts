@@ -207,10 +207,18 @@ const leaseRefs = (pair: Pair, targets: readonly number[]): Lease[] =>
   targets.flatMap((target) => pick([...pair.leases].reverse(), target) ?? [])
 const targets = fc.array(index, { minLength: 1, maxLength: 3 })
 
+/** A random target is rarely the old lease of a job that runs again, which only the token check can refuse. */
+async function renewReplacedLeases(pair: Pair): Promise<void> {
+  const latestTokens = new Map(pair.leases.map(({ id, token }) => [id, token]))
+  const leases = pair.leases.filter(({ id, token }) => latestTokens.get(id) !== token)
+  if (leases.length > 0) await pair.send('lease.renew', { leases, leaseMs: 1_000 })
+}
+
 const renew = fc.record({ targets, leaseMs: fc.constantFrom(20, 1_000) }).map(
   ({ targets, leaseMs }): Command =>
     async (pair) => {
       await pair.send('lease.renew', { leases: leaseRefs(pair, targets), leaseMs })
+      await renewReplacedLeases(pair)
     },
 )
 
@@ -431,6 +439,7 @@ export const modelRun: fc.Arbitrary<ModelRun> = fc
 /** Runs the commands, compares both stores, and adds the resulting job states to `seen`. */
 export async function play({ commands }: ModelRun, pair: Pair, seen: Set<string>): Promise<void> {
   for (const run of commands) await run(pair)
+  await renewReplacedLeases(pair)
   await pair.compareAll()
   for (const { counts } of (await pair.send('queue.stats', { queues: null })).queues)
     for (const [state, count] of Object.entries(counts)) if (count > 0) seen.add(state)
