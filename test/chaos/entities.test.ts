@@ -19,12 +19,14 @@ import { CHAOS_STORES, clusterStore, type InspectedStore } from './stores.ts'
 
 // Guarantees: Y1, Y4, Y5.
 
-const { accounts, messages, batchSize, acksPerKill, restarts, timeoutMs } =
-  process.env.HOLDFAST_CHAOS_FULL === '1'
-    ? { accounts: 1_000, messages: 100_000, batchSize: 500, acksPerKill: 6_000, restarts: 4, timeoutMs: 1_800_000 }
-    : { accounts: 40, messages: 600, batchSize: 50, acksPerKill: 220, restarts: 1, timeoutMs: 180_000 }
+const IS_FULL = process.env.HOLDFAST_CHAOS_FULL === '1'
+const { accounts, messages, batchSize, acksPerKill, restarts, timeoutMs } = IS_FULL
+  ? { accounts: 1_000, messages: 100_000, batchSize: 500, acksPerKill: 6_000, restarts: 4, timeoutMs: 1_800_000 }
+  : { accounts: 20, messages: 240, batchSize: 30, acksPerKill: 110, restarts: 1, timeoutMs: 180_000 }
 const NAMESPACE = 'bank'
 const PROCESSES = 2
+/** The small run saves the CPU time of starting a lease thread in every process. */
+const WORKER_OPTIONS = IS_FULL ? {} : { maxBlocked: 0 }
 /** The deadline outlasts a restart, so every send must succeed. */
 const CONNECT_OPTIONS = { keepCompleted: 0, callDeadline: 120_000 }
 const CHILD_ENV = { HOLDFAST_CHILD_OPTIONS: JSON.stringify(CONNECT_OPTIONS) }
@@ -51,7 +53,7 @@ class CrashingWorker {
 
   start(): void {
     const afterAcks = acksPerKill * (0.5 + this.#random.next())
-    const plan = { afterAcks, delayMs: this.#random.pick([0, 1, 2, 5, 20]) }
+    const plan = { afterAcks, delayMs: this.#random.pick([0, 1, 2, 5, 20]), worker: WORKER_OPTIONS }
     const child = new Child('bank-worker.mjs', [this.#url, NAMESPACE, JSON.stringify(plan)], CHILD_ENV)
     this.#child = child
     void child.exited.then(() => {

@@ -3,14 +3,15 @@ import { setTimeout } from 'node:timers/promises'
 import { defineBank, KINDS } from '../bank.mjs'
 import { args, connect, holdfast, receivedLine } from './store.mjs'
 
-const { afterAcks, delayMs } = JSON.parse(args[0])
+const { afterAcks, delayMs, worker } = JSON.parse(args[0])
 const FAILURE_RATE = 0.02
 const die = () => process.kill(process.pid, 'SIGKILL')
 
-let ackCount = 0
+/** An ack that is resent during an outage counts once. */
+const ackedLeases = new Set()
 const hf = await connect((type, request) => {
-  if (type === 'job.ackAndClaim') ackCount += request.acks.length
-  if (ackCount < afterAcks) return
+  if (type === 'job.ackAndClaim') for (const { id, token } of request.acks) ackedLeases.add(`${id} ${token}`)
+  if (ackedLeases.size < afterAcks) return
   if (delayMs === 0) die()
   else void setTimeout(delayMs).then(die)
 })
@@ -18,5 +19,5 @@ const hf = await connect((type, request) => {
 const handlers = defineBank(holdfast).handlers(() => {
   if (Math.random() < FAILURE_RATE) throw new Error('temporary failure')
 })
-await hf.worker({ handlers, queues: KINDS, concurrency: 50, lease: 1_000, reap: 200, poll: 100 })
+await hf.worker({ handlers, queues: KINDS, concurrency: 50, lease: 1_000, reap: 200, poll: 100, ...worker })
 await receivedLine('stop')
