@@ -32,15 +32,31 @@ class WatchedStore extends SimulatedStore {
   readonly problems: string[] = []
   private readonly idsBySequence = new Map<string, Set<string>>()
   private readonly completed = new Set<string>()
+  private readonly firstTokens = new Map<string, string>()
 
   override execute<T extends MessageType>(type: T, request: Request<T>, from: { origin: string; copy: number }) {
+    if (type === 'job.ackAndClaim') this.sendStaleCopies(request as Request<'job.ackAndClaim'>)
     const reply = super.execute(type, request, from)
     if (type === 'job.enqueue') this.recordJobs((request as Request<'job.enqueue'>).jobs)
     if ('claimResults' in reply) {
       this.recordAcks(request as Request<'job.ackAndClaim'>, reply)
-      for (const { id, sequence } of reply.claimResults.flatMap(({ jobs }) => jobs)) this.checkClaim(id, sequence)
+      for (const { id, sequence, token } of reply.claimResults.flatMap(({ jobs }) => jobs)) {
+        this.checkClaim(id, sequence)
+        if (!this.firstTokens.has(id)) this.firstTokens.set(id, token)
+      }
     }
     return reply
+  }
+
+  /** Network faults rarely deliver the completion of an earlier attempt while its job runs again, so this does. */
+  private sendStaleCopies({ acks }: Request<'job.ackAndClaim'>): void {
+    for (const ack of acks) {
+      const token = this.firstTokens.get(ack.id) ?? ack.token
+      if (ack.kind !== 'complete' || token === ack.token) continue
+      const copy = { acks: [{ ...ack, token }], claims: [], resend: false }
+      const { ackResults } = this.execute('job.ackAndClaim', copy, { origin: 'earlier attempt', copy: 0 })
+      if (ackResults[0] === 'applied') this.problems.push(`an earlier attempt completed ${ack.id}`)
+    }
   }
 
   private recordJobs(jobs: readonly JobDefinition[]): void {
@@ -127,7 +143,7 @@ async function simulate(seed: number): Promise<Counts> {
 
 const MINIMUMS = {
   'enqueue of a deleted job': 5,
-  'effects leaseLost': 1,
+  'effects leaseLost': 20,
   'effects gone': 50,
   'waiting job cancelled': 5,
   crossQueue: 20,
