@@ -1,16 +1,22 @@
--- The state of each concurrency key, for fair queues and per-key limits.
+-- The state of each concurrency key, for fair queues and per-key limits (`key_state`). The last statements read
+-- the hints of enqueues, and store the queue-wide state of serving jobs by key.
 --
 -- Terms:
 -- - A parked job is queued, but is indexed by its key instead of with the ready jobs. A key with such jobs has a row.
 -- - A deferred job is one that a worker had no handler for. It is parked under a label: byte 0x01, its type and key.
 -- - A hint is a row in `key_hint`. An enqueue that parks jobs adds one, which tells claims to check the key.
+-- - A rotation is the order in which a fair queue serves its keys, round robin. A key's turn is its position in it.
+--   Real keys form the main rotation, whose `type` is ''. The labels of each job type form a rotation of their own.
 --
 -- Statements use `LATERAL`, `ctid` and `ORDER BY … LIMIT 1` where a join or `EXISTS` would be shorter. These forms
 -- always use an index, even if the table statistics are outdated.
+--
+-- `:rows` is one array for each column of the `rows` header. `@name` inserts a fragment (see sql/sql-texts.ts).
 
 -- fragment: key_columns
 -- Claims serve keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
--- queue, `rank_seq` is the key's turn in a round-robin rotation. schema.sql describes the other columns.
+-- queue, `rank_seq` is the key's turn, and the other two are constant. All three are NULL if the key has no parked
+-- jobs. schema.sql describes the other columns.
 key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 
 -- name: key_find
@@ -67,11 +73,12 @@ ON CONFLICT (namespace_id, queue, key) DO UPDATE SET
 
 -- name: key_rotate
 -- Moves keys to the end of a fair queue's rotation, by adding `shift` to each turn from `first_turn` to `last_turn`.
--- One index scan per range is much cheaper than `key_save`, which looks up each key. The ranges must be in ascending
--- order, because `width_bucket` finds the range of a row by binary search. A join could be planned as a table scan.
+-- One index scan per range is much cheaper than `key_save`, which looks up each key.
 --! args: queue text, rank_priority bigint
 --! rows: first_turn bigint, last_turn bigint, shift bigint
 UPDATE holdfast.key_state
+-- `:shift` and `:first_turn` are arrays with one element per range, sorted by turn. `width_bucket` returns the index of
+-- the range that contains `rank_seq`. A join with the ranges could be planned as a table scan.
 SET rank_seq = rank_seq + (:shift)[width_bucket(rank_seq, :first_turn)]
 WHERE ctid = ANY (ARRAY(
   SELECT served_key.ctid
@@ -81,7 +88,7 @@ WHERE ctid = ANY (ARRAY(
     FROM holdfast.key_state
     WHERE namespace_id = :ns
       AND queue = :queue
-      -- An empty type selects the main rotation, as opposed to the rotations of deferred job types.
+      -- The main rotation. Giving its constant ranks makes the turns one range of the index `key_state_next`.
       AND type = ''
       AND rank_priority = :rank_priority
       AND rank_at = 0
@@ -118,7 +125,7 @@ SELECT
     FROM (
       SELECT FROM holdfast.job AS job
       WHERE @is_parked_in(:queue) AND job.concurrency_key = input.key
-      ORDER BY job.priority DESC, job.run_at, job.seq
+      ORDER BY @claim_order
       LIMIT :limit
     ) AS capped
   ) AS jobs
@@ -164,7 +171,7 @@ SELECT
       SELECT seq
       FROM holdfast.job AS job
       WHERE @is_ready_in(:queue)
-      ORDER BY priority DESC, run_at, seq
+      ORDER BY @claim_order
       LIMIT 1
     ) IS NOT NULL
   )::integer AS has_ready,
@@ -181,7 +188,7 @@ SELECT
     (
       SELECT key
       FROM holdfast.key_state
-      -- This range holds the labels of deferred jobs, which start with character 1 (see `deferred-types.ts`).
+      -- This range holds the labels of deferred jobs, which start with byte 0x01 (see `deferred-types.ts`).
       WHERE namespace_id = :ns AND queue = :queue AND key > E'\x01' AND key < E'\x02'
       ORDER BY key
       LIMIT 1
@@ -204,15 +211,16 @@ SELECT
   @now_ms AS now
 
 -- name: hint_queues
--- Lists the queues that have hints, with one index lookup per queue.
+-- Lists the queues that have hints, with one index lookup per queue. The condition `true` matches every hint.
 --@include scan_queues(holdfast.key_hint, true)
 
 -- name: hint_take
 -- Deletes the hints of the first `limit` keys after `after`, and returns each key with the `seq` of its oldest hint.
--- The scan skips from key to key, so the many hints of one key cannot hide another key. Finding a key costs more than
--- deleting a hint, so the keys share about 5,000 deletions.
+-- The scan skips from key to key, so the many hints of one key cannot hide another key. Each key gets an equal share of
+-- `hints_deleted_per_call`, and at least one deletion. Its other hints remain for a later call.
 --! args: queue text, after text, limit bigint
 WITH RECURSIVE keys AS (
+  -- The first key.
   (
     SELECT key, 1 AS key_count
     FROM holdfast.key_hint
@@ -221,6 +229,7 @@ WITH RECURSIVE keys AS (
     LIMIT 1
   )
   UNION ALL
+  -- The next key, or NULL after the last one.
   SELECT
     (
       SELECT hint.key
@@ -241,7 +250,7 @@ taken AS MATERIALIZED (
     FROM holdfast.key_hint AS hint
     WHERE hint.namespace_id = :ns AND hint.queue = :queue AND hint.key = keys.key
     ORDER BY hint.seq
-    LIMIT (SELECT 1 + 5000 / greatest(1, count(key)) FROM keys)
+    LIMIT (SELECT 1 + @hints_deleted_per_call / greatest(1, count(key)) FROM keys)
   ) AS oldest
 ),
 deleted AS (
@@ -252,8 +261,13 @@ SELECT key, min(seq) AS seq
 FROM taken
 GROUP BY key
 
+-- fragment: hints_deleted_per_call
+-- Finding a key costs more than deleting a hint, so one call deletes many hints of each key.
+5000
+
 -- name: queue_advance
--- Saves the token bucket, the turn counter and the cursors of a queue after a claim.
+-- Saves a queue's state after a claim: its token bucket (`rate_`), the highest turn so far, and the keys after which
+-- the next claim continues to read hints (`parked_after`) and to refresh the state of all keys (`scan_after`).
 --! args: queue text, rate_debt bigint, rate_at bigint, last_turn bigint, parked_after text, scan_after text
 --! args: is_rescanning integer, by_key integer
 UPDATE holdfast.queue_policy
@@ -272,7 +286,7 @@ WHERE namespace_id = :ns AND queue = :queue
 --! rows: queue text
 -- `limited` tells claims to check the queue's limits and parked jobs.
 INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited, by_key, is_rescanning)
-SELECT :ns, queue, false, true, true, true
+SELECT :ns, queue, false AS paused, true AS limited, true AS by_key, true AS is_rescanning
 FROM unnest(:rows) AS input (queue)
 ON CONFLICT (namespace_id, queue) DO UPDATE SET
   limited = true,
@@ -281,7 +295,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   scan_after = ''
 
 -- name: enqueue_limiter_set_fair
--- Sets whether enqueues park the jobs of a queue by key.
+-- Sets whether enqueues park the jobs of a queue by key. The flag is in `enqueue_limiter`, which enqueues already read.
 --! args: queue text, fair integer
 UPDATE holdfast.enqueue_limiter
 SET fair = :fair <> 0

@@ -5,10 +5,14 @@
 -- so later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
 -- A label replaces the job's `concurrency_key`, which moves to `own_key`. It starts with byte 0x01 and the job's type.
 -- Real keys have no control characters, so only labels sort below 0x02 (see `deferred-types.ts`).
+--
+-- Each column of a `rows` header is sent as an array, and `:rows` lists them all. `is_not_being_replaced` skips a
+-- debounced job that an open transaction is replacing.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_lock
--- Locks the queues' policies, which serializes their claims until commit. The time is read after the lock is acquired.
+-- Locks the queues' policies, which serializes their claims until commit. The nested queries read the time only after
+-- the lock is acquired, so that a wait does not leave it outdated.
 --! rows: queue text
 SELECT
   --@include policy_columns
@@ -26,19 +30,22 @@ FROM (
 
 -- name: running_count_by_key
 -- Counts running jobs per concurrency key. There is no separate counter, because running jobs are always few.
--- The second branch adds the jobs under a batch lease, which are running although their rows say `queued`.
+-- A topic job has its key in `own_key`.
 --! rows: queue text
 SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
 FROM (
+  -- The jobs that are leased in their own rows.
   SELECT concurrency_key, own_key
   FROM holdfast.job
   WHERE namespace_id = :ns AND state = 'running' AND queue = ANY (:queue)
   UNION ALL
+  -- The members of batch leases. One row leases all jobs in its `seqs`, whose own rows still say `queued`. An entry
+  -- counts only while the batch's epoch is above the job's (see jobs/batch-lease/token.ts).
   SELECT job.concurrency_key, job.own_key
-  FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns) WHERE queues && :queue) AS input
+  FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns) WHERE queues && :queue) AS member
   JOIN holdfast.job AS job ON @unindexed(job.queue) = ANY (:queue)
-    AND job.lease_epoch < input.epoch
-    AND @job_by_seq(input)
+    AND job.lease_epoch < member.epoch
+    AND @job_by_seq(member)
 ) AS running
 GROUP BY 1
 
@@ -63,6 +70,7 @@ SET
   concurrency_key = coalesce(input.label, @key_without_label),
   own_key = CASE WHEN input.label IS NOT NULL THEN @key_without_label END
 FROM unnest(:rows) AS input (seq, label)
+-- Always true. Reading the CTE turns off the trigger that protects batch leases, of which this queue has none.
 WHERE EXISTS (SELECT FROM batch_guard_off)
   AND @unindexed(job.state) = 'queued'
   AND @job_by_seq(input)
@@ -91,14 +99,15 @@ CROSS JOIN LATERAL (
   FROM holdfast.job AS job
   WHERE @is_parked_in(:queue) AND job.concurrency_key = input.key
     AND @is_not_being_replaced
-  ORDER BY job.priority DESC, job.run_at, job.seq
+  ORDER BY @claim_order
   LIMIT input."limit"
 ) AS first
 
 -- name: parked_keys
--- Lists the keys of parked jobs, with one index lookup per key.
+-- Lists the first `limit` keys or labels after `after` that have parked jobs, with one index lookup for each.
 --! args: queue text, after text, limit bigint
 WITH RECURSIVE keys AS (
+  -- The first key.
   (
     SELECT concurrency_key AS key, 1 AS key_count
     FROM holdfast.job AS job
@@ -107,6 +116,7 @@ WITH RECURSIVE keys AS (
     LIMIT 1
   )
   UNION ALL
+  -- The next key, or NULL after the last one.
   SELECT
     (
       SELECT job.concurrency_key
@@ -124,13 +134,14 @@ FROM keys
 WHERE key IS NOT NULL
 
 -- name: parked_overdue
--- Locks the jobs parked under the labels of a type that became ready at or before `before`. Skips locked jobs.
+-- Locks the jobs of one type that have waited for a handler since `before` or longer, so that maintenance can
+-- dead-letter them. `key` is the label of the type.
 --! args: queue text, key text, before bigint, limit bigint
 SELECT id, token
 FROM holdfast.job
 WHERE namespace_id = :ns
   AND queue = :queue
-  -- The range covers the type's own label, and its labels that also name a key (see `deferred-types.ts`).
+  -- The range covers the label itself, and the longer labels that append byte 0x01 and a concurrency key to it.
   AND concurrency_key >= :key
   AND concurrency_key < :key || E'\x02'
   AND state = 'queued'

@@ -6,6 +6,9 @@
 --
 -- A rate limit allows `rate_limit` jobs per `rate_per_ms`, and `rate_debt` and `rate_at` are the state of its token
 -- bucket (see shared/limits.ts). schema.sql describes the other columns.
+--
+-- Each column of a `rows` header is sent as an array, and `:rows` lists them all. Booleans are sent as 0 or 1. Inserts
+-- sort their rows, so that concurrent calls take their locks in the same order.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_list
@@ -19,7 +22,8 @@ FROM holdfast.queue_policy, clock
 WHERE namespace_id = :ns
 UNION ALL
 SELECT
-  1, queue, 0, NULL, NULL, NULL, NULL, 0, 0, NULL, 0, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, '', 0, 0, 0, now
+  1 AS is_topic,
+  --@include empty_policy_columns
 FROM holdfast.topic, clock
 WHERE namespace_id = :ns
 ORDER BY is_topic, queue
@@ -63,7 +67,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   fair = excluded.fair
 
 -- name: queue_resume
--- Ends the timed pauses that have run out. A policy that then holds nothing is deleted.
+-- Ends the timed pauses that have run out. A policy that is not `limited` held only the pause, so it is deleted.
 --! rows: queue text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 dropped AS (
@@ -101,7 +105,7 @@ LOCK TABLE holdfast.queue_policy IN EXCLUSIVE MODE
 -- Flags queues so that claims check their parked jobs. The row lock keeps the flag set until the jobs have been parked.
 --! rows: queue text
 INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited)
-SELECT :ns, queue, false, true
+SELECT :ns, queue, false AS paused, true AS limited
 FROM unnest(:rows) AS input (queue)
 ORDER BY queue
 ON CONFLICT (namespace_id, queue) DO UPDATE SET limited = true
@@ -133,16 +137,17 @@ WHERE namespace_id = :ns AND queue = ANY (:queue)
 ORDER BY reason
 
 -- name: enqueue_limiter_list
--- Lists the enqueue rate limiters and the topics. A topic stores its rate limiter in its own row.
-SELECT
-  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue,
-  @now_ms AS now
+-- Lists the enqueue rate limiters and the topics. A topic stores its rate limiter in the table `topic`. Its row in
+-- `enqueue_limiter`, which has the flag `topic`, only keeps ordinary jobs out and is not listed.
+SELECT @enqueue_limiter_columns, @now_ms AS now
 FROM (
-  SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
+  SELECT @enqueue_limiter_columns
   FROM holdfast.topic
   WHERE namespace_id = :ns
   UNION ALL
-  SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL
+  SELECT
+    queue, rate_limit, rate_per_ms, rate_debt, rate_at,
+    NULL AS partitions, NULL AS partitions_before, NULL AS first_partition_queue
   FROM holdfast.enqueue_limiter
   WHERE namespace_id = :ns AND topic IS NULL
 ) AS limiter
@@ -150,14 +155,13 @@ ORDER BY queue
 
 -- name: enqueue_limiter_lock
 -- Locks the enqueue rate limiters, which serializes enqueues until commit. The time is read after the lock is acquired.
+-- Topics and ordinary queues each get a subquery, because a branch of a UNION cannot have a locking clause.
 --! rows: queue text
-SELECT
-  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue,
-  @now_ms AS now
+SELECT @enqueue_limiter_columns, @now_ms AS now
 FROM (
   SELECT *
   FROM (
-    SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
+    SELECT @enqueue_limiter_columns
     FROM holdfast.topic
     WHERE namespace_id = :ns AND queue = ANY (:queue)
     ORDER BY queue
@@ -166,7 +170,9 @@ FROM (
   UNION ALL
   SELECT *
   FROM (
-    SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL::integer, NULL::integer, NULL::integer
+    SELECT
+      queue, rate_limit, rate_per_ms, rate_debt, rate_at,
+      NULL::integer AS partitions, NULL::integer AS partitions_before, NULL::integer AS first_partition_queue
     FROM holdfast.enqueue_limiter
     WHERE namespace_id = :ns AND queue = ANY (:queue) AND topic IS NULL
     ORDER BY queue
@@ -193,10 +199,25 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
 DELETE FROM holdfast.enqueue_limiter
 WHERE namespace_id = :ns AND queue = ANY (:queue)
 
+-- fragment: enqueue_limiter_columns
+-- A rate limit with its token bucket, followed by the three columns that describe a topic's partitions.
+queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
+
 -- fragment: policy_columns
--- The columns of a queue's policy, given `now`. A timed pause that has run out is reported as not paused.
+-- The columns of a queue's policy, given `now`. A timed pause that has run out is reported as not paused. `pause_until`
+-- is NULL for a pause without an end.
 queue,
 (paused AND (pause_until > now) IS NOT FALSE)::integer AS paused,
 max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited::integer, parked_after,
 pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, last_turn,
 scan_after, fair::integer, by_key::integer, is_rescanning::integer, now
+
+-- fragment: empty_policy_columns
+-- The `policy_columns` of a queue without a pause or limits.
+queue,
+0 AS paused,
+NULL AS max_in_flight, NULL AS rate_limit, NULL AS rate_per_ms, NULL AS rate_burst, 0 AS rate_debt, 0 AS rate_at,
+NULL AS max_per_key, 0 AS limited, '' AS parked_after,
+NULL AS pause_since, NULL AS pause_by, NULL AS pause_reason, NULL AS pause_until,
+NULL AS key_rate_limit, NULL AS key_rate_per_ms, NULL AS key_rate_burst, 0 AS last_turn,
+'' AS scan_after, 0 AS fair, 0 AS by_key, 0 AS is_rescanning, now

@@ -2,24 +2,30 @@
 -- jobs, and claiming more or not, so that no call pays for a part that it does not use.
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
--- the members, with 0 for a gap, and `tids` has the physical addresses of their rows.
--- A member's ordinal is its 0-based index in `seqs`.
+-- the members, with 0 for a gap, and `tids` has the physical addresses of their rows. A listed job is a member only
+-- while the batch's `epoch` is above the job's `lease_epoch`.
 --
--- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- One call can complete both members and jobs that are leased in their own rows. `:batches` lists the tokens of the
+-- batches, with the entry '' for the jobs without a batch. `:input_rows` is the table `input`, with one row per job:
+-- - `i`: the row number.
+-- - `batch`: the 1-based position of the job's entry in `:batches`.
+-- - `member`: the job's 0-based index in `seqs`, or NULL if it has no batch.
+-- - `row_token`: the lease token of a job without a batch, or NULL for a member.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_ack (PostgreSQL only)
 -- Completes jobs and archives those that are retained. Returns their input positions (see claim/result.sql).
 --! arrays
 --@include batch_complete_and_archive
-SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/')
+SELECT @finished_row_columns
 FROM finished
 
 -- name: batch_delete (PostgreSQL only)
 -- Like `batch_ack`, for jobs of which none is retained.
 --! arrays
 --@include batch_complete_and_delete
-SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/')
+SELECT @finished_row_columns
 FROM finished
 
 -- name: batch_ack_and_claim (PostgreSQL only)
@@ -68,15 +74,17 @@ finished AS (
 --@include free_keys
 
 -- fragment: batch_delete_completed
--- Deletes the jobs in `completion` whose leases are valid. A member of a batch is given by its ordinal (`member`), and
--- a job that is leased in its own row by `row_token`. The caller passes the jobs that this skips to `job_finish`.
+-- Deletes the jobs in `completion` whose leases are valid. It skips a job whose row has moved, or that has rows in
+-- other tables (`is_plain_job`). The caller passes the skipped jobs to `job_finish`.
 DELETE FROM holdfast.job AS job
 USING (@completions_with_batch) AS input
 WHERE job.ctid = input.tid
   AND CASE
+    -- A job that is leased in its own row.
     WHEN input.member IS NULL THEN job.state = 'running'
       -- @guard postgres-batch-ack-checks-row-token
       AND job.token = input.row_token
+    -- A member. Another job may have taken over its address, so the row's identity is checked too.
     ELSE job.id = input.id
       -- @guard postgres-ack-checks-batch-member
       AND job.seq = input.seq AND job.lease_epoch < input.epoch
@@ -84,8 +92,8 @@ WHERE job.ctid = input.tid
   AND @is_plain_job
 
 -- fragment: completions_with_batch
--- Adds the batch's lease and the address of the job's row to each completion. `completion.batch` is a position in
--- `acked_batch`. `OFFSET 0` makes the planner evaluate a subquery before the outer query.
+-- Adds the batch's lease and the address of the job's row to each completion. A job without a batch is looked up by
+-- its id. `OFFSET 0` makes the planner evaluate a subquery before the outer query.
 SELECT
   input.*, acked_batch.epoch, acked_batch.started_at, acked_batch.worker_id, acked_batch.token AS batch_token,
   acked_batch.seqs[input.member + 1] AS seq,
@@ -95,7 +103,8 @@ SELECT
   ) AS tid
 FROM acked_batch
 CROSS JOIN LATERAL (SELECT * FROM completion WHERE completion.batch = acked_batch.number OFFSET 0) AS input
--- Counting the batches locks all of them before the first job.
+-- Always true. Before the first job is deleted, the count locks all batches and turns off the trigger that protects
+-- their members (`batch_guard_off`).
 WHERE (SELECT count(*) FROM acked_batch, batch_guard_off) > 0
   -- This path publishes no job events, so it skips all jobs while the feed is enabled.
   AND NOT EXISTS (SELECT FROM feed)
@@ -123,13 +132,16 @@ remaining_batch AS MATERIALIZED (
   SELECT
     token,
     CASE
-      WHEN cardinality(array_remove(seqs, 0::bigint)) > (SELECT count(*) FROM finished WHERE batch = number)
+      -- The batch has more members than this statement finished.
+      WHEN cardinality(array_remove(seqs, 0::bigint))
+        > (SELECT count(*) FROM finished WHERE finished.batch = acked_batch.number)
       THEN ARRAY(
         SELECT CASE WHEN member.seq IN (SELECT seq FROM finished) THEN 0 ELSE member.seq END
         FROM unnest(seqs) AS member (seq)
       )
     END AS seqs
   FROM acked_batch
+  -- Skips the entry '' and the batches that no longer exist.
   WHERE epoch IS NOT NULL
 ),
 emptied_batch AS (
@@ -145,8 +157,8 @@ reduced_batch AS (
 )
 
 -- fragment: lock_acked_batches
--- Locks the batches whose members are being acknowledged. The entry '' of `batches` represents the jobs that are leased
--- in their own rows. `|| '{}'` decodes an array once instead of once per member.
+-- Locks the batches, and returns one row per entry of `:batches`. The lease columns are NULL if there is no such batch.
+-- Appending an empty array (`|| '{}'`) makes PostgreSQL decompress a stored array once, instead of once per member.
 SELECT
   input.number, input.token, lease.epoch, lease.started_at, lease.worker_id, lease.seqs || '{}' AS seqs,
   lease.tids || '{}' AS tids
@@ -159,6 +171,6 @@ LEFT JOIN LATERAL (
 ) AS lease ON true
 
 -- fragment: batch_by_token(token)
--- Finds the row of `remaining_batch`. `0 * length(…)` makes the namespace depend on the batch, so that the planner uses
--- one primary key lookup per batch instead of scanning the namespace.
-lease.namespace_id = ANY (ARRAY[:ns + 0 * length({token})]) AND lease.token = {token}
+-- Matches the `lease` with this token. `0 * length(…)` makes the namespace depend on the token, so that the planner
+-- uses one primary key lookup per batch instead of scanning the namespace.
+@lookup(lease.namespace_id, :ns + 0 * length({token})) AND lease.token = {token}

@@ -3,6 +3,9 @@
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows. `epoch` is the fencing number.
 --
+-- A claim leases the jobs that cannot be members in their own rows, as claim/claim.sql does. The last four fragments of
+-- this file serve both kinds of claim: members still have the state `queued`, so every claim must skip them.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_claim (PostgreSQL only)
@@ -21,8 +24,8 @@
 --! args: batch_min bigint, lock_wait_ms bigint, positions text[]
 
 -- fragment: batch_claim_jobs
--- Like `claim`, but leases the eligible jobs (see `batch_member_text`) as a batch if there are enough of them. It has
--- its own scan, because `scan_range` would make every small claim about 13 % slower.
+-- Like the fragment `claim` in claim/claim.sql, but leases the eligible jobs (`can_be_batch_member`) as a batch if
+-- there are enough of them. The two do not share their scan, because step 2 would make small claims about 13 % slower.
 --
 -- Step 1: find the queues (`claimable_queue` and `status`), and wait for other large claims (claim-lock.sql).
 --@include claimable_queues,
@@ -44,7 +47,7 @@ open_batch AS MATERIALIZED (@open_batches),
 -- fragment: batch_pick_jobs
 -- Locks up to `limit` jobs, one range after another. `bytes_before` is the payload size of the preceding jobs.
 picked AS MATERIALIZED (
-  SELECT sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before, ready.*
+  SELECT sum(locked.bytes) OVER (ROWS UNBOUNDED PRECEDING) - locked.bytes AS bytes_before, locked.*
   FROM (
     SELECT ready.*
     FROM scan_range
@@ -53,15 +56,16 @@ picked AS MATERIALIZED (
     ) AS ready
     WHERE NOT (SELECT is_blocked FROM status)
     LIMIT :limit
-  ) AS ready
+  ) AS locked
 )
 
 -- fragment: batch_lock_ready_jobs
--- Locks the first ready jobs in one row of `scan_range`.
+-- Locks the first ready jobs in one row of `scan_range`. `member_text` is the job as the worker receives it, or NULL if
+-- the job cannot be a member.
 SELECT
   @payload_size AS bytes, job.ctid AS tid, job.seq,
   job.lease_epoch, job.run_at, job.priority, job.type, job.queue,
-  --@include batch_member_text
+  @batch_member_text AS member_text
 FROM holdfast.job AS job
 WHERE @is_ready_in(scan_range.queue)
   AND job.priority BETWEEN scan_range.min_priority AND scan_range.max_priority
@@ -75,6 +79,7 @@ FOR UPDATE SKIP LOCKED
 -- fragment: batch_last_taken
 -- The position of the last job in `taken`, from which the next claim can continue (see `scan-position.ts`).
 last_taken AS MATERIALIZED (
+  -- `taken` is in scan order, and `[count(*)]` selects the last element.
   SELECT (array_agg(concat_ws('/', queue, priority, run_at, seq)))[count(*)] AS scan_position
   FROM taken
   WHERE :positions IS NOT NULL
@@ -87,12 +92,14 @@ last_taken AS MATERIALIZED (
 batch_jobs AS MATERIALIZED (
   SELECT
     array_agg(CASE WHEN member_text IS NULL THEN 0 ELSE seq END) AS seqs, array_agg(tid) AS tids,
-    -- A job that is not a member gets four empty fields (see `batch_member_text`).
-    string_agg(coalesce(member_text, E'\x01\x01\x01'), E'\x01') AS member_list, count(member_text) AS members,
-    count(*) AS jobs, max(seq) AS max_seq, greatest(max(lease_epoch) + 1, (SELECT now_us FROM clock)) AS epoch
+    string_agg(coalesce(member_text, @empty_member_text), @member_field_separator) AS member_list,
+    count(member_text) AS member_count, count(*) AS job_count, max(seq) AS max_seq,
+    -- Above the epoch of every earlier lease of these jobs.
+    greatest(max(lease_epoch) + 1, (SELECT now_us FROM clock)) AS epoch
   FROM taken
   WHERE (SELECT jobs FROM picked_total) >= :batch_min AND :ordinal = 0 AND NOT EXISTS (SELECT FROM feed)
-  -- CASE fixes the order of the two checks.
+  -- The function rejects a queue that has got limits since the statement began, and takes a lock that holds off new
+  -- limits. Unlike AND, CASE guarantees that it runs first.
   HAVING CASE
     -- @guard postgres-batch-checks-new-limit
     WHEN NOT holdfast.batch_lease_is_allowed(:ns, ARRAY(SELECT queue FROM claimable_queue), count(*)) THEN false
@@ -102,48 +109,70 @@ batch_jobs AS MATERIALIZED (
 -- The `last_` columns tell other claims where the batch ends in the index of ready jobs.
 new_batch AS (
   INSERT INTO holdfast.batch_lease (
-    epoch, started_at, expires_at, namespace_id, token, worker_id, queues, seqs, tids, max_seq, last_queue,
-    last_priority, last_run_at, last_seq
+    epoch, started_at, expires_at, namespace_id,
+    token,
+    worker_id, queues, seqs, tids, max_seq,
+    last_queue, last_priority, last_run_at, last_seq
   )
   SELECT
-    epoch, clock.now, clock.now + :lease_ms, :ns, epoch || ':' || :worker_id || ':' || :nonce || '.b.', :worker_id,
-    :queues, seqs, tids, max_seq, last.queue, last.priority, last.run_at, last.seq
+    epoch, clock.now, clock.now + :lease_ms, :ns,
+    -- `.b.` tells the token of a batch from that of a single job.
+    epoch || ':' || :worker_id || ':' || :nonce || '.b.',
+    :worker_id, :queues, seqs, tids, max_seq,
+    last.queue, last.priority, last.run_at, last.seq
   FROM clock, batch_jobs
   CROSS JOIN LATERAL (
     SELECT queue, priority, run_at, seq
     FROM picked
-    WHERE tid = tids[cardinality(tids)]
+    WHERE picked.tid = batch_jobs.tids[cardinality(batch_jobs.tids)]
     LIMIT 1
   ) AS last
   RETURNING token, (SELECT member_list FROM batch_jobs) AS member_list
 )
 
 -- fragment: batch_select_others
--- The jobs in `taken` that no batch leases. A member leaves a NULL, because the index of a job ends its token.
+-- The jobs in `taken` that no batch leases. A job's index in this array becomes its position in the claim, so each
+-- member leaves a NULL in its place.
 selected AS (
   SELECT ARRAY(
     SELECT CASE WHEN member_text IS NULL OR NOT EXISTS (SELECT FROM batch_jobs) THEN seq END
     FROM taken
-    WHERE NOT EXISTS (SELECT FROM batch_jobs WHERE members = jobs)
+    -- Saves building an array of only NULLs if all jobs are members.
+    WHERE NOT EXISTS (SELECT FROM batch_jobs WHERE member_count = job_count)
   ) AS seqs
 )
 
 -- fragment: batch_member_text
--- Encodes `job` for `member-list.ts`, or is NULL if it cannot be a member. Byte 0x01 separates the four fields.
+-- Encodes `job` as four fields for `member-list.ts`: its id, run time, payload and options. The text is NULL if the job
+-- cannot be a member, or if the claim is too small for a batch.
 CASE
   WHEN :limit >= :batch_min AND @can_be_batch_member
     THEN concat_ws(
-      E'\x01', job.id, job.run_at, coalesce(E'\\x' || encode(job.payload_bytes, 'hex'), job.payload::text),
+      @member_field_separator,
+      job.id,
+      job.run_at,
+      coalesce(E'\\x' || encode(job.payload_bytes, 'hex'), job.payload::text),
       --@include batch_member_options
     )
-END AS member_text
+END
+
+-- fragment: member_field_separator
+E'\x01'
+
+-- fragment: empty_member_text
+-- Four empty fields, which keep the place of a job that is not a member.
+E'\x01\x01\x01'
 
 -- fragment: can_be_batch_member
--- Deleting a member's row must finish the job, and no statement may read the row to find out whether the job has
--- started. The payload is small, so that a whole batch fits in a string even if the stored payloads are compressed.
+-- A member is finished by deleting its row, which is not enough for a job with history, dependencies or an original
+-- that it replays. Its row also says `queued` while it runs, which would mislead deduplication and deadline checks.
 NOT job.has_history
   AND num_nonnulls(job.has_dependencies, job.replay_of, job.deduplication, job.deadline_at) = 0
-  AND @payload_size <= 1800
+  AND @payload_size <= @member_payload_bytes_max
+
+-- fragment: member_payload_bytes_max
+-- Small enough for a whole batch to fit in one string, even if the stored payloads are compressed.
+1800
 
 -- fragment: batch_member_options
 -- The values that most members share, separated by byte 0x02. The JSON array is omitted if it would hold only NULLs.
@@ -156,12 +185,13 @@ concat_ws(
 )
 
 -- fragment: open_batches
--- The batches whose members a claim must skip. The last argument only delays the read until after `claim_lock`.
+-- The batches whose members a claim must skip. The function reads them in a new snapshot, and `'{}'` excludes none.
+-- It ignores its last argument, which only delays the call until the wait in `claim_lock` is over.
 SELECT token, worker_id, started_at, max_seq, last_queue, last_priority, last_run_at, last_seq, seqs
 FROM holdfast.batch_leases_now(:ns, :queues, '{}', (SELECT length(result) FROM claim_lock))
 
 -- fragment: is_not_batch_member
--- Skips the jobs that `open_batch` lists. Most ready jobs are newer than all of them, which saves building the set.
+-- Skips the jobs that `open_batch` lists. The first test is a shortcut: most ready jobs are newer than all members.
 (
   job.seq > (SELECT coalesce(max(max_seq), 0) FROM open_batch)
   -- @guard postgres-claim-skips-batch-members
@@ -170,7 +200,8 @@ FROM holdfast.batch_leases_now(:ns, :queues, '{}', (SELECT length(result) FROM c
 
 -- fragment: members_of_concurrent_batches
 -- The members of batches that were committed while the claim was locking `picked`. A batch does not change the rows of
--- its members, so a row lock alone does not show that a job is free. This check runs after all locks are held.
+-- its members, so a row lock alone does not show that a job is free. The function leaves out the batches in
+-- `open_batch`. Its last argument delays the call until all picked jobs are locked.
 SELECT unnest(seqs) AS seq
 FROM holdfast.batch_leases_now(:ns, :queues, ARRAY(SELECT token FROM open_batch), (SELECT jobs FROM picked_total))
 

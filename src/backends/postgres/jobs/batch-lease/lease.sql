@@ -5,8 +5,12 @@
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows. A listed job counts as a
 -- member only while the batch's `epoch` is above the job's `lease_epoch`.
 --
--- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- `:input_rows` is the caller's list as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+
+-- fragment: all_batch_members
+-- Passed to `batch_lease_spill` (routines.sql) in place of a list of members.
+NULL
 
 -- name: batch_spill (PostgreSQL only)
 -- Spills members of batches. `batch` is the batch's token, and `ordinal` is the member's 0-based index in `seqs`. The
@@ -26,9 +30,10 @@ FROM (
 ) AS requested
 
 -- name: batch_spill_expired (PostgreSQL only)
--- Spills the batches whose leases have expired, so that the reaper finds their jobs.
+-- Spills the batches whose leases have expired, so that the reaper finds and recovers their jobs. Spilling locks a
+-- batch, so the batches are sorted to prevent deadlocks.
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
-SELECT holdfast.batch_lease_spill(:ns, token, NULL)
+SELECT holdfast.batch_lease_spill(:ns, token, @all_batch_members)
 FROM (
   SELECT token
   FROM clock, holdfast.batch_leases(:ns)
@@ -39,7 +44,7 @@ FROM (
 -- name: batch_spill_worker (PostgreSQL only)
 -- Spills the batches of a worker, so that a resent claim finds the jobs that it has already leased.
 --! args: worker_id text
-SELECT holdfast.batch_lease_spill(:ns, token, NULL)
+SELECT holdfast.batch_lease_spill(:ns, token, @all_batch_members)
 FROM (
   SELECT token
   FROM holdfast.batch_leases(:ns)
@@ -56,10 +61,12 @@ WITH touched AS (
   SET state = job.state
   WHERE job.namespace_id = :ns AND job.id = :id AND @unindexed(job.state) = 'queued'
 )
+-- One row, whether or not the job was still a member.
 SELECT 1 AS written
 
 -- fragment: batch_lease_of_job
--- Joins the batch lease of `job`, if it has one. Its columns replace those of the job's row.
+-- Joins the batch lease of `job`, if it has one. The job's row does not show that lease, so the caller prefers each
+-- `batch_` column to the job's own. A member's token is the batch's token followed by its 0-based index in `seqs`.
 LEFT JOIN LATERAL (
   SELECT
     'running'::text COLLATE "C" AS batch_state, job.attempts + 1 AS batch_attempts, lease.epoch AS batch_epoch,
@@ -76,7 +83,7 @@ LEFT JOIN LATERAL (
 -- fragment: batch_leased_jobs
 -- The jobs that are running under a batch lease.
 SELECT job.seq, job.queue
-FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS input
-JOIN holdfast.job AS job ON input.seq <> 0
-  AND job.lease_epoch < input.epoch
-  AND @job_by_seq(input)
+FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS member
+JOIN holdfast.job AS job ON member.seq <> 0
+  AND job.lease_epoch < member.epoch
+  AND @job_by_seq(member)

@@ -1,11 +1,14 @@
 -- Two triggers that protect batch leases. A batch lease is one row that leases many jobs, its members. Their own rows
--- still say `queued` until the lease is spilled, which means copied into them (see routines.sql).
+-- still say `queued` until the lease is spilled, which means copied into them (see routines.sql). A job is a member
+-- while a batch lists it in `seqs` and has an `epoch` above the job's `lease_epoch`. `max_seq` is an upper bound of
+-- `seqs`, which saves searching most arrays.
 --
 -- - `batch_lease_guard` spills the lease of a member before any statement changes its row.
 -- - `batch_lease_limit` spills all leases of a queue that gets limits.
 
--- The row is locked when the trigger runs, so the trigger sees every batch that lists the row. It does not lock the
--- batch, because other statements lock the batch first. It runs as the owner, so running workers need no new privilege.
+-- Runs before a queued job is updated or deleted. The job's row is already locked, so no claim can add it to a batch
+-- meanwhile. Locking the batch here could deadlock, because other statements lock a batch before its jobs. The function
+-- runs as the owner, so that a role which changes jobs needs no privilege on `batch_lease`.
 CREATE OR REPLACE FUNCTION holdfast.batch_lease_guard() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER
 SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off AS $body$
@@ -21,14 +24,16 @@ BEGIN
     RETURN NEW;
   END IF;
 
-  -- Case 2: the statement claims the job, finishes it or sets it aside (`parked`). It skips the job, as if another
-  -- worker had just claimed it. The update calls this trigger again, which writes the lease in case 3.
+  -- Case 2: the statement claims the job, finishes it or sets it aside (`parked`). Returning NULL makes it skip the
+  -- job, as if another worker had just claimed it. The update changes nothing itself, but calls this trigger again,
+  -- which spills the lease in case 3.
   IF TG_OP = 'DELETE' OR NEW.state = 'running' OR NEW.parked THEN
     UPDATE holdfast.job SET state = state WHERE seq = OLD.seq;
     RETURN NULL;
   END IF;
 
-  -- Case 3: the statement may change only these columns of a running job. The lease is written along with them.
+  -- Case 3: any other update. The job is running, so only these columns may change. `merged` is the old row with the
+  -- allowed changes, and differs from NEW if the statement changed anything else.
   merged.cancel_requested := NEW.cancel_requested;
   merged.has_dependencies := NEW.has_dependencies;
   merged.has_history := NEW.has_history;
@@ -39,6 +44,8 @@ BEGIN
   IF NOT merged *= NEW THEN
     RAISE serialization_failure USING MESSAGE = format('could not change job %s because it is running', OLD.id);
   END IF;
+
+  -- Spill the lease. Its token replaces any that the statement set, and ends with the job's 0-based index in `seqs`.
   merged.state := 'running';
   merged.attempts := OLD.attempts + 1;
   merged.worker_id := lease.worker_id;
@@ -52,8 +59,9 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.batch_lease_guard FROM PUBLIC;
 
--- A cheap first check that spares most jobs the guard. A SET clause would double its cost, so the function
--- qualifies every name instead of setting `search_path`.
+-- Whether any batch could list the job. This cheap check saves calling `batch_lease_guard` for most jobs. A function
+-- that runs as the owner must not depend on the caller's `search_path`. A SET clause would double its cost, so it
+-- qualifies every name and operator instead.
 CREATE OR REPLACE FUNCTION holdfast.batch_lease_may_list(in_ns integer, in_queue text, in_seq bigint) RETURNS boolean
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER AS $body$
 BEGIN
@@ -61,6 +69,7 @@ BEGIN
   WHERE namespace_id OPERATOR(pg_catalog.=) in_ns
     AND max_seq OPERATOR(pg_catalog.>=) in_seq
     AND in_queue OPERATOR(pg_catalog.=) ANY (queues)
+  -- Makes the planner read the primary key instead of the table, which has many dead rows.
   ORDER BY namespace_id, token
   LIMIT 1;
   RETURN FOUND;
@@ -77,9 +86,12 @@ WHEN (
 )
 EXECUTE FUNCTION holdfast.batch_lease_guard();
 
--- Whether a claim may add a batch. It may not if a queue is `limited`, which means that it has limits or jobs that were
--- set aside. The claims of such a queue therefore need no guard. The shared advisory lock holds off
--- `batch_lease_limit`, and the queues are checked again with a new snapshot.
+-- Whether a claim that has picked `jobs` jobs may add a batch. A `limited` queue, one with limits or parked jobs, must
+-- have no batches, because its claims do not check for members. A queue can become `limited` while the claim runs, so
+-- this function reads the policies again in a new snapshot.
+--
+-- The advisory lock, one per store and namespace, keeps the answer valid until the claim commits: claims share it, and
+-- `batch_lease_limit` takes it exclusively.
 CREATE OR REPLACE FUNCTION holdfast.batch_lease_is_allowed(in_ns integer, in_queues text[], jobs bigint) RETURNS boolean
 LANGUAGE plpgsql VOLATILE AS $body$
 BEGIN
@@ -98,6 +110,7 @@ CREATE OR REPLACE FUNCTION holdfast.batch_lease_limit() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
 BEGIN
   PERFORM pg_advisory_xact_lock('holdfast.batch_lease'::regclass::oid::integer, NEW.namespace_id);
+  -- NULL selects all members. Spilling locks a batch, so the batches are sorted to prevent deadlocks.
   PERFORM holdfast.batch_lease_spill(NEW.namespace_id, lease.token, NULL)
   FROM (
     SELECT token FROM holdfast.batch_leases(NEW.namespace_id) WHERE NEW.queue = ANY (queues) ORDER BY epoch, token

@@ -5,6 +5,10 @@
 -- - A parked job waits in a separate index for a limit, a handler or its topic partition.
 -- - A batch member is already running. One row in `batch_lease` leases it together with other jobs.
 --
+-- The statements start with the CTEs `clock` (the time), `fence` (a lock against policy changes) and `batch_guard_off`
+-- (skips the trigger that protects batch members). A SELECT in a CTE runs only if it is read, so conditions that are
+-- always true read the last two.
+--
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
@@ -20,7 +24,8 @@
 
 -- name: job_ack_and_claim (PostgreSQL only)
 -- Finishes completed jobs and claims ready ones in a single statement and commit. To stay fast, it finishes only plain
--- jobs, and none while job events are published (`feed`). The caller passes the others to `job_finish`.
+-- jobs, which have no rows in other tables, and none while job events are published (`feed`). The caller passes the
+-- others to `job_finish`.
 --! arrays
 --@include claim_parameters
 --! rows: id text, token text, keep_ms bigint, duration_ms float, output value, keep_output_ms bigint
@@ -46,8 +51,8 @@ finished AS (
 -- its summary row, `mixed` means that jobs were parked for other workers, and `isBlocked` that nothing was claimed
 -- because the queue needs the slower claim in `limited-claim.ts`.
 --
--- The function sees jobs that became ready while it waited for its lock, but this statement does not. Those jobs are
--- left for the next claim.
+-- `shared_queue_pick` (routines.sql) can pick jobs that became ready while it waited for its lock. This statement's
+-- older snapshot does not show them, so it leases fewer jobs than were picked, and reports `more`.
 --! arrays
 --! args: queue text, limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[]
 --! args: bytes bigint
@@ -55,13 +60,14 @@ finished AS (
 --@include batch_guard_off,
 selected AS MATERIALIZED (
   SELECT *
+  -- The subquery turns the trigger off before the function parks any job.
   FROM holdfast.shared_queue_pick(:ns, :queue, :types, (SELECT :limit FROM batch_guard_off), :bytes)
 ),
 --@include lease_selected
 --@include claimed_jobs
 UNION ALL
 SELECT
-  2 AS kind, NULL, NULL,
+  @summary_row_kind AS kind, NULL AS i, NULL AS seq,
   json_build_object(
     'mixed', CASE WHEN has_parked THEN :queue END,
     'isBlocked', is_refused,
@@ -84,6 +90,7 @@ selected AS (SELECT :seqs AS seqs),
 -- fragment: claim_parameters
 -- - `queues`: the queues to claim from, in order of preference.
 -- - `limit` and `bytes`: the most jobs and payload bytes to claim.
+-- - `force`: 1 to claim even if other jobs are due or past their deadline.
 -- - `types`: the job types that the worker can handle, or NULL for all.
 -- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
 --   the number of jobs that its earlier statements have leased.
@@ -91,8 +98,7 @@ selected AS (SELECT :seqs AS seqs),
 --! args: types text[], bytes bigint
 
 -- fragment: ack_setup
--- Starts a statement with the CTEs `clock`, `fence`, `feed` (which has a row if job events are published) and
--- `batch_guard_off` (which skips the trigger that protects batch members, because the statement checks them itself).
+-- The opening CTEs of a claim, and `feed`, which has a row if job events are published.
 --@include precise_clock,
 --@include fence,
 --@include feed,
@@ -124,10 +130,11 @@ fence AS MATERIALIZED (
 -- fragment: claim
 -- Step 1: find the queues to claim from (`claimable_queue`), and whether the claim may proceed (`status`).
 --@include claimable_queues,
--- The result is shared with batch-lease/claim.sql, and reads three CTEs that only a batch claim fills.
+-- Placeholders: `claim_result` reads these three CTEs, but only batch-lease/claim.sql has values for them.
 claim_lock AS NOT MATERIALIZED (SELECT 'free' AS result, 0 AS waited_ms),
 new_batch AS (SELECT NULL::text AS token, NULL::text AS member_list),
 last_taken AS NOT MATERIALIZED (SELECT NULL::text AS scan_position),
+-- The current batch leases, whose members `is_not_batch_member` skips.
 open_batch AS MATERIALIZED (@open_batches),
 -- Step 2: lock ready jobs. Materializing makes the limit hold under any plan. `bytes_before` is the payload size of the
 -- preceding jobs.
@@ -153,12 +160,13 @@ selected AS (SELECT ARRAY(SELECT seq FROM taken) AS seqs),
 --@include lease_selected
 
 -- fragment: claimable_queues
--- `policy` has the requested queues that are paused, or `limited`: they have limits or parked jobs. A limited queue
--- needs a separate claim (limited-claim.ts), unless it has limits and is empty.
+-- `policy` has the requested queues that this statement does not claim from. They are paused, or `limited`: they have
+-- limits or parked jobs. The caller serves a `limited` queue with a separate claim (limited-claim.ts). An empty queue
+-- needs that claim only if it has no limits, because the claim then clears the flag.
 policy AS MATERIALIZED (
   SELECT
     policy.queue, policy.paused, policy.pause_until, policy.by_key, limits.are_set AS has_limits,
-    NOT policy.paused AND (NOT limits.are_set OR @has_queued_jobs(policy.queue)) AS is_separate
+    NOT policy.paused AND (NOT limits.are_set OR @has_queued_jobs(policy.queue)) AS needs_separate_claim
   FROM holdfast.queue_policy AS policy, LATERAL (
     SELECT num_nonnulls(policy.max_in_flight, policy.rate_limit, policy.max_per_key) > 0 AS are_set
   ) AS limits
@@ -177,9 +185,11 @@ claimable_queue AS MATERIALIZED (
   SELECT unpaused.queue
   FROM unpaused
   WHERE unpaused.queue NOT IN (SELECT policy.queue FROM policy)
+    -- The position is NULL if there is no such queue.
     AND (unpaused.i > (@first_separate_position)) IS NOT TRUE
 ),
--- The first job of a deferred sequence counts as due. The caller releases it and claims again (see sequences.sql).
+-- A sequence is deferred if its first job still has to be released, for example after an enqueue in the application's
+-- transaction. That job counts as due: the caller releases it and claims again (see sequences.sql).
 deferred_queue AS MATERIALIZED (
   SELECT unpaused.queue FROM unpaused WHERE (
     SELECT deferred.seq
@@ -199,6 +209,7 @@ next_times AS MATERIALIZED (
     ) AS due_at,
     (@earliest_time(deadline_at, job.deadline_at IS NOT NULL AND job.state <> 'running')) AS next_deadline_at
 ),
+-- A due job may belong before the ready jobs, and a job past its deadline must not start. Either blocks the claim.
 status AS MATERIALIZED (
   SELECT
     clock.now, next_times.due_at,
@@ -215,10 +226,11 @@ status AS MATERIALIZED (
 )
 
 -- fragment: first_separate_position
+-- The position in `queues` of the first queue that needs a separate claim.
 -- `IS TRUE` prevents a join, which could change the order of the queues.
 SELECT unpaused.i
 FROM unpaused
-WHERE unpaused.queue IN (SELECT policy.queue FROM policy WHERE policy.is_separate) IS TRUE
+WHERE unpaused.queue IN (SELECT policy.queue FROM policy WHERE policy.needs_separate_claim) IS TRUE
 LIMIT 1
 
 -- fragment: earliest_time(column, condition)
@@ -234,7 +246,7 @@ CROSS JOIN LATERAL (
 ) AS earliest
 
 -- fragment: take_picked
--- Selects the jobs in `picked` that the claim may lease.
+-- Defines `taken`: the jobs in `picked` that have a handler, fit the byte limit and were not leased by another claim.
 -- `other_types_queue` is the first queue with job types that this worker cannot handle.
 picked_total AS MATERIALIZED (
   SELECT
@@ -243,22 +255,23 @@ picked_total AS MATERIALIZED (
     @dead_rows_read AS dead_rows_after
   FROM picked
 ),
-late_member AS MATERIALIZED (@members_of_concurrent_batches),
+concurrently_leased AS MATERIALIZED (@members_of_concurrent_batches),
 taken AS NOT MATERIALIZED (
   SELECT *
   FROM picked
   WHERE (:types IS NULL OR @has_handler)
     AND (:bytes IS NULL OR bytes_before < :bytes)
     -- @guard postgres-claim-rechecks-batches
-    AND seq NOT IN (SELECT seq FROM late_member)
+    AND seq NOT IN (SELECT seq FROM concurrently_leased)
 )
 
 -- fragment: has_handler
--- An element of `types` is a type, or a queue and a type with a newline between them.
+-- Whether the worker handles a picked job. An element of `types` is a type, or a queue, a newline and a type.
 (type = ANY (:types) OR queue || chr(10) || type = ANY (:types))
 
 -- fragment: lease_selected
--- Leases the jobs in `selected.seqs`, in that order. The lease token is `epoch:worker:nonce.ordinal`.
+-- Leases the jobs in `selected.seqs`, in that order. The lease token is `epoch:worker:nonce.ordinal`. The epoch is the
+-- job's fencing number: the time in microseconds, but above the previous epoch even if the clock has gone back.
 claimed AS (
   UPDATE holdfast.job AS job
   SET

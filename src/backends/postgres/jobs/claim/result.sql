@@ -1,36 +1,65 @@
 -- The result of the claim statements, which claim-result.ts reads by position. To save round trips, one result has
--- three kinds of row. The first column is the kind:
--- - 0: the input positions of the jobs that the statement finished, joined with `/`.
--- - 1: a claimed job, with its ordinal in the claim.
--- - 2: a JSON summary of the claim, and the members of a new batch lease.
--- Kinds 0 and 2 put their texts in the columns of a job's id and type, and NULL in the others.
+-- three kinds of row. All rows have the columns of a claimed job, so the other two kinds borrow its text columns:
+--
+--   kind      i                      seq   id                  type           other columns
+--   finished  NULL                   NULL  finished_positions  NULL           NULL
+--   claimed   position in the claim  seq   id                  type           see `claim_columns`
+--   summary   NULL                   NULL  summary             member_list    NULL
+--
+-- A large claim can lease many jobs with one row, a batch lease. Those jobs, its members, get no `claimed` rows. They
+-- are encoded in the text `member_list` instead (see batch-lease/member-list.ts).
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: finished_row_kind
+0
+
+-- fragment: claimed_row_kind
+1
+
+-- fragment: summary_row_kind
+2
+
 -- fragment: ack_and_claim_result
--- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
--- claim: the delete may wait for a lock, and must not hold the claim's locks by then (see `lock-order.ts`).
-SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/'), NULL, @claim_padding
+-- The finished row, followed by the result of the claim. Reading `finished` runs its DELETE, so this order makes the
+-- DELETE run first. It may wait for a lock, and must not hold the claim's locks by then (see lock-order.ts).
+SELECT @finished_row_columns, NULL AS type, @claim_padding
 FROM finished
 UNION ALL
 --@include claim_result
 
+-- fragment: finished_row_columns
+-- Lists the acks in the CTE `finished` by their 1-based positions in the input, for example `1/2/5`.
+@finished_row_kind AS kind, NULL AS i, NULL AS seq, string_agg(finished.i::text, '/') AS finished_positions
+
 -- fragment: claim_result
--- The claimed jobs, followed by the summary. It reads the CTEs of the fragment `claim` in claim.sql. `Summary` and
--- `ClaimStatement` in claim-result.ts describe the fields.
+-- The claimed rows, followed by the summary row. It reads these CTEs of claim.sql or batch-lease/claim.sql:
+-- - `policy`: the requested queues that are paused, have limits, or have jobs set aside for a limit or a handler.
+-- - `status`: one row with the state before the claim.
+-- - `picked`: the ready jobs that the claim locked. `picked_total` is one row with their totals.
+-- - `claim_lock`: one row that says whether the claim waited for another claim, and for how long.
+-- - `last_taken` and `new_batch`: the last job that the claim leased, and the batch lease that it added, if any.
 --@include claimed_jobs
 UNION ALL
 SELECT
-  2 AS kind, NULL, NULL,
+  @summary_row_kind AS kind, NULL AS i, NULL AS seq,
   json_build_object(
     'limited', ARRAY(SELECT queue FROM policy WHERE has_limits AND NOT paused),
-    'separate', ARRAY(SELECT queue FROM policy WHERE is_separate),
-    'shared', ARRAY(SELECT queue FROM policy WHERE is_separate AND NOT (has_limits OR by_key)),
+    -- The queues that this statement cannot serve. The caller claims from each of them separately.
+    'separate', ARRAY(SELECT queue FROM policy WHERE needs_separate_claim),
+    -- Those of them that are separate only because their workers handle different job types.
+    'shared', ARRAY(SELECT queue FROM policy WHERE needs_separate_claim AND NOT (has_limits OR by_key)),
+    -- The queues in which the caller must first release the next job of a sequence.
     'deferred', ARRAY(SELECT queue FROM deferred_queue),
+    -- The first queue in which the claim found a job that this worker has no handler for.
     'mixed', picked_total.other_types_queue,
+    -- Nothing was claimed, because the caller must first handle jobs that are due or past their deadline.
     'isBlocked', status.is_blocked,
     'hasLockTimedOut', claim_lock.result = 'timeout',
-    'more', (@has_more_ready_jobs),
+    'more', (@should_claim_again),
+    -- The time until the next job is due. `status.now` was read before the wait for the lock.
     'dueInMs', status.due_at - claim_lock.waited_ms - status.now,
+    -- How many obsolete index entries the claim read, and where the next claim can start in order to skip them.
     'deadRows', picked_total.dead_rows_after - status.dead_rows_before,
     'position', last_taken.scan_position,
     'batchToken', (SELECT token FROM new_batch),
@@ -39,41 +68,56 @@ SELECT
   (SELECT member_list FROM new_batch) AS member_list, @claim_padding
 FROM status, picked_total, claim_lock, last_taken
 
+-- fragment: should_claim_again
+-- Whether the claim may have left ready jobs behind, so that the worker should claim again at once.
+@has_reached_byte_limit
+OR claim_lock.result = 'timeout'
+OR (@has_lost_picked_jobs)
+OR (picked_total.jobs >= :limit AND @has_unpicked_ready_job)
+
+-- fragment: has_reached_byte_limit
+-- Whether the payloads before the last picked job already fill `bytes`. False if there is no such job or no limit.
+(picked_total.bytes_before_last >= :bytes) IS TRUE
+
+-- fragment: has_lost_picked_jobs
+-- Whether a concurrent claim put a picked job into its batch lease first. `concurrently_leased` is usually empty, and
+-- the EXISTS then saves the pass over `picked`.
+EXISTS (SELECT FROM concurrently_leased)
+AND (SELECT bool_or(seq IN (SELECT seq FROM concurrently_leased)) FROM picked) IS TRUE
+
+-- fragment: has_unpicked_ready_job
+-- Whether one of the claim's queues has another ready job.
+EXISTS (
+  SELECT 1
+  FROM claimable_queue
+  CROSS JOIN LATERAL (
+    SELECT job.seq
+    FROM holdfast.job AS job
+    WHERE @is_ready_in(claimable_queue.queue)
+      -- A statement does not see its own writes, so the picked jobs still look ready.
+      AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))
+      AND @is_not_batch_member
+    -- Scan from the end of the queue, where the first row is likely to be unclaimed.
+    ORDER BY job.priority, job.run_at DESC, job.seq DESC
+    LIMIT 1
+  ) AS ready
+)
+
 -- fragment: claimed_jobs
--- One row for each job in `claimed`.
-SELECT 1 AS kind, claimed.ordinal AS i, @claim_columns(run_at, clock.now)
+-- One row for each job that the CTE `claimed` leased.
+SELECT @claimed_row_kind AS kind, claimed.ordinal AS i, @claim_columns(run_at, clock.now)
 FROM clock, claimed
 
--- fragment: has_more_ready_jobs
--- Whether the worker should claim again at once.
--- The claim reached its byte limit.
-(picked_total.bytes_before_last >= :bytes) IS TRUE
--- It gave up waiting for another claim.
-OR claim_lock.result = 'timeout'
--- A concurrent claim leased some of the picked jobs.
-OR EXISTS (SELECT FROM late_member) AND (SELECT bool_or(seq IN (SELECT seq FROM late_member)) FROM picked) IS TRUE
--- It is full, and other jobs are ready.
-OR picked_total.jobs >= :limit
-  AND EXISTS (
-    SELECT 1
-    FROM claimable_queue
-    CROSS JOIN LATERAL (
-      SELECT job.seq
-      FROM holdfast.job AS job
-      WHERE @is_ready_in(claimable_queue.queue)
-        AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))
-        AND @is_not_batch_member
-      -- Scan from the end of the queue, where the first row is likely to be unclaimed.
-      ORDER BY job.priority, job.run_at DESC, job.seq DESC
-      LIMIT 1
-    ) AS ready
-  )
-
 -- fragment: claim_columns(run_at, now)
--- The columns of a claimed job. `ClaimRow` in sql/jobs/row.ts reads them by position.
-seq, id, type, queue, @value_as_text(payload) AS payload, attempts, crashes, lease_epoch, token, {run_at} AS run_at,
-has_history::integer, @real_concurrency_key AS key, @each_option({column}::{wire_type}), {now}
+-- The columns of a claimed job, in the order of `ClaimRow` in sql/jobs/row.ts. `each_option` repeats its argument for
+-- the column of each job option, such as `max_attempts`. `wire_type` is the type in which the client reads it.
+seq, id, type,
+queue, @value_as_text(payload) AS payload, attempts, crashes,
+lease_epoch, token, {run_at} AS run_at, has_history::integer, @real_concurrency_key AS key,
+@each_option({column}::{wire_type}), {now}
 
 -- fragment: claim_padding
--- A NULL for each of the `claim_columns` after `type`, for the rows that are not jobs.
-NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, @each_option(NULL), NULL
+-- The `claim_columns` after `type`, for the rows that are not jobs.
+NULL AS queue, NULL AS payload, NULL AS attempts, NULL AS crashes,
+NULL AS lease_epoch, NULL AS token, NULL AS run_at, NULL AS has_history, NULL AS key,
+@each_option(NULL AS {column}), NULL AS now

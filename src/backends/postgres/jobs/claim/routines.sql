@@ -4,12 +4,13 @@
 -- A worker parks the jobs that it cannot handle: they stay queued, but move from the index of ready jobs to an index by
 -- `concurrency_key`. That column then has a label for the job's type, by which the other workers find the job.
 
--- Real concurrency keys have no control characters, so all labels sort before all keys.
+-- The label of a job type. Real concurrency keys have no control characters, so all labels sort before all keys.
 CREATE OR REPLACE FUNCTION holdfast.type_label(job_type text) RETURNS text LANGUAGE sql IMMUTABLE AS $body$
   SELECT chr(1) || job_type
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.type_label TO PUBLIC;
 
+-- Whether a value of `concurrency_key` is a label instead of a real key.
 CREATE OR REPLACE FUNCTION holdfast.is_label(key text) RETURNS boolean LANGUAGE sql IMMUTABLE AS $body$
   SELECT key COLLATE "C" < chr(2)
 $body$;
@@ -37,10 +38,12 @@ BEGIN
   has_more := false;
   has_parked := false;
   is_refused := true;
+  -- Parked jobs are looked up by type, which is impossible for a worker that accepts all types.
   IF in_types IS NULL THEN RETURN; END IF;
   IF NOT holdfast.shared_queue_lock(in_ns, in_queue) THEN RETURN; END IF;
 
-  -- Refuse if any job is parked under a real key, as happens after a per-key limit is removed.
+  -- Refuse if any job is parked under a real key, as happens after a per-key limit is removed. Labels sort first, so
+  -- the greatest value decides. If no job is parked, it is NULL and the IF does not return.
   SELECT concurrency_key INTO greatest_parked_key
   FROM holdfast.job
   WHERE namespace_id = in_ns AND queue = in_queue AND state = 'queued' AND parked AND concurrency_key > ''
@@ -69,7 +72,7 @@ LANGUAGE plpgsql AS $body$
 DECLARE
   is_shared boolean;
 BEGIN
-  -- Another claim can insert or delete the row between the two statements.
+  -- Create the row if it is missing, and try again. Another claim can insert or delete it between the two statements.
   LOOP
     SELECT limited AND NOT (paused OR by_key) AND num_nonnulls(max_in_flight, rate_limit, max_per_key) = 0
     INTO is_shared
@@ -85,7 +88,7 @@ $body$;
 GRANT EXECUTE ON FUNCTION holdfast.shared_queue_lock TO PUBLIC;
 
 -- Reads jobs in claim order until the claim is full. Jobs of the worker's types are `picked`, and the others `skipped`.
--- `job_try_lock` leaves out a debounced job that an open transaction is replacing.
+-- An open transaction may be replacing a job that has `deduplication`. `job_try_lock` skips it instead of waiting.
 CREATE OR REPLACE FUNCTION holdfast.shared_queue_scan(
   in_ns integer, in_queue text, in_types text[], in_limit bigint, in_bytes bigint,
   OUT picked bigint[], OUT skipped bigint[], OUT has_more boolean
@@ -99,7 +102,8 @@ BEGIN
   picked := '{}';
   skipped := '{}';
   has_more := false;
-  -- Both lists are sorted, so they are merged only as far as the loop goes. Their extra row reveals `has_more`.
+  -- Both lists are sorted, so they are merged only as far as the loop goes. Each reads one row more than the loop
+  -- can use, to find out whether jobs remain.
   FOR candidate IN
     -- The ready jobs of all types.
     (
@@ -118,6 +122,7 @@ BEGIN
       SELECT parked_job.*
       FROM unnest(in_types) AS handled (type)
       CROSS JOIN LATERAL (
+        -- The same columns as above, so `true` is `is_handled`.
         SELECT seq, priority, run_at, true, coalesce(pg_column_size(payload), pg_column_size(payload_bytes))
         FROM holdfast.job
         WHERE namespace_id = in_ns AND queue = in_queue AND state = 'queued' AND parked
@@ -174,11 +179,12 @@ END
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.shared_queue_reset TO PUBLIC;
 
--- Waits for an advisory lock. Returns false after `wait_ms`, without failing the transaction, so that the acks in the
--- same statement still commit. The SET clause restores the caller's `lock_timeout`.
+-- Waits for an advisory lock of batch-lease/claim-lock.sql. Returns false after `wait_ms`, without failing the
+-- transaction. The value in the SET clause is unused: the clause makes PostgreSQL restore `lock_timeout` on return.
 CREATE OR REPLACE FUNCTION holdfast.claim_lock_wait(key bigint, wait_ms bigint) RETURNS boolean
 LANGUAGE plpgsql VOLATILE SET lock_timeout = 0 AS $body$
 BEGIN
+  -- A timeout of 0 would wait forever.
   PERFORM set_config('lock_timeout', greatest(wait_ms, 1)::text, true);
   PERFORM pg_advisory_xact_lock(key);
   RETURN true;

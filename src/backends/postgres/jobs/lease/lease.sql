@@ -18,8 +18,8 @@ WHERE @unindexed(job.state) = 'running'
 RETURNING job.id, job.token, job.cancel_requested::integer
 
 -- name: lease_list_by_worker
--- Lists the jobs that are leased to a worker, so that a resent claim can return the same jobs. `run_at` is shifted so
--- that a job reports the same wait time as when it was claimed.
+-- Lists the jobs that are leased to a worker, so that a claim that is resent after a lost reply can return the same
+-- jobs. The client computes a job's wait time as `now - run_at`, so `run_at` is shifted by the time since the claim.
 --! arrays
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
@@ -40,7 +40,8 @@ ORDER BY lease_expires_at
 LIMIT :limit
 
 -- name: lease_clear_token
--- Clears the token of a reaped lease, so that a late ack is not mistaken for one that was already applied.
+-- Clears the token of a lease that the reaper ended. A job normally keeps its token after an attempt, so that a resent
+-- ack is recognized as already applied. A late ack for an expired lease must not be mistaken for that.
 --! rows: id text, token text
 UPDATE holdfast.job AS job
 SET token = NULL
