@@ -6,6 +6,8 @@ export const Flag = { ON: '1', OFF: '0', UNCHANGED: '-' } as const
 /** How many arguments each part of a call takes. A group of retained acks and an update start with a header. */
 export const ArgCount = {
   NEW_JOB: 3,
+  TOPIC_ORDERING: 2,
+  SCHEDULE_CONFIRMATION: 3,
   UNRETAINED_ACK: 2,
   GROUP_HEADER: 3,
   RETAINED_ACK: 4,

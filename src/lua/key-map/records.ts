@@ -94,6 +94,7 @@ export const HashTag = { queue: capture('{[^:]*:([^}]*)}') }
 /** Checks a number before a script writes, because Redis would reject a malformed one halfway through. */
 export const Counter = {
   LENGTH_MAX: 15,
+  SAFE_INTEGER_DIGITS: 16, // of 2^53, up to which Lua's integers are exact
   is_integer: matches('^%-?%d+$'),
   has_up_to_6_digits: matches(upToDigits(6)),
   has_up_to_10_digits: matches(upToDigits(10)),
@@ -272,6 +273,7 @@ export const Limits = {
   NONE: '    ',
   NO_RATE: '  ',
   KEYED_SUFFIX: ' k',
+  LENGTH_MAX: 64,
   fields: capture('^(%d*) (%d*) (%d*) (%d*) (%d*)(.*)$'),
   settings: capture('^(%d*) (%d* %d* %d*) (%d*)(.*)$'), // like `fields`, with the rate as one value
   rate: capture('^%d* (%d* %d* %d*) '),
@@ -280,6 +282,9 @@ export const Limits = {
   without_keyed_suffix: slice(1, -3),
   is_keyed: (text: string): string => `(string.sub(${text}, -1) == 'k')`,
 }
+
+/** `Meta.KEY_EPOCH` wraps around, so that it has at most 9 digits. */
+export const KeyEpoch = { MODULUS: 1e9 } as const
 
 /** `<rank 10><Entry>`, which sorts in claim order. The rank is 2,147,483,647 minus the priority. */
 export const Order = { entry: slice(11), run_at: slice(11, 23), sequence: slice(24, 37), id: slice(38) }
@@ -449,6 +454,9 @@ export const OutboxMember = {
 }
 
 // Topics
+
+/** All jobs of a topic have the same priority. */
+export const TopicJob = { PRIORITY: 0 } as const
 
 /** `<letter><partition count>`, such as `a16`. The letter alternates with each change of the count. */
 export const Generation = { FIRST: 'a', SECOND: 'b', fields: capture('^([ab])(%d+)$') }

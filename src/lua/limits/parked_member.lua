@@ -1,5 +1,8 @@
--- Builds the members of `Key.parked`, which holds the runnable jobs that a claim had to skip. Members sort by group and
--- then in claim order (see `Parked`), so one lookup finds the first job of a group, or the next group.
+-- Builds and reads the members of `Key.parked`, the sorted set of runnable jobs that a claim had to skip.
+--
+-- A member is `<digest of its group><priority rank><entry>`, where the entry has the job's run time, sequence number
+-- and id. Members thus sort by group, and then in claim order. A job's group is its concurrency key, or a label for its
+-- type if the worker had no handler for it.
 
 -- Turns a score of `Key.ready`, which is the negated priority, into text that sorts the same way.
 local function priority_rank(score)
@@ -7,8 +10,8 @@ local function priority_rank(score)
   return string.format('%010.0f', PRIORITY_MAX + score)
 end
 
--- `group` is a concurrency key or a `TypeLabel`. In a fair queue, a label has both a type and a key. Its digest then
--- joins half of the digest of each, so that the groups of one type are adjacent.
+-- Returns the SHA-1 of a group. In a fair queue, a label has both a type and a key. Its digest then joins half of the
+-- SHA-1 of each, so that the groups of one type are adjacent.
 local function group_digest(group)
   local label, key = TypeLabel.label_and_key(group)
   if not label then return redis.sha1hex(group) end

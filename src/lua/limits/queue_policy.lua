@@ -1,6 +1,7 @@
 -- Changes a queue's pause and limits. For each setting, `Flag.UNCHANGED` keeps it and an empty string removes it. The
 -- script also runs when Redis is out of memory, because an operator may need it just then.
 -- Parked jobs are runnable jobs that claims have set aside in `Key.parked`, for example because of a limit.
+-- `Meta.SEQUENCE` numbers the queue's jobs. Flags are added to it as large constants, because every enqueue reads it.
 --
 --! keys: meta parked key_order
 --! args:
@@ -30,35 +31,39 @@ local function change_field(field, value)
   return true, previous
 end
 
+-- Stores `<paused since> <details>`. A queue that is already paused keeps the start of its pause.
 local function pause_queue()
   local stored_pause = redis.call('HGET', Key.meta, Meta.PAUSE)
   local active_pause = is_pause_active(stored_pause) and stored_pause
   local ends_at = tonumber(pause_ms) and now + pause_ms
   local is_shorter = active_pause and (ends_at or math.huge) <= (parse_pause_end(active_pause) or math.huge)
   if is_shorter and only_if_longer == Flag.ON then return end
-  -- A timed pause appends its end time to the JSON array.
+  -- A timed pause appends its end time to the JSON array, before the closing bracket.
   local details = ends_at and string.sub(pause_details, 1, -2) .. string.format(',%.0f]', ends_at) or pause_details
   redis.call('HSET', Key.meta, Meta.PAUSE, (Pause.since(active_pause or '') or now_text) .. ' ' .. details)
 end
 
+-- Applies `fair` and `key_rate`.
 local function change_key_settings(sequence)
   if fair == '' then redis.call('HDEL', Key.meta, Meta.FAIR_SINCE) end
   if fair == Flag.ON then
-    -- The modulo removes the flags from the sequence counter.
+    -- Record the number of the last job before the queue became fair. The modulo removes the flags.
     redis.call('HSETNX', Key.meta, Meta.FAIR_SINCE, Format.integer(sequence % Sequence.RATE_LIMITER_FLAG))
   end
   if change_field(Meta.KEY_RATE, key_rate) then
     -- A key's token bucket is valid only in the epoch in which it was written, so this refills all of them.
     local epoch = tonumber(redis.call('HGET', Key.meta, Meta.KEY_EPOCH)) or 0
-    redis.call('HSET', Key.meta, Meta.KEY_EPOCH, (epoch + 1) % 1000000000)
+    redis.call('HSET', Key.meta, Meta.KEY_EPOCH, (epoch + 1) % KeyEpoch.MODULUS)
   end
 end
 
+-- Applies `in_flight`, `rate` and `per_key`, which share the field `Meta.LIMITS`.
 local function change_claim_limits(old_text, has_parked)
   local old_in_flight, old_rate, old_per_key, suffix = Limits.settings(old_text or Limits.NONE)
   if suffix == '' and (fair == Flag.ON or (key_rate ~= '' and key_rate ~= Flag.UNCHANGED)) then
-    -- Lock out the releases that would ignore these settings, and start to index the jobs that they have parked.
+    -- Earlier releases would ignore `fair` and `key_rate`. They reject this suffix, which stops their claims.
     suffix = Limits.KEYED_SUFFIX
+    -- They also park jobs without listing the keys in `Key.key_order`. An empty cursor starts a rebuild of that index.
     if has_parked then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end
   end
   local new_rate = rate == Flag.UNCHANGED and old_rate or rate
@@ -85,9 +90,10 @@ local function change_enqueue_rate()
   if enqueue_rate == '' then redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, -Sequence.RATE_LIMITER_FLAG) end
 end
 
+-- Redis does not roll back a failed script, so all checks come before the first write.
 local limits_text, sequence = unpack(redis.call('HMGET', Key.meta, Meta.LIMITS, Meta.SEQUENCE))
 local _, _, _, suffix = Limits.settings(limits_text or Limits.NONE)
-local is_sequence_valid = not sequence or (#sequence <= 16 and Counter.is_integer(sequence))
+local is_sequence_valid = not sequence or (#sequence <= Counter.SAFE_INTEGER_DIGITS and Counter.is_integer(sequence))
 if (suffix ~= '' and suffix ~= Limits.KEYED_SUFFIX) or not is_sequence_valid then
   return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed')
 end

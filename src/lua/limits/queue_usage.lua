@@ -24,8 +24,10 @@ local function read_enqueue_rate()
   return text and parse_rate(text .. ' ' .. string.match(text, '^%d*'))
 end
 
+-- A key's limit is the queue's `per_key`, or an override in the key's stored state.
 local function find_full_keys(policy)
   if not (policy.per_key or policy.has_state) then return {} end
+  -- The empty lists mean that no key is read in advance, and that no running job is left out of the count.
   local get_state, keys = load_keys(policy, {}), {}
   for key, running in pairs(count_running_by_key({})) do
     if running >= (get_state(key).max or math.huge) then table.insert(keys, key) end

@@ -5,7 +5,7 @@
 -- will write has the wrong type.
 local function read_limits(text)
   local in_flight, rate_limit, period_ms, burst, per_key, suffix = Limits.fields(text)
-  if (suffix ~= '' and suffix ~= Limits.KEYED_SUFFIX) or #text > 64 then
+  if (suffix ~= '' and suffix ~= Limits.KEYED_SUFFIX) or #text > Limits.LENGTH_MAX then
     error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' })
   end
   local limits = { in_flight = tonumber(in_flight), per_key = tonumber(per_key) }
@@ -19,6 +19,7 @@ local function read_limits(text)
   AssertType.hash(Key.concurrency_keys)
   AssertType.sorted_set(Key.parked)
   AssertType.sorted_set(Key.key_order)
+  -- The suffix marks a queue whose concurrency keys may have their own limits or pauses.
   if suffix ~= '' then
     AssertType.hash(Key.key_state)
     AssertType.sorted_set(Key.key_expiry)
@@ -26,8 +27,11 @@ local function read_limits(text)
   return limits
 end
 
--- Returns how many jobs may start now (`total`), and how many of them this claim takes (`max_jobs`). The jobs that this
--- call has completed still have their leases, and do not count as running.
+-- Returns what the limits allow now:
+-- - running: the running jobs. Those that this call has completed still have their leases, but do not count.
+-- - slots: how many more jobs may run at once.
+-- - total: how many jobs may start, given both the slots and the rate limit.
+-- - max_jobs: how many of them this claim may take.
 local function read_allowance(limits, requested_count, completed_count)
   local running = redis.call('ZCARD', Key.leases) - completed_count
   local slots = limits.in_flight and math.max(0, limits.in_flight - running) or math.huge

@@ -1,8 +1,13 @@
--- Token buckets, with the same arithmetic as `backends/shared/limits.ts`. A bucket is stored as `<debt> <time>`. The
--- debt is the used tokens multiplied by the period in milliseconds, which keeps all values integers.
+-- Token buckets, with the same arithmetic as `backends/shared/limits.ts`. A `rate` allows `limit` tokens per
+-- `period_ms`, and up to `burst` at once.
+--
+-- A bucket is stored as `<debt> <time of that debt>`. Using a token adds `period_ms` to the debt, and each millisecond
+-- repays `limit`, which keeps all values integers.
+
+-- A missing bucket is full.
 local function parse_bucket(text)
   local debt, debt_time = string.match(text or '0 0', '^(%d+) (%d+)$')
-  if not debt or #debt > 16 or #debt_time > 16 then
+  if not debt or #debt > Counter.SAFE_INTEGER_DIGITS or #debt_time > Counter.SAFE_INTEGER_DIGITS then
     error({ err = 'HOLDFAST_DAMAGED a token bucket of the queue is malformed' })
   end
   return tonumber(debt), tonumber(debt_time)

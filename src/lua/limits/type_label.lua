@@ -1,13 +1,15 @@
--- `Key.parked` holds the runnable jobs that a claim had to skip, grouped by concurrency key. If the worker had no
--- handler for a job, the job is grouped by a label for its type instead. A label starts with a control character, so it
--- never equals a key.
+-- Tells which group of `Key.parked` a job belongs to, and steps through the groups.
+--
+-- That set holds the runnable jobs that a claim had to skip, grouped by concurrency key. If the worker had no handler
+-- for a job, the job is grouped by a label for its type instead, which also replaces its key in `Key.concurrency_keys`.
+-- A label starts with a control character, so it never equals a key.
 
 local function type_label(job_type)
   return TypeLabel.PREFIX .. job_type
 end
 
-local function is_label(key)
-  return key and string.byte(key) == TypeLabel.PREFIX_BYTE
+local function is_label(group)
+  return group and string.byte(group) == TypeLabel.PREFIX_BYTE
 end
 
 -- Returns nil for a corrupt definition.
@@ -15,13 +17,14 @@ local function parse_job_type(definition)
   return Definition.job_type_if_terminated(definition)
 end
 
--- Reads the job's own concurrency key from its definition, or returns nil. All user text in the options before
--- `metadata` is escaped, so a plain search is safe.
+-- Reads the job's own concurrency key from the JSON options in its definition, or returns nil.
 local function parse_concurrency_key(definition)
   local options = Definition.options(definition) or ''
+  -- Cut off the metadata, if any, which may have a field of the same name. All user text before it is escaped.
   options = string.sub(options, 1, (string.find(options, '"metadata":', 1, true) or 0) - 1)
   local _, prefix_end = string.find(options, '"concurrencyKey":"', 1, true)
   local key, position = '', (prefix_end or 0) + 1
+  -- If the field exists, copy its value up to the closing quote. Each round stops at a quote or a backslash.
   while prefix_end do
     local stop = string.find(options, '["\\]', position)
     if not stop then return nil end

@@ -38,6 +38,7 @@ local function is_pending(jobs_name)
   return redis.call('HEXISTS', Key.schedule_jobs, jobs_name) == 1
 end
 
+-- Returns a `ScheduleCode`. If the new revision is already stored, the client has lost a reply and resent the change.
 local function apply_change(id, expected_revision, new_revision, check_at, record, jobs_name, jobs)
   local stored_revision = ScheduleRecord.revision(redis.call('HGET', Key.schedules, id) or '')
   local is_resend, is_tick = stored_revision == new_revision, jobs ~= ''

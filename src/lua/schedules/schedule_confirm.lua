@@ -12,12 +12,13 @@
 
 AssertType.sorted_set(Key.schedule_checks)
 AssertType.hash(Key.schedule_jobs)
-for arg_index = 1, #ARGV, 3 do
-  local name, remaining_jobs, retry_ms = unpack(ARGV, arg_index, arg_index + 2)
+for first_arg = 1, #ARGV, ArgCount.SCHEDULE_CONFIRMATION do
+  local name, remaining_jobs, retry_ms = unpack(ARGV, first_arg, first_arg + (ArgCount.SCHEDULE_CONFIRMATION - 1))
   if remaining_jobs == '' then
     redis.call('HDEL', Key.schedule_jobs, name)
     redis.call('ZREM', Key.schedule_checks, ScheduleCheck.PENDING_JOBS .. name)
   elseif redis.call('HEXISTS', Key.schedule_jobs, name) == 1 then
+    -- Keep the rest for a retry. If the field is gone, another process has enqueued them all.
     redis.call('HSET', Key.schedule_jobs, name, remaining_jobs)
     redis.call('ZADD', Key.schedule_checks, Format.integer(now + retry_ms), ScheduleCheck.PENDING_JOBS .. name)
   end

@@ -2,7 +2,10 @@
 --
 -- A topic runs the jobs of each partition one at a time. Usually a worker completes the first job (the head) of some
 -- partitions, and then starts the next job of each. This file handles only that case, with a third of the usual
--- commands. In any other case it changes nothing, and the general script runs. `next_heads` at the end is the outline.
+-- commands. In any other case it changes nothing, and the general script runs. `next_heads` is the entry point.
+--
+-- Of that script's arguments, `update_count`, `unretained_count`, `retained_groups` and `other_count` give the size of
+-- each section of the call. `limit`, `worker`, `nonce`, `ordinal` and `lease_ms` describe the claim.
 --@include jobs/claim/read_definitions jobs/lease/lease_token
 
 local ACKS_MAX = 999 -- this path does not split long commands into chunks
@@ -100,6 +103,7 @@ local function prepare_leases(ids, type_list)
   local state_and_token = RunState.RUNNING .. Format.integer(now_us) .. ':' .. worker .. ':' .. nonce .. '.'
   local times = '|' .. now_text .. ',' .. now_text .. ','
   for index, id in ipairs(ids) do
+    -- These fields are nil if the job has a deadline or a run time. `type_line` ends with a newline.
     local created, sequence, type_line = Definition.fields_if_default(definitions[index] or '')
     if not created then return nil end
     if type_list ~= '\n' and not string.find(type_list, '\n' .. type_line, 1, true) then return nil end
@@ -171,6 +175,7 @@ local function next_heads()
   complete_and_lease(completed, completed_members, claimed)
   local ack_codes = string.rep(AckCode.APPLIED, #completed.ids)
   local flags = (tonumber(awaited_until) or 0) > now and ClaimFlag.RESULTS_AWAITED or ''
+  -- The empty values are the next due time, the previous runs and the retry settings.
   return { ack_codes, Format.integer(now_us), flags, '', claimed.ids, claimed.definitions, {}, {} }
 end
 

@@ -1,8 +1,9 @@
--- Claims jobs from a topic, for job_ack_and_claim.lua. `claim_and_reply` at the end is the outline.
+-- Claims jobs from a topic, for job_ack_and_claim.lua. `claim_and_reply` at the end is the entry point.
 --
 -- A topic runs the jobs of each partition one at a time, so only the first job of a partition, its head, can be
 -- claimed. `Key.heads` has the runnable heads by run time. A worker takes heads only from its own partitions.
 -- `completed_leases` (ack.lua) lists the jobs that this call has completed, whose leases are removed after the claim.
+-- `partitions_with_new_head` (partition_queue.lua) has the partitions whose head this call has made claimable.
 --@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/parked_member
 
 -- Fails if the limits are corrupt. Reading them checks them, and writes nothing.
@@ -39,7 +40,7 @@ end
 
 -- A head for which a worker had no handler is also listed in `Key.parked`, by type, so that maintenance can find it.
 local function unhandled_member(definition, entry)
-  return parked_member(type_label(parse_job_type(definition) or ''), 0, entry)
+  return parked_member(type_label(parse_job_type(definition) or ''), TopicJob.PRIORITY, entry)
 end
 
 -- Picks up to `max_count` heads, skipping those without a handler and those whose concurrency key is at its limit.
@@ -111,6 +112,7 @@ local function claim_heads(request, limits, result)
   local heads, should_wake_others = read_heads(request)
   local allowance = read_allowance(limits, request.max_jobs, #completed_leases)
   local picked = pick_heads(heads, allowance.max_jobs, request.types, limits.per_key)
+  -- `lease_jobs` removes `ready_ids` from the index of waiting jobs, and calls `update_parked` among its writes.
   picked.ready_ids, picked.runs = picked.ids, batch_read('HMGET', Key.runs, picked.ids)
   if #picked.ids + #picked.unhandled > 0 then picked.update_parked = update_heads end
   local placeholder_count = 0 -- only `Key.fifo` has placeholders, and a topic does not use it
@@ -152,7 +154,9 @@ local function promote_due_heads()
 end
 
 -- Returns the reply that job_ack_and_claim.lua describes. `paused` is a boolean, or the end time of a timed pause.
-local function claim_and_reply(ack_codes, paused, _, limits_text)
+-- `has_secondary_sets` (check_claim_keys.lua) is a shared hint: while it is false, helpers do not read the sets of
+-- deadlines and delayed jobs. It is narrowed below to the sets that the next helper reads.
+local function claim_and_reply(ack_codes, paused, _placeholder_count, limits_text)
   local request = parse_request(limit)
   advance_partitions(completed_leases)
   -- A call that only acks promotes no due jobs, so that each job stays where its ack put it.
@@ -173,6 +177,7 @@ local function claim_and_reply(ack_codes, paused, _, limits_text)
   end
 
   has_secondary_sets = is_any_delayed() -- lets `next_due` skip its commands if no job is delayed
+  -- The end of a timed pause, or without a pause the next due time. An open-ended pause has neither.
   local wake_at = paused ~= true and (paused or next_due())
   return {
     ack_codes, Format.integer(now_us), result.flags, wake_at and Format.integer(wake_at) or '',

@@ -14,7 +14,8 @@ AssertType.hash(Key.placements)
 local partitions_needing_head = {}
 local partitions_with_new_head = {} -- tells a claim whether to wake the workers of other partitions
 
--- A job that was moved to the front of its partition (see topic_enqueue.lua) has its sequence in another field.
+-- Returns the job's sequence number. If a replayed job is inserted before a job that has started, the started job is
+-- moved to the front (see topic_enqueue.lua), and its placement keeps the number in another field.
 local function placement_sequence(placement)
   return Placement.is_moved_to_front(placement) and Placement.original_sequence(placement)
     or Placement.sequence(placement)

@@ -2,6 +2,7 @@
 -- A new job's position is its sequence number, which puts it last. A replay (a new copy of a finished job) takes the
 -- position of the original instead. `Key.partition_queues` sorts the jobs by partition and position, and
 -- `Key.placements` maps each id to those values. A generation is the set of partitions for one partition count.
+-- The first three arguments of all jobs come first. The `key_hash` and `source_position` of all jobs follow.
 --
 --! keys: meta definitions runs scheduled retrying waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys partition_queues heads placements feed
@@ -24,7 +25,8 @@ local function has_job_after(partition, position)
   if redis.call('ZRANGEBYLEX', Key.partition_queues, later_positions, partition_end, 'LIMIT', 0, 1)[1] then
     return true
   end
-  -- A job that was moved to the front counts with its original position.
+  -- A started job that an earlier replay has moved to the front (see `move_to_front`) counts with its original
+  -- position.
   local first_member = first_in_partition(partition)
   local placement = first_member and redis.call('HGET', Key.placements, PartitionMember.id(first_member))
   return placement and Placement.is_moved_to_front(placement) and Placement.original_position(placement) > position
@@ -68,9 +70,9 @@ local function make_room_for_replay(partition, replay_member)
   if has_started then move_to_front(id, first_member, placement) end
 end
 
--- Returns a job's `key_hash` and `source_position`. These pairs follow the first three arguments of all jobs.
+-- Returns the `key_hash` and `source_position` of the job at `index`.
 local function ordering_arguments(job_count, index)
-  local pair_end = job_count * ArgCount.NEW_JOB + index * 2
+  local pair_end = job_count * ArgCount.NEW_JOB + index * ArgCount.TOPIC_ORDERING
   return ARGV[pair_end - 1], ARGV[pair_end]
 end
 
@@ -106,7 +108,7 @@ local function add_job(batch, topic, index, sequence)
   return EnqueueCode.SCHEDULED
 end
 
-local count = count_jobs(ARGV, 5)
+local count = count_jobs(ARGV, ArgCount.NEW_JOB + ArgCount.TOPIC_ORDERING)
 local generation = parse_generation(redis.call('HGET', Key.meta, Meta.GENERATION))
 if not generation then return { string.rep(EnqueueCode.NOT_A_TOPIC, count), {}, '' } end
 local topic = { generation = generation, new_members = {}, new_placements = {} }
@@ -119,7 +121,7 @@ for _, hash in ipairs({ Key.runs, Key.idempotency_owners, Key.idempotency_keys, 
 end
 check_permissions(Key.meta, MOVE_COMMANDS)
 --@if deduplication
-dedupe_keys.load(count)
+dedupe_keys.load(count) -- reads which jobs hold the batch's deduplication keys
 --@end
 
 -- `admit` rejects duplicates and applies the enqueue rate limit.
@@ -138,6 +140,7 @@ end
 write_batch(batch)
 batch_write('HSET', Key.placements, topic.new_placements)
 batch_write('ZADD', Key.partition_queues, topic.new_members)
+-- This comes first, because `fill_heads` empties the set when it makes those partitions' first jobs claimable.
 local flags = next(partitions_needing_head) and EnqueueFlag.WAKE_WORKER or ''
 fill_heads()
 local retry_after_ms = end_admission(admission, batch)

@@ -7,7 +7,7 @@
 --!   partitions  the number of partitions
 --! returns: 1 if the queue became a topic, 0 if it already was one or has unfinished jobs
 
-local NAMED_KEY_COUNT = 8
+local NAMED_KEY_COUNT = 8 -- those under `keys:` above. The pairs to rename follow them
 
 if redis.call('HEXISTS', Key.meta, Meta.IS_TOPIC) == 1 then return 0 end
 local has_unfinished_jobs =
@@ -23,5 +23,10 @@ redis.call('HSET', Key.topic_meta, Meta.GENERATION, Generation.FIRST .. partitio
 
 -- Close the plain queue to processes that do not know the topic yet. The pause stops their claims. The rate limiter
 -- flag makes an enqueue read the queue's settings, where it finds `Meta.IS_TOPIC` and fails.
-redis.call('HSET', Key.meta, Meta.IS_TOPIC, 1, Meta.PAUSE, 1, Meta.SEQUENCE, Format.integer(Sequence.RATE_LIMITER_FLAG))
+redis.call(
+  'HSET', Key.meta,
+  Meta.IS_TOPIC, 1,
+  Meta.PAUSE, 1,
+  Meta.SEQUENCE, Format.integer(Sequence.RATE_LIMITER_FLAG)
+)
 return 1

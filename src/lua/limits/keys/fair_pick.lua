@@ -2,6 +2,7 @@
 -- jobs in `Key.parked`. The keys take turns, in an order called the rotation, which `Key.key_order` stores. A key whose
 -- turn has ended goes to the end. If the claim is full in the middle of a turn, the key continues in the next claim.
 --
+-- `pick_fair` is the entry point. It fills a `pick`, the jobs that the claim will lease (see key_pick.lua).
 -- A `visit` is a key that this claim has reached: its `key_member` in the rotation, its `state` (limits and weight), a
 -- `cursor` over its jobs, and its new place in the rotation (`turn`) once a turn has ended.
 --@include limits/keys/key_pick
@@ -13,7 +14,9 @@ local UNHANDLED_PER_TURN = 20
 local function serve_turn(rotation, pick, visit)
   local state, cursor = visit.state, visit.cursor
   if not can_start(pick, state) then return end
+  -- A turn starts `weight` jobs. `turn_starts` counts those that earlier claims have started in this turn.
   local weight, start_count, unhandled_count = state.weight or 1, state.turn_starts or 0, 0
+  -- Read as many jobs as the key is likely to start in this claim, and one more to see whether any remain.
   while peek(cursor, math.min(weight * rotation.expected_rounds, pick.max_jobs) + 1) do
     if not has_room(pick) then
       state.turn_starts = start_count > 0 and start_count or nil
@@ -47,12 +50,14 @@ local function serve_plain_turn(rotation, pick, key_member)
   add_pair(rotation.new_scores, rotation.last_turn, key_member)
 end
 
+-- Offers each key one turn, until the pick is full.
 local function serve_first_round(rotation, pick, policy, key_members)
   local keys = {}
   for index = 1, #key_members do
     keys[index] = KeyMember.key(key_members[index])
   end
   local get_state, stored_records = load_keys(policy, keys)
+  -- While keys remain unread there is no second round, so each key has only one turn.
   local allows_plain_turns = rotation.has_unread_keys and not (pick.request.types or policy.per_key or policy.rate)
   for index = 1, #keys do
     if not has_room(pick) then return end
@@ -67,6 +72,8 @@ local function serve_first_round(rotation, pick, policy, key_members)
   end
 end
 
+-- Removes the keys without jobs, takes paused and rate-limited keys out of the rotation until they unblock, and moves
+-- the keys whose turn has ended to the end.
 local function write_rotation(rotation, policy)
   for _, visit in ipairs(rotation.visited) do
     local key_member, unblocks_at = visit.key_member, blocked_until(visit.state)
@@ -87,11 +94,11 @@ local function pick_fair(policy, pick, max_keys)
   local key_members =
     redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.FIRST_TURN, KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, max_keys)
   local rotation = {
-    last_turn = last_turn(),
+    last_turn = last_turn(), -- the score of the last key
     has_unread_keys = #key_members >= max_keys,
     expected_rounds = math.ceil(pick.max_jobs / math.max(1, #key_members)),
     visited = {}, -- a `visit` per key that was offered a turn
-    next_round = {},
+    next_round = {}, -- the visits that get another turn
     new_scores = {}, -- to write to `Key.key_order`
     drained_members = {}, -- to remove from it
   }

@@ -16,7 +16,8 @@ local function count_running_by_key(completed_ids)
   return counts
 end
 
--- Sets `key` on each job, given its `Order`. A job without a concurrency key gets the empty key.
+-- Sets `job.key` on each job, or '' if it has no concurrency key. `job.order` is a string that sorts in claim order: a
+-- rank for the job's priority, then its entry in the list (run time, sequence number and id).
 local function read_job_keys(jobs)
   local ids = {}
   for index, job in ipairs(jobs) do
@@ -51,7 +52,8 @@ local function read_runnable(max_count)
   return jobs, counts
 end
 
--- Returns whether a `Key.fifo` entry is from before the queue became fair. Later entries never have a key.
+-- Returns whether a `Key.fifo` entry is from before the queue became fair. Later entries never have a key, because a
+-- fair queue groups jobs with a key when they are enqueued.
 local function predates_fairness(policy, entry)
   return (tonumber(Entry.sequence(entry or '')) or math.huge) <= policy.fair_since
 end

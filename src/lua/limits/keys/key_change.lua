@@ -1,5 +1,5 @@
--- Changes the overrides and pauses of concurrency keys. For each setting, `Flag.UNCHANGED` keeps it and an empty string
--- removes it.
+-- Changes the pauses of concurrency keys, and their overrides of the queue's settings for keys (the `policy`). For each
+-- setting, `Flag.UNCHANGED` keeps it and an empty string removes it. A `state` has one key's values (key_state.lua).
 --
 --! keys: meta parked key_order key_state key_expiry key_settings
 --! args per change:
@@ -38,9 +38,9 @@ end
 -- Applies the changes in memory, and returns the state of each distinct key.
 local function apply_changes(policy)
   local get_state, changed = load_keys(policy, {}), {}
-  for first = 1, #ARGV, ARGS_PER_CHANGE do
+  for first_arg = 1, #ARGV, ARGS_PER_CHANGE do
     local key, max, rate, weight, is_paused, pause_details, pause_ms, only_if_longer =
-      unpack(ARGV, first, first + ARGS_PER_CHANGE - 1)
+      unpack(ARGV, first_arg, first_arg + ARGS_PER_CHANGE - 1)
     local state = get_state(key)
     if not state.is_changed then table.insert(changed, state) end
     state.is_changed = true
@@ -55,8 +55,8 @@ local function apply_changes(policy)
   return changed
 end
 
--- Updates the key in `Key.key_settings`, which listings read, and in `Key.key_order`, which claims read. A blocked key
--- is scored by when it unblocks even if it has no jobs, so that an enqueue does not give it a turn.
+-- Updates the key in `Key.key_settings`, which listings read, and in `Key.key_order`, which claims read. A key that its
+-- pause or rate limit blocks is scored by when it unblocks, even without jobs, so that an enqueue gives it no turn.
 local function index_key(policy, state)
   local member, unblocks_at = redis.sha1hex(state.key) .. state.key, blocked_until(state)
   if has_override(state) or state.paused_until then
@@ -67,6 +67,7 @@ local function index_key(policy, state)
   if unblocks_at then
     redis.call('ZADD', Key.key_order, time_score(policy, unblocks_at), member)
   elseif tonumber(redis.call('ZSCORE', Key.key_order, member) or 0) >= KeyOrder.BLOCKED then
+    -- The key was blocked before this change, so make its jobs claimable again.
     reorder_keys(policy, { state })
   end
 end
@@ -83,9 +84,11 @@ for _, state in ipairs(changed) do
   index_key(policy, state)
 end
 if policy.has_state and not policy.is_keyed then
-  -- Lock out the releases that would ignore the state, and start to index the jobs that their claims have set aside.
+  -- Earlier releases would ignore overrides and pauses. They reject this suffix, which stops their claims.
   redis.call('HSET', Key.meta, Meta.LIMITS, (policy.limits_text or Limits.NONE) .. Limits.KEYED_SUFFIX)
+  -- They also set jobs aside in `Key.parked` without updating `Key.key_order`. An empty cursor starts its rebuild.
   if redis.call('EXISTS', Key.parked) == 1 then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end
 end
+-- If the last override or pause is gone, this may remove the suffix again.
 drop_unused_state(policy)
 return 1

@@ -2,9 +2,13 @@
 -- group for its concurrency key or for its type. `Key.key_order` lists the keys, and `Meta.TYPE_LABELS` the types.
 -- A digest (SHA-1) identifies a group. In a fair queue the keys take turns, in an order called the rotation.
 --
+-- `policy` has the queue's settings for keys, and the progress of the index (see key_policy.lua). It `is_keyed` if the
+-- queue is fair, or its keys have rate limits, overrides or pauses.
+--
 -- Each function does one bounded batch, so any later claim or maintenance call can continue the work.
 --@include limits/keys/key_store limits/keys/key_labels limits/keys/job_keys jobs/claim/remove_claimed
 
+-- Stores the list of types. It has one line, called a label, per type.
 local function save_labels(policy, text)
   if text == policy.labels_text then return end
   policy.labels_text = text
@@ -45,6 +49,7 @@ local function keep_listed(jobs)
   local members = {}
   for _, job in ipairs(jobs) do
     if job.is_from_fifo then
+      -- The score is the job's sequence number. A corrupt one becomes 0, because it would make ZADD fail.
       add_pair(members, string.match(Order.sequence(job.order), '^%d+$') or '0', Order.id(job.order))
     end
   end
@@ -56,6 +61,7 @@ local function index_runnable(max_count, placeholder_count)
   local jobs, counts = read_runnable(max_count)
   park_in_rotation(jobs)
   keep_listed(jobs)
+  -- Remove the entries that were read from `Key.fifo` and `Key.ready`, as a claim does.
   remove_claimed(counts, counts.placeholders, placeholder_count)
   if counts.malformed > 0 then redis.call('HINCRBY', Key.meta, Meta.ORPHAN_COUNT, counts.malformed) end
 end
@@ -83,10 +89,12 @@ end
 -- Reorders the keys that are no longer blocked, and those that still have their score from before `fair` was turned on
 -- or off. Returns whether more may remain.
 local function reorder_due_keys(policy, max_count)
+  -- Scores from 0 up to BLOCKED are turns in the rotation, which are outdated unless the queue is fair.
   local keys, members = {}, due_members(policy, Key.key_order, policy.is_fair and KeyOrder.BLOCKED or 0, max_count)
   for index, member in ipairs(members) do
     keys[index] = KeyMember.key(member)
   end
+  -- A queue that is not fair lists each key by its first job, as a head. In a fair queue, heads are outdated.
   if policy.is_fair and #keys < max_count then
     for _, head in ipairs(read_heads(max_count - #keys)) do
       keys[#keys + 1], members[#members + 1] = KeyOrder.head_key(head), head
@@ -113,7 +121,7 @@ local function has_unmarked_jobs(policy)
   return not (policy.is_keyed or is_marked) and redis.call('EXISTS', Key.parked) == 1
 end
 
--- Starts a rebuild if the mark is missing. Returns true if it cannot, because the previous rebuild must finish first.
+-- Starts a rebuild if the mark is missing. Returns whether that rebuild is postponed, because another is in progress.
 local function rebuild_if_outdated(policy)
   -- @guard redis-claim-indexes-jobs-of-earlier-release
   if not has_unmarked_jobs(policy) then return false end

@@ -10,7 +10,8 @@ local function label_prefix(job_type)
   return Digest.short(redis.sha1hex(type_label(job_type)))
 end
 
--- Parses the list. Only fair queues use `last_digest` and `is_skipped_next` (see restore_labels.lua).
+-- Parses the list, which has a line `<last digest>[+] <type>` per label. Only fair queues set the first two parts:
+-- `last_digest` is the group that a claim read last, and `+` means that the next claim skips the type.
 local function parse_labels(text)
   local labels = {}
   for last_digest, skip_mark, job_type in string.gmatch(text, '(%x*)(%+?) ([^\n]*)\n') do
@@ -34,7 +35,7 @@ end
 local function next_groups(label, max_count)
   local digests, digest = {}, label.last_digest ~= '' and label.last_digest
   while #digests < max_count do
-    local member = digest and first_parked_under(label.type, digest) or first_parked_under(label.type)
+    local member = (digest and first_parked_under(label.type, digest)) or first_parked_under(label.type)
     digest = member and Parked.digest(member)
     if not digest or digest == digests[1] then break end
     digests[#digests + 1] = digest

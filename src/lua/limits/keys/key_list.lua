@@ -1,6 +1,7 @@
 -- Reports the usage of concurrency keys: either the given keys, or one page of all keys in the order of their digests.
 -- A key's waiting jobs can be in three places: at the front of the queue, in the key's own group in `Key.parked`, or in
 -- a group for a job type that some worker had no handler for (a label). Groups sort by their digest (SHA-1).
+-- In a fair queue a label also names a key, and its digest joins the first half (short digest) of the SHA-1 of each.
 --
 --! keys: meta definitions fifo ready leases concurrency_keys parked key_state key_settings
 --! args:
@@ -13,11 +14,11 @@
 --!   next_cursor  empty on the last page
 --!   is_partial   1 if some runnable jobs were not examined
 --!   now          the server's time
---!   rows         a row per key (see `report`)
+--!   rows         a row per key (see `build_row`)
 --! flags: no-writes
 --@include lib/now lib/batch limits/keys/key_state limits/keys/key_labels limits/keys/job_keys
 
-local WINDOW = 1000 -- jobs examined at the front of the queue
+local FRONT_JOBS_MAX = 1000 -- jobs examined at the front of the queue
 local DIRECT_COUNT_MAX = 16 -- larger groups are counted by bisection
 local GROUPS_MAX, DEFINITIONS_MAX, BYTES_MAX = 100, 200, 524288 -- bounds of `count_parked_by_type`
 local policy, usage_by_key, candidates = read_key_policy(), {}, {}
@@ -34,6 +35,8 @@ local function usage_for_key(key)
   return usage_by_key[key]
 end
 
+-- `order` is a string that sorts the first of these jobs in claim order. `usage.order` keeps that of the key's next
+-- job.
 local function add_waiting(usage, count, order)
   usage.waiting = usage.waiting + count
   if not usage.order or order < usage.order then usage.order = order end
@@ -41,11 +44,12 @@ end
 
 -- Counts the jobs at the front of `Key.fifo` and `Key.ready`. Returns whether jobs with a key may lie beyond.
 local function count_unparked()
-  for _, job in ipairs((read_runnable(WINDOW))) do
+  for _, job in ipairs((read_runnable(FRONT_JOBS_MAX))) do
     if job.key ~= '' then add_waiting(usage_for_key(job.key), 1, job.order) end
   end
-  if redis.call('ZCARD', Key.ready) > WINDOW then return true end
-  local next_entry = redis.call('LINDEX', Key.fifo, WINDOW)
+  if redis.call('ZCARD', Key.ready) > FRONT_JOBS_MAX then return true end
+  local next_entry = redis.call('LINDEX', Key.fifo, FRONT_JOBS_MAX)
+  -- Once a queue is fair, only jobs without a key are added to `Key.fifo`.
   return next_entry and (not policy.is_fair or predates_fairness(policy, next_entry))
 end
 
@@ -76,14 +80,16 @@ end
 local function add_parked_keys(prefix, key_of)
   local range_start = cursor == '' and '[' .. prefix or '(' .. prefix .. cursor .. SortsAfter.HEX
   local count = 0
+  -- One extra key shows whether another page follows.
   while count <= limit do
     local member = redis.call('ZRANGEBYLEX', Key.parked, range_start, '(' .. prefix .. SortsAfter.HEX, 'LIMIT', 0, 1)[1]
     if not member then break end
     local key = key_of(parked_under(member))
     if key and key ~= '' then
-      usage_for_key(key)
+      usage_for_key(key) -- makes it a candidate
       count = count + 1
     end
+    -- Skip the other jobs of this group.
     range_start = '(' .. string.sub(member, 1, #prefix + Digest.SHORT_LENGTH) .. SortsAfter.HEX
   end
 end
@@ -91,18 +97,21 @@ end
 -- Adds the next keys that have parked jobs or settings. Returns whether it met jobs whose keys are unknown.
 local function add_candidates(counted_labels)
   local has_unknown_keys = false
+  -- Keys with a group of their own.
   add_parked_keys('', function(group)
     if not is_label(group) then return group end
     if not (TypeLabel.key(group) or counted_labels[group]) then has_unknown_keys = true end
   end)
+  -- Keys in the labels of a fair queue.
   for _, label in ipairs(labels) do
     add_parked_keys(label_prefix(label.type), function(group)
       return TypeLabel.key(group)
     end)
   end
+  -- Keys with an override or a pause.
   local range_start = cursor == '' and '-' or '(' .. cursor .. SortsAfter.HEX
   for _, member in ipairs(redis.call('ZRANGEBYLEX', Key.key_settings, range_start, '+', 'LIMIT', 0, limit + 1)) do
-    usage_for_key(KeyMember.key(member))
+    usage_for_key(KeyMember.key(member)) -- makes it a candidate
   end
   return has_unknown_keys
 end
@@ -142,8 +151,8 @@ local function count_parked(usage, digest)
   add_waiting(usage, count, Parked.order(members[1]))
 end
 
--- Returns the key's row. A value that does not apply is empty.
-local function report(usage, state)
+-- Adds the key's parked jobs to `usage`, and returns the key's row. A value that does not apply is empty.
+local function build_row(usage, state)
   count_parked(usage, usage.digest)
   for _, label in ipairs(labels) do
     count_parked(usage, label_prefix(label.type) .. usage.short_digest)
@@ -184,7 +193,8 @@ end
 local rows = {}
 for _, state in ipairs(read_keys(policy, keys)) do
   local usage = usage_for_key(state.key)
-  usage.row = usage.row or report(usage, state)
+  -- A key may be requested twice, but its parked jobs must be added only once.
+  usage.row = usage.row or build_row(usage, state)
   -- A key whose pause has ended stays in `Key.key_settings` until maintenance removes it.
   local is_in_use = usage.waiting + usage.running > 0 or has_override(state) or state.paused_until
   if is_in_use or not is_listing then table.insert(rows, usage.row) end

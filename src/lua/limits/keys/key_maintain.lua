@@ -1,12 +1,13 @@
--- Does one batch of maintenance for a queue that is fair, or whose concurrency keys have rate limits, overrides or
--- pauses. It indexes jobs by key, and removes the state of idle keys.
+-- Does one batch of maintenance for a keyed queue: one that is fair, or whose concurrency keys have rate limits,
+-- overrides or pauses. Such a queue groups runnable jobs by key in `Key.parked`, and indexes those keys in
+-- `Key.key_order`. This script updates both, and removes the state of idle keys.
 --
 --! keys: meta fifo ready waiting_index leases concurrency_keys parked key_order key_state key_expiry key_settings
 --! returns: 1 if another call has more work, else 0
 --! flags: allow-oom
 --@include lib/now lib/batch lib/permissions limits/keys/key_index
 
-local BATCH = 200
+local BATCH_SIZE = 200
 
 local function read_counter(field)
   local text = redis.call('HGET', Key.meta, field) or '0'
@@ -15,26 +16,27 @@ local function read_counter(field)
 end
 
 -- A fair queue claims only from `Key.parked`, so runnable jobs elsewhere must be moved there.
-local function has_backlog(policy)
+local function has_jobs_to_park(policy)
   if not policy.is_fair then return false end
   return predates_fairness(policy, redis.call('LINDEX', Key.fifo, 0)) or redis.call('EXISTS', Key.ready) == 1
 end
 
 -- Saving a key deletes its state if its pause has ended and its token bucket is full.
 local function expire_keys(policy)
-  local states = read_keys(policy, due_members(policy, Key.key_expiry, '-inf', BATCH))
+  local states = read_keys(policy, due_members(policy, Key.key_expiry, '-inf', BATCH_SIZE))
   save_keys(policy, states)
   batch_write('ZREM', Key.key_settings, members_without_settings(states))
-  return #states >= BATCH
+  return #states >= BATCH_SIZE
 end
 
--- Claims remove the keys whose jobs were cancelled from the index, but a queue may have no worker.
-local function drop_outdated(policy)
+-- Clears the index once no job is parked, except for paused and rate-limited keys. Cancelled jobs leave their keys
+-- there. Claims remove those too, but a queue may have no worker.
+local function clear_unused_index(policy)
   if redis.call('EXISTS', Key.parked) == 1 then return false end
   local members =
     redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.HEAD, KeyOrder.BELOW_BLOCKED, 'LIMIT', 0, BATCH_CHUNK)
   batch_write('ZREM', Key.key_order, members)
-  save_labels(policy, '')
+  save_labels(policy, '') -- the list of job types that have parked jobs
   return #members >= BATCH_CHUNK
 end
 
@@ -47,14 +49,14 @@ for _, set in ipairs({ Key.ready, Key.waiting_index, Key.parked, Key.key_order, 
 end
 AssertType.hash(Key.concurrency_keys)
 read_counter(Meta.ORPHAN_COUNT) -- fails now if `index_runnable` could not increment it
-local placeholder_count, had_backlog = read_counter(Meta.PLACEHOLDER_COUNT), has_backlog(policy)
+local placeholder_count, must_park = read_counter(Meta.PLACEHOLDER_COUNT), has_jobs_to_park(policy)
 check_permissions(Key.meta, MOVE_COMMANDS)
 
--- The call ends after the first step that has more work, which keeps it short.
-if index_keys(policy, BATCH) then return 1 end
-if had_backlog then index_runnable(BATCH, placeholder_count) end
-if has_backlog(policy) then return 1 end
+-- Each condition tells whether its step has more work. The call then ends, which keeps it short.
+if index_keys(policy, BATCH_SIZE) then return 1 end
+if must_park then index_runnable(BATCH_SIZE, placeholder_count) end
+if has_jobs_to_park(policy) then return 1 end
 if expire_keys(policy) then return 1 end
-if drop_outdated(policy) then return 1 end
+if clear_unused_index(policy) then return 1 end
 if drop_unused_state(policy) then return 1 end
 return 0

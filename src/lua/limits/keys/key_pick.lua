@@ -25,7 +25,7 @@ local function new_pick(request, max_jobs)
     unhandled = {}, -- jobs to park under their type
     blocked = {}, -- jobs to park under their key
     unlabelled = {}, -- jobs that are no longer parked under their type
-    changed_keys = {}, -- states to save
+    changed_keys = {}, -- key states to save
     -- The picked jobs, in the form that `lease_jobs` takes.
     count = 0,
     entries = {},
@@ -53,6 +53,8 @@ local function is_full(pick, state)
   return (request.running_by_key[state.key] or 0) + state.picked_count >= state.max
 end
 
+-- Returns whether the key's pause, rate limit and concurrency limit allow another job. Testing the fields first saves
+-- two calls for a key without limits.
 local function can_start(pick, state)
   -- @guard redis-claim-skips-blocked-key
   if (state.rate or state.paused_until) and blocked_until(state) then return false end
@@ -96,6 +98,7 @@ local function read_labelled_job(pick, member)
   return { order = order, key = parse_concurrency_key(read_definition(pick, order)) or '' }
 end
 
+-- Replaces the labels of these jobs in `Key.concurrency_keys` with their keys.
 local function restore_own_keys(jobs)
   local key_fields, keyless_ids = {}, {}
   for _, job in ipairs(jobs) do
@@ -115,7 +118,7 @@ local function skip(pick, list, job)
   if #list >= SKIPPED_MAX then pick.is_truncated = true end
 end
 
--- Skips the job if the worker has no handler for it, and returns whether it did.
+-- Sets `job.type`, and skips the job if the worker has no handler for it. Returns whether it skipped the job.
 local function skip_if_unhandled(pick, job)
   job.type = parse_job_type(read_definition(pick, job.order))
   if not job.type or pick.request.types[job.type] then return false end
@@ -128,6 +131,7 @@ local function take(pick, state, entry, may_have_run)
   local position = pick.count + 1
   pick.count, pick.may_have_run[position] = position, may_have_run
   pick.entries[position], pick.ids[position] = entry, Entry.id(entry)
+  -- Only used tokens and the progress of a weighted turn need saving. List the key once, at its first job.
   if state.picked_count == 0 and (state.rate or state.weight) then pick.changed_keys[#pick.changed_keys + 1] = state end
   state.picked_count = state.picked_count + 1
   -- @guard redis-start-takes-key-token
@@ -158,7 +162,7 @@ local function park_by_type(policy, jobs)
   end
   batch_write('ZADD', Key.parked, members)
   batch_write('HSET', Key.concurrency_keys, label_fields)
-  keep_listed(jobs)
+  keep_listed(jobs) -- so that job listings still find them
   add_labels(policy, job_types)
   return has_new_type
 end

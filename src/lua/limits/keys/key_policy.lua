@@ -4,6 +4,7 @@
 local function parse_rate(text)
   local limit, period_ms, burst = string.match(text or '', '^(%d+) (%d+) (%d+)$')
   if not limit then return nil end
+  -- Lua converts the digits to numbers, whose integers are no longer exact at 1e16.
   local has_zero, is_too_large = limit * period_ms * burst == 0, limit + period_ms + burst > 1e16
   if has_zero or is_too_large then return nil end
   return { limit = tonumber(limit), period_ms = tonumber(period_ms), burst = tonumber(burst) }
@@ -26,7 +27,7 @@ local function read_key_policy()
     rate = rate, -- the rate limit per key, or nil
     epoch = Counter.up_to_9_digits(epoch or '') or '0', -- how often that rate limit has changed
     is_fair = fair_since ~= false, -- whether the keys take turns
-    fair_since = tonumber(fair_since) or 0, -- the sequence number of the last job before they did
+    fair_since = tonumber(fair_since) or 0, -- the sequence number of the last job before the queue became fair
 
     -- The bookkeeping.
     has_state = redis.call('HLEN', Key.key_state) > 0, -- whether any key has an override, a pause or used tokens

@@ -38,7 +38,8 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 local refunded = policy.has_state and refund_keys(policy, ARGV) or {}
 refund_queue(policy, #ARGV)
 save_keys(policy, refunded)
+-- Saving drops a pause that has ended, so such a key must also leave the list of keys with an override or a pause.
 batch_write('ZREM', Key.key_settings, members_without_settings(refunded))
--- A refund can unblock a key.
+-- A refund can unblock a key, so update the order in which claims visit the keys.
 reorder_keys(policy, refunded)
 return 1

@@ -12,7 +12,11 @@
 -- a new epoch, which refills every bucket without touching it. A malformed record is treated as absent.
 local KEY_RECORD = '^(%d*) (%d* %d* %d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (.*)$'
 
--- `picked_count` counts the jobs of this claim. The empty key stands for jobs without a key, and has no limits.
+-- Returns the state of a key, given the queue's defaults for keys (`policy`). A value that is not set is nil.
+-- - max, rate: the limits in effect, which are `max_override` and `rate_override` or else the defaults.
+-- - weight, turn_starts: in a fair queue, the jobs per turn and those started in the current turn.
+-- - picked_count: the jobs that the current claim has chosen.
+-- The empty key stands for jobs without a key, and has no limits.
 local function parse_key(policy, key, record)
   local state = { key = key, picked_count = 0, debt = 0 }
   if key == '' then return state end
@@ -20,12 +24,13 @@ local function parse_key(policy, key, record)
   if not record then return state end
   local max, rate, weight, turn_starts, debt, debt_time, epoch, paused_since, paused_until, details =
     string.match(record, KEY_RECORD)
-  -- The length check rejects numbers that are too long for Redis.
+  -- Valid numeric fields fit into 160 characters. Longer ones could make a later Redis command fail.
   if not max or #record - #details > 160 then return state end
   state.max_override, state.rate_override = tonumber(max), parse_rate(rate)
   state.weight, state.turn_starts = tonumber(weight), tonumber(turn_starts)
   state.max, state.rate = state.max_override or state.max, state.rate_override or state.rate
   if state.rate and debt ~= '' and debt_time ~= '' and (state.rate_override or epoch == policy.epoch) then
+    -- Refill the bucket for the time since it was written.
     state.debt = math.max(0, debt - math.max(0, now - debt_time) * state.rate.limit)
   end
   if (tonumber(paused_until) or 0) > now then
@@ -46,6 +51,7 @@ local function load_keys(policy, keys)
   end
   local function get_state(key)
     if states[key] then return states[key] end
+    -- nil means not read yet, and false means that the key has no record.
     if policy.has_state and records[key] == nil then records[key] = redis.call('HGET', Key.key_state, key) end
     states[key] = parse_key(policy, key, records[key])
     return states[key]

@@ -1,22 +1,27 @@
 -- Writes the state of concurrency keys (see key_state.lua), and their members in `Key.key_order`. That set orders the
 -- keys that have parked jobs: runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their key.
+-- A key's score there is one of:
+-- - `KeyOrder.HEAD`, in a queue that is not fair.
+-- - its turn, from 0, in a fair queue.
+-- - a `time_score`, from `KeyOrder.BLOCKED`, while its pause or rate limit blocks it.
 --@include limits/keys/key_order limits/keys/key_state limits/parked_member limits/throttle_counters
 
--- Times in `Key.key_order` and `Key.key_expiry` are offset by the epoch, which counts the changes of the rate limit per
--- key. After a change, every stored time is outside the current epoch's range and counts as due, without being
--- rewritten.
+-- The epoch counts the changes of the rate limit per key. Each epoch has its own range of scores for the times in
+-- `Key.key_order` and `Key.key_expiry`. After a change, every stored time is outside the current range and counts as
+-- due, without being rewritten. The ranges repeat after this many epochs, which keeps scores exact (below 2^53).
 local EPOCHS = 500
 
-local function time_score(policy, unblocks_at)
-  return KeyOrder.BLOCKED + (policy.epoch % EPOCHS) * (Time.FOREVER + 1) + unblocks_at
+local function time_score(policy, time)
+  return KeyOrder.BLOCKED + (policy.epoch % EPOCHS) * (Time.FOREVER + 1) + time
 end
 
 -- Returns up to `max_count` members that are due, ignoring scores below `lowest`.
 local function due_members(policy, set, lowest, max_count)
-  local present, next_epoch = time_score(policy, now), time_score(policy, Time.FOREVER + 1)
-  local due = redis.call('ZRANGEBYSCORE', set, lowest, present, 'LIMIT', 0, max_count)
+  local now_score, next_range_start = time_score(policy, now), time_score(policy, Time.FOREVER + 1)
+  local due = redis.call('ZRANGEBYSCORE', set, lowest, now_score, 'LIMIT', 0, max_count)
   if #due > 0 or policy.epoch == '0' then return due end
-  return redis.call('ZRANGEBYSCORE', set, next_epoch, '+inf', 'LIMIT', 0, max_count)
+  -- Because the ranges repeat, times of earlier epochs can also lie above the current range.
+  return redis.call('ZRANGEBYSCORE', set, next_range_start, '+inf', 'LIMIT', 0, max_count)
 end
 
 -- An absent bucket or pause is three empty fields.
@@ -71,20 +76,20 @@ end
 -- Gives each key the member in `Key.key_order` that its first parked job and its state call for. In a fair queue, a key
 -- that can start a job goes to the end of the rotation, the order in which keys take turns.
 local function reorder_keys(policy, states)
-  local old_members, scored_members, rotation_members = {}, {}, {}
+  local key_members, scored_members, rotation_members = {}, {}, {}
   for index, state in ipairs(states) do
     local digest = state.digest or redis.sha1hex(state.key)
-    local first_member, unblocks_at = read_group(digest, '1')[1], blocked_until(state)
-    old_members[index] = digest .. state.key
-    if first_member and unblocks_at then
-      add_pair(scored_members, time_score(policy, unblocks_at), old_members[index])
-    elseif first_member and policy.is_fair then
-      rotation_members[#rotation_members + 1] = old_members[index]
-    elseif first_member then
-      add_pair(scored_members, KeyOrder.HEAD, Parked.order_without_id(first_member) .. state.key)
+    local first_job, unblocks_at = read_group(digest, '1')[1], blocked_until(state)
+    key_members[index] = digest .. state.key
+    if first_job and unblocks_at then
+      add_pair(scored_members, time_score(policy, unblocks_at), key_members[index])
+    elseif first_job and policy.is_fair then
+      rotation_members[#rotation_members + 1] = key_members[index]
+    elseif first_job then
+      add_pair(scored_members, KeyOrder.HEAD, Parked.order_without_id(first_job) .. state.key)
     end
   end
-  batch_write('ZREM', Key.key_order, old_members)
+  batch_write('ZREM', Key.key_order, key_members)
   batch_write('ZADD', Key.key_order, scored_members)
   join_rotation(rotation_members)
 end
@@ -92,12 +97,14 @@ end
 -- Deletes the bookkeeping of a queue that has no parked jobs and no key state left, so that a queue without limits
 -- returns to the ordinary claim. Returns true if another call must continue.
 local function drop_unused_state(policy)
+  -- Limits that are stored but empty only serve to make claims look for parked jobs.
   local has_bookkeeping = policy.is_keyed or policy.index_mark or policy.limits_text == Limits.NONE
   if not has_bookkeeping or policy.is_fair or policy.rate then return false end
   if redis.call('EXISTS', Key.key_state, Key.parked) > 0 then return false end
   redis.call('ZREMRANGEBYRANK', Key.key_order, 0, BATCH_CHUNK - 1)
   if redis.call('EXISTS', Key.key_order) == 1 then return true end
   redis.call('HDEL', Key.meta, Meta.KEY_EPOCH, Meta.TYPE_LABELS, Meta.INDEX_CURSOR, Meta.INDEX_MARK)
+  -- The suffix has locked out the earlier releases that ignore key state.
   local limits_text = policy.is_keyed and Limits.without_keyed_suffix(policy.limits_text) or policy.limits_text
   if limits_text and limits_text ~= Limits.NONE then
     redis.call('HSET', Key.meta, Meta.LIMITS, limits_text)

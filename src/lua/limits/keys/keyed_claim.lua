@@ -4,10 +4,14 @@
 --
 -- A `request` has the wanted `count` of jobs, and the set of `types` that the worker handles (nil means all). The
 -- `policy` has the queue's settings for keys, and `policy.labels_text` lists the job types that wait for a handler.
+-- A `pick` has the chosen jobs (key_pick.lua), and the `allowance` says how many the queue's own limits let start.
+-- `claim_with_limits` is the entry point. It updates the index, starts jobs, and tells the worker what to do next.
 --@include limits/keys/restore_labels limits/keys/fair_pick limits/keys/ordered_pick
 
--- Bounds of one claim: jobs or keys indexed, outdated keys removed, and types checked for other workers.
-local INDEX_MAX, OUTDATED_MAX, OTHER_TYPES_MAX = 200, 10, 100
+-- The bounds of one claim.
+local INDEX_MAX = 200 -- jobs or keys to index
+local OUTDATED_MAX = 10 -- blocked keys to check for whether they still have jobs
+local OTHER_TYPES_MAX = 100 -- types to check on behalf of other workers
 
 -- Updates the index. Returns whether more remains to be indexed, and whether that includes jobs that have become due.
 local function update_index(policy, request)
@@ -22,6 +26,7 @@ end
 
 -- Picks as many jobs as fit into one reply, in the form that `lease_jobs` takes.
 local function pick_jobs(policy, request, allowance)
+  -- Writes nothing, so it can be repeated. `lease_jobs` calls `update_parked` on the final pick.
   local function try_pick(max_jobs, scan_size)
     local pick = new_pick(request, max_jobs)
     local write_key_order = (policy.is_fair and pick_fair or pick_ordered)(policy, pick, scan_size)
@@ -44,6 +49,7 @@ local function pick_jobs(policy, request, allowance)
   end
   local definitions = read_definitions(pick.ids)
   if #definitions < pick.count then
+    -- The reply has reached its size limit, so pick only the jobs that fit.
     pick = try_pick(#definitions, scan_size)
     pick.is_truncated = true
   end
@@ -54,11 +60,13 @@ end
 
 -- Picks and leases jobs, and adds them to `result`. Returns whether jobs that could start may have been left unread.
 local function start_jobs(policy, request, allowance, result)
+  -- In a fair queue, jobs that waited for this worker's handlers must first be restored to their keys.
   local has_restored = false
   if policy.is_fair and policy.labels_text ~= '' then
     has_restored = restore_to_front(policy, request.types, allowance.max_jobs)
   end
   local pick = pick_jobs(policy, request, allowance)
+  -- Placeholders are the entries that removed jobs leave in `Key.fifo`. A fair pick does not read that list.
   result.ids, result.definitions, result.runs, result.retry_settings =
     lease_jobs(pick, policy.is_fair and 0 or request.placeholder_count)
   if pick.has_new_type then result.flags = ClaimFlag.NEW_PARKED_TYPE end
@@ -75,8 +83,9 @@ local function prune_types(policy, types)
   local lines, has_jobs = {}, false
   for index, label in ipairs(parse_labels(policy.labels_text)) do
     local is_handled = handles(types, label.type)
-    local is_checked = index <= OTHER_TYPES_MAX or (is_handled and not has_jobs)
-    if not is_checked or first_parked_under(label.type) then
+    -- Beyond the bound, check only the worker's own types, until one has jobs. An unchecked type stays listed.
+    local should_check = index <= OTHER_TYPES_MAX or (is_handled and not has_jobs)
+    if not should_check or first_parked_under(label.type) then
       lines[#lines + 1] = format_label(label)
       has_jobs = has_jobs or is_handled
     end
@@ -93,15 +102,18 @@ local function key_throttle(policy)
     local member, score =
       unpack(redis.call('ZRANGEBYSCORE', Key.key_order, KeyOrder.BLOCKED, '+inf', 'WITHSCORES', 'LIMIT', 0, 1))
     if not member then break end
+    -- Report the first blocked key that still has a job, and remove those before it. At the bound, assume it has one.
     if tries == OUTDATED_MAX or read_group(KeyMember.digest(member), '1')[1] then
       local unblocks_at = score - time_score(policy, 0)
       return ThrottleCode.KEY .. (unblocks_at < Time.FOREVER and Format.integer(math.max(0, unblocks_at - now)) or '')
     end
     redis.call('ZREM', Key.key_order, member)
   end
+  -- Any remaining key is at its concurrency limit, which has no known end.
   return redis.call('EXISTS', Key.key_order) == 1 and ThrottleCode.KEY or ''
 end
 
+-- Parked jobs count only if the index lists a key. Otherwise they all wait for a handler.
 local function has_waiting_jobs()
   return redis.call('EXISTS', Key.fifo, Key.ready) > 0 or redis.call('EXISTS', Key.parked, Key.key_order) == 2
 end
@@ -111,30 +123,35 @@ local function claim_with_limits(limits, policy, request, result)
   check_permissions(Key.meta, MOVE_COMMANDS)
 
   -- Indexing continues while the limits allow no start, so that every key has its turn when they allow one again.
-  local is_index_outdated, has_unread = rebuild_if_outdated(policy), false
+  local is_rebuild_postponed, may_have_more = rebuild_if_outdated(policy), false
   if request.count > 0 or not policy.is_keyed then
-    has_unread, result.has_due_backlog = update_index(policy, request)
+    may_have_more, result.has_due_backlog = update_index(policy, request)
   end
-  policy.may_lack_heads = has_unread or is_index_outdated
+  -- Tells `pick_ordered` that a key may have parked jobs although the index does not list it.
+  policy.may_lack_heads = may_have_more or is_rebuild_postponed
+  -- Due jobs that are not indexed yet would miss their turns, so ask the worker to claim again.
   result.has_more = result.has_due_backlog and request.waits_for_due_backlog or false
   if result.has_more then return end
 
   local allowance = read_allowance(limits, request.count, #request.completed_ids)
   if allowance.max_jobs > 0 then
     local has_unread_jobs = start_jobs(policy, request, allowance, result)
-    has_unread = has_unread_jobs or has_unread
+    may_have_more = has_unread_jobs or may_have_more
   end
   if policy.labels_text ~= '' then
     local has_parked_jobs = prune_types(policy, request.types)
-    has_unread = has_parked_jobs or has_unread
+    may_have_more = has_parked_jobs or may_have_more
   end
   use_tokens(limits, #result.ids)
 
   if #result.ids >= request.count then
-    result.has_more = #result.ids < allowance.total and (has_unread or has_waiting_jobs())
+    -- The worker got all the jobs that it asked for.
+    result.has_more = #result.ids < allowance.total and (may_have_more or has_waiting_jobs())
   elseif #result.ids >= allowance.total then
-    if has_unread or has_waiting_jobs() then result.throttle = queue_throttle(limits, allowance) end
-  elseif has_unread then
+    -- A limit of the whole queue stopped the claim.
+    if may_have_more or has_waiting_jobs() then result.throttle = queue_throttle(limits, allowance) end
+  elseif may_have_more then
+    -- The claim stopped at a bound on its work.
     result.has_more = true
   else
     result.throttle = key_throttle(policy)
@@ -142,6 +159,6 @@ local function claim_with_limits(limits, policy, request, result)
   if result.throttle ~= '' then count_throttled(ThrottleText.code(result.throttle), 1) end
   if policy.labels_text ~= '' then result.flags = ClaimFlag.HAS_PARKED_TYPES .. result.flags end
 
-  if not is_index_outdated then mark_indexed(policy) end
+  if not is_rebuild_postponed then mark_indexed(policy) end
   drop_unused_state(policy)
 end

@@ -6,31 +6,33 @@
 --
 -- An `order` is a string that sorts jobs in claim order. An open group has a `cursor` over its jobs, the `order` of the
 -- next one, and either `is_type` or the `state` (limits) of its key.
+-- `pick_ordered` is the entry point. It fills a `pick`, the jobs that the claim will lease (see key_pick.lua).
 --@include limits/keys/key_pick
 
 -- Bounds the groups that one claim opens for job types.
 local TYPE_GROUPS_MAX = 250
 
+-- Reads the first jobs of `Key.ready` and `Key.fifo`. The latter also has placeholders, which removed jobs leave
+-- behind. `fifo_taken[n]` counts its entries up to job n (nil means n), and `all_taken.fifo` those in the whole window.
 local function read_window(scan_size, placeholder_count)
-  local entries, scores, fifo_taken, all_taken = first_waiting(scan_size, placeholder_count)
+  local entries, ready_scores, fifo_taken, all_taken = first_waiting(scan_size, placeholder_count)
   local jobs, default_rank = {}, priority_rank(0)
   for index, entry in ipairs(entries) do
-    local rank = scores[index] and priority_rank(scores[index]) or default_rank
-    jobs[index] = { order = rank .. entry, key = '', is_from_fifo = not scores[index] }
+    local rank = ready_scores[index] and priority_rank(ready_scores[index]) or default_rank
+    jobs[index] = { order = rank .. entry, key = '', is_from_fifo = not ready_scores[index] }
   end
   read_job_keys(jobs)
   local has_more = #jobs < redis.call('LLEN', Key.fifo) - placeholder_count + redis.call('ZCARD', Key.ready)
   return { jobs = jobs, has_more = has_more, fifo_taken = fifo_taken, all_taken = all_taken }
 end
 
--- Tells `lease_jobs` to remove the first `count` jobs of the window from `Key.ready` and `Key.fifo`. `Key.fifo` may
--- have placeholders of removed jobs between them.
+-- Tells `lease_jobs` to remove the first `count` jobs of the window, and the placeholders between them.
 local function consume_window(pick, window, count)
   local fifo_jobs = 0
   for index = 1, count do
     if window.jobs[index].is_from_fifo then fifo_jobs = fifo_jobs + 1 end
   end
-  local fifo_entries = count == #window.jobs and window.all_taken.fifo or window.fifo_taken[count] or count
+  local fifo_entries = (count == #window.jobs and window.all_taken.fifo) or window.fifo_taken[count] or count
   pick.taken, pick.placeholders_taken = { ready = count - fifo_jobs, fifo = fifo_entries }, fifo_entries - fifo_jobs
 end
 
@@ -80,21 +82,24 @@ local function open_handled_types(merge, policy)
   end
 end
 
-local function mark_moved(merge, state)
+-- Records that the key's first parked job may change. A head that `visit_head` has left in place must then go too.
+local function mark_for_new_head(merge, state)
   if state.is_moved then return end
   state.is_moved, state.digest = true, redis.sha1hex(state.key)
   table.insert(merge.moved_keys, state)
   if state.kept_head then table.insert(merge.old_heads, state.kept_head) end
 end
 
+-- Adds the key's parked jobs to the merge, once, if the key can start a job.
 local function open_key(merge, state)
-  mark_moved(merge, state)
+  mark_for_new_head(merge, state)
   if not state.is_opened and can_start(merge.pick, state) then
     open_group(merge, { cursor = new_cursor(state.digest), order = false, state = state })
   end
   state.is_opened = true
 end
 
+-- Opens the head's key, unless only its concurrency limit holds it back.
 local function visit_head(merge, head)
   local state = merge.get_state(KeyOrder.head_key(head))
   local is_untouched = not (state.is_moved or state.kept_head)
@@ -112,16 +117,17 @@ local function take_or_park(merge, job)
   local pick, state = merge.pick, merge.get_state(job.key)
   local may_have_run = not job.is_from_fifo or nil -- `Key.fifo` has only new jobs
   if can_start(pick, state) then return take(pick, state, Order.entry(job.order), may_have_run) end
-  mark_moved(merge, state)
+  mark_for_new_head(merge, state)
   job.key_digest = state.digest
   skip(pick, pick.blocked, job)
 end
 
+-- Visits the earliest job of the open groups, and puts its group back if it can supply another.
 local function visit_first_group(merge)
   local pick, group = merge.pick, table.remove(merge.open_groups)
   if group.is_type then
     local job = read_labelled_job(pick, unpark_next(pick, group.cursor))
-    table.insert(pick.unlabelled, job)
+    table.insert(pick.unlabelled, job) -- it is no longer parked under its type
     take_or_park(merge, job)
   elseif can_start(pick, group.state) then
     take_parked(pick, group.state, group.cursor)
@@ -135,7 +141,7 @@ local function pick_ordered(policy, pick, scan_size)
   local merge = new_merge(policy, pick, window, heads)
   open_handled_types(merge, policy)
   if policy.may_lack_heads then
-    -- A job from the window must not overtake the parked jobs of its key.
+    -- `Key.key_order` is incomplete, but a job from the window must not overtake the parked jobs of its key.
     for _, job in ipairs(window.jobs) do
       open_key(merge, merge.get_state(job.key))
     end

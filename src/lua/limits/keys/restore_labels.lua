@@ -17,6 +17,7 @@ local function read_label(batch, label, max_count)
   for _, digest in ipairs(digests) do
     for _, member in ipairs(read_group(digest, math.ceil(max_count / #digests))) do
       if batch.bytes >= BYTES_MAX then return end
+      -- Reading a job adds the size of its definition to `batch.bytes`.
       table.insert(batch.jobs, read_labelled_job(batch, member))
       table.insert(batch.members, member)
       label.last_digest = digest
