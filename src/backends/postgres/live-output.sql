@@ -2,13 +2,20 @@
 --
 -- The values of a job are numbered, and stored in chunks. `last_number` is the number of a chunk's last value.
 -- Chunks can outlive their job, because retention drops a whole day of archived jobs at once. The table `job_emitter`
--- therefore lists the jobs that have chunks, each with the time at which maintenance next checks that it still exists.
+-- therefore lists the jobs that have chunks (emitters). At `check_at`, maintenance checks that the job still exists.
 --
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
 
 -- fragment: first_emitter_check_ms
+-- One hour.
 3600000
+
+-- fragment: min_emitter_check_ms
+-- One minute.
+60000
 
 -- fragment: max_deleted_chunks
 -- The limit per statement, so that a long output cannot cause a timeout.
@@ -18,13 +25,14 @@
 SELECT coalesce(max(chunk.last_number), 0) AS last FROM holdfast.job_chunk AS chunk WHERE chunk.job_seq = {job}.seq
 
 -- name: chunk_add
--- Appends chunks of live output, and skips those that are not after the job's last chunk. The lock on the job's row
--- makes the chunks commit before the job finishes or gets another lease. `data` arrives as `\x` followed by hex digits.
+-- Appends chunks to jobs that still run under the lease `token`, and skips chunks that were already stored. The lock on
+-- the job's row makes the chunks commit before the job finishes or gets another lease. `data` arrives as `\x` followed
+-- by hex digits.
 --! rows: id text, token text, last_number bigint, is_text integer, data value
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
   SELECT job.seq, job.id, input.last_number, input.is_text, input.data
-  FROM unnest(:rows) WITH ORDINALITY AS input (id, token, last_number, is_text, data, i)
+  FROM :input_rows
   JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
     AND job.token = input.token
     AND @job_by_id(input)
@@ -48,9 +56,10 @@ ON CONFLICT DO NOTHING
 -- Each row repeats `query`, which tells the caller which request the row answers.
 --! rows: query integer, id text, after bigint, bytes bigint, limit bigint
 SELECT input.query, target_job.state, newest.last, page.last_number, page.is_text::integer AS is_text, page.data
-FROM unnest(:rows) WITH ORDINALITY AS input (query, id, after, bytes, "limit", i)
+FROM :input_rows
 CROSS JOIN LATERAL (
-  -- A job that was claimed in a large batch is running, although its own row still says `queued`.
+  -- The include adds `batch_state`. It is `running` for a job that was claimed in a large batch, whose own row still
+  -- says `queued`.
   SELECT job.seq, coalesce(batch_state, job.state) AS state
   FROM holdfast.job AS job
   --@include batch_lease_of_job
@@ -65,29 +74,29 @@ CROSS JOIN LATERAL (@last_emitted_number(target_job)) AS newest
 LEFT JOIN LATERAL (
   SELECT
     chunk.last_number, chunk.is_text, chunk.data,
-    sum(octet_length(chunk.data)) OVER earlier - octet_length(chunk.data) AS bytes_before
+    sum(octet_length(chunk.data)) OVER up_to_chunk - octet_length(chunk.data) AS bytes_before
   FROM holdfast.job_chunk AS chunk
   WHERE chunk.job_seq = target_job.seq AND chunk.last_number > input.after
-  WINDOW earlier AS (ORDER BY chunk.last_number ROWS UNBOUNDED PRECEDING)
+  WINDOW up_to_chunk AS (ORDER BY chunk.last_number ROWS UNBOUNDED PRECEDING)
   ORDER BY chunk.last_number
   LIMIT input."limit"
 ) AS page ON page.bytes_before < input.bytes
 
 -- fragment: job_of_emitter(emitter)
--- Finds the unfinished or archived job of the emitter `input`. Ids can be reused, so `seq` must match too. `+ 0` keeps
+-- Finds the unfinished or archived job of an emitter. Ids can be reused, so `seq` must match too. `+ 0` keeps
 -- the planner on the id index. `dropped_at` is the end of the day on which the archived job expires, if it has one.
 SELECT job.seq, NULL::bigint AS dropped_at
 FROM holdfast.job AS job
 WHERE job.seq + 0 = {emitter}.job_seq AND @job_by_id({emitter})
 UNION ALL
-SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * @day_ms::bigint END
+SELECT archive.seq, CASE WHEN archive.expiry_day > 0 THEN (archive.expiry_day + 1) * @day_ms::bigint END AS dropped_at
 FROM holdfast.archive AS archive
 WHERE archive.seq + 0 = {emitter}.job_seq AND @archive_by_id({emitter})
 LIMIT 1
 
 -- fragment: next_emitter_check(dropped_at, now)
 -- The time at which the job is dropped, but at least a minute and at most a day from now.
-greatest({now} + 60000, least({dropped_at}, {now} + @day_ms))
+greatest({now} + @min_emitter_check_ms, least({dropped_at}, {now} + @day_ms))
 
 -- name: chunk_prune (PostgreSQL only)
 -- Checks up to `limit` emitters that are due. It deletes the chunks of the jobs that no longer exist, and schedules the
@@ -102,32 +111,38 @@ due AS MATERIALIZED (
   LIMIT :limit
   FOR UPDATE SKIP LOCKED
 ),
+-- Step 1: look up each emitter's job. The row number `i` is there only because `job_by_id` requires it.
 checked AS MATERIALIZED (
   SELECT input.job_seq, target_job.seq IS NULL AS is_gone, target_job.dropped_at
   FROM (SELECT job_seq, id, row_number() OVER () AS i FROM due) AS input
   LEFT JOIN LATERAL (@job_of_emitter(input)) AS target_job ON true
 ),
+-- Step 2: schedule the next check of the jobs that still exist.
 rescheduled AS (
   UPDATE holdfast.job_emitter AS emitter
   SET check_at = @next_emitter_check(checked.dropped_at, clock.now)
   FROM clock, checked
   WHERE NOT checked.is_gone AND @lookup(emitter.job_seq, checked.job_seq)
 ),
+-- Step 3: delete the chunks of the others. The include reads `orphaned` and defines `deleted_chunks`.
 orphaned AS (SELECT job_seq FROM checked WHERE is_gone),
 --@include delete_chunks,
+-- Step 4: delete their emitters too, unless step 3 reached its limit and may have left chunks.
 deletion AS (SELECT count(*) < @max_deleted_chunks AS is_complete FROM deleted_chunks),
 deleted_emitters AS (
   DELETE FROM holdfast.job_emitter AS emitter
   USING orphaned
   WHERE @lookup(emitter.job_seq, orphaned.job_seq) AND (SELECT is_complete FROM deletion)
 )
+-- One row per checked emitter.
 SELECT 1 FROM checked
 UNION ALL
 -- If chunks remain, these extra rows make the caller repeat the statement.
 SELECT 1 FROM generate_series(1, :limit) WHERE NOT (SELECT is_complete FROM deletion)
 
 -- fragment: orphan_chunks
--- For statements that delete jobs and list them in the CTE `deleted`. Makes their emitters due for `chunk_prune`.
+-- For the statements in jobs/ that delete jobs and list them in a CTE `deleted`. It provides the input of
+-- `delete_chunks`, and makes the emitters due at once, so that `chunk_prune` deletes whatever remains.
 orphaned AS (
   UPDATE holdfast.job_emitter AS emitter
   SET check_at = 0

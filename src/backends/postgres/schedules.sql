@@ -3,10 +3,11 @@
 -- The store does not interpret a schedule's `body`. `check_at` is the time at which a process must next check the
 -- schedule. A writer compares `revision` first, so that only one of two concurrent changes applies.
 -- The find, list and due statements always return a row, with the store's time and the earliest `check_at` (`next_at`).
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- fragment: schedule_by_id(row)
--- Forces one index lookup per schedule id (see job_by_id).
+-- Matches the schedule `row.id` in this namespace, in a form that forces one index lookup per id.
 @lookup_namespace(schedule, {row}) AND schedule.id = {row}.id
 
 -- fragment: next_schedule_check
@@ -21,11 +22,11 @@
 
 -- name: schedule_add
 -- Inserts the schedules whose ids are new. The id order prevents deadlocks between concurrent calls.
--- Returns the 1-based position of each inserted input row (`i`). The caller needs no time, so `now` is 0.
+-- Returns the row number and a time for each inserted row, as other writes do. The caller ignores the time, so it is 0.
 --! rows: id text, revision text, check_at bigint, body value
 WITH input AS MATERIALIZED (
   SELECT *
-  FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, check_at, body, i)
+  FROM :input_rows
 ),
 added AS (
   INSERT INTO holdfast.schedule (namespace_id, id, revision, check_at, body)
@@ -47,7 +48,7 @@ SELECT page.id, page.revision, page.check_at, page.body, clock.now, @next_schedu
 FROM clock
 LEFT JOIN (
   SELECT schedule.id, schedule.revision, schedule.check_at, schedule.body
-  FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+  FROM :input_rows
   JOIN holdfast.schedule AS schedule ON @schedule_by_id(input)
 ) AS page ON true
 
@@ -83,7 +84,7 @@ LEFT JOIN LATERAL (
 -- Locks all schedules of a change before any is written. The id order prevents deadlocks.
 --! rows: id text
 SELECT schedule.id, schedule.revision
-FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM :input_rows
 JOIN holdfast.schedule AS schedule ON @schedule_by_id(input)
 ORDER BY schedule.id
 FOR UPDATE OF schedule
@@ -96,12 +97,12 @@ SET
   revision = input.revision,
   check_at = input.check_at,
   body = input.body
-FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, check_at, body, i)
+FROM :input_rows
 WHERE @schedule_by_id(input)
 
 -- name: schedule_remove
 -- Deletes schedules that `schedule_lock` has locked.
 --! rows: id text
 DELETE FROM holdfast.schedule AS schedule
-USING unnest(:id) WITH ORDINALITY AS input (id, i)
+USING :input_rows
 WHERE @schedule_by_id(input)

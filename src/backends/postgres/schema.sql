@@ -7,6 +7,7 @@
 
 -- Jobs
 -- ====
+-- A queued job is parked while it waits for its concurrency key, its topic partition or a worker with its handler.
 
 -- All namespaces share the tables. A table without `namespace_id` belongs to the namespace of its job or stream.
 CREATE TABLE holdfast.namespace (
@@ -52,6 +53,7 @@ CREATE TABLE holdfast.job (
   worker_id text COLLATE "C",
   idempotency_key text COLLATE "C",
   trace_id text COLLATE "C",
+  -- Set if this job is a replay: the id of the finished job that it reruns.
   replay_of text COLLATE "C",
   retry json,
   metadata json,
@@ -64,8 +66,7 @@ CREATE TABLE holdfast.job (
   -- While the job is `parked`, this can be a label instead of a key. A label starts with byte 0x01. The job's type
   -- follows if it waits for a handler. The byte alone stands for a missing key in a fair queue.
   concurrency_key text COLLATE "C",
-  -- The job waits for its concurrency key, its partition or a worker with its handler. It is not in the ready index, so
-  -- claims reach the jobs behind it without reading it again.
+  -- A parked job is not in the ready index, so claims reach the jobs behind it without reading it again.
   parked boolean NOT NULL DEFAULT false,
   -- The real concurrency key of a topic job, or of a job with a label.
   own_key text COLLATE "C",
@@ -109,7 +110,7 @@ CREATE INDEX job_partition_queue
 -- At most one job of a partition queue has started, even if two claims see different heads.
 CREATE UNIQUE INDEX job_started ON holdfast.job (namespace_id, queue, partition_queue)
   WHERE partition_queue IS NOT NULL AND lease_epoch > 0;
--- Finds the few jobs in one of these states among any number in the other.
+-- Finds a few retries among many scheduled jobs, or the reverse, without reading the others.
 CREATE INDEX job_timed ON holdfast.job (namespace_id, state, queue) WHERE state IN ('scheduled', 'retry_wait');
 CREATE INDEX job_sequence ON holdfast.job (namespace_id, queue, sequence, seq)
   WHERE sequence IS NOT NULL AND state = 'waiting';
@@ -337,7 +338,8 @@ CREATE INDEX job_emitter_check ON holdfast.job_emitter (namespace_id, check_at);
 
 -- Queues and limits
 -- =================
--- `rate_debt` and `rate_at` are always the state of a token bucket.
+-- A rate limit allows `rate_limit` jobs per `rate_per_ms`. It is a token bucket, of which `rate_debt` was used up at
+-- the time `rate_at`. In a fair queue, the concurrency keys take turns.
 
 -- The pause and the claim limits of a queue. A queue without a pause, limits or parked jobs needs no row.
 CREATE TABLE holdfast.queue_policy (

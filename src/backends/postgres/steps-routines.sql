@@ -1,13 +1,16 @@
--- Deletes the checkpoints and signals of a finishing job, and returns them for `archive.steps` if the job is retained.
--- Signals follow the checkpoints and have no `number`, so queries for checkpoints skip them.
+-- Deletes the step checkpoints and signals of the finishing job `in_seq`. If the job is retained (`is_kept`), returns
+-- them as the JSON array for `archive.steps`, and otherwise NULL. In that array, a checkpoint has its number in the
+-- field `number` and a signal in the field `signal`, which is how readers tell them apart.
 --
--- Each statement of a function takes a new snapshot. The calling statement may have waited for the job's row, and would
--- miss a checkpoint that was committed during that wait.
+-- This is a function because each of its statements takes a new snapshot. The calling statement may have waited for the
+-- job's row, and would miss a checkpoint that was committed during that wait. Sequential scans are disabled because a
+-- session keeps its plans, and may have made them while the tables were empty.
 CREATE OR REPLACE FUNCTION holdfast.step_take(in_seq bigint, has_signals boolean, is_kept boolean)
 RETURNS json LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 DECLARE
   entries json[];
 BEGIN
+  -- Most jobs have no checkpoints, and this check is cheaper than the DELETE.
   IF EXISTS (SELECT FROM holdfast.job_step WHERE job_seq = in_seq) THEN
     WITH step AS (DELETE FROM holdfast.job_step WHERE job_seq = in_seq RETURNING *)
     SELECT array_agg(

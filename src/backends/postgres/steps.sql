@@ -1,16 +1,20 @@
 -- The step checkpoints and signals of workflows. Both are numbered per job.
 --
 -- A checkpoint stores which step ran (`head`) and its result (`value`), so that a resumed job does not run the step
--- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
--- caller which request a row answers.
+-- again. A signal is a message to a job, which a step consumes. A consumed signal keeps its row and its `key`, to
+-- detect a resend, but loses its name and value.
+-- A read returns its `query` parameter, which tells the caller which request a row answers.
 --
 -- When a job finishes, its rows move into the JSON array `archive.steps`, which has three kinds of entry:
 -- - A checkpoint has a `number`.
 -- - A signal has its number in `signal`.
 -- - A replay, which is a new job that reruns the finished one, has only a `key`: `>` followed by the replay's id.
 --
--- `has_history` marks a job that has rows in other tables. `i` is the 1-based position of an input row.
+-- `has_history` marks a job that has rows in other tables.
+--
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
 
 -- name: step_add
 -- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.
@@ -19,7 +23,7 @@
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 leased AS MATERIALIZED (
   SELECT job.seq, input.number, input.head, input.value, input.takes
-  FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, head, value, takes, i)
+  FROM :input_rows
   JOIN holdfast.job AS job ON @unindexed(job.state) = 'running'
     AND job.token = input.token
     AND @job_by_id(input)
@@ -36,9 +40,7 @@ FROM clock, leased
 ON CONFLICT DO NOTHING
 
 -- name: step_add_in_transaction
--- Writes a checkpoint as the last statement of the application's transaction. A session that takes over the job waits
--- for this lock and then sees the checkpoint. FOR KEY SHARE would not block it. The job's row is updated only once, so
--- that the job's transactions do not conflict under REPEATABLE READ.
+-- Writes a checkpoint as the last statement of the application's transaction. Returns no row if the lease was lost.
 --! args: id text, token text, number integer, head text, value value
 WITH leased AS MATERIALIZED (
   SELECT job.seq, job.has_history
@@ -47,8 +49,10 @@ WITH leased AS MATERIALIZED (
     AND job.id = :id
     AND @unindexed(job.state) = 'running'
     AND job.token = :token
+  -- A worker that takes over the job waits for this lock, and then sees the checkpoint. FOR KEY SHARE is too weak.
   FOR NO KEY UPDATE
 ),
+-- Only the first checkpoint updates the job's row, so that its transactions do not conflict under REPEATABLE READ.
 marked AS (
   UPDATE holdfast.job AS job
   SET has_history = true
@@ -69,6 +73,7 @@ marked AS (
   UPDATE holdfast.job AS job
   SET has_history = true
   FROM (
+    -- One row per job. `job_by_id` requires a column `i`, but ignores its value.
     SELECT id, min(i) AS i
     FROM unnest(:id) WITH ORDINALITY AS step (id, i)
     GROUP BY id
@@ -83,11 +88,11 @@ JOIN unnest(:rows) AS input (id, number, head, value) ON input.id = marked.id
 ON CONFLICT DO NOTHING
 
 -- name: step_find_job
--- Returns the sequence number and signal count of an unfinished or archived job, before its checkpoints are read.
+-- Returns the `seq` and signal count of an unfinished or archived job, before its checkpoints are read.
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT input.id, target_job.seq, target_job.signals, clock.now
-FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i)
+FROM clock, :input_rows
 CROSS JOIN LATERAL (
   SELECT job.seq, coalesce(job.signals, 0) AS signals
   FROM holdfast.job AS job
@@ -98,17 +103,17 @@ CROSS JOIN LATERAL (
     (
       SELECT coalesce(max(archived.signal), 0)
       FROM json_to_recordset(archive.steps) AS archived (signal integer)
-    )
+    ) AS signals
   FROM holdfast.archive AS archive
   WHERE @archive_by_id(input)
   LIMIT 1
 ) AS target_job
 
 -- fragment: checkpoints_of_job(row)
--- The checkpoints of the job `input`, whether it is unfinished or archived.
-SELECT live.number, live.at, live.head, live.value
-FROM holdfast.job_step AS live
-WHERE live.job_seq = {row}.seq
+-- The checkpoints of the job with the `seq` and `id` of `row`, whether it is unfinished or archived.
+SELECT stored.number, stored.at, stored.head, stored.value
+FROM holdfast.job_step AS stored
+WHERE stored.job_seq = {row}.seq
 UNION ALL
 SELECT archived.number, archived.at, archived.head, archived.value
 FROM holdfast.archive AS archive
@@ -127,6 +132,7 @@ CROSS JOIN LATERAL (
       step.number, step.at, step.head, step.value, max(step.number) OVER () AS last,
       sum(length(step.value)) OVER (ORDER BY step.number) - length(step.value) AS bytes_before
     FROM (@checkpoints_of_job(input)) AS step
+    -- This also drops archived signals and replays, whose `number` is NULL.
     WHERE step.number > input.after
   ) AS remaining
   WHERE bytes_before < input.bytes
@@ -140,7 +146,7 @@ CROSS JOIN LATERAL (
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 new_signals AS MATERIALIZED (
   SELECT *
-  FROM unnest(:rows) WITH ORDINALITY AS input (seq, number, key, name, value, wakes, i)
+  FROM :input_rows
 ),
 stored AS (
   INSERT INTO holdfast.job_signal (job_seq, number, at, key, name, value)
@@ -160,7 +166,7 @@ RETURNING input.i, clock.now
 
 -- name: signal_find
 -- Returns whether a job has already received a signal with this key, and the number and total size of its unconsumed
--- signals. A consumed signal keeps its row, with a NULL name.
+-- signals.
 --! args: seq bigint, key text
 SELECT
   EXISTS (
@@ -173,9 +179,12 @@ SELECT
 FROM holdfast.job_signal
 WHERE job_seq = :seq AND name IS NOT NULL
 
+-- fragment: is_replay_entry(entry)
+left({entry}.key, 1) = '>'
+
 -- name: signal_finished
--- Lists the replays that continue a finished job, oldest first. It also returns the given signal key if the job has
--- already received it.
+-- For a signal to a finished job. Returns the given `key` if the job has already received that signal, and the keys of
+-- the job's replays, oldest first, to which the caller can forward it.
 --! rows: id text, key text
 SELECT entry.key
 FROM unnest(:rows) AS input (id, key)
@@ -183,7 +192,7 @@ CROSS JOIN LATERAL (
   SELECT archived.key
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (key text)
-  WHERE (left(archived.key, 1) = '>' OR archived.key = input.key) AND @archive_by_id(input)
+  WHERE (@is_replay_entry(archived) OR archived.key = input.key) AND @archive_by_id(input)
 ) AS entry
 
 -- name: signal_forward
@@ -202,11 +211,13 @@ RETURNING 1
 SELECT input.query, unconsumed.*
 FROM unnest(:rows) AS input (query, seq, id)
 CROSS JOIN LATERAL (
+  -- The signals of an unfinished job.
   SELECT number, at, name, value
   FROM holdfast.job_signal
   WHERE job_seq = input.seq AND name IS NOT NULL
   UNION ALL
-  SELECT archived.signal, archived.at, archived.name, archived.value
+  -- The signals of an archived job.
+  SELECT archived.signal AS number, archived.at, archived.name, archived.value
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (signal integer, at bigint, name text, value text)
   WHERE archived.name IS NOT NULL AND @archive_by_id(input)

@@ -7,18 +7,27 @@
 -- partition queues, and `partitions_before` holds the old count until the old range is empty. A new partition waits for
 -- the old partitions that can hold the same keys.
 --
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@each_option` repeats its argument for each column that stores a job option.
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
 
 -- fragment: partition_range_size
+-- The number of partition queues in a range. Each range starts at a multiple of this.
 256
+
+-- fragment: closed_limiter_period_ms
+-- One hour.
+3600000
 
 -- fragment: end_of_time
 -- The largest JavaScript date.
 8640000000000000
 
 -- fragment: head_first
--- The order of a partition queue. False sorts first, so a job that was claimed before (epoch above 0) stays the head.
-(job.lease_epoch = 0), (coalesce(job.position, job.seq)), job.seq
+-- The order of a partition queue. False sorts first, so a job that was claimed before stays the head. A job without a
+-- `position` is ordered by `seq`, the order of enqueue.
+(@is_never_claimed), (coalesce(job.position, job.seq)), job.seq
 
 -- name: topic_add
 -- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
@@ -28,18 +37,22 @@ INSERT INTO holdfast.topic (
   namespace_id, queue, partitions, first_partition_queue, rate_limit, rate_per_ms, rate_debt, rate_at
 )
 SELECT
-  :ns, input.queue, input.partitions, 0, coalesce(limiter.rate_limit, 0), coalesce(limiter.rate_per_ms, 1),
+  :ns, input.queue, input.partitions, 0 AS first_partition_queue,
+  coalesce(limiter.rate_limit, 0), coalesce(limiter.rate_per_ms, 1),
   coalesce(limiter.rate_debt, 0), coalesce(limiter.rate_at, 0)
 FROM unnest(:rows) AS input (queue, partitions)
 LEFT JOIN holdfast.enqueue_limiter AS limiter ON limiter.namespace_id = :ns AND limiter.queue = input.queue
 ON CONFLICT DO NOTHING
 
 -- name: topic_close
--- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that has
--- used its one job per hour and never refills. The topic's real rate limit is in its own row.
+-- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that
+-- admits nothing: its one job per period is used up (`rate_debt`), and it refills only from `rate_at` on. The topic's
+-- real rate limit is in its own row. NOT EXISTS avoids a write if the limiter is already closed.
 --! rows: queue text
 INSERT INTO holdfast.enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
-SELECT :ns, input.queue, 1, 3600000, 3600000, @end_of_time, true
+SELECT
+  :ns, input.queue, 1 AS rate_limit, @closed_limiter_period_ms AS rate_per_ms,
+  @closed_limiter_period_ms AS rate_debt, @end_of_time AS rate_at, true AS topic
 FROM unnest(:queue) AS input (queue)
 WHERE NOT EXISTS (
   SELECT FROM holdfast.enqueue_limiter AS limiter
@@ -56,16 +69,24 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_at = excluded.rate_at,
   topic = excluded.topic
 
+-- fragment: old_range_start(topic)
+-- The first partition queue of the range before the current one.
+{topic}.first_partition_queue - @partition_range_size
+
+-- fragment: partition_of(job)
+{job}.partition_queue % @partition_range_size
+
 -- fragment: old_partition_has_later_job(row)
--- Whether an old partition that can hold the new job's key has a job with a greater position. An old and a new
--- partition share keys if their numbers are equal modulo the greatest common divisor of the two partition counts.
+-- Whether a job with a greater position is in one of the old partitions that the new job's partition waits for. Those
+-- are the ones that can share keys with it: their number equals the key's hash modulo the greatest common divisor of
+-- the two partition counts.
 EXISTS (
   SELECT
   FROM holdfast.job AS other
   WHERE other.namespace_id = :ns AND other.queue = {row}.queue
-    AND other.partition_queue >= first_partition_queue - @partition_range_size
-    AND other.partition_queue < first_partition_queue
-    AND (other.partition_queue % @partition_range_size - {row}.key_hash) % gcd(partitions, partitions_before) = 0
+    AND other.partition_queue >= @old_range_start({row})
+    AND other.partition_queue < {row}.first_partition_queue
+    AND (@partition_of(other) - {row}.key_hash) % gcd({row}.partitions, {row}.partitions_before) = 0
     AND coalesce(other.position, other.seq) > {row}.position
 )
 
@@ -84,14 +105,12 @@ input AS MATERIALIZED (
     input.*,
     coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
     clock.now, topic.first_partition_queue, topic.partitions, topic.partitions_before
-  FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, queue, key, type, priority, run_at, delay_ms, @each_option({column}), replay_of, payload, concurrency_key,
-    admitted, key_hash, position, deduplication, is_parent, i
-  )
+  FROM clock, :input_rows
   JOIN holdfast.topic AS topic ON topic.namespace_id = :ns AND topic.queue = input.queue
   -- A topic with an enqueue rate limit accepts only admitted jobs.
   WHERE input.admitted <> 0 OR topic.rate_limit = 0
 ),
+-- Takes the idempotency keys of the jobs whose id is free. The sorted order prevents deadlocks.
 inserted_keys AS (
   INSERT INTO holdfast.key (namespace_id, queue, key, id)
   SELECT :ns, queue, key, id
@@ -110,16 +129,17 @@ inserted_jobs AS (
   )
   SELECT
     :ns, input.id, input.queue, key,
-    CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
-    type, priority, now, now, eligible_at, @each_option({column}::{column_type}), replay_of, @value_if_json(payload),
-    @value_if_bytes(payload), deduplication,
-    CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
-    concurrency_key, true, key_hash, input.position,
+    CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END AS state,
+    type, priority, now AS created_at, now AS updated_at, eligible_at AS run_at,
+    @each_option({column}::{column_type}), replay_of,
+    @value_if_json(payload) AS payload, @value_if_bytes(payload) AS payload_bytes, deduplication,
+    CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END AS has_dependencies,
+    concurrency_key AS own_key, true AS parked, key_hash, input.position,
     CASE
       WHEN input.position IS NOT NULL AND @old_partition_has_later_job(input)
-        THEN first_partition_queue - @partition_range_size + (key_hash % partitions_before)::integer
+        THEN @old_range_start(input) + (key_hash % partitions_before)::integer
       ELSE first_partition_queue + (key_hash % partitions)::integer
-    END
+    END AS partition_queue
   FROM input
   WHERE key IS NULL
     OR input.id IN (SELECT id FROM inserted_keys)
@@ -155,15 +175,17 @@ FROM unnest(:rows) AS input (queue, rate_limit, rate_per_ms, rate_debt, rate_at)
 WHERE topic.namespace_id = :ns AND topic.queue = input.queue
 
 -- name: partition_head_claim (PostgreSQL only)
--- Claims the head (the first job) of each of a topic's partitions. If the topic has limits or is being repartitioned,
--- it claims nothing and reports that, and `heads.ts` claims under a lock instead. Like `job_claim`, it returns one row
--- per claimed job and one summary row.
+-- Claims the heads of the given partitions, up to `limit` jobs and `bytes` of payload. If the topic has limits or is
+-- being repartitioned, it claims nothing and reports `isBlocked`, and `heads.ts` claims under a lock instead.
+-- `nonce` identifies the claim, which numbers its jobs starting at `ordinal`.
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint
 --! args: types text[], bytes bigint
+-- Starts the WITH clause. `clock` has the time in milliseconds (`now`) and microseconds (`now_us`).
 --@include precise_clock,
 --@include fence,
--- Has a row if the topic is paused or has limits. Reading `fence` makes a concurrent policy change wait.
+-- Has a row if the topic is paused or has limits. `fence` is always empty, but reading it takes a lock that makes a
+-- concurrent policy change wait.
 policy AS MATERIALIZED (
   SELECT policy.paused
   FROM holdfast.queue_policy AS policy
@@ -209,6 +231,7 @@ claimed AS (
     updated_at = clock.now,
     lease_expires_at = clock.now + :lease_ms,
     lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
+    -- The fencing token is `epoch:worker:nonce.ordinal`.
     token = greatest(job.lease_epoch + 1, clock.now_us)
       || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest(ARRAY(
@@ -221,10 +244,12 @@ claimed AS (
   WHERE @unindexed(job.state) = 'queued' AND @job_by_seq(input)
   RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
+-- One row per claimed job. jobs/claim/result.sql defines the columns and the kinds of row.
 --@include claimed_jobs
 UNION ALL
+-- One summary row, padded with NULLs to the width of a job row.
 SELECT
-  2 AS kind, NULL, NULL,
+  2 AS kind, NULL AS i, NULL AS seq,
   json_build_object(
     'isBlocked', EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused),
     'more', (SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed)
@@ -293,4 +318,4 @@ JOIN holdfast.topic AS topic ON topic.namespace_id = :ns AND topic.queue = input
 WHERE job.namespace_id = :ns
   AND job.queue = input.queue
   AND job.partition_queue = input.partition_queue
-  AND job.lease_epoch = 0
+  AND @is_never_claimed

@@ -1,7 +1,12 @@
 -- The keys of unique, throttled and debounced jobs, and changes to jobs that have not started.
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
--- stores the key. A key's owner is the job that holds it. Its follow-up is a debounced job that waits for the owner.
+-- stores the key. A key has a `name` and these columns:
+-- - `owner_id`: the job that holds the key.
+-- - `follow_up_id`: a debounced job that waits for the owner to finish.
+-- - `debounced_id`: the job that the next debounced enqueue replaces, unless a worker has claimed it.
+-- - `expires_at`: the end of a throttle period.
+-- - `senders`: the last job id from each recent client, which reveals a resent enqueue.
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
@@ -33,7 +38,7 @@ FROM (SELECT 1)
 LEFT JOIN holdfast_deduplication AS key ON key.namespace_id = :ns AND key.name = :name
 
 -- name: deduplication_set
--- Stores the key of a unique or debounced job. `KeyRow` in sql/deduplication/key.ts describes the columns.
+-- Stores the key of a unique or debounced job.
 INSERT INTO holdfast_deduplication (namespace_id, name, owner_id, follow_up_id, debounced_id, expires_at, senders)
 VALUES (:ns, :name, :owner_id, :follow_up_id, :debounced_id, :expires_at, :senders)
 ON CONFLICT (namespace_id, name) DO UPDATE SET
@@ -77,7 +82,8 @@ SET
   payload = :payload,
   concurrency_key = :concurrency_key,
   deduplication = :deduplication,
-  -- The concurrency key may have changed, so the job no longer waits (is parked) for the old key's limit.
+  -- The concurrency key may have changed, so the job is no longer set aside (parked) for the old key, which `own_key`
+  -- may hold.
   parked = 0,
   own_key = NULL
 WHERE namespace_id = :ns AND id = :id AND lease_epoch = 0
@@ -98,8 +104,9 @@ SET
   metadata = iif(:sets_metadata, :metadata, metadata),
   run_at = coalesce(:run_at, :now + :delay_ms, run_at),
   updated_at = :now,
-  -- If the job was waiting for a limit (parked), the next claim checks it again. A topic job is always parked.
-  parked = partition_queue IS NOT NULL,
+  -- If the job was set aside (parked) for a limit or a handler, the next claim checks it again. Parking can move the
+  -- concurrency key to `own_key`, so this moves it back. A topic job, which has a `partition_queue`, stays parked.
+  parked = (partition_queue IS NOT NULL),
   own_key = iif(partition_queue IS NOT NULL, own_key, NULL),
   concurrency_key = @key_without_label
 WHERE seq = :seq

@@ -6,7 +6,7 @@
 -- A later job can reuse the `seq` of a deleted job, so `job_seq` and `job_created_at` together identify a job.
 
 -- name: chunk_add
--- Appends a chunk of live output to a running job, unless the chunk is not after the job's last one.
+-- Appends a chunk to a job that still runs under the lease `token`, unless this or a later chunk is already stored.
 INSERT INTO holdfast_job_chunk (job_seq, job_created_at, last_number, is_text, data)
 SELECT job.seq, job.created_at, :last_number, :is_text, :data
 FROM holdfast_job AS job
@@ -55,5 +55,6 @@ SELECT
   ) AS last,
   chunk.last_number, chunk.is_text, chunk.data
 FROM target_job
+-- A job without further chunks still gets one row, with its state.
 LEFT JOIN page ON page.bytes_before < :bytes
 LEFT JOIN holdfast_job_chunk AS chunk ON chunk.rowid = page.chunk_id

@@ -6,6 +6,7 @@
 
 -- Jobs
 -- ====
+-- A queued job is parked while it waits for its concurrency key, its topic partition or a worker with its handler.
 
 -- All namespaces share the tables. A table without `namespace_id` belongs to the namespace of its job or stream.
 CREATE TABLE holdfast_namespace (
@@ -39,6 +40,7 @@ CREATE TABLE holdfast_job (
   idempotency_key TEXT,
   metadata TEXT,
   trace_id TEXT,
+  -- Set if this job is a replay: the id of the finished job that it reruns.
   replay_of TEXT,
   keep_result_ms INTEGER,
   -- The fencing token of the lease.
@@ -58,8 +60,7 @@ CREATE TABLE holdfast_job (
   -- While the job is `parked`, this can be a label instead of a key. A label starts with byte 0x01. The job's type
   -- follows if it waits for a handler. The byte alone stands for a missing key in a fair queue.
   concurrency_key TEXT,
-  -- The job waits for its concurrency key, its partition or a worker with its handler. It is not in the ready index, so
-  -- claims reach the jobs behind it without reading it again.
+  -- A parked job is not in the ready index, so claims reach the jobs behind it without reading it again.
   parked INTEGER NOT NULL DEFAULT 0,
   -- The real concurrency key of a topic job, or of a job with a label.
   own_key TEXT,
@@ -98,7 +99,7 @@ CREATE INDEX holdfast_job_partition_queue ON holdfast_job (namespace_id, queue, 
 -- At most one job of a partition queue has started, even if two claims see different heads.
 CREATE UNIQUE INDEX holdfast_job_started ON holdfast_job (namespace_id, queue, partition_queue)
   WHERE partition_queue IS NOT NULL AND lease_epoch > 0;
--- Finds the few jobs in one of these states among any number in the other.
+-- Finds a few retries among many scheduled jobs, or the reverse, without reading the others.
 CREATE INDEX holdfast_job_timed ON holdfast_job (namespace_id, state, queue) WHERE state IN ('scheduled', 'retry_wait');
 CREATE INDEX holdfast_job_sequence ON holdfast_job (namespace_id, queue, sequence)
   WHERE sequence IS NOT NULL AND state = 'waiting';
@@ -250,7 +251,8 @@ CREATE UNIQUE INDEX holdfast_job_chunk_number ON holdfast_job_chunk (job_seq, jo
 
 -- Queues and limits
 -- =================
--- `rate_debt` and `rate_at` are always the state of a token bucket.
+-- A rate limit allows `rate_limit` jobs per `rate_per_ms`. It is a token bucket, of which `rate_debt` was used up at
+-- the time `rate_at`. In a fair queue, the concurrency keys take turns.
 
 -- The pause and the claim limits of a queue. A queue without a pause, limits or parked jobs needs no row.
 CREATE TABLE holdfast_queue_policy (

@@ -1,9 +1,12 @@
 -- The step checkpoints and signals of workflows. Both are numbered per job.
 --
 -- A checkpoint stores which step ran (`head`) and its result (`value`), so that a resumed job does not run the step
--- again. A signal is a message to a job, which a step consumes. A read returns its `query` parameter, which tells the
--- caller which request a row answers.
--- A replay is a new job that reruns a finished one. `has_history` marks a job that has rows in other tables.
+-- again. A signal is a message to a job, which a step consumes. A consumed signal keeps its row and its `key`, to
+-- detect a resend, but loses its name and value.
+-- A read returns its `query` parameter, which tells the caller which request a row answers.
+--
+-- A replay is a new job that reruns a finished one. It is recorded as a signal row of that job with a negative number.
+-- `has_history` marks a job that has rows in other tables.
 --
 -- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
 -- `@name` inserts a fragment (see sql/sql-texts.ts).
@@ -13,6 +16,7 @@
 ((({job_seq}) << 14) | {number})
 
 -- fragment: step_number(key)
+-- Extracts the number from a checkpoint's key. The mask is 2^14 - 1.
 {key} & 16383
 
 -- fragment: step_belongs_to(job)
@@ -38,7 +42,8 @@ FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id AND state = 'running' AND token = :token
 
 -- name: step_add_in_transaction
--- Writes a checkpoint at the end of the application's transaction, which holds the write lock from here on.
+-- Writes a checkpoint at the end of the application's transaction, which holds the write lock from here on. Returns no
+-- row if the lease was lost. `now` is bound before the step runs, so the step's duration is added to it.
 UPDATE holdfast_job
 SET has_history = 1
 WHERE namespace_id = (SELECT namespace_id FROM holdfast_namespace WHERE name = :namespace)
@@ -67,7 +72,7 @@ FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
 
 -- name: step_find_job
--- Returns the sequence number and signal count of an unfinished or archived job, before its checkpoints are read.
+-- Returns the `seq` and signal count of an unfinished or archived job, before its checkpoints are read.
 SELECT id, seq, coalesce(signals, 0) AS signals, :now AS now
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
@@ -77,9 +82,9 @@ SELECT
   (
     SELECT coalesce(max(number), 0)
     FROM holdfast_job_signal
-    WHERE job_seq = seq AND number > 0
-  ),
-  :now
+    WHERE job_seq = holdfast_archive.seq AND number > 0
+  ) AS signals,
+  :now AS now
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
 LIMIT 1
@@ -115,7 +120,7 @@ WHERE seq = :seq
 
 -- name: signal_find
 -- Returns whether a job has already received a signal with this key, and the number and total size of its unconsumed
--- signals. A consumed signal keeps its row, with a NULL name.
+-- signals.
 SELECT
   EXISTS (SELECT 1 FROM holdfast_job_signal WHERE job_seq = :seq AND key = :key) AS is_known,
   count(*) AS waiting,
@@ -124,8 +129,8 @@ FROM holdfast_job_signal
 WHERE job_seq = :seq AND name IS NOT NULL
 
 -- name: signal_finished
--- Lists the replays that continue a finished job, oldest first. It also returns the given signal key if the job has
--- already received it. Replays are stored as signal rows with negative numbers.
+-- For a signal to a finished job. Returns the given `key` if the job has already received that signal, and the keys of
+-- the job's replays, oldest first, to which the caller can forward it.
 SELECT key
 FROM holdfast_job_signal
 WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
@@ -143,16 +148,17 @@ INSERT OR IGNORE INTO holdfast_job_signal (job_seq, number, at, key)
 SELECT
   seq,
   (
+    -- One below the lowest number so far, and at most -1.
     SELECT min(0, coalesce(min(number), 0)) - 1
     FROM holdfast_job_signal
-    WHERE job_seq = seq
-  ),
+    WHERE job_seq = holdfast_archive.seq
+  ) AS number,
   :now, :key
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
 
 -- name: signal_list
--- Lists a job's unconsumed signals in arrival order. A consumed signal keeps its row, with a NULL name.
+-- Lists a job's unconsumed signals in arrival order.
 SELECT :query AS query, number, at, name, value
 FROM holdfast_job_signal
 WHERE job_seq = :seq AND name IS NOT NULL

@@ -8,9 +8,16 @@
 -- the old partitions that can hold the same keys.
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@each_option` repeats its argument for each column that stores a job option.
+-- `--! positional` binds the parameters by position, which is faster.
 
 -- fragment: partition_range_size
+-- The number of partition queues in a range. Each range starts at a multiple of this.
 256
+
+-- fragment: closed_limiter_period_ms
+-- One hour.
+3600000
 
 -- fragment: end_of_time
 -- The largest JavaScript date.
@@ -23,7 +30,8 @@ INSERT INTO holdfast_topic (
   namespace_id, queue, partitions, first_partition_queue, rate_limit, rate_per_ms, rate_debt, rate_at
 )
 SELECT
-  :ns, :queue, :partitions, 0, coalesce(limiter.rate_limit, 0), coalesce(limiter.rate_per_ms, 1),
+  :ns, :queue, :partitions, 0 AS first_partition_queue,
+  coalesce(limiter.rate_limit, 0), coalesce(limiter.rate_per_ms, 1),
   coalesce(limiter.rate_debt, 0), coalesce(limiter.rate_at, 0)
 FROM (SELECT 1)
 LEFT JOIN holdfast_enqueue_limiter AS limiter ON limiter.namespace_id = :ns AND limiter.queue = :queue
@@ -32,10 +40,13 @@ WHERE true
 ON CONFLICT DO NOTHING
 
 -- name: topic_close
--- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that has
--- used its one job per hour and never refills. The topic's real rate limit is in its own row.
+-- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that
+-- admits nothing: its one job per period is used up (`rate_debt`), and it refills only from `rate_at` on. The topic's
+-- real rate limit is in its own row. NOT EXISTS avoids a write if the limiter is already closed.
 INSERT INTO holdfast_enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
-SELECT :ns, :queue, 1, 3600000, 3600000, @end_of_time, 1
+SELECT
+  :ns, :queue, 1 AS rate_limit, @closed_limiter_period_ms AS rate_per_ms,
+  @closed_limiter_period_ms AS rate_debt, @end_of_time AS rate_at, 1 AS topic
 WHERE NOT EXISTS (
   SELECT 1
   FROM holdfast_enqueue_limiter
@@ -51,9 +62,17 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_at = excluded.rate_at,
   topic = excluded.topic
 
+-- fragment: old_range_start(topic)
+-- The first partition queue of the range before the current one.
+{topic}.first_partition_queue - @partition_range_size
+
+-- fragment: partition_of(job)
+{job}.partition_queue % @partition_range_size
+
 -- fragment: old_partition_has_later_job(topic)
--- Whether an old partition that can hold the new job's key has a job with a greater position. An old and a new
--- partition share keys if their numbers are equal modulo the greatest common divisor of the two partition counts.
+-- Whether a job with a greater position is in one of the old partitions that the new job's partition waits for. Those
+-- are the ones that can share keys with it: their number equals the key's hash modulo the greatest common divisor of
+-- the two partition counts.
 EXISTS (
   -- SQLite has no gcd(). The row with b = 0 has the greatest common divisor in `a`.
   WITH RECURSIVE euclid (a, b) AS (
@@ -66,9 +85,9 @@ EXISTS (
   CROSS JOIN holdfast_job AS other
   WHERE euclid.b = 0
     AND other.namespace_id = :ns AND other.queue = :queue
-    AND other.partition_queue >= {topic}.first_partition_queue - @partition_range_size
+    AND other.partition_queue >= @old_range_start({topic})
     AND other.partition_queue < {topic}.first_partition_queue
-    AND (other.partition_queue % @partition_range_size - :key_hash) % euclid.a = 0
+    AND (@partition_of(other) - :key_hash) % euclid.a = 0
     AND other.position > :position
 )
 
@@ -85,23 +104,25 @@ INSERT INTO holdfast_job (
 )
 SELECT
   new_job.seq, :ns, :id, :queue, :key,
-  CASE WHEN new_job.run_at > :now THEN 'scheduled' ELSE 'queued' END,
-  :type, :priority, :now, :now, new_job.run_at, @each_option(:{column}), :replay_of, :concurrency_key, :payload, 0, 0,
-  0, 0, 0, :deduplication, iif(:deduplication IS NULL, NULL, 1),
-  1, :key_hash,
-  coalesce(:position, new_job.seq),
+  CASE WHEN new_job.run_at > :now THEN 'scheduled' ELSE 'queued' END AS state,
+  :type, :priority, :now AS created_at, :now AS updated_at, new_job.run_at,
+  @each_option(:{column}), :replay_of, :concurrency_key AS own_key, :payload,
+  0 AS attempts, 0 AS crashes, 0 AS lease_epoch, 0 AS cancel_requested, 0 AS has_history,
+  :deduplication, iif(:deduplication IS NULL, NULL, 1) AS has_dependencies,
+  1 AS parked, :key_hash,
+  coalesce(:position, new_job.seq) AS position,
   CASE
     WHEN :position IS NOT NULL AND @old_partition_has_later_job(topic)
-      THEN topic.first_partition_queue - @partition_range_size + :key_hash % topic.partitions_before
+      THEN @old_range_start(topic) + :key_hash % topic.partitions_before
     ELSE topic.first_partition_queue + :key_hash % topic.partitions
-  END
+  END AS partition_queue
 FROM (
   SELECT
     coalesce(:run_at, :now + :delay_ms) AS run_at,
     max(
       coalesce((SELECT max(seq) FROM holdfast_job), 0),
       coalesce((SELECT max(seq) FROM holdfast_archive), 0),
-      -- The `seq` of a deleted job could be used again, which would put later jobs ahead of its replay.
+      -- A replay's position is the `seq` of a job that may be deleted by now. Later jobs must still get a higher one.
       coalesce(:position, 0)
     ) + 1 AS seq
 ) AS new_job
@@ -132,8 +153,7 @@ SET
 WHERE namespace_id = :ns AND queue = :queue
 
 -- name: partition_head_list
--- Returns the head of a partition queue: the job that has already started, or else the first by position. This is a hot
--- path, so parameters are bound by position.
+-- Returns the head of a partition queue: the job that has already started, or else the first by position.
 --! positional
 SELECT
   partition_queue, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token,

@@ -1,11 +1,32 @@
 -- The keys of unique, throttled and debounced jobs, and changes to jobs that have not started.
 --
 -- An enqueue locks and reads a key, decides in sql/deduplication/ whether to insert, skip or replace a job, and then
--- stores the key. A key's owner is the job that holds it. Its follow-up is a debounced job that waits for the owner.
--- A finishing job never waits for its key. If the key is locked, it is deferred: recorded for a later update.
+-- stores the key. A key has a `name` and these columns:
+-- - `owner_id`: the job that holds the key.
+-- - `follow_up_id`: a debounced job that waits for the owner to finish.
+-- - `debounced_id`: the job that the next debounced enqueue replaces, unless a worker has claimed it.
+-- - `expires_at`: the end of a throttle period.
+-- - `senders`: the last job id from each recent client, which reveals a resent enqueue.
+--
+-- A finishing job never waits for its key. If the key is locked, it is deferred: listed in `deduplication_deferred` for
+-- a later update.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+
+-- fragment: key_by_name(row)
+@in_namespace(key) AND @lookup(key.name, {row}.name)
+
+-- fragment: job_has_id(namespace, id)
+job.namespace_id = {namespace} AND job.id = {id}
+
+-- fragment: first_deferred_key
+SELECT seq
+FROM holdfast.deduplication_deferred
+WHERE namespace_id = :ns
+ORDER BY seq
+LIMIT 1
 
 -- name: deduplication_lock
 -- Locks keys, and then the unclaimed debounced jobs of the keys marked `replaces`. A missing key is inserted with
@@ -23,13 +44,13 @@ locked_jobs AS MATERIALIZED (
         FROM unnest(:name, :replaces) AS input (name, replaces)
         WHERE input.replaces = 1 AND input.name <> ALL (busy_keys.names)
       )
-    ) AS locked
+    ) AS job_count
   FROM busy_keys
 )
 SELECT unnest(names) AS name
 FROM locked_jobs
--- Always true. Reading `locked` makes the server call `debounced_lock`.
-WHERE locked IS NOT NULL
+-- Always true. Reading `job_count` makes the server call `debounced_lock`.
+WHERE job_count IS NOT NULL
 
 -- name: deduplication_try_lock
 -- Locks the keys of finished jobs without waiting. Defers and returns the keys that it cannot lock.
@@ -60,14 +81,16 @@ RETURNING name
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT
   input.name, key.owner_id, key.follow_up_id, key.debounced_id, key.expires_at, key.senders, clock.now,
-  (SELECT job.state FROM holdfast.job AS job WHERE @is_job(key.namespace_id, key.owner_id)) AS owner_state,
-  (SELECT job.state FROM holdfast.job AS job WHERE @is_job(key.namespace_id, key.follow_up_id)) AS follow_up_state,
+  (SELECT job.state FROM holdfast.job AS job WHERE @job_has_id(key.namespace_id, key.owner_id)) AS owner_state,
+  (SELECT job.state FROM holdfast.job AS job WHERE @job_has_id(key.namespace_id, key.follow_up_id)) AS follow_up_state,
   (
     SELECT CASE WHEN @is_never_claimed THEN job.created_at END
     FROM holdfast.job AS job
-    WHERE @is_job(key.namespace_id, key.debounced_id)
+    WHERE @job_has_id(key.namespace_id, key.debounced_id)
   ) AS unclaimed_since,
-  (SELECT job.run_at FROM holdfast.job AS job WHERE @is_job(key.namespace_id, key.debounced_id)) AS debounced_run_at,
+  (
+    SELECT job.run_at FROM holdfast.job AS job WHERE @job_has_id(key.namespace_id, key.debounced_id)
+  ) AS debounced_run_at,
   @queue_is_topic(input.queue)::integer AS is_topic
 FROM clock
 CROSS JOIN :input_rows
@@ -79,7 +102,7 @@ LEFT JOIN LATERAL (
 ) AS key ON true
 
 -- name: deduplication_set
--- Updates deduplication keys that the caller has locked. `KeyRow` in sql/deduplication/key.ts describes the columns.
+-- Updates deduplication keys that the caller has locked.
 --! rows: name text, owner_id text, follow_up_id text, debounced_id text, expires_at bigint, senders text
 UPDATE holdfast.deduplication AS key
 SET
@@ -102,18 +125,11 @@ WHERE @key_by_name(input)
 -- Returns a row if any key is deferred.
 @first_deferred_key
 
--- fragment: first_deferred_key
-SELECT seq
-FROM holdfast.deduplication_deferred
-WHERE namespace_id = :ns
-ORDER BY seq
-LIMIT 1
-
 -- name: deduplication_prune
 -- Deletes throttle keys whose period has ended.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
-input AS MATERIALIZED (
+expired AS MATERIALIZED (
   SELECT key.name
   FROM holdfast.deduplication AS key
   WHERE key.namespace_id = :ns
@@ -123,30 +139,31 @@ input AS MATERIALIZED (
   FOR UPDATE SKIP LOCKED
 )
 DELETE FROM holdfast.deduplication AS key
-USING input
-WHERE @key_by_name(input)
+USING expired
+WHERE @key_by_name(expired)
 
 -- name: deduplication_take_deferred (PostgreSQL only)
 -- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0).
 --! args: limit bigint
 WITH available AS MATERIALIZED (
-  SELECT input.ctid AS row_id, input.name, locked.name IS NOT NULL AS is_locked
-  FROM holdfast.deduplication_deferred AS input
+  SELECT deferred.ctid AS row_id, deferred.name, locked.name IS NOT NULL AS is_locked
+  FROM holdfast.deduplication_deferred AS deferred
   LEFT JOIN LATERAL (
     SELECT key.name
     FROM holdfast.deduplication AS key
-    WHERE @key_by_name(input)
+    WHERE @key_by_name(deferred)
     LIMIT 1
     FOR UPDATE SKIP LOCKED
   ) AS locked ON true
-  WHERE input.namespace_id = :ns
+  WHERE deferred.namespace_id = :ns
     AND (
       locked.name IS NOT NULL
-      OR (SELECT true FROM holdfast.deduplication AS key WHERE @key_by_name(input)) IS NULL
+      -- The key no longer exists. Unlike NOT EXISTS, this form cannot be planned as a scan of all keys.
+      OR (SELECT true FROM holdfast.deduplication AS key WHERE @key_by_name(deferred)) IS NULL
     )
-  ORDER BY input.seq
+  ORDER BY deferred.seq
   LIMIT :limit
-  FOR UPDATE OF input SKIP LOCKED
+  FOR UPDATE OF deferred SKIP LOCKED
 ),
 deleted AS (
   DELETE FROM holdfast.deduplication_deferred AS deferred
@@ -156,7 +173,8 @@ SELECT name, is_locked::integer
 FROM available
 
 -- name: job_replace
--- Gives locked, unclaimed jobs the fields of a later debounced enqueue.
+-- Gives locked, unclaimed jobs the fields of a later debounced enqueue. `@each_option` repeats its argument for each
+-- column that stores a job option.
 --! rows: id text, state text, updated_at bigint, priority integer, run_at bigint, @each_option({column} {wire_type})
 --! rows: replay_of text, payload value, concurrency_key text, deduplication json
 UPDATE holdfast.job AS job
@@ -171,7 +189,8 @@ SET
   payload_bytes = @value_if_bytes(input.payload),
   concurrency_key = input.concurrency_key,
   deduplication = input.deduplication,
-  -- The concurrency key may have changed, so the job no longer waits (is parked) for the old key's limit.
+  -- The concurrency key may have changed, so the job is no longer set aside (parked) for the old key, which `own_key`
+  -- may hold.
   parked = false,
   own_key = NULL
 FROM :input_rows
@@ -198,7 +217,7 @@ SET
   END,
   updated_at = input.now,
   @unpark_job
--- OFFSET keeps the planner from evaluating both casts of the payload in advance.
+-- The payload is either JSON or bytes. `OFFSET 0` keeps the planner from evaluating both casts, one of which can fail.
 FROM (
   SELECT :seq AS seq, :payload AS payload, coalesce(:run_at, now + :delay_ms) AS run_at, now
   FROM clock
@@ -207,14 +226,13 @@ FROM (
 WHERE @job_by_seq(input)
 RETURNING job.state
 
--- fragment: key_by_name(row)
-@in_namespace(key) AND @lookup(key.name, {row}.name)
-
--- fragment: is_job(namespace, id)
-job.namespace_id = {namespace} AND job.id = {id}
-
 -- fragment: is_not_being_replaced
--- Skips a debounced job that an open transaction is replacing, so that the claim does not wait for it. Otherwise it
--- locks the job, which then cannot be replaced before the claim commits. Jobs without deduplication are not locked.
--- Only a transaction that has locked the queue's policy has an id, so a listing neither locks nor skips anything.
-(job.deduplication IS NULL OR pg_current_xact_id_if_assigned() IS NULL OR holdfast.job_try_lock(job.seq, job.xmin))
+-- A condition on `job` for limits/limited-claim.sql. It skips a debounced job that an open transaction is replacing, so
+-- that the claim does not wait for it.
+(
+  job.deduplication IS NULL
+  -- A read-only listing has no transaction id, and must lock nothing. A claim got an id when it locked its queue.
+  OR pg_current_xact_id_if_assigned() IS NULL
+  -- Locks the job, so that it cannot be replaced before the claim commits.
+  OR holdfast.job_try_lock(job.seq, job.xmin)
+)

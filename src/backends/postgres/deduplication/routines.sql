@@ -1,5 +1,6 @@
 -- Row locks for unique and debounced jobs. An enqueue first locks its keys in the table `deduplication`, and then the
 -- debounced jobs that it may replace. These are functions because plain SQL cannot recover from a lock timeout.
+-- A claim uses the last function, `job_try_lock`, to skip a job that is being replaced.
 --
 -- `space` is the namespace id. `namespace_id + 0` makes the planner look a key up by name. Sequential scans are
 -- disabled because a session keeps its plans, and may have made them while the tables were empty.
@@ -17,6 +18,7 @@ BEGIN
     PERFORM holdfast.deduplication_check_snapshot(space, names);
   END IF;
 
+  -- Path 1, no time limit: lock all keys in one statement. The sorted order prevents deadlocks.
   IF wait_ms IS NULL THEN
     INSERT INTO holdfast.deduplication (namespace_id, name, owner_id)
     SELECT space, given.name, given.owner FROM unnest(names, owners) AS given (name, owner)
@@ -26,12 +28,12 @@ BEGIN
     RETURN busy;
   END IF;
 
-  -- Run the statement above under a lock timeout.
+  -- Path 2: run path 1 under a lock timeout. `true` limits the setting to this transaction.
   PERFORM set_config('lock_timeout', wait_ms::text, true);
   BEGIN
     PERFORM holdfast.deduplication_lock(space, names, owners, NULL);
   EXCEPTION WHEN lock_not_available THEN
-    -- Some key is busy. Try the keys one by one, waiting at most 1 ms for each.
+    -- Path 3: a key is busy, and the timeout has released the others. Try them one by one, for at most 1 ms each.
     PERFORM set_config('lock_timeout', '1', true);
     FOR input IN SELECT * FROM unnest(names, owners) AS given (name, owner) LOOP
       IF NOT holdfast.deduplication_lock_one(space, input.name, input.owner) THEN busy := busy || input.name; END IF;
@@ -48,8 +50,10 @@ LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 BEGIN
   -- FOR UPDATE fails if the snapshot shows a key that was deleted since.
   PERFORM FROM holdfast.deduplication AS key WHERE key.name = ANY (names) AND key.namespace_id + 0 = space FOR UPDATE;
-  -- A job table that was truncated and refilled looks empty to an older snapshot. Lock it, and compare its files.
+  -- Maintenance can truncate and refill the job table, which then looks empty to an older snapshot. This empty read
+  -- takes a table lock that prevents that from now on.
   PERFORM FROM holdfast.job LIMIT 0;
+  -- A truncate gives the table a new file. The function returns the current file, and `pg_class` that of the snapshot.
   IF pg_relation_filenode('holdfast.job'::regclass)
     <> (SELECT relfilenode FROM pg_class WHERE oid = 'holdfast.job'::regclass)
   THEN
@@ -65,6 +69,7 @@ LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 BEGIN
   PERFORM FROM holdfast.deduplication WHERE name = key_name AND namespace_id + 0 = space FOR UPDATE SKIP LOCKED;
   IF FOUND THEN RETURN true; END IF;
+  -- If the key exists, it was skipped because it is locked.
   IF EXISTS (SELECT FROM holdfast.deduplication WHERE name = key_name AND namespace_id + 0 = space) THEN
     RETURN false;
   END IF;
@@ -114,6 +119,7 @@ BEGIN
       IF is_claimed THEN RAISE raise_exception; END IF;
       EXIT;
     EXCEPTION WHEN raise_exception THEN
+      -- Entering this handler has released the locks of the block.
       NULL;
     END;
   END LOOP;
@@ -124,6 +130,7 @@ BEGIN
       SELECT lease_epoch > 0 INTO is_claimed FROM holdfast.job WHERE seq = skipped FOR UPDATE;
       IF is_claimed THEN RAISE raise_exception; END IF;
     EXCEPTION WHEN raise_exception THEN
+      -- Entering this handler has released the locks of the block.
       NULL;
     END;
   END LOOP;
@@ -131,15 +138,16 @@ BEGIN
 END
 $body$;
 
--- Locks the job with the `seq` `wanted` for a claim. Returns false without waiting if the row is locked, or has changed
--- since the claim read it (`version` is its `xmin`).
+-- Locks a job for a claim. `wanted` is its `seq`, and `version` the `xmin` that the claim read. Returns false without
+-- waiting if the row is locked or has changed since.
 CREATE OR REPLACE FUNCTION holdfast.job_try_lock(wanted bigint, version xid) RETURNS boolean
 LANGUAGE plpgsql SET enable_seqscan = off AS $body$
 BEGIN
   PERFORM FROM holdfast.job WHERE seq = wanted AND xmin = version FOR UPDATE SKIP LOCKED;
   IF FOUND THEN RETURN true; END IF;
   -- If the job waits under its concurrency key (`parked`), the claim may now conclude that the key has no jobs.
-  -- A row in `key_hint` makes the next claim check that key again.
+  -- A row in `key_hint` makes the next claim check that key again. Only queues whose claims go from key to key
+  -- (`by_key`) read hints.
   INSERT INTO holdfast.key_hint (namespace_id, queue, key, seq)
   SELECT job.namespace_id, job.queue, job.concurrency_key, job.seq
   FROM holdfast.job AS job JOIN holdfast.queue_policy AS policy

@@ -6,9 +6,35 @@
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
+
+-- fragment: child_by_id(row)
+@in_namespace(child) AND @lookup(child.id, {row}.id)
+
+-- fragment: dependency_by_parent(row)
+@in_namespace(dependency) AND @lookup(dependency.parent, {row}.id)
+
+-- fragment: children_page(condition)
+-- For each parent in the input, selects the first `limit` children that meet the condition.
+SELECT page.*
+FROM :input_rows
+CROSS JOIN LATERAL (
+  SELECT dependency.parent, dependency.child
+  FROM holdfast.dependency AS dependency
+  WHERE {condition} AND @dependency_by_parent(input)
+  ORDER BY dependency.child
+  LIMIT input."limit"
+) AS page
+
+-- fragment: is_trigger
+-- A trigger is an action that runs when a job finishes (core/trigger.ts). It is registered like a child of that job,
+-- under an id that starts with `~` and therefore sorts after all job ids.
+dependency.child >= '~'
 
 -- name: child_block
--- Makes newly inserted jobs wait for their parents. The first poll is due after `in_ms`.
+-- Makes newly inserted jobs wait for their parents. The first poll is due after `in_ms`. A fair queue has already lined
+-- the jobs up under their concurrency keys, which `undo_fair_enqueue` reverts.
 --! rows: id text, queue text, in_ms bigint, waits json
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 inserted_children AS (
@@ -61,6 +87,7 @@ SET
   updated_at = clock.now,
   has_dependencies = CASE
     WHEN job.deduplication IS NOT NULL THEN true
+    -- NULL if the job is not a parent.
     ELSE (SELECT true FROM holdfast.parent AS parent WHERE @parent_by_id(input))
   END
 FROM clock, :input_rows
@@ -115,7 +142,7 @@ FROM :input_rows
 ON CONFLICT DO NOTHING
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers (see `is_trigger` below).
+-- Counts the children of a parent, and how many of them are triggers.
 --! rows: id text
 SELECT counts.*
 FROM :input_rows
@@ -127,8 +154,8 @@ CROSS JOIN LATERAL (
 ORDER BY input.i
 
 -- name: dependency_due
--- Returns a row if a notification is pending, a child is due to poll its parents, or a finished parent is due for a
--- retention check.
+-- Returns a row if maintenance has work: a parent has children to notify, a child is due to poll, or it is time to
+-- check whether a finished parent is still needed.
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT 1 AS due
 FROM clock
@@ -146,6 +173,7 @@ WHERE EXISTS (SELECT FROM holdfast.parent WHERE namespace_id = :ns AND is_notify
 --! rows: parent text, child text
 UPDATE holdfast.dependency AS dependency
 SET notified_version = parent.outcome_version
+-- The parent column is named `id`, which the two fragments expect.
 FROM unnest(:parent, :child) AS input (id, child)
 JOIN holdfast.parent AS parent ON @parent_by_id(input)
 WHERE dependency.child = input.child AND @dependency_by_parent(input)
@@ -170,26 +198,3 @@ CROSS JOIN LATERAL (
     AND @dependency_by_parent(input)
   LIMIT 1
 ) AS pending
-
--- fragment: child_by_id(row)
-@in_namespace(child) AND @lookup(child.id, {row}.id)
-
--- fragment: dependency_by_parent(row)
-@in_namespace(dependency) AND @lookup(dependency.parent, {row}.id)
-
--- fragment: children_page(condition)
--- For each parent in the input, selects the first `limit` children that meet the condition.
-SELECT page.*
-FROM :input_rows
-CROSS JOIN LATERAL (
-  SELECT dependency.parent, dependency.child
-  FROM holdfast.dependency AS dependency
-  WHERE {condition} AND @dependency_by_parent(input)
-  ORDER BY dependency.child
-  LIMIT input."limit"
-) AS page
-
--- fragment: is_trigger
--- A trigger is an action that runs when a job finishes (core/trigger.ts). It is registered like a child of that job,
--- under an id that starts with `~` and therefore sorts after all job ids.
-dependency.child >= '~'

@@ -1,31 +1,60 @@
 -- Parents, which are jobs that other jobs (their children) wait for. A row in `parent` goes through these stages:
--- 1. Registered: the job is unfinished, and the row has only its id.
+-- 1. Registered: the job is unfinished, and the row has only its id. Its `state` is NULL.
 -- 2. Finished: `outcome_version` is 1, and `is_notifying` is set until every child has been notified. If the job failed
 --    and a replay (a new job that reruns it) completes, the version becomes 2 and the children are notified again.
 -- 3. Deleted: no child needs the job any more. Maintenance checks for that at `check_at`.
 --
 -- In stage 2 the archived job is pinned: its expiry times move to the `parent` row, so that retention skips it.
+-- The table `dependency` has a row per parent and child, with the last version that the child was notified of.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
+-- `@has_no_row(table, column, condition)` means NOT EXISTS. `column` is any column that is never NULL.
+
+-- fragment: finished_version
+1
+
+-- fragment: resolved_version
+2
+
+-- fragment: parent_by_id(row)
+@in_namespace(parent) AND @lookup(parent.id, {row}.id)
+
+-- fragment: has_children(row)
+EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent({row}))
+
+-- fragment: overwrite_parent
+-- Stores the outcome in the existing row of a job that was registered as a parent before it finished.
+ON CONFLICT (id, namespace_id) DO UPDATE SET
+  queue = excluded.queue,
+  state = excluded.state,
+  seq = excluded.seq,
+  outcome_version = excluded.outcome_version,
+  is_notifying = excluded.is_notifying,
+  finished_at = excluded.finished_at,
+  keep_until = excluded.keep_until,
+  output_until = excluded.output_until,
+  check_at = excluded.check_at
 
 -- name: parent_mark
--- Marks jobs as parents, so that finishing them notifies their children. If `waits` is 0, locked jobs are skipped. This
--- avoids a deadlock with an ack that locks the same jobs in another order.
+-- Marks jobs as parents, so that finishing them notifies their children. Returns the rows that it marked.
+-- - `waits` = 0 skips jobs that another session has locked. Waiting could deadlock with a worker that finishes them.
+-- - `waits` = 1 waits for the lock, and leaves `locked_without_wait` empty. The caller then holds no other lock.
 --! args: waits integer
 --! rows: id text
-WITH locked_jobs AS MATERIALIZED (
+WITH locked_without_wait AS MATERIALIZED (
   SELECT job.seq
   FROM :input_rows
-  JOIN holdfast.job AS job ON :waits = 0
-    AND @job_by_id(input)
+  JOIN holdfast.job AS job ON :waits = 0 AND @job_by_id(input)
   FOR UPDATE OF job SKIP LOCKED
 ),
 marked AS (
   UPDATE holdfast.job AS job
   SET has_dependencies = true
   FROM :input_rows
-  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs))) AND @job_by_id(input)
+  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_without_wait))) AND @job_by_id(input)
   RETURNING job.id, input.i
 ),
 inserted AS (
@@ -47,9 +76,12 @@ FROM :input_rows
 ON CONFLICT DO NOTHING
 
 -- name: parent_find
--- Locks unfinished jobs whose outcome affects other jobs, because they have dependencies or a deduplication key, or are
--- replays. It also locks jobs with signals, a sequence or completion effects. The SQL does not use `token`, but rows
--- that have one are sorted before they are sent, which prevents deadlocks (see `lock-order.ts`).
+-- Of the jobs that are about to finish, locks and returns each one that needs further work:
+-- - `has_dependencies`: it is a parent or a child, or has a deduplication or sequence key.
+-- - `replay_of`: it may resolve the failed job that it reruns.
+-- - `signals`: it was sent signals.
+-- - `has_effects`: the caller has further writes, such as an entity's state, to commit with the completion.
+-- Only the client uses `token`: it sorts rows that have one, which prevents deadlocks (see `lock-order.ts`).
 --! rows: id text, token text, has_effects integer
 SELECT
   job.id, job.replay_of, job.queue, job.type, job.deduplication, job.sequence, job.seq, job.signals,
@@ -61,12 +93,15 @@ JOIN holdfast.job AS job
 FOR UPDATE OF job
 
 -- name: parent_states
--- Returns the state of parent jobs. `is_registered` is 1 if an unfinished job is registered as a parent, or if a
--- finished job's outcome is recorded in `parent`. `resolved_by` is the replay that resolved a failed job.
+-- Returns the state of a parent job, whether unfinished or archived. `is_registered` is 1 if its `parent` row is up to
+-- date: it exists, and has the outcome if the job has finished. `resolved_by` is the replay that resolved a failed job.
 --! rows: id text
 SELECT
   parent_job.id, parent_job.state, parent_job.replay_of, parent_job.resolved_by,
-  (CASE WHEN parent_job.is_unfinished THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_registered
+  (CASE
+    WHEN parent_job.is_unfinished THEN parent.id IS NOT NULL
+    ELSE parent.state IS NOT NULL
+  END)::integer AS is_registered
 FROM :input_rows
 CROSS JOIN LATERAL (
   SELECT job.id, coalesce(batch_state, job.state) AS state, job.replay_of, NULL AS resolved_by, true AS is_unfinished
@@ -75,7 +110,7 @@ CROSS JOIN LATERAL (
   --@include batch_lease_of_job
   WHERE @job_by_id(input)
   UNION ALL
-  SELECT archive.id, archive.state, archive.replay_of, archive.resolved_by, false
+  SELECT archive.id, archive.state, archive.replay_of, archive.resolved_by, false AS is_unfinished
   FROM holdfast.archive AS archive
   WHERE @archive_by_id(input)
   LIMIT 1
@@ -97,10 +132,13 @@ INSERT INTO holdfast.parent (
 )
 SELECT
   :ns, input.id, input.queue, input.state,
-  (SELECT archive.seq FROM holdfast.archive AS archive WHERE @archive_by_id(input)),
-  1,
-  @has_children,
-  now, now + input.keep_ms, now + input.keep_output_ms, now + input.check_in_ms
+  (SELECT archive.seq FROM holdfast.archive AS archive WHERE @archive_by_id(input)) AS seq,
+  @finished_version AS outcome_version,
+  @has_children(input) AS is_notifying,
+  now AS finished_at,
+  now + input.keep_ms AS keep_until,
+  now + input.keep_output_ms AS output_until,
+  now + input.check_in_ms AS check_at
 FROM clock, :input_rows
 --@include overwrite_parent
 
@@ -116,11 +154,11 @@ WITH resolved AS (
 )
 UPDATE holdfast.parent AS parent
 SET
-  outcome_version = 2,
-  is_notifying = @has_children
+  outcome_version = @resolved_version,
+  is_notifying = @has_children(input)
 FROM :input_rows
 WHERE parent.state <> 'completed'
-  AND parent.outcome_version = 1
+  AND parent.outcome_version = @finished_version
   AND @parent_by_id(input)
 
 -- name: parent_list_pending
@@ -132,6 +170,9 @@ WHERE namespace_id = :ns AND is_notifying
 ORDER BY id
 LIMIT :limit
 
+-- fragment: is_unnotified_child_of(parent, row)
+notified_version < {parent}.outcome_version AND @dependency_by_parent({row})
+
 -- name: parent_notified
 -- Clears `is_notifying` if every child has been notified of the parent's latest outcome. The cast to integer stops the
 -- planner from scanning the index of all notifying parents.
@@ -140,13 +181,12 @@ UPDATE holdfast.parent AS parent
 SET is_notifying = false
 FROM :input_rows
 WHERE parent.is_notifying::integer = 1
-  AND @has_no_row(dependency, notified_version, notified_version < parent.outcome_version
-    AND @dependency_by_parent(input))
+  AND @has_no_row(dependency, notified_version, @is_unnotified_child_of(parent, input))
   AND @parent_by_id(input)
 
 -- name: parent_pin
--- Pins the archive record of an already finished parent, so that retention and partition drops skip it. Children
--- that were never notified, which an upgraded store can have, become pending.
+-- Moves a job to stage 2 if it gets a child after it has finished. In a store from an older release, the job can
+-- already have children that were never notified (version 0), so `is_notifying` is set for them.
 --! rows: id text
 WITH before_pin AS MATERIALIZED (
   SELECT archive.*, input.i
@@ -158,23 +198,25 @@ pinned AS (
   SET
     keep_until = NULL,
     output_until = NULL,
+    -- Moves the job out of its daily partition, which retention drops as a whole.
     expiry_day = @no_expiry_day
-  FROM before_pin AS input
-  WHERE @archive_by_id(input)
+  FROM before_pin
+  WHERE @archive_by_id(before_pin)
   RETURNING archive.id
 )
 INSERT INTO holdfast.parent (
   namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at
 )
 SELECT
-  :ns, input.id, input.queue, input.state, input.seq,
-  CASE WHEN input.resolved_by IS NULL THEN 1 ELSE 2 END,
+  :ns, before_pin.id, before_pin.queue, before_pin.state, before_pin.seq,
+  CASE WHEN before_pin.resolved_by IS NULL THEN @finished_version ELSE @resolved_version END AS outcome_version,
   EXISTS (
     SELECT FROM holdfast.dependency AS dependency
-    WHERE dependency.notified_version = 0 AND @dependency_by_parent(input)
-  ),
-  input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)
-FROM before_pin AS input
+    WHERE dependency.notified_version = 0 AND @dependency_by_parent(before_pin)
+  ) AS is_notifying,
+  before_pin.finished_at, before_pin.keep_until, before_pin.output_until,
+  least(before_pin.keep_until, before_pin.output_until) AS check_at
+FROM before_pin
 --@include overwrite_parent
 -- If another session pinned the record first, its retention times are already cleared and must not be copied.
 WHERE parent.state IS NULL
@@ -201,7 +243,7 @@ FROM clock, :input_rows
 WHERE @parent_by_id(input)
 
 -- name: parent_unpin
--- Deletes a parent's dependency rows and restores normal retention for its archive record.
+-- Stage 3: deletes a job's `parent` and `dependency` rows. If the job was pinned, it gets its expiry times back.
 --! rows: id text
 WITH deleted_parents AS (
   DELETE FROM holdfast.parent AS parent
@@ -212,10 +254,10 @@ WITH deleted_parents AS (
 unpinned AS (
   UPDATE holdfast.archive AS archive
   SET
-    keep_until = input.keep_until,
-    output_until = input.output_until
-  FROM deleted_parents AS input
-  WHERE input.state IS NOT NULL AND @archive_by_id(input)
+    keep_until = deleted_parents.keep_until,
+    output_until = deleted_parents.output_until
+  FROM deleted_parents
+  WHERE deleted_parents.state IS NOT NULL AND @archive_by_id(deleted_parents)
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency
@@ -239,27 +281,8 @@ WITH deleted_parents AS (
 ),
 deleted_dependencies AS (
   DELETE FROM holdfast.dependency AS dependency
-  USING deleted_parents AS input
-  WHERE @dependency_by_parent(input)
+  USING deleted_parents
+  WHERE @dependency_by_parent(deleted_parents)
 )
 SELECT 1
 FROM deleted_parents
-
--- fragment: parent_by_id(row)
-@in_namespace(parent) AND @lookup(parent.id, {row}.id)
-
--- fragment: has_children
-EXISTS (SELECT FROM holdfast.dependency AS dependency WHERE @dependency_by_parent(input))
-
--- fragment: overwrite_parent
--- Stores the outcome in the existing row of a job that was registered as a parent before it finished.
-ON CONFLICT (id, namespace_id) DO UPDATE SET
-  queue = excluded.queue,
-  state = excluded.state,
-  seq = excluded.seq,
-  outcome_version = excluded.outcome_version,
-  is_notifying = excluded.is_notifying,
-  finished_at = excluded.finished_at,
-  keep_until = excluded.keep_until,
-  output_until = excluded.output_until,
-  check_at = excluded.check_at

@@ -77,6 +77,7 @@ ORDER BY queue, type
 INSERT INTO holdfast.unknown_type (namespace_id, queue, type, since, reported_at)
 SELECT :ns, queue, type, since, reported_at
 FROM unnest(:rows) AS input (queue, type, since, reported_at)
+-- A fixed order prevents deadlocks between concurrent calls.
 ORDER BY queue, type
 ON CONFLICT (namespace_id, queue, type) DO UPDATE SET
   since = excluded.since,

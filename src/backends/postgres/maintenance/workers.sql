@@ -1,16 +1,17 @@
 -- Worker heartbeats, and the metrics that they carry.
 --
--- A worker expires `forget_ms` after its last heartbeat. A `series` row holds the counters (`numbers`) of one queue and
--- job type for the `every_ms` milliseconds that start at `at`.
+-- A worker expires `forget_ms` after its last heartbeat. A `series` row is a bucket: the counters (`numbers`) of one
+-- queue and job type for the `every_ms` milliseconds that start at `at`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- DELETE has no LIMIT or SKIP LOCKED, so a subquery selects the rows by their address (`ctid`).
 
 -- name: worker_heartbeat
--- Records heartbeats and deletes expired workers. Rows locked by another heartbeat are skipped.
--- Returns the store's time and the time of the next schedule check.
+-- Records a heartbeat and deletes expired workers. `abs` also expires heartbeats from the far future, which remain
+-- after the clock was set back. Returns the store's time, and when a recurring job's schedule must next be checked.
 --! rows: id text, info text, forget_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (SELECT * FROM unnest(:rows) AS row (id, info, forget_ms)),
--- `abs` also expires heartbeats from the far future, which remain after the clock was set back.
+-- Leaves out the workers of the input, because one statement cannot both delete and update a row.
 deleted_workers AS (
   DELETE FROM holdfast.worker AS worker
   WHERE worker.ctid = ANY (ARRAY(
@@ -55,15 +56,19 @@ LEFT JOIN LATERAL (
 DELETE FROM holdfast.worker AS worker
 WHERE worker.namespace_id = :ns AND worker.id = ANY (:id)
 
+-- fragment: max_deleted_buckets
+-- More than one heartbeat adds, so that expired buckets do not accumulate.
+1000
+
 -- name: series_add
--- Adds metrics to their time buckets. `numbers` is a JSON array, which is added to the stored one element by element.
+-- Adds metrics to the current bucket. `numbers` is a JSON array, which is added to the stored one element by element.
+-- It also deletes the buckets older than `keep_ms`, which the caller sets on only one row per bucket size.
 --! rows: every_ms bigint, keep_ms bigint, queue text, type text, numbers text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 input AS MATERIALIZED (
   SELECT *
   FROM unnest(:rows) AS row (every_ms, keep_ms, queue, type, numbers)
 ),
--- The caller sets `keep_ms` on one row per bucket size. The limit is more than a heartbeat adds, so no backlog forms.
 deleted_buckets AS (
   DELETE FROM holdfast.series AS series
   WHERE series.ctid = ANY (ARRAY(
@@ -76,15 +81,19 @@ deleted_buckets AS (
         AND bucket.every_ms = input.every_ms
         AND bucket.at < (SELECT now FROM clock) - input.keep_ms
       ORDER BY bucket.at
-      LIMIT 1000
+      LIMIT @max_deleted_buckets
       FOR UPDATE SKIP LOCKED
     ) AS expired
     WHERE input.keep_ms IS NOT NULL
   ))
 )
 INSERT INTO holdfast.series AS series (namespace_id, every_ms, at, queue, type, numbers)
-SELECT :ns, every_ms, clock.now - clock.now % every_ms, queue, type, translate(numbers, '[]', '{}')::bigint[]
+SELECT
+  :ns, every_ms, clock.now - clock.now % every_ms AS at, queue, type,
+  -- Turns the JSON array into a PostgreSQL array.
+  translate(numbers, '[]', '{}')::bigint[] AS numbers
 FROM clock, input
+-- A fixed order prevents deadlocks between concurrent calls.
 ORDER BY every_ms, queue, type
 ON CONFLICT (namespace_id, every_ms, at, queue, type) DO UPDATE SET numbers = ARRAY(
   SELECT coalesce(pair.stored, 0) + coalesce(pair.added, 0)

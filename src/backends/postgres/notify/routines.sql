@@ -1,7 +1,7 @@
 -- Notifies workers of the jobs that the public `enqueue` function adds. `channel.ts` defines the format.
 
--- Wakes the queue's workers at commit. A setting lists the queues that this transaction has notified, to save the
--- hashing. A rollback to a savepoint undoes both the setting and the notification.
+-- Wakes the queue's workers at commit. Hashing in SQL is slow, so a transaction-local setting lists the queues that
+-- were already notified. A rollback to a savepoint undoes both the setting and the notification.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_notify(namespace text, queue text) RETURNS void
 LANGUAGE plpgsql AS $body$
 DECLARE
@@ -12,11 +12,13 @@ DECLARE
   channel_source bytea;
 BEGIN
   IF strpos(notified, entry) > 0 THEN RETURN; END IF;
-  -- Only recent entries are retained. PostgreSQL merges repeated notifications.
+  -- Limit the list to 4000 characters. Forgetting a queue is harmless, because PostgreSQL merges equal notifications.
   PERFORM set_config('holdfast_enqueue.notified', left(entry || notified, 4000), true);
   channel_source := convert_to(schema_name, 'UTF8') || decode('00', 'hex') || convert_to(namespace, 'UTF8');
   PERFORM pg_notify(
+    -- The channel: 32 hex digits of the hash of the schema, a zero byte and the namespace.
     'holdfast_' || left(holdfast.enqueue_sha1(channel_source), 32),
+    -- The payload: 8 hex digits of the hash of the queue name.
     left(holdfast.enqueue_sha1(convert_to(queue, 'UTF8')), 8)
   );
 END
@@ -26,13 +28,17 @@ REVOKE ALL ON FUNCTION holdfast.enqueue_notify FROM PUBLIC;
 -- SHA-1 (FIPS 180-4) as hexadecimal text, which PostgreSQL has only in an extension. Workers expect the channel to be a
 -- hash of the schema and namespace, and the payload to be a hash of the queue name.
 -- The constants and the variables `a` to `e` are those of the standard. `#` is XOR, and `mask` keeps the low 32 bits.
+-- `(x << n) | (x >> (32 - n))` rotates a word left by n bits.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_sha1(message bytea) RETURNS text
 LANGUAGE plpgsql IMMUTABLE AS $body$
 DECLARE
   mask CONSTANT bigint := 4294967295;
+  -- Pad to a multiple of 64 bytes: the byte 0x80, zeros, and the message's length in bits as 8 bytes.
   padded bytea := message || decode('80' || repeat('00', (55 - length(message)) & 63), 'hex')
     || int8send(length(message) * 8::bigint);
+  -- In hex: 67452301, EFCDAB89, 98BADCFE, 10325476, C3D2E1F0.
   hash bigint[] := '{1732584193, 4023233417, 2562383102, 271733878, 3285377520}';
+  -- 80 zeros, indexed from 0.
   words bigint[] := array_fill(0::bigint, ARRAY[80], ARRAY[0]);
   a bigint; b bigint; c bigint; d bigint; e bigint; word bigint;
 BEGIN
@@ -41,13 +47,15 @@ BEGIN
     FOR i IN 0 .. 79 LOOP
       -- The message schedule: 16 words from the block, then 64 words derived from them.
       IF i < 16 THEN
+        -- Read four bytes as a big-endian number.
         word := ('x' || encode(substr(padded, block + 4 * i + 1, 4), 'hex'))::bit(32)::bigint;
       ELSE
         word := words[i - 3] # words[i - 8] # words[i - 14] # words[i - 16];
         word := ((word << 1) | (word >> 31)) & mask;
       END IF;
       words[i] := word;
-      -- One round. The function and the constant change every 20 rounds.
+      -- One round, which computes the next `a`. The function and the constant change every 20 rounds. In hex, the
+      -- constants are 5A827999, 6ED9EBA1, 8F1BBCDC and CA62C1D6.
       word := word + ((a << 5) | (a >> 27)) + e + CASE i / 20
         WHEN 0 THEN (d # (b & (c # d))) + 1518500249
         WHEN 1 THEN (b # c # d) + 1859775393

@@ -1,10 +1,27 @@
--- The records of entities. A queue and a `name` identify a kind of entity, and `key` one entity of that kind.
+-- The records of entities. An entity is a durable `state` that jobs change one at a time. A queue and a `name` identify
+-- a kind of entity, and `key` one entity of that kind. `written_by` is the job that last wrote the record. `header` has
+-- its version and timers, which the store does not interpret.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: is_entity_in(queue)
+entity.namespace_id = :ns AND entity.queue = {queue}
+
+-- fragment: entity_by_key(row)
+@lookup_namespace(entity, {row}) AND entity.queue = {row}.queue AND entity.name = {row}.name AND entity.key = {row}.key
+
+-- fragment: next_entity_name(queue, after)
+-- The queue's first entity name that sorts after `after`.
+SELECT entity.name
+FROM holdfast.entity AS entity
+WHERE @is_entity_in({queue}) AND entity.name > {after}
+ORDER BY entity.name
+LIMIT 1
+
 -- name: entity_get
--- Returns one row per input row, whether or not the record exists. It omits a state that the job `known_writer` wrote.
+-- Returns one row per requested key, whether or not the record exists. It omits the state if the job `known_writer`
+-- wrote it, because the caller has that state cached.
 --! rows: queue text, name text, key text, known_writer text
 SELECT
   entity.key, header, written_by, updated_at,
@@ -14,12 +31,14 @@ LEFT JOIN LATERAL (SELECT * FROM holdfast.entity AS entity WHERE @entity_by_key(
 ORDER BY input.i
 
 -- name: entity_set
--- Creates or replaces records. Only the head of an entity's sequence writes its record, so no lock order is needed.
+-- Creates or replaces records. Only one job of an entity runs at a time, so concurrent calls cannot deadlock.
 --! rows: queue text, name text, key text, written_by text, header text, state value
 INSERT INTO holdfast.entity (namespace_id, queue, name, key, written_by, updated_at, header, state, state_bytes)
 SELECT
-  :ns, queue, name, key, written_by, @now_ms, header, CASE WHEN left(state, 2) <> E'\\x' THEN state END,
-  @value_if_bytes(state)
+  :ns, queue, name, key, written_by, @now_ms AS updated_at, header,
+  -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
+  CASE WHEN left(state, 2) <> E'\\x' THEN state END AS state,
+  @value_if_bytes(state) AS state_bytes
 FROM :input_rows
 ON CONFLICT (namespace_id, queue, name, key) DO UPDATE SET
   written_by = excluded.written_by,
@@ -36,7 +55,8 @@ USING :input_rows
 WHERE @entity_by_key(input)
 
 -- name: entity_list
--- Lists one page of records in key order. It starts at `prefix`, or after the key `after` if that is later.
+-- Lists one page of records in key order. It starts at `prefix`, or after the key `after` if that is later. `after` is
+-- NULL for the first page. The caller drops the keys that do not start with the prefix.
 --! args: queue text, name text, prefix text, after text, limit bigint
 SELECT key, header, written_by, updated_at
 FROM holdfast.entity AS entity
@@ -51,9 +71,11 @@ LIMIT :limit
 -- Counts the records of each kind, up to `limit`. It skips from name to name with one index lookup each.
 --! args: limit bigint
 WITH RECURSIVE kind (queue, name) AS (
+  -- The first name of each queue. `true` means that `scan_queues` filters nothing.
   SELECT queue, (@next_entity_name(queues.queue, ''))
   FROM (@scan_queues(holdfast.entity, true)) AS queues
   UNION ALL
+  -- The next name, or NULL after the last.
   SELECT queue, (@next_entity_name(kind.queue, kind.name))
   FROM kind
   WHERE name IS NOT NULL
@@ -72,16 +94,3 @@ SELECT
   ) AS count
 FROM kind
 WHERE name IS NOT NULL
-
--- fragment: next_entity_name(queue, after)
-SELECT entity.name
-FROM holdfast.entity AS entity
-WHERE @is_entity_in({queue}) AND entity.name > {after}
-ORDER BY entity.name
-LIMIT 1
-
--- fragment: is_entity_in(queue)
-entity.namespace_id = :ns AND entity.queue = {queue}
-
--- fragment: entity_by_key(row)
-@lookup_namespace(entity, {row}) AND entity.queue = {row}.queue AND entity.name = {row}.name AND entity.key = {row}.key

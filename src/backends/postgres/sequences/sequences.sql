@@ -1,12 +1,29 @@
--- Sequences, whose jobs run one at a time, and the receipts of their enqueues. Every job of a sequence is inserted as
--- `waiting`. Only the function `sequence_advance` releases one, while it locks the sequence's row.
+-- Sequences, and the receipts of their enqueues.
+--
+-- The jobs with the same queue and key (the column `sequence`) run one at a time, in enqueue order (`seq`). Only the
+-- first, the head, may run. The others are `waiting`. Every job is inserted as `waiting`. Advancing a sequence locks
+-- its row and, if it has no head, releases the first job (see routines.sql).
 --
 -- The application's transaction may stay open for long, or have an old snapshot, so it never advances a sequence. It
--- defers that work by inserting a row in `sequence_deferred`, which becomes visible together with the job. The
--- producer advances the sequence after its commit. If it does not, the next claim or the reaper does.
+-- defers that work by inserting a row in `sequence_deferred`, which becomes visible together with the job. The producer
+-- advances the sequence after its commit. If it does not, the next claim or maintenance does.
+--
+-- A client (`sender`) numbers the jobs that it enqueues. Its receipt has the last number that a queue has accepted, so
+-- that a resent enqueue cannot repeat a job that has since finished and been deleted.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
+-- DELETE has no LIMIT or SKIP LOCKED, so a subquery selects the rows by their address (`ctid`).
+
+-- fragment: waits_in_sequence
+-- Matches the waiting jobs of all sequences, for the statements in jobs/.
+sequence IS NOT NULL AND state = 'waiting'
+
+-- fragment: is_waiting_for_key
+-- With `=` in place of BETWEEN, the planner could get the order from the primary key, and scan all jobs.
+namespace_id = :ns AND queue = :queue AND sequence BETWEEN :key AND :key AND state = 'waiting'
 
 -- name: sequence_advance
 -- Releases the first waiting job of each sequence that has no head. Returns the heads.
@@ -14,7 +31,8 @@
 SELECT id, state FROM holdfast.sequence_advance(:ns, :queue, :key, @now_ms)
 
 -- name: sequence_join
--- Advances the sequences that have new jobs, and returns their heads. The application's transaction skips this.
+-- The same as `sequence_advance`, after an enqueue. It has its own name so that the application's transaction can skip
+-- it, and because the two differ on SQLite.
 --! rows: queue text, key text
 SELECT id, state FROM holdfast.sequence_advance(:ns, :queue, :key, @now_ms)
 
@@ -36,13 +54,15 @@ WHERE ctid = ANY (ARRAY(
 RETURNING queue, key AS sequence
 
 -- name: deferred_work (PostgreSQL only)
--- Reports whether any deduplication key is deferred, and lists the queues with deferred sequences as a JSON array.
+-- Finds both kinds of deferred work in one round trip: whether a deduplication key awaits an update (see
+-- deduplication.sql), and the queues with deferred sequences, as a JSON array.
 SELECT
   ((@first_deferred_key) IS NOT NULL)::integer AS has_keys,
   array_to_json(ARRAY(@scan_queues(holdfast.sequence_deferred, true)))::text AS sequence_queues
 
 -- name: sequence_get
--- Describes a sequence. `SequenceRow` in sql/sequences/sequences.ts explains the columns.
+-- Returns a sequence's head, its first `limit` waiting jobs as a JSON array, and the number of its waiting jobs.
+-- `waiting_ahead` counts those ahead of the job `id`, and is NULL unless that job waits in this sequence.
 --! args: queue text, key text, limit bigint, id text
 SELECT
   (
@@ -62,11 +82,12 @@ SELECT
 
 -- name: enqueue_receipt_lock
 -- Locks and returns a sender's receipts, so that a resend waits for the outcome of the first send. A missing receipt
--- is inserted with a number that covers no job.
+-- is inserted with -1, which is below the number of any job.
 --! rows: queue text, sender text
 INSERT INTO holdfast.enqueue_receipt AS receipt (namespace_id, queue, sender, number, updated_at)
-SELECT :ns, queue, sender, -1, @now_ms
+SELECT :ns, queue, sender, -1 AS number, @now_ms AS updated_at
 FROM :input_rows
+-- This update changes nothing, but locks and returns the existing row.
 ON CONFLICT (sender, queue, namespace_id) DO UPDATE SET number = receipt.number
 RETURNING queue, number
 
@@ -90,10 +111,3 @@ WHERE ctid = ANY (ARRAY(
   LIMIT :limit
   FOR UPDATE SKIP LOCKED
 ))
-
--- fragment: waits_in_sequence
-sequence IS NOT NULL AND state = 'waiting'
-
--- fragment: is_waiting_for_key
--- With `=` in place of BETWEEN, the planner could get the order from the primary key, and scan all jobs.
-namespace_id = :ns AND queue = :queue AND sequence BETWEEN :key AND :key AND state = 'waiting'

@@ -8,16 +8,23 @@
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+-- The `join_` fragments (streams.sql) add the table `stream` or `stream_partition`, and check its namespace.
+-- DELETE has no LIMIT or SKIP LOCKED, so a subquery selects the rows by their address (`ctid`).
 
 -- fragment: has_waiting_events(partition)
 EXISTS (SELECT FROM holdfast.event_waiting AS waiting WHERE waiting.partition_id = {partition}.partition_id)
 
 -- fragment: max_moved_events
+-- The most waiting events that one statement moves per partition.
 5000
 
 -- name: event_publish (PostgreSQL only)
--- Publishes events, and returns the last offset that each partition had `before`. `nth` numbers the events of each
--- partition from 1. `nonce` identifies the call, and is the key of its receipt.
+-- Publishes events. `nth` numbers the events of each partition from 1. `nonce` identifies the call, and is the key of
+-- its receipt. There are three outcomes:
+-- - Published: one row per partition, with the last offset that it had `before`.
+-- - A partition has waiting events (`is_waiting`), which must come first: nothing is written. The caller runs
+--   `event_assign_offsets`, and retries with `force` = 1, which skips this check.
+-- - The stream or one of the partitions does not exist: no rows.
 --! args: stream text, nonce text, force integer
 --! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (
@@ -28,7 +35,7 @@ WITH input AS MATERIALIZED (
 target AS MATERIALIZED (
   SELECT
     stream_partition.partition_id, stream_partition.partition, stream_partition.stream_id, batch.events,
-    :force = 0 AND @has_waiting_events(stream_partition) AS is_waiting
+    (:force = 0 AND @has_waiting_events(stream_partition)) AS is_waiting
   FROM holdfast.stream AS stream
   CROSS JOIN (
     SELECT partition, max(nth) AS events
@@ -41,7 +48,7 @@ target AS MATERIALIZED (
     AND stream.stream = :stream
     AND stream.partitions > (SELECT max(partition) FROM input)
 ),
--- Locks in id order, which prevents deadlocks. Waiting events come first, so they stop the write unless `force` is set.
+-- Locks in id order, which prevents deadlocks. If this is empty, the CTEs below write nothing.
 locked AS MATERIALIZED (
   SELECT stream_partition.partition_id, target.events
   FROM (SELECT * FROM target ORDER BY partition_id) AS target
@@ -69,8 +76,8 @@ inserted_events AS (
   SELECT
     reserved.before + input.nth, reserved.at, reserved.partition_id, input.type, input.key,
     -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
-    CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload END,
-    @value_if_bytes(input.payload),
+    CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload END AS payload,
+    @value_if_bytes(input.payload) AS payload_bytes,
     input.trace
   FROM input
   JOIN reserved ON reserved.partition = input.partition
@@ -99,8 +106,8 @@ WITH locked AS MATERIALIZED (
     FOR NO KEY UPDATE
   ) AS stream_partition
 ),
-waiting AS MATERIALIZED (
-  SELECT locked.last, pending.*
+oldest_waiting AS MATERIALIZED (
+  SELECT locked.last, page.*
   FROM locked
   CROSS JOIN LATERAL (
     SELECT waiting.*
@@ -109,11 +116,11 @@ waiting AS MATERIALIZED (
     ORDER BY waiting.seq
     LIMIT @max_moved_events
     FOR UPDATE
-  ) AS pending
+  ) AS page
 ),
 numbered AS MATERIALIZED (
-  SELECT waiting.*, row_number() OVER (PARTITION BY partition_id ORDER BY seq) AS nth
-  FROM waiting
+  SELECT oldest_waiting.*, row_number() OVER (PARTITION BY partition_id ORDER BY seq) AS nth
+  FROM oldest_waiting
 ),
 counts AS MATERIALIZED (SELECT partition_id, max(nth) AS events FROM numbered GROUP BY partition_id),
 deleted AS (
@@ -148,13 +155,13 @@ SELECT holdfast.event_publish_tx(:ns, :stream, :hash, :type, :key, :payload, :tr
 -- that total is the last one.
 --! arrays
 --! rows: i integer, stream text, partition integer, after bigint, limit bigint, bytes bigint
-WITH stream_partition AS MATERIALIZED (
+WITH request AS MATERIALIZED (
   SELECT
-    input.i, input.max_events, input.bytes, stream_partition.partition_id, stream_partition.first,
+    input.i, input."limit", input.bytes, stream_partition.partition_id, stream_partition.first,
     stream_partition.last,
     greatest(input.after, stream_partition.first - 1) AS after,
     CASE WHEN @has_waiting_events(stream_partition) THEN stream_partition.partition_id ELSE 0 END AS waiting
-  FROM unnest(:rows) AS input (i, stream, partition, after, max_events, bytes)
+  FROM unnest(:rows) AS input (i, stream, partition, after, "limit", bytes)
   --@include join_stream(input.stream)
   --@include join_partition(stream, input.partition)
 )
@@ -162,25 +169,25 @@ WITH stream_partition AS MATERIALIZED (
 SELECT
   i, NULL::bigint AS event_offset, NULL::bigint AS at, NULL::text AS type, NULL::text AS key, NULL::text AS payload,
   first, last, waiting, NULL::text AS trace
-FROM stream_partition
+FROM request
 UNION ALL
 -- One row per event.
 SELECT
-  stream_partition.i, event.event_offset, event.at, event.type, event.key,
-  @value_as_text(event.payload),
-  NULL::bigint, NULL::bigint, NULL::integer, event.trace
-FROM stream_partition
+  request.i, event.event_offset, event.at, event.type, event.key,
+  @value_as_text(event.payload) AS payload,
+  NULL::bigint AS first, NULL::bigint AS last, NULL::integer AS waiting, event.trace
+FROM request
 CROSS JOIN LATERAL (
   SELECT page.*, sum(page.size) OVER (ORDER BY page.event_offset ROWS UNBOUNDED PRECEDING) AS bytes_so_far
   FROM (
     SELECT event.*, coalesce(octet_length(event.payload), octet_length(event.payload_bytes)) AS size
     FROM holdfast.event AS event
-    WHERE event.partition_id = stream_partition.partition_id AND event.event_offset > stream_partition.after
+    WHERE event.partition_id = request.partition_id AND event.event_offset > request.after
     ORDER BY event.event_offset
-    LIMIT stream_partition.max_events
+    LIMIT request."limit"
   ) AS page
 ) AS event
-WHERE stream_partition.bytes IS NULL OR event.bytes_so_far - event.size < stream_partition.bytes
+WHERE request.bytes IS NULL OR event.bytes_so_far - event.size < request.bytes
 
 -- name: event_first_unexpired
 -- For each partition, returns the offset of the oldest event that is newer than `older_ms`. The scan starts at the
@@ -189,7 +196,7 @@ WHERE stream_partition.bytes IS NULL OR event.bytes_so_far - event.size < stream
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 SELECT stream_partition.partition_id, first_recent.event_offset
 FROM clock
-CROSS JOIN unnest(:rows) AS input (partition_id, first, max_events, older_ms)
+CROSS JOIN unnest(:rows) AS input (partition_id, first, "limit", older_ms)
 --@include join_partition_by_id(input.partition_id)
 CROSS JOIN LATERAL (
   SELECT scanned.event_offset
@@ -198,7 +205,7 @@ CROSS JOIN LATERAL (
     FROM holdfast.event AS event
     WHERE event.partition_id = input.partition_id AND event.event_offset >= input.first
     ORDER BY event.event_offset
-    LIMIT input.max_events
+    LIMIT input."limit"
   ) AS scanned
   WHERE scanned.at > clock.now - input.older_ms
   ORDER BY scanned.event_offset

@@ -1,22 +1,27 @@
 -- Consumer groups. A group has one row per partition of its stream, with the last offset that it has acknowledged. One
 -- consumer at a time (`holder`) leases the partition, and `epoch` is the fencing token of that lease.
 -- Consumers count their crashes in `crash_record`, which the store does not interpret.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
+-- `join_stream` and `join_partition` (streams.sql) add the tables `stream` and `stream_partition` to a query.
 
 -- fragment: group_columns
 consumer_group.stream_id, consumer_group.name, partition, acked_offset, epoch, holder, lease_expires_at, crash_record
 
 -- name: group_ack_and_renew
--- Acknowledges a consumer group's offset, renews its partition lease, or both. A request without an epoch applies only
--- to a partition that is not leased.
+-- Acknowledges a consumer group's offset (`acked_offset`), renews its partition lease (`lease_ms`), or both. A NULL
+-- leaves that part unchanged. The request is skipped if:
+-- - the offset is beyond the partition's `last` event,
+-- - it has an `epoch` or a `holder` that differs from the lease, or
+-- - it has no `epoch`, and the partition is leased.
 --! rows: stream text, name text, partition integer, epoch bigint, acked_offset bigint, holder text, lease_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 request AS MATERIALIZED (
   SELECT
     input.i, input.name, input.partition, input.epoch, input.acked_offset, input.holder, input.lease_ms,
     stream_partition.stream_id
-  FROM unnest(:rows) WITH ORDINALITY AS input (stream, name, partition, epoch, acked_offset, holder, lease_ms, i)
+  FROM :input_rows
   --@include join_stream(input.stream)
   --@include join_partition(stream, input.partition)
   WHERE coalesce(input.acked_offset, 0) <= stream_partition.last

@@ -1,10 +1,11 @@
 -- Functions and triggers that publish stream events inside another transaction: the application's own events, and those
 -- of the job event feed, a stream that reports state changes of jobs.
 
--- Stores the events of `publishTx`. Returns a row per event, or no row if the stream does not exist. Statements cannot
--- be prepared on the application's connection, but a session caches the plans of a function.
+-- Stores the events of `publishTx`. Each array has one element per event, and an event's hash selects its partition.
+-- Returns a row per event, or no row if the stream does not exist.
+--
 -- The events wait in `event_waiting` without an offset, because assigning one would lock the partition until commit.
--- Each array has one element per event. An event's hash selects its partition.
+-- This is a function so that its plans are cached: statements cannot be prepared on the application's connection.
 CREATE OR REPLACE FUNCTION holdfast.event_publish_tx(
   in_ns integer, in_stream text, hashes bigint[], types text[], keys text[], payloads text[], traces text[]
 ) RETURNS SETOF text LANGUAGE plpgsql AS $body$
@@ -27,7 +28,7 @@ BEGIN
       CASE WHEN left(payloads[i], 2) = E'\\x' THEN decode(substr(payloads[i], 3), 'hex') END,
       traces[i]
     );
-    -- The partition and the offset, which is assigned after the commit.
+    -- The JSON array `[partition, offset]`. The offset is not known yet.
     RETURN NEXT '[' || hashes[i] % target.partitions || ',null]';
   END LOOP;
 END
@@ -39,12 +40,16 @@ GRANT EXECUTE ON FUNCTION holdfast.event_publish_tx TO PUBLIC;
 CREATE OR REPLACE FUNCTION holdfast.feed_move() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
 DECLARE
+  -- The id of the partition that gets all events of this job.
   target_id integer := TG_ARGV[NEW.seq % TG_NARGS];
 BEGIN
-  -- A job with parents is inserted like any other and set to `waiting` in the same transaction. The first job of a
-  -- sequence does the reverse. In both cases the first state was never visible, so that event is deleted.
+  -- In two cases, the transaction that inserts a job also changes its state. No one could see the first state, so
+  -- delete its event, which is the job's latest.
   IF TG_OP = 'UPDATE' AND (
-    NEW.state = 'waiting' OR (OLD.state = 'waiting' AND NEW.sequence IS NOT NULL AND OLD.xmin = NEW.xmin)
+    -- A job with parents is inserted like any other, and then made to wait.
+    NEW.state = 'waiting'
+    -- The first job of a sequence is inserted as `waiting`, and then released. Equal `xmin` means the same transaction.
+    OR (OLD.state = 'waiting' AND NEW.sequence IS NOT NULL AND OLD.xmin = NEW.xmin)
   ) THEN
     DELETE FROM holdfast.event_waiting WHERE partition_id = target_id AND seq = (
       SELECT seq FROM holdfast.event_waiting WHERE partition_id = target_id AND key = NEW.id ORDER BY seq DESC LIMIT 1
@@ -74,6 +79,7 @@ DECLARE
     WHERE stream_id = NEW.stream_id
   );
 BEGIN
+  -- In the templates, argument 1 is the namespace id, 2 the schema, and 3 the list of partition ids.
   IF NEW.is_feed_enabled AND NEW.has_all_changes THEN
     EXECUTE format(
       'CREATE TRIGGER feed_new_%1$s AFTER INSERT ON %2$I.job FOR EACH ROW '
@@ -93,6 +99,7 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.feed_watch FROM PUBLIC;
 
+-- Fires when the feed starts or stops reporting all changes. `IS TRUE` treats NULL as false.
 DROP TRIGGER IF EXISTS feed_watch ON holdfast.stream;
 CREATE TRIGGER feed_watch AFTER UPDATE OF is_feed_enabled, has_all_changes ON holdfast.stream FOR EACH ROW
 WHEN (

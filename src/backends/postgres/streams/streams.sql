@@ -1,4 +1,4 @@
--- Streams, their partitions, and the job event feed, which is the stream `$jobs`.
+-- Streams, their partitions, and the job event feed, a stream named `$jobs` that reports state changes of jobs.
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
@@ -34,7 +34,7 @@ CROSS JOIN LATERAL (
 ) AS stream_partition
 
 -- fragment: feed_queue_field
--- The stored name of the queue field in feed events.
+-- Stored feed events call the queue `lane`, as earlier releases did.
 'lane'
 
 -- name: stream_add
@@ -165,7 +165,8 @@ FROM holdfast.stream
 WHERE namespace_id = :ns AND stream = '$jobs' AND is_feed_enabled
 
 -- name: feed_set_all_changes
--- Sets whether the feed reports every state change. `feed_watch` creates or drops the triggers accordingly.
+-- Sets whether the feed reports every state change. This fires `feed_watch` (routines.sql), which creates or drops the
+-- triggers on the job table.
 --! args: stream text, has_all_changes integer
 UPDATE holdfast.stream
 SET has_all_changes = :has_all_changes <> 0
@@ -180,7 +181,8 @@ FROM unnest(:rows) AS input (stream, is_feed_enabled)
 WHERE stream.namespace_id = :ns AND stream.stream = input.stream
 
 -- name: feed_withdraw (PostgreSQL only)
--- Deletes the feed events that this transaction wrote for jobs that will never become visible.
+-- Deletes the feed events of jobs that this transaction has inserted and then removed again. The `key` of a feed event
+-- is its job's id, and `xmin` is the transaction that wrote the row.
 --! rows: id text
 DELETE FROM holdfast.event_waiting AS waiting
 WHERE waiting.key = ANY (:id)
@@ -192,31 +194,33 @@ WHERE waiting.key = ANY (:id)
     WHERE stream.namespace_id = :ns AND stream.stream = '$jobs'
   ))
 
--- fragment: feed_events
--- Writes a feed event for each job in the CTE `finished`, whose column `to` is the job's final state.
-feed_events AS (
-  INSERT INTO holdfast.event_waiting (at, partition_id, type, key, payload)
-  SELECT
-    finished.now, stream_partition.partition_id, finished."to", finished.id,
-    json_strip_nulls(
-      json_build_object(
-        'id', finished.id, @feed_queue_field, finished.queue, 'type', finished.type, 'state', finished."to",
-        'attempt', finished.attempts, 'code', finished.dlq_code, 'at', finished.now
-      )
-    )::text
-  FROM feed
-  CROSS JOIN finished
-  --@include join_partition(feed, finished.seq % feed.partitions)
-)
-
 -- fragment: feed
--- The stream of the job event feed. It has no row if the feed is disabled.
--- The test of `fence` is always true. It only makes the statement take that lock (see jobs/claim/claim.sql).
+-- A CTE with the feed's stream, for the statements that finish jobs. It has no row if the feed is disabled. The
+-- statement must first include `fence` (jobs/claim/claim.sql), a table lock that keeps this setting from changing.
 feed AS MATERIALIZED (
   SELECT stream.stream_id, stream.partitions
   FROM holdfast.stream AS stream
   WHERE stream.namespace_id = :ns
     AND stream.stream = '$jobs'
     AND stream.is_feed_enabled
+    -- Always true. A CTE runs only if it is read.
     AND NOT EXISTS (SELECT FROM fence)
+)
+
+-- fragment: feed_events
+-- A CTE for `job_finish`, which defines `feed` and `finished`. Writes an event for each job in `finished`, whose column
+-- `to` is the job's final state. The job's `seq` selects the partition.
+feed_events AS (
+  INSERT INTO holdfast.event_waiting (at, partition_id, type, key, payload)
+  SELECT
+    finished.now AS at, stream_partition.partition_id, finished."to" AS type, finished.id AS key,
+    json_strip_nulls(
+      json_build_object(
+        'id', finished.id, @feed_queue_field, finished.queue, 'type', finished.type, 'state', finished."to",
+        'attempt', finished.attempts, 'code', finished.dlq_code, 'at', finished.now
+      )
+    )::text AS payload
+  FROM feed
+  CROSS JOIN finished
+  --@include join_partition(feed, finished.seq % feed.partitions)
 )

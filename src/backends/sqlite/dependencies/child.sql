@@ -6,8 +6,14 @@
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: is_trigger
+-- A trigger is an action that runs when a job finishes (core/trigger.ts). It is registered like a child of that job,
+-- under an id that starts with `~` and therefore sorts after all job ids.
+child >= '~'
+
 -- name: child_block
--- Makes a newly inserted job wait for its parents. The first poll is due after `in_ms`.
+-- Makes a newly inserted job wait for its parents. The first poll is due after `in_ms`. A fair queue has already lined
+-- the job up under its concurrency key, which `undo_fair_enqueue` reverts.
 INSERT INTO holdfast_child (namespace_id, id, queue, poll_at, polls, waits)
 VALUES (:ns, :id, :queue, :now + :in_ms, 0, :waits)
 ON CONFLICT (namespace_id, id) DO UPDATE SET
@@ -33,8 +39,8 @@ SET waits = :waits
 WHERE namespace_id = :ns AND id = :id
 
 -- name: child_release
--- Releases a child. Unless it is also a parent or has a deduplication key, `has_dependencies` is cleared, so that it
--- finishes like any other job.
+-- Lets a child run, after `delay_ms` if that is set. `has_dependencies` becomes NULL, which makes the job cheaper to
+-- finish, unless it has a deduplication key to free or children of its own to notify.
 DELETE FROM holdfast_child
 WHERE namespace_id = :ns AND id = :id;
 
@@ -83,20 +89,21 @@ VALUES (:ns, :parent, :child, :notified_version)
 ON CONFLICT DO NOTHING
 
 -- name: dependency_count
--- Counts the children of a parent, and how many of them are triggers (see `is_trigger` below).
+-- Counts the children of a parent, and how many of them are triggers.
 SELECT count(*) AS children, count(*) FILTER (WHERE @is_trigger) AS triggers
 FROM holdfast_dependency
 WHERE namespace_id = :ns AND parent = :id
 
 -- name: dependency_due
--- Returns a row if a notification is pending, a child is due to poll its parents, or a finished parent is due for a
--- retention check.
+-- Returns a row if maintenance has work: a parent has children to notify, a child is due to poll, or it is time to
+-- check whether a finished parent is still needed.
 SELECT 1 AS due
-WHERE EXISTS (
-  SELECT 1
-  FROM holdfast_parent INDEXED BY holdfast_parent_notifying
-  WHERE namespace_id = :ns AND is_notifying = 1
-)
+WHERE
+  EXISTS (
+    SELECT 1
+    FROM holdfast_parent INDEXED BY holdfast_parent_notifying
+    WHERE namespace_id = :ns AND is_notifying = 1
+  )
   OR EXISTS (SELECT 1 FROM holdfast_child INDEXED BY holdfast_child_poll WHERE namespace_id = :ns AND poll_at <= :now)
   OR EXISTS (
     SELECT 1
@@ -142,8 +149,3 @@ WHERE namespace_id = :ns
   AND notified_version = 0
   AND (child LIKE '~hook/%' OR child LIKE '~caller/%')
 LIMIT 1
-
--- fragment: is_trigger
--- A trigger is an action that runs when a job finishes (core/trigger.ts). It is registered like a child of that job,
--- under an id that starts with `~` and therefore sorts after all job ids.
-child >= '~'

@@ -1,5 +1,6 @@
 -- Maintenance of jobs whose run time or deadline has come, and reports of job types that workers have no handler for.
 -- The indexes on those times start with the queue, so maintenance first lists the queues and then visits each.
+-- `--@include` inserts a fragment from fragments.sql (see sql/sql-texts.ts).
 
 -- name: due_queues
 -- Lists the queues that have delayed jobs, with one index lookup per queue.

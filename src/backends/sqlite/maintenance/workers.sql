@@ -1,14 +1,14 @@
 -- Worker heartbeats, and the metrics that they carry.
 --
--- A worker expires `forget_ms` after its last heartbeat. A `series` row holds the counters (`numbers`) of one queue and
--- job type for the `every_ms` milliseconds that start at `at`.
+-- A worker expires `forget_ms` after its last heartbeat. A `series` row is a bucket: the counters (`numbers`) of one
+-- queue and job type for the `every_ms` milliseconds that start at `at`.
 --
 -- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: worker_heartbeat
--- Records a worker's heartbeat and deletes expired workers. It returns the store's time and the time of the next
--- schedule check.
+-- Records a heartbeat and deletes expired workers. `abs` also expires heartbeats from the far future, which remain
+-- after the clock was set back. Returns the store's time, and when a recurring job's schedule must next be checked.
 DELETE FROM holdfast_worker
 WHERE namespace_id = :ns AND abs(:now - heartbeat_at) > :forget_ms;
 
@@ -38,9 +38,13 @@ LEFT JOIN (
 DELETE FROM holdfast_worker
 WHERE namespace_id = :ns AND id = :id
 
+-- fragment: max_deleted_buckets
+-- More than one heartbeat adds, so that expired buckets do not accumulate.
+1000
+
 -- name: series_add
--- Adds metrics to their time bucket, summing the JSON arrays in `numbers` element by element. The first row of each
--- resolution also deletes expired buckets. It deletes more rows than one heartbeat adds, so they do not accumulate.
+-- Adds metrics to the current bucket. `numbers` is a JSON array, which is added to the stored one element by element.
+-- It also deletes the buckets older than `keep_ms`, which the caller sets on only one row per bucket size.
 --! when: keep_ms
 DELETE FROM holdfast_series
 WHERE namespace_id = :ns
@@ -50,7 +54,7 @@ WHERE namespace_id = :ns
     FROM holdfast_series
     WHERE namespace_id = :ns AND every_ms = :every_ms AND at < :now - :keep_ms
     ORDER BY at
-    LIMIT 1000
+    LIMIT @max_deleted_buckets
   );
 
 INSERT INTO holdfast_series AS series (namespace_id, every_ms, at, queue, type, numbers)
@@ -58,6 +62,7 @@ VALUES (:ns, :every_ms, :now - :now % :every_ms, :queue, :type, :numbers)
 ON CONFLICT (namespace_id, every_ms, at, queue, type) DO UPDATE SET numbers = (
   SELECT json_group_array(total)
   FROM (
+    -- `key` is the index in the array.
     SELECT sum(value) AS total
     FROM (
       SELECT key, value

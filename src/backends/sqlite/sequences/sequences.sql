@@ -1,7 +1,24 @@
--- Sequences, whose jobs run one at a time, and the receipts of their enqueues. A sequence has no row of its own. Its
--- head is its only job that is not `waiting`, and the other jobs follow in enqueue order (`seq`).
+-- Sequences, and the receipts of their enqueues.
+--
+-- The jobs with the same queue and key (the column `sequence`) run one at a time, in enqueue order (`seq`). Only the
+-- first, the head, may run. The others are `waiting`. A sequence has no row of its own.
+--
+-- A client (`sender`) numbers the jobs that it enqueues. Its receipt has the last number that a queue has accepted, so
+-- that a resent enqueue cannot repeat a job that has since finished and been deleted.
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@job_index(name)` is the job table, read through that index.
+-- `--! positional` binds the parameters by position, which is faster.
+
+-- fragment: waits_in_sequence
+-- Matches the waiting jobs of all sequences, for the statements in jobs/.
+sequence IS NOT NULL AND state = 'waiting'
+
+-- fragment: is_waiting_in(namespace, queue, key)
+namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state = 'waiting'
+
+-- fragment: is_head_of(namespace, queue, key)
+namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state <> 'waiting'
 
 -- name: sequence_advance
 -- Releases the first waiting job of a sequence that has no head. Returns the head.
@@ -20,7 +37,8 @@ SELECT id, state FROM @job_index(sequence_head) WHERE @is_head_of(:ns, :queue, :
 SELECT id, state FROM @job_index(sequence_head) WHERE @is_head_of(:ns, :queue, :key)
 
 -- name: sequence_get
--- Describes a sequence. `SequenceRow` in sql/sequences/sequences.ts explains the columns.
+-- Returns a sequence's head, its first `limit` waiting jobs as a JSON array, and the number of its waiting jobs.
+-- `waiting_ahead` counts those ahead of the job `id`, and is NULL unless that job waits in this sequence.
 SELECT
   (SELECT id FROM @job_index(sequence_head) WHERE @is_head_of(:ns, :queue, :key)) AS head_id,
   (
@@ -55,12 +73,3 @@ WHERE (namespace_id, queue, sender) IN (
   WHERE namespace_id = :ns AND updated_at <= :now - :keep_ms
   LIMIT :limit
 )
-
--- fragment: waits_in_sequence
-sequence IS NOT NULL AND state = 'waiting'
-
--- fragment: is_waiting_in(namespace, queue, key)
-namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state = 'waiting'
-
--- fragment: is_head_of(namespace, queue, key)
-namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state <> 'waiting'

@@ -3,17 +3,18 @@
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `--! positional` binds the parameters by position, which is faster. `--! arrays` returns rows as arrays.
 
 -- fragment: event_key(partition_id, offset)
 -- The primary key (`seq`) of an event. Each partition is one range of keys, in offset order.
 ((({partition_id}) << 40) | {offset})
 
--- fragment: event_partition_id
-seq >> 40
+-- fragment: event_partition_id(key)
+{key} >> 40
 
--- fragment: event_offset
--- The offset of an event, which is the low 40 bits of its key.
-seq & 1099511627775
+-- fragment: event_offset(key)
+-- The offset of an event, which is the low 40 bits of its key. The mask is 2^40 - 1.
+{key} & 1099511627775
 
 -- name: event_reserve_offsets (SQLite only)
 -- Reserves the next `events` offsets of a partition. Returns the partition's id and its last offset before the
@@ -30,9 +31,9 @@ INSERT INTO holdfast_event (seq, at, type, key, payload, trace)
 VALUES (@event_key(:partition_id, :event_offset), :now, :type, :key, :payload, :trace)
 
 -- name: event_write
--- Publishes an event. Runs in a caller's transaction, which holds the write lock from here on. Each statement returns
--- rows with a single column, because libraries expect rows and some of their plugins rename columns.
--- `hash` selects the partition. `placed` is the JSON array `[partition, offset]`.
+-- Publishes an event in the application's transaction: the first statement reserves an offset, and the second inserts
+-- the event. `hash` selects the partition. `placed` is the JSON array `[partition, offset]`.
+-- Both return exactly one column, because the application's database library expects rows and may rename columns.
 UPDATE holdfast_stream_partition
 SET last = last + 1
 WHERE (stream_id, partition) = (
@@ -49,12 +50,11 @@ JOIN holdfast_stream_partition AS stream_partition
   ON stream_partition.stream_id = stream.stream_id AND stream_partition.partition = :hash % stream.partitions
 WHERE stream.namespace_id = :ns AND stream.stream = :stream
 RETURNING json_array(
-  (SELECT partition FROM holdfast_stream_partition WHERE partition_id = @event_partition_id), @event_offset
+  (SELECT partition FROM holdfast_stream_partition WHERE partition_id = @event_partition_id(seq)), @event_offset(seq)
 ) AS placed
 
--- fragment: is_requested_event
--- Matches the events between the two keys in the CTE `bounds` of `event_list`.
-seq > (SELECT after_key FROM bounds) AND seq <= (SELECT last_key FROM bounds)
+-- fragment: is_within(bounds)
+seq > (SELECT after_key FROM {bounds}) AND seq <= (SELECT last_key FROM {bounds})
 
 -- name: event_list
 -- Reads up to `limit` events of a partition after the offset `after`, for the request `i`. If `bytes` is set, the event
@@ -63,14 +63,16 @@ seq > (SELECT after_key FROM bounds) AND seq <= (SELECT last_key FROM bounds)
 WITH bounds AS MATERIALIZED (
   SELECT first, last, @event_key(partition_id, after) AS after_key, @event_key(partition_id, last) AS last_key
   FROM (
+    -- Clamps `after` to the retained offsets.
     SELECT partition_id, first, last, min(max(:after, first - 1), last) AS after
     FROM holdfast_stream AS stream
     JOIN holdfast_stream_partition AS stream_partition ON stream_partition.stream_id = stream.stream_id
     WHERE stream.namespace_id = :ns AND stream.stream = :stream AND stream_partition.partition = :partition
   )
 ),
+-- The events within `limit`. These two CTEs are read only to apply `bytes`.
 page AS NOT MATERIALIZED (
-  SELECT seq, payload FROM holdfast_event WHERE @is_requested_event ORDER BY seq LIMIT :limit
+  SELECT seq, payload FROM holdfast_event WHERE @is_within(bounds) ORDER BY seq LIMIT :limit
 ),
 running_totals AS (SELECT seq, sum(octet_length(payload)) OVER (ORDER BY seq) AS total_bytes FROM page)
 -- The header row. `waiting` is always 0, because only PostgreSQL has events that still need an offset.
@@ -82,9 +84,9 @@ UNION ALL
 -- One row per event. Running totals double the time of a read, so they are computed only if the page is too large.
 SELECT *
 FROM (
-  SELECT :i, @event_offset, at, type, key, payload, NULL, NULL, NULL, trace
+  SELECT :i, @event_offset(seq), at, type, key, payload, NULL AS first, NULL AS last, NULL AS waiting, trace
   FROM holdfast_event
-  WHERE @is_requested_event
+  WHERE @is_within(bounds)
     AND (
       :bytes IS NULL
       OR (SELECT total(octet_length(payload)) FROM page) < :bytes
@@ -96,7 +98,7 @@ FROM (
 
 -- name: event_first_unexpired
 -- Returns the offset of the oldest event that is newer than `older_ms`, among the `limit` events from offset `first`.
-SELECT :partition_id AS partition_id, @event_offset AS event_offset
+SELECT :partition_id AS partition_id, @event_offset(seq) AS event_offset
 FROM (
   SELECT seq, at
   FROM holdfast_event

@@ -3,8 +3,11 @@
 -- Consumers count their crashes in `crash_record`, which the store does not interpret.
 
 -- name: group_ack_and_renew
--- Acknowledges a consumer group's offset, renews its partition lease, or both. A request without an epoch applies only
--- to a partition that is not leased.
+-- Acknowledges a consumer group's offset (`acked_offset`), renews its partition lease (`lease_ms`), or both. A NULL
+-- leaves that part unchanged. The request is skipped if:
+-- - the offset is beyond the partition's `last` event,
+-- - it has an `epoch` or a `holder` that differs from the lease, or
+-- - it has no `epoch`, and the partition is leased.
 UPDATE holdfast_stream_group AS consumer_group
 SET
   acked_offset = max(consumer_group.acked_offset, coalesce(:acked_offset, 0)),

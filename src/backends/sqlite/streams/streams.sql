@@ -1,8 +1,9 @@
--- Streams, their partitions, and the job event feed, which is the stream `$jobs`.
+-- Streams, their partitions, and the job event feed, a stream named `$jobs` that reports state changes of jobs.
 --
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
 -- `@name` inserts a fragment (see sql/sql-texts.ts). `@event_key` is the primary key of an event, from events.sql.
+-- `--! positional` binds the parameters by position, which is faster.
 
 -- name: stream_add
 -- Creates a stream and its partitions, unless the stream already exists.
@@ -61,6 +62,7 @@ DELETE FROM holdfast_event
 WHERE seq IN (
   SELECT event.seq
   FROM holdfast_stream_partition AS stream_partition
+  -- CROSS JOIN fixes the join order, so that each partition reads only its own range of keys.
   CROSS JOIN holdfast_event AS event
   WHERE stream_partition.stream_id = :stream_id
     AND event.seq >= @event_key(stream_partition.partition_id, 0)
@@ -91,11 +93,12 @@ SET first = :first
 WHERE partition_id = :partition_id
 
 -- fragment: feed_queue_field
--- The stored name of the queue field in feed events.
+-- Stored feed events call the queue `lane`, as earlier releases did.
 'lane'
 
 -- fragment: select_finishing_job
--- The job that `job_finish` is about to finish. Empty if that statement will skip the job.
+-- The job that `job_finish` (jobs/finish.sql) is about to finish. Empty if that statement will skip the job, for
+-- example because its lease was lost.
 SELECT * FROM holdfast_job WHERE @may_finish
 
 -- name: feed_add_finished (SQLite only)
@@ -116,6 +119,7 @@ SELECT
   json_patch(
     json_object(
       'id', job.id, @feed_queue_field, job.queue, 'type', job.type, 'state', :to, 'attempt', job.attempts,
+      -- The driver binds numbers as floats, which JSON would show with a decimal point.
       'at', CAST(:now AS INTEGER)
     ),
     json_object('code', :dlq_code)
