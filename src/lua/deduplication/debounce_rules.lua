@@ -4,16 +4,21 @@
 --
 -- - holders: the jobs that have a key, which are its owner and at most one follow-up (see key_holders.lua).
 -- - field: the key's field in `Key.dedupe`.
--- - rule: the new job's debounce settings. `rule.sender` names the client that sent the job.
+-- - rule: the new job's debounce settings: the wait in `ms`, `max_wait`, and `sender`, the client that sent the job.
 -- - spec: the new job's priority, deadline and concurrency key.
+-- - dedupe_keys: this call's copy of the keys, which the enqueue saves at its end (see unique_rules.lua).
+--
+-- The enqueue calls `repair` once. Per job, it then tries `merge_into_holder`, and otherwise calls `create`.
 --@include lib/permissions streams/feed_moves jobs/read/read_states deduplication/unique_rules deduplication/follow_ups
 --@include deduplication/move_unstarted
 
--- job_enqueue.lua declares this variable, and runs this file only for a batch that needs it.
+-- job_enqueue.lua declares this variable, and runs this file in a block of its own, only for a batch that needs it. The
+-- table exports what the enqueue needs from that block, including `read_states`.
 debounce = { should_wake_worker = false, read_states = read_states }
--- DEBOUNCE_SENDERS_MAX in backends/protocol/deduplication-messages.ts.
+-- The most senders that a key remembers. It equals DEBOUNCE_SENDERS_MAX in backends/protocol/deduplication-messages.ts.
 local SENDERS_MAX = 32
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 check_waiting_sets()
 AssertType.hash(Key.runs)
 check_permissions(Key.meta, { 'RPUSH', unpack(MOVE_COMMANDS) })
@@ -43,9 +48,9 @@ end
 -- To recognise resent jobs, a key has an entry `<sender><last applied id> ` per sender, least recent first.
 -- Returns the last applied id of this sender (or ''), and the entries of the other senders.
 local function last_applied(holders, sender)
-  local last_id, other_entries, own_entry = '', {}, '^' .. sender .. '(%S*)'
+  local last_id, other_entries, own_entry_pattern = '', {}, '^' .. sender .. '(%S*)'
   for entry in string.gmatch(holders.senders, '%S+ ') do
-    local id = string.match(entry, own_entry)
+    local id = string.match(entry, own_entry_pattern)
     if id then
       last_id = id
     else
@@ -83,7 +88,8 @@ local function store_debounced(id, header, spec, definition, state, previous_sta
   add_in_state(id, header, state, previous_state)
 end
 
--- The same rule as `debouncedRunAt` in backends/shared/debounce.ts: a due job keeps its position in the queue.
+-- Restarts the wait, up to `max_wait` after the job's creation. A job that is already due keeps its position in the
+-- queue. `debouncedRunAt` in backends/shared/debounce.ts has the same rule.
 local function debounced_run_at(created_at, run_at, rule)
   -- @guard redis-debounce-keeps-due-job-in-place
   if run_at <= now then return run_at end
@@ -91,7 +97,7 @@ local function debounced_run_at(created_at, run_at, rule)
   return math.min(now + rule.ms, created_at + rule.max_wait)
 end
 
--- Gives the job `id` the new job's input and options. Returns false if a worker has claimed it.
+-- Gives the job `id` the new job's input and options. Returns false if it was claimed or is corrupt.
 local function replace_unclaimed(id, spec, definition, rule)
   local run_record = redis.call('HGET', Key.runs, id)
   local was_claimed = run_record and not RunRecord.is_unclaimed(run_record)
@@ -103,7 +109,7 @@ local function replace_unclaimed(id, spec, definition, rule)
 
   local previous_state = waiting_state(id, header)
   local stored_run = run_record and parse_run(run_record)
-  -- `job.promote` changes the run time only in the run record.
+  -- Prefer the run record to the header, because promoting a job changes its run time only there.
   local run_at = debounced_run_at(header.created, tonumber((stored_run or first_run(header)).run_at), rule)
   remove_waiting(id, header, stored_run)
   header.priority, header.deadline, header.run_at = spec.priority, spec.deadline, Format.integer(run_at)

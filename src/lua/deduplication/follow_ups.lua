@@ -1,10 +1,10 @@
--- A follow-up is a debounced job that waits for the owner of its key to finish. It is in `Key.scheduled` with the score
--- `Time.NEVER`, and its definition has its real run time.
---
--- The owner is the job that took the deduplication key first. Owner and follow-up together are the key's holders.
+-- Passes a deduplication key on when one of its two holders leaves. The holders are:
+-- - the owner, which is the job that took the key first.
+-- - the follow-up, a debounced job that waits for the owner to finish. It is in `Key.scheduled` with the score
+--   `Time.NEVER`, and its definition has its real run time.
 --@include jobs/waiting/add_waiting deduplication/key_holders
 
--- The count lets the statistics tell follow-ups from scheduled jobs.
+-- Adds `change` to the queue's number of follow-ups, by which the statistics tell them from scheduled jobs.
 local function count_follow_ups(change)
   local count = (tonumber(redis.call('HGET', Key.meta, Meta.FOLLOW_UP_COUNT)) or 0) + change
   if count > 0 then
@@ -14,7 +14,7 @@ local function count_follow_ups(change)
   end
 end
 
--- Returns false if the follow-up no longer waits, because it was deleted by hand or is corrupt.
+-- Queues or schedules a follow-up. Returns false if it no longer waits, because it was deleted by hand or is corrupt.
 local function release_follow_up(id)
   local header = parse_header(redis.call('HGET', Key.definitions, id) or '')
   if not header or redis.call('ZREM', Key.scheduled, delayed_member(id, header)) == 0 then return false end
@@ -31,6 +31,7 @@ end
 
 -- Removes one of the two jobs from a key that has a follow-up. If the owner leaves, the follow-up becomes the owner.
 -- Returns the remaining holders (nil if the key is free), and whether the follow-up was released.
+-- The hash `Key.dedupe` maps each holder's id to `field`, and `field` to the holders.
 local function leave_shared_key(field, holders, id)
   local follow_up, is_owner = holders.follow_up, holders.owner == id
   count_follow_ups(-1)
@@ -45,5 +46,5 @@ local function leave_shared_key(field, holders, id)
   end
   redis.call('HDEL', Key.dedupe, id)
   redis.call('HSET', Key.dedupe, field, format_holders(holders))
-  return holders, is_owner
+  return holders, is_owner -- the follow-up was released exactly if the owner left
 end

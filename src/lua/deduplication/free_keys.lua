@@ -1,13 +1,18 @@
--- Frees the unique and debounce keys of jobs that finish or are deleted. A key has up to two holders: the job that owns
--- it, and a follow-up, which is a debounced job that waits for the owner to finish. When the owner leaves, the
--- follow-up is released and becomes the owner. A sequence key is passed on in the same way, to any number of jobs.
+-- Frees the keys of jobs that finish or are deleted, and releases (queues or schedules) the jobs that wait for them:
+-- - A sequence key makes its jobs run one at a time, in order. The next job is released.
+-- - A unique or debounce key has up to two holders: the job that owns it, and a follow-up, which is a debounced job
+--   that waits for the owner to finish. The follow-up is released and becomes the owner.
 --@include lib/batch jobs/waiting/add_waiting
 
--- `check_keys_and_read_meta` sets `exists` if the queue has deduplication keys, and `has_sequences`. `has_released`
--- tells the client to wake a worker.
-local dedupe_state = { exists = false, has_sequences = false, has_released = false }
+-- `check_keys_and_read_meta` sets the first two fields at the start of the script.
+local dedupe_state = {
+  exists = false, -- whether the queue has unique or debounce keys
+  has_sequences = false, -- whether it may have sequence keys
+  has_released = false, -- whether this call has released a job, so that the client must wake a worker
+}
 
--- An ack that has just completed the jobs passes `are_completed`, which makes their sequences cheaper to advance.
+-- Frees both kinds of key. `are_completed` is true if the jobs have just completed, which lets sequences take a faster
+-- path.
 local function free_dedupe_keys(ids, are_completed)
   if dedupe_state.has_sequences then
     -- Included here, so that other queues do not pay for creating its functions.
@@ -19,8 +24,8 @@ local function free_dedupe_keys(ids, are_completed)
 --@include deduplication/follow_ups
 
   -- The hash `Key.dedupe` maps a job's id to the field of its key, and that field to the key's holders.
-  local job_fields, key_fields, holders_by_field = batch_read('HMGET', Key.dedupe, ids), {}, {}
-  for _, field in ipairs(job_fields) do
+  local field_per_job, key_fields, holders_by_field = batch_read('HMGET', Key.dedupe, ids), {}, {}
+  for _, field in ipairs(field_per_job) do
     if field then key_fields[#key_fields + 1] = field end
   end
   for index, record in ipairs(batch_read('HMGET', Key.dedupe, key_fields)) do
@@ -43,7 +48,7 @@ local function free_dedupe_keys(ids, are_completed)
     end
   end
 
-  for index, field in ipairs(job_fields) do
+  for index, field in ipairs(field_per_job) do
     if field then leave_key(ids[index], field) end
   end
   batch_write('HDEL', Key.dedupe, fields_to_delete)

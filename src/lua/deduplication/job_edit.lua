@@ -18,11 +18,12 @@
 local function object_end(json, start)
   local depth, is_in_string, position = 0, false, start
   while true do
+    -- Jump to the next character that matters: a quote or backslash inside a string, or a quote or brace outside.
     position = string.find(json, is_in_string and '["\\]' or '["{}]', position)
     if not position then return nil end
     local char = string.sub(json, position, position)
     if char == '\\' then
-      position = position + 1
+      position = position + 1 -- skip the escaped character
     elseif char == '"' then
       is_in_string = not is_in_string
     else
@@ -38,21 +39,23 @@ end
 local function replace_metadata(options, json)
   local _, colon = string.find(options, '"metadata":', 1, true)
   if not colon then
-    -- Options of two characters are the empty object.
-    local other_options = #options > 2 and string.sub(options, 1, -2) .. ',' or '{'
+    -- Append the metadata as the last field.
+    local other_options = #options > Definition.EMPTY_OPTIONS_LENGTH and string.sub(options, 1, -2) .. ',' or '{'
     return other_options .. '"metadata":' .. json .. '}'
   end
+  -- The old value is null or an object. `()` captures the position after the match.
   local value_end = string.match(options, '^null()', colon + 1) or object_end(options, colon + 1)
   return value_end and string.sub(options, 1, colon) .. json .. string.sub(options, value_end)
 end
 
--- A job that was claimed and released before its handler ran has a token, but no attempt and no checkpoint.
+-- Returns whether the job's handler has ever run. A claim alone does not count, because a worker can hand a job back
+-- without running it. `job` is the parsed run record.
 local function has_started(job)
   if job.state ~= RunState.QUEUED then return true end
-  if job.token == '' then return false end
-  -- A job that was suspended has a checkpoint or an awaited signal.
-  local checkpoints = redis.call('HGET', Key.steps, StepField.HEADER .. id) or ''
-  local has_checkpoint, awaits_signal = StepHeader.has_checkpoint(checkpoints), StepHeader.awaits_signal(checkpoints)
+  if job.token == '' then return false end -- never claimed
+  -- A handler that ran has left an attempt in the history or, if it suspended, a checkpoint or an awaited signal.
+  local step_header = redis.call('HGET', Key.steps, StepField.HEADER .. id) or ''
+  local has_checkpoint, awaits_signal = StepHeader.has_checkpoint(step_header), StepHeader.awaits_signal(step_header)
   return redis.call('HEXISTS', Key.history, id) == 1 or has_checkpoint or awaits_signal
 end
 
@@ -74,7 +77,7 @@ local function edit_child_record(child_record, new_priority)
   local before, timing, after = ChildRecord.around_priority(child_record or '')
   if not before then return false end
   if run_at ~= '' then
-    timing = '0 ' .. run_at
+    timing = '0 ' .. run_at -- no delay
   elseif delay_ms ~= '' then
     timing = delay_ms .. ' ' .. ChildRecord.UNSET
   end
@@ -85,6 +88,7 @@ end
 local has_new_time = run_at ~= '' or delay_ms ~= ''
 
 -- Takes the job out of the queue, and puts it back with its new priority and run time. Updates `header` and `job`.
+-- `stored_run` is `job` if the job has a stored run record, and otherwise false.
 local function move_job(definition, header, job, stored_run)
   local previous_state = waiting_state(id, header)
   local child_record = redis.call('HGET', Key.blocked_children, id)
@@ -112,6 +116,7 @@ if not are_integers then return redis.error_reply('HOLDFAST_ARGUMENTS job_edit')
 check_waiting_sets()
 AssertType.list(Key.fifo)
 AssertType.hash(Key.concurrency_keys)
+-- Removing a job from `Key.fifo` increments this counter.
 if not Counter.has_up_to_10_digits(redis.call('HGET', Key.meta, Meta.PLACEHOLDER_COUNT) or '0') then
   return redis.error_reply('HOLDFAST_DAMAGED a counter of the queue is not a number')
 end

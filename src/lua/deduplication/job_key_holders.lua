@@ -1,5 +1,6 @@
 -- Reads the jobs that hold a deduplication key. A key has up to two holders: the job that owns it, and a follow-up,
 -- which is a debounced job that waits for the owner to finish.
+-- A throttled job instead holds the key for a fixed period, which is stored in a separate field.
 --
 --! keys: definitions runs dedupe
 --! args:
@@ -14,5 +15,5 @@ local holders, ids = parse_holders(holders_record), {}
 for _, id in ipairs(holders and { holders.owner, holders.follow_up } or {}) do
   if id ~= '' and is_unfinished(id) then ids[#ids + 1] = id end
 end
-ids[#ids + 1] = throttled_by(throttle_record)
+ids[#ids + 1] = throttled_by(throttle_record) -- nil, which appends nothing, unless a period is open
 return ids

@@ -4,6 +4,7 @@
 -- A sender is a client that has enqueued debounced jobs with the key. `Holders` in the key map has the stored format.
 --@include lib/now
 
+-- Returns nil for a missing or malformed record. `kind` is the owner's `RuleKind`, and `follow_up` is an id or empty.
 local function parse_holders(text)
   local owner, kind, follow_up, senders = Holders.fields(text or '')
   return owner and { owner = owner, kind = kind, follow_up = follow_up, senders = senders }
@@ -13,14 +14,16 @@ local function format_holders(holders)
   return holders.owner .. ' ' .. holders.kind .. ' ' .. holders.follow_up .. ' ' .. holders.senders
 end
 
--- Returns the job whose throttle period is still open, or nil.
+-- A throttle key has another record: one job holds it for a fixed period. Returns that job's id, or nil if the period
+-- is over.
 local function throttled_by(text)
   local ends_at, id = Holders.throttle_end_and_id(text or '')
   return ends_at and tonumber(ends_at) > now and id or nil
 end
 
--- A job holds no key if it was deleted by hand, or finished by a release that does not know these keys. A caller that
--- has read the job's run record passes it as `run_record` (false if there is none).
+-- Returns whether a job exists and has not finished. A record can name other jobs too: those that were deleted by hand,
+-- or finished by an earlier release that did not free their keys.
+-- `run_record` is optional, and saves a read. As in a Redis reply, false means that the job has none.
 local function is_unfinished(id, run_record)
   if run_record == nil then run_record = redis.call('HGET', Key.runs, id) end
   if run_record and RunRecord.is_finished(run_record) then return false end

@@ -9,7 +9,7 @@ local function check_waiting_sets()
   end
 end
 
--- Returns the job's `FeedState`. A blocked job waits for its parents, or for another job to free its deduplication key.
+-- Returns the job's `FeedState`. A blocked job waits for other jobs, such as its parents, so it is never due.
 local function waiting_state(id, header)
   local due_at = redis.call('ZSCORE', Key.scheduled, delayed_member(id, header))
   if due_at == Time.NEVER then return FeedState.BLOCKED end

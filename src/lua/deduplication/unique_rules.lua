@@ -6,23 +6,24 @@
 -- and a follow-up, which is a debounced job that waits for the owner to finish.
 --@include lib/batch deduplication/key_holders
 
--- These are separate tables so that a unique job, the common case, allocates no table of its own.
+-- There is one table per property instead of one per job, so that a unique job, the common case, allocates nothing.
 local dedupe_keys = {
   fields = {}, -- a job's position in the call -> the field of its key
   rules = {}, -- a job's position in the call -> its throttle or debounce settings, or nil for a unique job
   newest = {}, -- field -> the id of the newest job that holds the key
   records = {}, -- field -> its `Holders` record, unless a unique job of this call took the key
   with_follow_up = {}, -- the fields of the keys that have a follow-up
-  has_claimed_owner = false, -- whether the owner of any other key has been claimed or moved
+  has_claimed_owner = false, -- whether a key without a follow-up has an owner that was claimed or changed
 }
 -- The arguments of the commands in `save`.
-local stale_fields, dedupe_entries, throttle_entries = {}, {}, {}
+local stale_fields, fields_to_write, throttle_entries = {}, {}, {}
 
 -- `#<RuleKind><throttle period or debounce wait> <max wait> <sender> <field length> `, from `packRule` in
 -- backends/redis/deduplication/keys.ts. The field and a space follow.
 local RULE_PATTERN = '^#(' .. CodePattern.RULE_KIND .. ')(%d+) (%d*) (%w*) (%d+) ()'
 
--- A spec is the argument that holds a job's options. Reads the rule at its front, if any, and returns the rest.
+-- A spec is the argument that holds a job's options. It may start with a rule, the job's deduplication settings. Stores
+-- that rule for the job at position `index`, and returns the rest of the spec.
 function dedupe_keys.split_rule(spec, index)
   -- A unique job without other options sends only its field.
   if Holders.is_unique_field(spec) then
@@ -50,14 +51,14 @@ local function load_holders(fields)
   local records, newest, with_owner_only = dedupe_keys.records, dedupe_keys.newest, {}
   for index, record in ipairs(batch_read('HMGET', Key.dedupe, fields)) do
     local field = fields[index]
-    if record and not Holders.is_unique_field(field) then
+    if record and not Holders.is_unique_field(field) then -- a throttle key
       newest[field] = throttled_by(record)
-    elseif record and not records[field] then
+    elseif record and not records[field] then -- a unique or debounce key, seen for the first time
       local owner, follow_up = Holders.owner_and_follow_up(record)
       if follow_up == '' then
         records[field], newest[field] = record, owner
         with_owner_only[#with_owner_only + 1] = field
-      elseif follow_up then
+      elseif follow_up then -- nil if the record is malformed
         records[field], newest[field] = record, follow_up
         table.insert(dedupe_keys.with_follow_up, field)
       end
@@ -75,7 +76,7 @@ local function forget_stale_owners(fields)
   for index, run_record in ipairs(batch_read('HMGET', Key.runs, owner_ids)) do
     local owner, field = owner_ids[index], fields[index]
     if not is_unfinished(owner, run_record) then
-      add_pair(stale_fields, owner, field)
+      add_pair(stale_fields, owner, field) -- both are fields of `Key.dedupe`
       dedupe_keys.records[field], dedupe_keys.newest[field] = nil, nil
     elseif run_record then
       dedupe_keys.has_claimed_owner = true
@@ -96,29 +97,31 @@ end
 -- Returns the parsed record of a unique or debounce key, or nil if the key is free.
 function dedupe_keys.holders(field)
   local newest = dedupe_keys.newest[field]
+  -- A key that a unique job of this call has taken has no entry in `records`, so build its record here.
   return newest and parse_holders(dedupe_keys.records[field] or newest .. Holders.UNIQUE_OWNER_SUFFIX)
 end
 
 function dedupe_keys.set_holders(field, holders)
   dedupe_keys.records[field] = format_holders(holders)
-  add_pair(dedupe_entries, field, dedupe_keys.records[field])
+  add_pair(fields_to_write, field, dedupe_keys.records[field])
 end
 
 -- Makes a new job the newest holder of a key. For a debounced job, the caller must also call `set_holders`.
+-- `rule` is nil for a unique job.
 function dedupe_keys.take(id, field, rule)
   dedupe_keys.newest[field] = id
   local is_throttle = rule and not rule.is_debounce
   if is_throttle then
     local ends_at = Format.integer(now + rule.ms)
-    add_pair(dedupe_entries, field, ends_at .. ' ' .. id)
+    add_pair(fields_to_write, field, ends_at .. ' ' .. id)
     return add_pair(throttle_entries, ends_at, field)
   end
-  add_pair(dedupe_entries, id, field) -- lets the job free its key when it finishes
-  if not rule then add_pair(dedupe_entries, field, id .. Holders.UNIQUE_OWNER_SUFFIX) end
+  add_pair(fields_to_write, id, field) -- lets the job free its key when it finishes
+  if not rule then add_pair(fields_to_write, field, id .. Holders.UNIQUE_OWNER_SUFFIX) end
 end
 
 function dedupe_keys.save()
   batch_write('HDEL', Key.dedupe, stale_fields)
-  batch_write('HSET', Key.dedupe, dedupe_entries)
+  batch_write('HSET', Key.dedupe, fields_to_write)
   batch_write('ZADD', Key.throttles, throttle_entries)
 end

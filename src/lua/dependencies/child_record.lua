@@ -4,6 +4,7 @@
 -- - Indexed: each parent that the child still waits for is a member of the sorted set `Key.pending_parents`.
 --@include dependencies/parent_record
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 AssertType.hash(Key.blocked_children)
 AssertType.hash(Key.released_children)
 AssertType.sorted_set(Key.pending_parents)
@@ -22,7 +23,8 @@ local function pending_parent_members(id, limit)
   return redis.call('ZRANGEBYLEX', Key.pending_parents, JobRange.min(id), JobRange.max(id), 'LIMIT', 0, limit)
 end
 
--- Turns a child's inline parents into indexed parents, and returns the child's new record.
+-- Turns a child's inline parents into indexed parents, and returns the child's new record. Parents that have completed
+-- are no longer awaited, so they get no member.
 local function index_parents(id, child_record)
   local inline_parents = ChildRecord.inline_parents(child_record)
   if not inline_parents then return child_record end
@@ -35,15 +37,17 @@ local function index_parents(id, child_record)
     end
   end
   batch_write('ZADD', Key.pending_parents, pending_members)
-  -- Expired parents are stored only for their children. The child remembers them, to delete them when it finishes.
+  -- An expired parent is past its retention, and is stored only for its children. The child lists such parents after
+  -- its own `<queue>/<id>`, so that it can delete them when it finishes.
   if expired_parents ~= '' then redis.call('HSET', Key.released_children, id, full_id(id) .. expired_parents) end
   local new_record = ChildRecord.without_inline_parents(child_record)
   redis.call('HSET', Key.blocked_children, id, new_record)
   return new_record
 end
 
--- Indexes both sides of a parent's inline dependencies.
-local function index_family(id, parent)
+-- Turns a parent's inline dependencies into indexed ones: first on the side of each child, then on its own side.
+-- `parent` is its parsed `ParentRecord`, in which `inline` lists the children.
+local function index_inline_dependencies(id, parent)
   for child in IdList.each(parent.inline) do
     local child_record = redis.call('HGET', Key.blocked_children, child)
     if child_record then index_parents(child, child_record) end
@@ -51,7 +55,7 @@ local function index_family(id, parent)
   index_children(id, parent)
 end
 
--- Deletes the waiting state of a child.
+-- Deletes a child's record, its next background check of its parents, and its indexed parents.
 local function delete_child_record(id)
   redis.call('HDEL', Key.blocked_children, id)
   redis.call('ZREM', Key.parent_polls, id)

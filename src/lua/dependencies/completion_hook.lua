@@ -1,39 +1,50 @@
--- Updates dependencies after an ack has completed jobs. A child (a job that waits for a completed job) in the same
--- queue is released at once. Other children are reported in the reply, and the client notifies them.
+-- Updates dependencies after an ack has completed jobs. The entry point is `after_jobs_completed`, at the end.
 --
--- `parent_records` maps job ids to their `ParentRecord`. `is_retained` is false if the jobs' retention is 0. Such a job
--- is deleted, unless it has children: it is then pinned, which means stored until they have finished.
+-- - A parent is a job that others wait for. Those are its children.
+-- - `Key.children` has a member `<parent id><ChildStatus><child>` per child. Only inline children have none: their
+--   parent's own record lists them.
+-- - A trigger is a child that is not a job, such as a hook.
+-- - A replay is a job that runs a failed job again. When it completes, it resolves that job, as if that had completed.
+-- - To release a child is to queue or schedule it, once it waits for no more parents.
+-- - A pinned parent is past its retention, and is stored only until its children have finished.
+--
+-- This script can release only children in its own queue. It lists the others in `finished_report`, a part of the
+-- reply, and the client notifies them. In case that reply is lost, their parents also go into
+-- `Key.pending_notifications`.
+--
+-- Throughout, `parent_records` maps job ids to their `ParentRecord`, and `is_retained` is false if retention is 0.
 --@include lib/check_claim_keys jobs/ack/finish dependencies/release_inline dependencies/read_children
 
--- A trigger is a child that is not a job, such as a hook. This fast path completes the parents whose only child is a
--- trigger, and removes them from `parent_records`.
-local function complete_trigger_parents(ids, parent_records, is_retained)
-  local candidate_ids, parent_fields, due_now = {}, {}, {}
+-- Completes and reports the parents whose only child is a trigger, and removes them from `parent_records`.
+local function complete_trigger_only_parents(ids, parent_records, is_retained)
+  local candidate_ids, parent_fields, ids_scored_by_now = {}, {}, {}
   for _, id in ipairs(ids) do
+    -- This exact record means that the parent has no special flags, and all its children are in `Key.children`.
     if parent_records[id] == ParentRecord.UNFINISHED then candidate_ids[#candidate_ids + 1] = id end
   end
-  local only_child = read_only_children(candidate_ids)
+  local only_member_by_parent = read_only_children(candidate_ids)
   for _, id in ipairs(candidate_ids) do
-    local member = only_child[id]
-    if member and ChildMember.is_unnotified_trigger(member, id) and finished_report.children_left > 0 then
+    local member = only_member_by_parent[id]
+    if member and ChildMember.is_unnotified_trigger(member, id) and finished_report.free_child_slots > 0 then
       table.insert(finished_report.parents, { id, ParentState.COMPLETED, ChildMember.child(member, id) })
-      finished_report.children_left = finished_report.children_left - 1
+      finished_report.free_child_slots = finished_report.free_child_slots - 1
       add_pair(parent_fields, id, is_retained and ParentRecord.COMPLETED or ParentRecord.COMPLETED_AND_EXPIRED)
-      add_pair(due_now, now_text, id)
+      add_pair(ids_scored_by_now, now_text, id)
       parent_records[id] = nil
     end
   end
   batch_write('HSET', Key.parents, parent_fields)
-  batch_write('ZADD', Key.pending_notifications, due_now)
-  if not is_retained then batch_write('ZADD', Key.pinned_parents, due_now) end
+  batch_write('ZADD', Key.pending_notifications, ids_scored_by_now)
+  if not is_retained then batch_write('ZADD', Key.pinned_parents, ids_scored_by_now) end
 end
 
 -- Returns the dependencies of these parents whose child is in this queue and has not been notified.
 local function find_same_queue_dependencies(parents)
-  local FOUND_MAX = 100 -- keeps the ack short. The client notifies the other children
+  local FOUND_MAX = 100 -- keeps the ack short. The client notifies the rest
   local found = {}
   for id in pairs(parents) do
     if #found >= FOUND_MAX then break end
+    -- The two statuses are the bounds of a range, which excludes NOTIFIED.
     for _, member in ipairs(child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.NOTIFIED, FOUND_MAX - #found)) do
       local child_id = id_in_this_queue(ChildMember.child(member, id))
       if child_id then found[#found + 1] = { parent_id = id, child_id = child_id, member = member } end
@@ -42,7 +53,8 @@ local function find_same_queue_dependencies(parents)
   return found
 end
 
--- Marks each dependency as satisfied, for both the child and the parent. Returns whether a child was released.
+-- Removes each parent from its child's pending parents, and marks the child as notified. Then releases the children
+-- that have no pending parent left, and returns whether there were any.
 local function satisfy_dependencies(dependencies)
   local child_records = load_blocked_children(dependencies)
   local satisfied, notified_members = {}, {}
@@ -54,19 +66,21 @@ local function satisfy_dependencies(dependencies)
       add_pair(notified_members, Score.LEXICAL, parent_id .. ChildStatus.NOTIFIED .. full_id(child_id))
     end
   end
+  -- A child's status is part of its member, so changing the status replaces the member.
   batch_write('ZREM', Key.children, pluck(satisfied, 'member'))
   batch_write('ZADD', Key.children, notified_members)
-  remember_expired_parents(satisfied)
+  remember_expired_parents(satisfied) -- so that the last child to finish deletes a pinned parent
   return release_unblocked(satisfied, child_records)
 end
 
--- The general path, which finds the children in `Key.children`. Returns whether a child was released.
-local function complete_other_parents(parent_records, is_retained)
+-- Completes any kind of parent, by looking up its children in the index `Key.children`. Returns whether a child was
+-- released.
+local function complete_indexed_parents(parent_records, is_retained)
   local parents, parent_fields, to_notify, to_pin = {}, {}, {}, {}
   for id, record in pairs(parent_records) do
     local parent = parse_parent(record)
-    index_family(id, parent)
-    parent.state, parent.replayed = ParentState.COMPLETED, ''
+    index_inline_dependencies(id, parent) -- moves any inline children into `Key.children`
+    parent.state, parent.replayed = ParentState.COMPLETED, '' -- the caller has resolved the replayed job
     if not is_retained then
       set_flag(parent, ParentFlag.JOB_EXPIRED)
       add_pair(to_pin, now_text, id)
@@ -75,9 +89,12 @@ local function complete_other_parents(parent_records, is_retained)
     parents[id] = parent
   end
   batch_write('HSET', Key.parents, parent_fields)
+
   local dependencies = find_same_queue_dependencies(parents)
   local has_released = false
   if #dependencies > 0 then has_released = satisfy_dependencies(dependencies) end
+
+  -- This comes after the release, so `report_finished` is true only if children remain for the client to notify.
   for id, parent in pairs(parents) do
     if report_finished(id, parent) then add_pair(to_notify, now_text, id) end
   end
@@ -86,31 +103,39 @@ local function complete_other_parents(parent_records, is_retained)
   return has_released
 end
 
+-- Updates the children and parents of the completed jobs `ids`, and deletes the jobs that are neither retained nor
+-- pinned. A job with children takes the first of these paths that applies. The first two only save commands.
+-- 1. Its only child is a trigger: `complete_trigger_only_parents`.
+-- 2. Its children are inline: `inline_path.complete_parents`.
+-- 3. Otherwise: `complete_indexed_parents`.
 local function after_jobs_completed(ids, parent_records, is_retained)
-  local with_children, unused_record_ids, ids_to_delete = {}, {}, {}
+  local unhandled_parents, childless_ids, ids_to_delete = {}, {}, {}
   for _, id in ipairs(ids) do
     local record = parent_records[id]
     local replayed_id = record and ParentRecord.replayed_job(record)
     if replayed_id then resolve_by_replay(replayed_id, id) end
     if record and ParentRecord.has_children(record) then
-      with_children[id] = record
+      unhandled_parents[id] = record
     else
-      if record then unused_record_ids[#unused_record_ids + 1] = id end
+      if record then childless_ids[#childless_ids + 1] = id end
       if not is_retained then ids_to_delete[#ids_to_delete + 1] = id end
     end
   end
-  batch_write('HDEL', Key.parents, unused_record_ids)
+  batch_write('HDEL', Key.parents, childless_ids)
 
-  -- Each path takes the parents that the paths before it have left in `with_children`.
-  if next(with_children) then complete_trigger_parents(ids, with_children, is_retained) end
+  -- The first two paths remove the parents that they complete from `unhandled_parents`.
+  if next(unhandled_parents) then complete_trigger_only_parents(ids, unhandled_parents, is_retained) end
   local has_released_inline = false
-  if next(with_children) then has_released_inline = inline_path.complete_parents(with_children, is_retained) end
-  local has_released_other = false
-  if next(with_children) then has_released_other = complete_other_parents(with_children, is_retained) end
-  if has_released_inline or has_released_other then
-    -- These flags of check_claim_keys.lua make the claim that follows the ack look for the released jobs.
+  if next(unhandled_parents) then has_released_inline = inline_path.complete_parents(unhandled_parents, is_retained) end
+  local has_released_indexed = false
+  if next(unhandled_parents) then has_released_indexed = complete_indexed_parents(unhandled_parents, is_retained) end
+  if has_released_inline or has_released_indexed then
+    -- The claim that follows the ack skips `Key.scheduled` and `Key.ready` unless these flags are set.
+    -- check_claim_keys.lua computed them before the release.
     has_secondary_sets, has_ready = true, true
   end
+
+  -- The completed jobs may be children too. Delete the pinned parents that only they needed.
   free_parents(ids)
   if #ids_to_delete > 0 then delete_records(ids_to_delete) end
 end

@@ -16,7 +16,8 @@ local FINAL_STATES = {
   [StateCode.DEAD] = ParentState.DEAD,
 }
 
--- The reply itself notifies a child whose parent has already finished.
+-- Returns the `ChildStatus` of a new child, which says what it has been told. If the parent has finished, the caller
+-- learns that from this reply, so the child counts as notified.
 local function new_child_status(parent, final_state)
   if not final_state then return ChildStatus.UNNOTIFIED end
   return has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) and ChildStatus.NOTIFIED_OF_REPLAY or ChildStatus.NOTIFIED
@@ -26,7 +27,7 @@ end
 local function register_parent(id, state_code)
   local parent, final_state = parse_parent(redis.call('HGET', Key.parents, id)), FINAL_STATES[state_code]
   local replay_id = final_state and final_state ~= ParentState.COMPLETED and resolved_by(id)
-  index_children(id, parent)
+  index_children(id, parent) -- moves any children that the record lists to `Key.children`, where new ones go
   if replay_id then set_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) end
   if final_state and parent.state == ParentState.UNFINISHED then
     parent.state = final_state
@@ -38,7 +39,8 @@ local function register_parent(id, state_code)
   return { reply = state_code .. (replay_id or ''), child_status = new_child_status(parent, final_state) }
 end
 
--- A child must not be stored with two statuses. That can only happen after its parent has finished.
+-- A resent call must not store a child again with another status. While the parent is unfinished, all its children are
+-- UNNOTIFIED, so adding one again changes nothing.
 local function can_add_child(id, child, new_status)
   if new_status == ChildStatus.UNNOTIFIED then return true end
   for _, status in ipairs({ ChildStatus.UNNOTIFIED, ChildStatus.NOTIFIED, ChildStatus.NOTIFIED_OF_REPLAY }) do
@@ -47,10 +49,12 @@ local function can_add_child(id, child, new_status)
   return true
 end
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 AssertType.hash(Key.meta)
 AssertType.hash(Key.retry_settings)
 check_permissions(Key.meta, MOVE_COMMANDS)
 
+-- Register each parent that exists, once.
 local parent_ids, registered = {}, {}
 for id in each_pair(ARGV) do
   parent_ids[#parent_ids + 1] = id
@@ -60,6 +64,7 @@ for index, state_code in ipairs(read_states(parent_ids)) do
   if state_code ~= StateCode.NOT_FOUND and not registered[id] then registered[id] = register_parent(id, state_code) end
 end
 
+-- Add the children, and build the reply.
 local replies, new_members = {}, {}
 for id, child in each_pair(ARGV) do
   local parent = registered[id]

@@ -17,10 +17,11 @@
 --@include lib/now dependencies/parent_record dependencies/child_record dependencies/read_children lib/permissions
 
 local BACKOFF_MIN_MS, BACKOFF_MAX_MS, CHECK_COUNT_MAX = 2000, 3600000, 12
-local UNFINISHED_POLL_MS = 60000
+local RELEASED_CHILD_CHECK_MS = 60000
+-- Per call: roughly the most parents to list for polling, and the most due children to examine.
 local PENDING_PARENTS_MAX, SCAN_MAX = 2000, 100
 
-local function next_check(checks)
+local function next_check_at(checks)
   return Format.integer(now + math.min(BACKOFF_MAX_MS, BACKOFF_MIN_MS * 2 ^ checks))
 end
 
@@ -36,8 +37,9 @@ end
 -- Returns finished parents that have children to notify, and cleans up after those that have none left.
 local function collect_finished_parents(limit)
   for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.pending_notifications, '-inf', '+inf', 'LIMIT', 0, limit)) do
-    if finished_report.children_left == 0 then break end
+    if finished_report.free_child_slots == 0 then break end
     local parent = parse_parent(redis.call('HGET', Key.parents, id))
+    -- `report_finished` adds the parent to `finished_report.parents` if it has children to notify.
     local has_unnotified = parent.state ~= ParentState.UNFINISHED and report_finished(id, parent)
     if not has_unnotified and has_flag(parent, ParentFlag.DELETED) then
       delete_dependencies(id)
@@ -48,8 +50,9 @@ local function collect_finished_parents(limit)
   return finished_report.parents
 end
 
+-- Returns whether the job still waits for its parents.
 local function is_blocked(id, child_record)
-  -- A blocked child has no run record, unless job_edit has written one without a token.
+  -- A blocked child has never been claimed. It has a run record only if it was edited.
   local run_record = redis.call('HGET', Key.runs, id)
   if run_record and not RunRecord.is_unclaimed(run_record) then return false end
   return ChildRecord.is_valid(child_record or '') and redis.call('ZSCORE', Key.waiting_index, id)
@@ -76,12 +79,13 @@ local function waits_for_inline_parents(child_record)
   return has_unfinished
 end
 
--- Handles a child that no longer waits. `Key.released_children` lists the expired parents that it deletes when it
--- finishes. If it has finished without doing so, they are pinned, so that `collect_pinned_parents` finds them.
-local function stop_polling(id)
+-- Stops the polls of a child that no longer waits. `Key.released_children` may list parents that are past their
+-- retention, and that the child deletes when it finishes. Such a child is checked again until it has finished. Any
+-- parents that it has left behind are pinned, so that `collect_pinned_parents` finds them.
+local function check_unblocked_child(id)
   local child_and_parents = redis.call('HGET', Key.released_children, id)
   if child_and_parents and RunRecord.is_unfinished(redis.call('HGET', Key.runs, id) or '') then
-    redis.call('ZADD', Key.parent_polls, Format.integer(now + UNFINISHED_POLL_MS), id)
+    redis.call('ZADD', Key.parent_polls, Format.integer(now + RELEASED_CHILD_CHECK_MS), id)
     return
   end
   for parent_id in IdList.each_after_first(child_and_parents or '') do
@@ -93,7 +97,7 @@ end
 local function postpone_poll(id, child_record)
   local checks, other_fields = ChildRecord.polls_and_rest(child_record)
   redis.call('HSET', Key.blocked_children, id, math.min(checks + 1, CHECK_COUNT_MAX) .. ' ' .. other_fields)
-  redis.call('ZADD', Key.parent_polls, next_check(checks + 1), id)
+  redis.call('ZADD', Key.parent_polls, next_check_at(checks + 1), id)
 end
 
 -- Returns up to `limit` children that must poll, each with its pending parents, and whether more may be due.
@@ -101,13 +105,15 @@ local function collect_polling_children(limit)
   local due_ids = redis.call('ZRANGEBYSCORE', Key.parent_polls, '-inf', now, 'LIMIT', 0, SCAN_MAX)
   local polling, parent_count = {}, 0
   for _, id in ipairs(due_ids) do
+    -- The reply is full, so the client must not call again in this round.
     if #polling >= limit or parent_count >= PENDING_PARENTS_MAX then return polling, false end
     local child_record = redis.call('HGET', Key.blocked_children, id)
     if not is_blocked(id, child_record) then
-      stop_polling(id)
+      check_unblocked_child(id)
     elseif waits_for_inline_parents(child_record) then
       postpone_poll(id, child_record)
     else
+      -- `index_parents` moves any inline parents to `Key.pending_parents`, which is read next.
       postpone_poll(id, index_parents(id, child_record))
       local entry = { id }
       for _, member in ipairs(pending_parent_members(id, BATCH_CHUNK)) do
@@ -124,20 +130,21 @@ end
 local function collect_pinned_parents(limit)
   local pinned, child_count = {}, 0
   for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.pinned_parents, '-inf', now, 'LIMIT', 0, limit)) do
-    if child_count >= REPORTED_MAX then break end
+    if child_count >= TOTAL_REPORT_MAX then break end
     local parent = parse_parent(redis.call('HGET', Key.parents, id))
-    index_children(id, parent)
-    local child_ids = list_children(id, '', CHILDREN_MAX)
+    index_children(id, parent) -- `list_children` does not see children that only the record lists
+    local child_ids = list_children(id, '', PARENT_REPORT_MAX)
     local finished_at = RunRecord.updated(redis.call('HGET', Key.runs, id) or '') or now_text
     pinned[#pinned + 1] = { id, finished_at, unpack(child_ids) }
     child_count = child_count + #child_ids
-    redis.call('ZADD', Key.pinned_parents, next_check(parent.checks), id)
+    redis.call('ZADD', Key.pinned_parents, next_check_at(parent.checks), id)
     parent.checks = math.min(parent.checks + 1, CHECK_COUNT_MAX)
     save_parent(id, parent)
   end
   return pinned
 end
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 AssertType.hash(Key.meta)
 AssertType.hash(Key.definitions)
 AssertType.hash(Key.runs)
@@ -146,7 +153,8 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 local finished_parents = collect_finished_parents(finished_max)
 local polling, has_more = collect_polling_children(tonumber(polling_max))
 local pinned = collect_pinned_parents(pinned_max)
--- Without this flag, the queue returns to faster scripts. The job event feed needs the flag too.
+-- `Meta.HAS_DEPENDENCIES` makes clients use slower variants of the scripts. Clear it once neither dependencies nor the
+-- job event feed need them.
 local has_dependencies = redis.call('EXISTS', Key.parents, Key.blocked_children) > 0
 if not has_dependencies and redis.call('HEXISTS', Key.meta, Meta.HAS_FEED) == 0 then
   redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES)

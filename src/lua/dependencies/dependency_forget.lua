@@ -4,7 +4,7 @@
 --! keys: meta job_expiry output_expiry parents children pending_notifications pinned_parents
 --! args per parent:
 --!   id
---!   finished_count  the children that the caller saw. A parent with more has gained a child, and is skipped
+--!   finished_count  how many children the caller found finished. A parent with more has a new child, and is skipped
 --! returns: the number of dependencies removed. If it equals DEPENDENCIES_MAX, more may remain
 --! flags: allow-oom
 --@include lib/now dependencies/parent_record dependencies/read_children lib/permissions
@@ -13,7 +13,7 @@ local DEPENDENCIES_MAX = 1000
 -- Most parents have this record, so it is parsed only once. Nothing below changes such a parent.
 local COMMON_PARENT = parse_parent(ParentRecord.COMPLETED_AND_EXPIRED)
 -- The arguments of the writes at the end.
-local removed_members, unpinned_ids, deleted_ids, expired_jobs, expired_outputs = {}, {}, {}, {}, {}
+local removed_members, unpinned_ids, record_ids_to_delete, expired_jobs, expired_outputs = {}, {}, {}, {}, {}
 
 -- Returns as many of the parent's members of `Key.children` as this call may still remove, or nil if the parent has
 -- gained a child. `only_member` saves the read if the parent is known to have just that member.
@@ -24,23 +24,26 @@ local function removable_members(id, parent, finished_count, only_member)
   local limit = DEPENDENCIES_MAX - #removed_members
   local members = child_members(id, ChildStatus.UNNOTIFIED, ChildStatus.END, limit)
   local count = #members
+  -- The read may have been cut off, in which case only Redis knows the full count.
   if count == limit then count = redis.call('ZLEXCOUNT', Key.children, JobRange.min(id), JobRange.max(id)) end
   return count <= finished_count and members or nil
 end
 
--- Hands a parent back to retention. A replay keeps its record, which names the job that it replays.
+-- Hands a parent back to retention: whatever expired while it was pinned is due for deletion now. Its `ParentRecord` is
+-- deleted, unless the job is a replay of a failed job, whose id the record must keep.
 local function unpin(id, parent)
   unpinned_ids[#unpinned_ids + 1] = id
   if has_flag(parent, ParentFlag.JOB_EXPIRED) then add_pair(expired_jobs, now_text, id) end
   if has_flag(parent, ParentFlag.OUTPUT_EXPIRED) then add_pair(expired_outputs, now_text, id) end
   if parent.replayed == '' then
-    deleted_ids[#deleted_ids + 1] = id
+    record_ids_to_delete[#record_ids_to_delete + 1] = id
   else
     parent.flags = ''
     save_parent(id, parent)
   end
 end
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 AssertType.sorted_set(Key.job_expiry)
 AssertType.sorted_set(Key.output_expiry)
 check_permissions(Key.meta, MOVE_COMMANDS)
@@ -50,11 +53,11 @@ for id, finished_count in each_pair(ARGV) do
   ids[#ids + 1] = id
   finished_counts[#ids] = tonumber(finished_count)
 end
-local only_child = read_only_children(ids)
+local only_member_by_parent = read_only_children(ids)
 for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
   local id = ids[index]
   local parent = record == ParentRecord.COMPLETED_AND_EXPIRED and COMMON_PARENT or parse_parent(record)
-  local members = removable_members(id, parent, finished_counts[index], only_child[id])
+  local members = removable_members(id, parent, finished_counts[index], only_member_by_parent[id])
   if members then
     for _, member in ipairs(members) do
       removed_members[#removed_members + 1] = member
@@ -67,7 +70,7 @@ end
 batch_write('ZREM', Key.children, removed_members)
 batch_write('ZADD', Key.job_expiry, expired_jobs)
 batch_write('ZADD', Key.output_expiry, expired_outputs)
-batch_write('HDEL', Key.parents, deleted_ids)
+batch_write('HDEL', Key.parents, record_ids_to_delete)
 batch_write('ZREM', Key.pending_notifications, unpinned_ids)
 batch_write('ZREM', Key.pinned_parents, unpinned_ids)
 return #removed_members

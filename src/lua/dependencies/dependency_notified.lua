@@ -1,5 +1,7 @@
--- Records that children were notified of their parent job's outcome. A child's status is part of its member in
--- `Key.children`, so that member is replaced. A parent leaves `Key.pending_notifications` once all children know.
+-- Records that children (jobs that wait for a parent job) were notified of their parent's outcome. A parent leaves
+-- `Key.pending_notifications` once all its children know.
+-- The sorted set `Key.children` has a member `<parent id><ChildStatus><child>` per dependency, so changing a child's
+-- status replaces its member.
 --
 --! keys: meta parents children pending_notifications pinned_parents
 --! args per dependency:
@@ -28,8 +30,8 @@ local function read_parents()
   return stored_ids, parents
 end
 
--- Removes the child's member and returns its next status, or nil if it has none. A child is notified twice if its
--- parent fails and a replay of that parent then completes. Each notification advances the status by one step.
+-- Removes the child's member and returns its next status. Returns nil if the child is up to date or unknown. A child is
+-- notified twice if its parent fails and a replay (a new job that runs the parent again) then completes.
 local function take_next_status(id, parent, child)
   if redis.call('ZREM', Key.children, id .. ChildStatus.UNNOTIFIED .. child) == 1 then return ChildStatus.NOTIFIED end
   if not has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) then return nil end
@@ -39,16 +41,16 @@ end
 
 -- Advances the status of every child. Returns the set of parents that are known to have no other child to notify.
 local function advance_children(parent_ids, parents)
-  local only_child = read_only_children(parent_ids)
-  local old_members, new_members, is_done = {}, {}, {}
+  local only_member = read_only_children(parent_ids) -- by parent id, for parents known to have just one child
+  local old_members, new_members, is_fully_notified = {}, {}, {}
   for id, child in each_pair(ARGV) do
     local parent = parents[id]
-    local is_only_child = parent and only_child[id] == id .. ChildStatus.UNNOTIFIED .. child
+    local is_only_child = parent and only_member[id] == id .. ChildStatus.UNNOTIFIED .. child
     if is_only_child and not has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) then
-      -- The common case needs no command of its own.
-      old_members[#old_members + 1] = only_child[id]
+      -- The member is known to exist, so it can be removed in bulk below.
+      old_members[#old_members + 1] = only_member[id]
       add_pair(new_members, Score.LEXICAL, id .. ChildStatus.NOTIFIED .. child)
-      is_done[id] = true
+      is_fully_notified[id] = true
     elseif parent then
       local status = take_next_status(id, parent, child)
       if status then add_pair(new_members, Score.LEXICAL, id .. status .. child) end
@@ -56,18 +58,20 @@ local function advance_children(parent_ids, parents)
   end
   batch_write('ZREM', Key.children, old_members)
   batch_write('ZADD', Key.children, new_members)
-  return is_done
+  return is_fully_notified
 end
 
 check_permissions(Key.meta, MOVE_COMMANDS)
 local parent_ids, parents = read_parents()
-local is_done = advance_children(parent_ids, parents)
-local done_ids = {}
+local is_fully_notified = advance_children(parent_ids, parents)
+local fully_notified_ids = {}
 for _, id in ipairs(parent_ids) do
   -- A deleted parent stays in `Key.pending_notifications`, so that dependency_due deletes its data.
   if not has_flag(parents[id], ParentFlag.DELETED) then
-    if is_done[id] or #unnotified_children(id, parents[id], 1) == 0 then done_ids[#done_ids + 1] = id end
+    if is_fully_notified[id] or #unnotified_children(id, parents[id], 1) == 0 then
+      fully_notified_ids[#fully_notified_ids + 1] = id
+    end
   end
 end
-batch_write('ZREM', Key.pending_notifications, done_ids)
+batch_write('ZREM', Key.pending_notifications, fully_notified_ids)
 return 1

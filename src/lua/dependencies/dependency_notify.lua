@@ -1,5 +1,8 @@
--- Notifies children (jobs that wait for other jobs) that a parent has finished or is missing. A child with no other
--- pending parent is released. If the parent failed, the child's policy says whether it runs, waits or is cancelled.
+-- Notifies children (jobs that wait for other jobs) of the outcome of a parent:
+-- - Completed: the dependency is satisfied. A child that waits for no other parent is released (queued or scheduled).
+-- - Failed: the child's policy says whether that satisfies the dependency, cancels the child, or lets it wait for a
+--   replay, which runs the parent again.
+-- - Missing: the child is dead-lettered once the parent has been missing for `lost_after_ms`.
 --
 --! keys: JOB_KEYS
 --! args:
@@ -23,7 +26,7 @@ local function read_notifications()
       unpack(ARGV, first, first + ArgCount.NOTIFICATION - 1)
     notifications[#notifications + 1] = {
       child_id = child_id,
-      parent_id = id_in_this_queue(parent),
+      parent_id = id_in_this_queue(parent), -- nil for a parent in another queue
       pending_member = ParentMember.of(child_id, parent),
       outcome = outcome,
       retention_ms = outcome == ParentOutcome.MISSING and dead_retention_ms or cancelled_retention_ms,
@@ -40,7 +43,7 @@ local function finish_child(notification, priority)
   local id, is_dead = notification.child_id, notification.outcome == ParentOutcome.MISSING
   local header = waiting_header(id, priority)
   if not header then return NotifyCode.GONE end
-  remove_waiting(id, header, nil)
+  remove_waiting(id, header, nil) -- nil: no run record, because the child has never run
   redis.call('HSET', Key.failures, id, notification.failure)
   local final = { set = Key.cancelled, state = RunState.CANCELLED, code = '' }
   if is_dead then final = { set = Key.dlq, state = RunState.DEAD, code = notification.error_code } end
@@ -52,6 +55,7 @@ end
 -- Handles a parent that is missing, or that failed while the child needs it to complete. Returns a `NotifyCode`.
 local function notify_failure(notification)
   local id, outcome = notification.child_id, notification.outcome
+  -- Read the record again, because an earlier notification of this call may have changed or deleted it.
   local polls, policy, missing_since, priority, delay, run_at =
     ChildRecord.fields(redis.call('HGET', Key.blocked_children, id) or '')
   if not polls then return NotifyCode.GONE end
@@ -74,8 +78,8 @@ local function is_satisfied(outcome, child_record)
   return outcome == ParentOutcome.COMPLETED
 end
 
--- Applies the failures in order. Returns the notifications that end the wait for their parent instead, and the set of
--- children that were cancelled or dead-lettered.
+-- Applies the notifications that do not satisfy their dependency, in order. Returns the other notifications, and the
+-- set of children that were cancelled or dead-lettered.
 local function apply_failures(notifications, child_records)
   local satisfied, is_finished = {}, {}
   for _, notification in ipairs(notifications) do
@@ -94,19 +98,21 @@ end
 
 -- Removes the satisfied dependencies, and releases the children that have no others.
 local function apply_satisfied(satisfied, child_records, is_finished)
-  local in_this_queue, last_first = {}, {}
+  local in_this_queue, in_reverse_order = {}, {}
   for _, notification in ipairs(satisfied) do
     if notification.parent_id then in_this_queue[#in_this_queue + 1] = notification end
   end
-  -- If a child has several notifications, the last one must report its release.
+  -- `release_unblocked` sets the code of the first notification that it sees for a child. The reply must report the
+  -- release at the child's last notification, so reverse them.
   for index = #satisfied, 1, -1 do
-    if not is_finished[satisfied[index].child_id] then last_first[#last_first + 1] = satisfied[index] end
+    if not is_finished[satisfied[index].child_id] then in_reverse_order[#in_reverse_order + 1] = satisfied[index] end
   end
   batch_write('ZREM', Key.pending_parents, pluck(satisfied, 'pending_member'))
-  remember_expired_parents(in_this_queue)
-  release_unblocked(last_first, child_records)
+  remember_expired_parents(in_this_queue) -- so that the last child to finish deletes a parent past its retention
+  release_unblocked(in_reverse_order, child_records)
 end
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 

@@ -1,5 +1,8 @@
--- Checks many queues on one server for dependency work that is due.
--- The work is to notify children, to check parents that are retained only for their children, or to poll parents.
+-- Checks many queues on one server for due background work on dependencies, in which a child job waits for a parent
+-- job. Each queue has three sorted sets, scored by due time:
+-- - pending_notifications: finished parents whose children must be notified.
+-- - pinned_parents: parents that are retained only for their children, which may have finished by now.
+-- - parent_polls: children that must check their parents, in case a notification was lost.
 --
 --! keys per queue: pending_notifications pinned_parents parent_polls
 --! returns: per queue, 1 if dependency_due has work there, else 0

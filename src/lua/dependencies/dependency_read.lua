@@ -4,7 +4,7 @@
 --! keys: children pending_parents parents blocked_children
 --! args:
 --!   limit          the most children to list per job
---!   after          list the children after this full id. Empty for the first page
+--!   after          list the children after this `<queue>/<id>`. Empty for the first page
 --!   with_triggers  a `Flag`: whether to include triggers, which are children that are not jobs, such as hooks
 --! args per job:
 --!   id
@@ -20,6 +20,7 @@ local function read_pending_parents(id)
   for _, member in ipairs(redis.call('ZRANGEBYLEX', Key.pending_parents, min, max, 'LIMIT', 0, PENDING_PARENTS_MAX)) do
     parents[#parents + 1] = ParentMember.parent(member, id)
   end
+  -- The inline list also has the parents that have completed, so check each one.
   local inline_parents = ChildRecord.inline_parents(redis.call('HGET', Key.blocked_children, id) or '')
   for parent_id in IdList.each(inline_parents or '') do
     local is_completed = ParentRecord.is_completed(redis.call('HGET', Key.parents, parent_id) or '')
@@ -69,6 +70,7 @@ local reply = {}
 for arg_index = args_read + 1, #ARGV do
   local id = ARGV[arg_index]
   local inline_children, indexed_count = read_inline_children(id), count_indexed_children(id)
+  -- A job's children are either all indexed or all inline.
   local page = indexed_count > 0 and indexed_page(id) or inline_page(inline_children)
   reply[#reply + 1] = { read_pending_parents(id), #inline_children + indexed_count, page }
 end

@@ -2,11 +2,13 @@
 -- the script, and then stores the dependencies of the jobs that were created. Small graphs within the batch are stored
 -- inline, in the records of their jobs. Other dependencies go into `Key.children` and `Key.pending_parents`.
 --
--- After the script's own arguments comes a `DependencyArg` per job with dependencies, and then their number.
+-- After the script's own arguments comes a `DependencyArg` per job with dependencies, and then their count. Each starts
+-- with the job's position in the batch. Its short form names just one child, and its long form lists parents and
+-- children.
 --@include lib/now dependencies/parent_record dependencies/child_record
 
 local script_args = {}
-for index = 1, #ARGV - 1 - ARGV[#ARGV] do
+for index = 1, #ARGV - 1 - ARGV[#ARGV] do -- all but the count and the `DependencyArg`s
   script_args[index] = ARGV[index]
 end
 
@@ -16,7 +18,8 @@ local function run_wrapped(ARGV)
 end
 
 local INLINE_CHILDREN_MAX, INLINE_PARENTS_MAX = 5, 10
-local FIRST_POLL_AT = Format.integer(now + 2000) -- the shortest backoff of dependency_due.lua
+-- When maintenance first checks a child's parents, in case a notification is lost (BACKOFF_MIN_MS in dependency_due).
+local FIRST_POLL_AT = Format.integer(now + 2000)
 -- Two sets of job ids.
 local is_created, has_inline_children = {}, {}
 -- The arguments of the writes at the end, by key.
@@ -38,6 +41,7 @@ local function are_all_in(id_set, id_list, count_max)
   return count <= count_max
 end
 
+-- A child lists its parents inline only if all of them list it inline too. `sequence` is its number in enqueue order.
 local function store_as_child(id, record, parents, sequence)
   if are_all_in(has_inline_children, parents, INLINE_PARENTS_MAX) then
     record = record .. ' ' .. Format.sequence(sequence) .. ' ' .. parents
@@ -66,7 +70,7 @@ local function store_as_parent(id, children, replayed)
 end
 
 -- Stores a job's `DependencyArg` of the long form. Returns whether it has parents, all of which this call created.
-local function store_both_sides(id, argument, sequence)
+local function store_as_child_and_parent(id, argument, sequence)
   local policy, priority_and_timing, replayed, parents, children = DependencyArg.long_fields(argument)
   if parents ~= '' then store_as_child(id, ChildRecord.new(policy, priority_and_timing), parents, sequence) end
   store_as_parent(id, children, replayed)
@@ -78,20 +82,21 @@ end
 local function store_dependencies(codes)
   -- Concurrent replays can put one id into a batch twice, so only the position says which entry was created.
   local created_id_at, new_code_at = {}, {}
-  for position in string.gmatch(codes, '()' .. CodePattern.JOB_CREATED) do
+  for position in string.gmatch(codes, '()' .. CodePattern.JOB_CREATED) do -- `()` captures the position
     local id = EnqueueArgs.id(script_args, position)
     created_id_at[position], is_created[id] = id, true
   end
-  -- The script took one sequence number per job. The modulo removes the flags that the counter also holds.
+  -- The script advanced the queue's job counter by one per job. Flags are stored in that counter as multiples of
+  -- RATE_LIMITER_FLAG, so the modulo removes them all.
   local sequence_before = redis.call('HGET', Key.meta, Meta.SEQUENCE) % Sequence.RATE_LIMITER_FLAG - #codes
   for arg_index = #script_args + 1, #ARGV - 1 do
     local position_text, only_child = DependencyArg.position_and_only_child(ARGV[arg_index])
     local position = tonumber(position_text)
     local id = created_id_at[position]
     if id and only_child ~= '' then
-      store_as_parent(id, only_child, '')
+      store_as_parent(id, only_child, '') -- the short form is never a replay
     elseif id then
-      local has_new_parents_only = store_both_sides(id, ARGV[arg_index], sequence_before + position)
+      local has_new_parents_only = store_as_child_and_parent(id, ARGV[arg_index], sequence_before + position)
       if has_new_parents_only then new_code_at[position] = EnqueueCode.STORED_WITH_PARENTS end
     end
   end
@@ -100,13 +105,13 @@ local function store_dependencies(codes)
   batch_write('ZADD', Key.parent_polls, writes.parent_polls)
   batch_write('ZADD', Key.pending_parents, writes.pending_parents)
   batch_write('ZADD', Key.children, writes.children)
-  return (string.gsub(codes, '().', new_code_at)) -- looks up each letter by its position
+  return (string.gsub(codes, '().', new_code_at)) -- replaces the letters whose position is in the table
 end
 
 -- A trigger is a child that is not a job, such as a hook.
 local function add_trigger(id, trigger)
   local parent = parse_parent(redis.call('HGET', Key.parents, id))
-  index_children(id, parent)
+  index_children(id, parent) -- a trigger cannot be inline, so the other children cannot stay inline
   set_flag(parent, ParentFlag.HAS_CHILDREN)
   save_parent(id, parent)
   redis.call('ZADD', Key.children, Score.LEXICAL, id .. ChildStatus.UNNOTIFIED .. trigger)

@@ -3,14 +3,17 @@
 --   stays until its children have finished.
 -- - As a child, it stops waiting, and deletes the pinned parents that no other child needs.
 --
--- finish.lua calls these hooks. The `record_` functions of finish_wrapper.lua write to the job event feed.
+-- The entry points are `before_job_finished`, `before_jobs_deleted` and `free_parents`, which finish.lua calls.
+-- `record_finished` and `record_deleted` (finish_wrapper.lua) write to the job event feed.
 --@include jobs/ack/delete_records dependencies/child_record dependencies/resolve_by_replay
 
+-- Deletes the `ChildRecord` of those jobs that still wait for parents.
 local function stop_waiting_for_parents(ids)
   if redis.call('EXISTS', Key.blocked_children) == 0 then return end
   for index, record in ipairs(batch_read('HMGET', Key.blocked_children, ids)) do
     if record then
-      index_parents(ids[index], record) -- also notes the child's pinned parents, for `free_parents`
+      -- Called for its side effect: it copies the child's pinned parents to where `free_parents` looks for them.
+      index_parents(ids[index], record)
       delete_child_record(ids[index])
     end
   end
@@ -45,7 +48,7 @@ local function remove_children(parent_ids, child_ids)
     if is_only_child then
       still_pinned[id] = nil
     else
-      local parent = still_pinned[id] or parse_parent(record)
+      local parent = still_pinned[id] or parse_parent(record) -- a parent can appear once per child
       local has_other_children = remove_child(id, parent, child_id)
       still_pinned[id] = has_other_children and parent or nil
     end
@@ -61,6 +64,7 @@ end
 -- Deletes the pinned parents that only these finished children needed. Maintenance deletes parents in other queues.
 local function free_parents(ids)
   if redis.call('EXISTS', Key.released_children) == 0 then return end
+  -- `Key.released_children` maps a child's id to a list: the child itself, and then its pinned parents.
   local released_ids, parent_ids, child_ids = {}, {}, {}
   for index, child_and_parents in ipairs(batch_read('HMGET', Key.released_children, ids)) do
     if child_and_parents then
@@ -84,28 +88,30 @@ local function free_parents(ids)
   delete_records(childless_ids)
 end
 
--- Records that a job finished. Returns whether it has children.
+-- Stores a job's final state in its `ParentRecord`, and has its children notified. Returns whether it has children.
 local function finish_parent(id, record, state)
   local parent = parse_parent(record)
+  -- A replay is a job that runs the failed job `parent.replayed` again. It has a record even without children.
   if state == ParentState.COMPLETED and parent.replayed ~= '' then resolve_by_replay(parent.replayed, id) end
   if not has_flag(parent, ParentFlag.HAS_CHILDREN) then
     redis.call('HDEL', Key.parents, id)
     return false
   end
-  index_children(id, parent)
+  index_children(id, parent) -- only members of `Key.children` can be marked as notified
   parent.state, parent.replayed = state, ''
   mark_for_notification(id, parent)
   return true
 end
 
--- Runs before jobs are deleted. A parent is only deleted on request, and counts as cancelled if it had not finished.
+-- Runs before jobs are deleted. Retention skips a job with children, so only a user's request deletes one. If it had
+-- not finished, its children are told that it was cancelled.
 local function before_jobs_deleted(ids)
   record_deleted(ids)
   for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
     local id, parent = ids[index], parse_parent(record)
     if record and has_flag(parent, ParentFlag.HAS_CHILDREN) then
-      -- The children could no longer find the parent, so move the inline dependencies into the sets.
-      index_family(id, parent)
+      -- Inline dependencies rely on the parent's record, which maintenance will delete. Move them to the sorted sets.
+      index_inline_dependencies(id, parent)
       set_flag(parent, ParentFlag.DELETED)
       if parent.state == ParentState.UNFINISHED then parent.state = ParentState.CANCELLED end
       redis.call('ZREM', Key.pinned_parents, id)
@@ -118,7 +124,8 @@ local function before_jobs_deleted(ids)
   free_parents(ids)
 end
 
--- Runs before a job is cancelled or dead-lettered. It may extend the retention in `final` (see `finish`).
+-- Runs before a job is cancelled or dead-lettered. `final` has its last state, error code and retention. This function
+-- changes that retention if it pins the job.
 local function before_job_finished(id, job, final)
   record_finished(id, final.state, job.attempts, final.code)
   local record = redis.call('HGET', Key.parents, id)
@@ -127,7 +134,7 @@ local function before_job_finished(id, job, final)
   local has_children = finish_parent(id, record, final.state)
   -- The job would be deleted at once, but its children still need it.
   if has_children and final.retention_ms == '0' then
-    final.retention_ms = ''
+    final.retention_ms = '' -- forever, until the parent is unpinned
     pin_parent(id, ParentFlag.JOB_EXPIRED)
   end
 end

@@ -1,12 +1,14 @@
--- Wraps a script that finishes jobs in a queue with dependencies or with the job event feed. It returns:
+-- Wraps a script that finishes jobs, in a queue that needs extra work when they finish: jobs (children) wait for other
+-- jobs (parents), or the feed, the stream of job events, is enabled. It returns:
 -- - reply: the script's own reply.
--- - finished_parents: the parents that have children to notify (see parent_record.lua).
+-- - finished_parents: the parents whose children the client must notify, from `finished_report` (parent_record.lua).
 -- - need: a `VariantNeed`, which tells the client whether to keep using this wrapper.
--- - 1 if feed events were written, which the client must relay.
+-- - has_events: 1 if events were written to the queue's outbox. The client must then copy them to the feed.
 --@include lib/now dependencies/parent_record dependencies/child_record streams/feed_moves
 
--- The script calls the `record_` functions to write a feed event when a job finishes, at most once per job.
-local is_recorded = {}
+-- The wrapped script calls the `record_` functions below to write the last event of a job. They call `flush_moves`
+-- first, so that the job's earlier state changes precede that event.
+local is_recorded = {} -- by job id. A job that is cancelled and then deleted must get only one event
 
 local function record_finished(id, state, attempts, code)
   if not feed_writer.is_on or is_recorded[id] then return end

@@ -2,17 +2,22 @@
 -- `ParentRecord` in the hash `Key.parents`, and its children are stored in one of two ways:
 -- - Inline: the record lists their ids. This is faster, and used for a few children from the parent's own enqueue call.
 -- - Indexed: each is a member of the sorted set `Key.children`, with a `ChildStatus` that says whether it was notified.
+--
+-- This file reads and writes those records, collects the finished parents for the script's reply, and pins parents: it
+-- keeps them past their retention while their children need them.
 --@include lib/now lib/batch
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 AssertType.hash(Key.parents)
 AssertType.sorted_set(Key.children)
 AssertType.sorted_set(Key.pending_notifications)
 AssertType.sorted_set(Key.pinned_parents)
 
 -- The most children that a reply lists, per parent and in total.
-local CHILDREN_MAX, REPORTED_MAX = 500, 2000
+local PARENT_REPORT_MAX, TOTAL_REPORT_MAX = 500, 2000
 -- The part of the reply that tells the client which children to notify. Each parent is `{ id, state, child... }`.
-local finished_report = { parents = {}, children_left = REPORTED_MAX }
+-- `free_child_slots` is the number of children that still fit.
+local finished_report = { parents = {}, free_child_slots = TOTAL_REPORT_MAX }
 
 -- Parent and child can be in different queues, so the sorted sets name the other job by its full id, `<queue>/<id>`.
 local queue_prefix = HashTag.queue(Key.parents) .. '/'
@@ -75,17 +80,18 @@ local function child_members(id, from, to, limit)
   return redis.call('ZRANGEBYLEX', Key.children, '[' .. id .. from, '(' .. id .. to, 'LIMIT', 0, limit)
 end
 
--- A failed parent is resolved when a replay of it completes. Children that know of the failure are then notified again.
+-- Returns the members of the children that do not know the parent's latest outcome. If a replay has resolved a failed
+-- parent by completing, that includes the children that know only of the failure.
 local function unnotified_children(id, parent, limit)
   local is_resolved = has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY)
-  local up_to_date = is_resolved and ChildStatus.NOTIFIED_OF_REPLAY or ChildStatus.NOTIFIED
-  return child_members(id, ChildStatus.UNNOTIFIED, up_to_date, limit)
+  local up_to_date_status = is_resolved and ChildStatus.NOTIFIED_OF_REPLAY or ChildStatus.NOTIFIED
+  return child_members(id, ChildStatus.UNNOTIFIED, up_to_date_status, limit)
 end
 
 -- Adds a finished parent to the reply, with as many unnotified children as still fit. Returns whether it has any.
 local function report_finished(id, parent)
-  if finished_report.children_left == 0 then return #unnotified_children(id, parent, 1) > 0 end
-  local members = unnotified_children(id, parent, math.min(CHILDREN_MAX, finished_report.children_left))
+  if finished_report.free_child_slots == 0 then return #unnotified_children(id, parent, 1) > 0 end
+  local members = unnotified_children(id, parent, math.min(PARENT_REPORT_MAX, finished_report.free_child_slots))
   if #members == 0 then return false end
   local resolved_flag = has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) and ParentFlag.RESOLVED_BY_REPLAY or ''
   local entry = { id, parent.state .. resolved_flag }
@@ -93,10 +99,12 @@ local function report_finished(id, parent)
     entry[#entry + 1] = ChildMember.child(member, id)
   end
   table.insert(finished_report.parents, entry)
-  finished_report.children_left = finished_report.children_left - #members
+  finished_report.free_child_slots = finished_report.free_child_slots - #members
   return true
 end
 
+-- Saves a finished parent and adds it to the reply. If the client fails to notify the children, maintenance finds the
+-- parent in `Key.pending_notifications`.
 local function mark_for_notification(id, parent)
   save_parent(id, parent)
   redis.call('ZADD', Key.pending_notifications, now_text, id)

@@ -2,15 +2,15 @@
 -- is in `Key.scheduled` with the due time `Time.NEVER`, and has a `ChildRecord` in `Key.blocked_children`.
 --@include dependencies/child_record jobs/waiting/add_waiting
 
--- Builds the header of a waiting child without reading its definition, which includes the payload. Returns nil if the
--- job no longer waits.
+-- Returns a substitute for the header of a child's definition, with the fields needed to move the job. Reading the real
+-- one would also read the payload. Returns nil if the job is no longer blocked.
 local function waiting_header(id, priority)
   local sequence = redis.call('ZSCORE', Key.waiting_index, id)
   if not sequence then return end
   local header = {
     sequence = Format.sequence(sequence),
     priority = priority,
-    deadline = '',
+    deadline = '', -- leaves the job's entry in `Key.deadlines` as it is
     run_at = now_text,
     created = now_text,
   }
@@ -36,6 +36,8 @@ end
 
 -- The functions below take a list of dependencies. Each has a `child_id`, and a `parent_id` if the parent is in this
 -- queue. A job can appear in several of them.
+
+-- Returns one field of each dependency.
 local function pluck(dependencies, field)
   local values = {}
   for index = 1, #dependencies do
@@ -44,7 +46,8 @@ local function pluck(dependencies, field)
   return values
 end
 
--- Returns the records of the children that still wait, by id. Ensures that `Key.pending_parents` has their parents.
+-- Returns the records of the children that still wait, by id. If a record itself lists the child's parents, they are
+-- moved to `Key.pending_parents`, so that the caller has only one place to update.
 local function load_blocked_children(dependencies)
   local child_records = {}
   for index, record in ipairs(batch_read('HMGET', Key.blocked_children, pluck(dependencies, 'child_id'))) do
@@ -71,8 +74,8 @@ local function remember_expired_parents(dependencies)
   batch_write('HSET', Key.released_children, fields)
 end
 
--- Releases the children that have no pending parent left, and returns whether there were any. The first dependency of
--- each such child gets the result in its `code`.
+-- Releases the children that have no pending parent left, and returns whether there were any. For the reply of
+-- dependency_notify.lua, it sets `code` to a `NotifyCode` in the first dependency of each such child.
 local function release_unblocked(dependencies, child_records)
   local is_checked, unblocked_ids = {}, {}
   for _, dependency in ipairs(dependencies) do

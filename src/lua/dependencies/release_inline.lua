@@ -1,6 +1,11 @@
 -- The fast path for completing parent jobs whose dependencies are inline: the parent's record lists its children, and
 -- each child's record lists its parents. Small graphs from one enqueue call are stored this way. A child is released
 -- (queued or scheduled) when the records of all its parents say that they have completed.
+--
+-- The entry point is `complete_parents`, at the end. It passes two tables to the other functions:
+-- - children: the id of a waiting child -> `{ record, sequence, parent_ids }`.
+-- - completed: the id of a completed parent -> 'retained', or 'expired' if it is past its retention and is stored only
+--   for its children.
 --@include lib/move_hook dependencies/release_child
 
 -- One table holds these functions, because the ack script is close to Lua's limit of 200 local variables.
@@ -58,7 +63,7 @@ function inline_path.check_parents(child, completed)
   return true, expired_parents
 end
 
--- Has the effect of `release_child` for each id. In a plain queue, children that can run at once share their writes.
+-- Has the effect of `release_child` for each id. Except in a topic, children that can run at once share their writes.
 function inline_path.release_in_bulk(ids, children)
 --@if topic
   for _, id in ipairs(ids) do
@@ -73,8 +78,8 @@ function inline_path.release_in_bulk(ids, children)
       release_child(id, child.record)
     elseif redis.call('ZREM', Key.scheduled, Delayed.member(child.sequence, priority, id)) == 1 then
       add_pair(run_fields, id, format_run(first_run({ sequence = child.sequence, run_at = now_text })))
-      add_pair(ready_members, -priority, now_text .. child.sequence .. id)
-      if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
+      add_pair(ready_members, -priority, now_text .. child.sequence .. id) -- the score and the `Entry`
+      if move_feed then move_feed.add_move(id, FeedState.QUEUED) end -- for the job event feed
     end
   end
   batch_write('HSET', Key.runs, run_fields)
@@ -84,15 +89,16 @@ end
 
 -- Releases the children whose parents have all completed, and returns whether there were any.
 function inline_path.release_unblocked(children, completed)
-  local released_ids, ended_polls, expired_parent_fields = {}, {}, {}
+  local released_ids, ids_to_stop_polling, expired_parent_fields = {}, {}, {}
   for id, child in pairs(children) do
     local is_unblocked, expired_parents = inline_path.check_parents(child, completed)
     if is_unblocked then
       released_ids[#released_ids + 1] = id
       if expired_parents == '' then
-        ended_polls[#ended_polls + 1] = id
+        ids_to_stop_polling[#ids_to_stop_polling + 1] = id
       else
-        -- The child deletes these parents when it finishes. Its poll stays, so that maintenance finds them otherwise.
+        -- The child deletes these parents when it finishes. In case it does not, it stays in `Key.parent_polls`, the
+        -- children that maintenance checks periodically.
         add_pair(expired_parent_fields, id, full_id(id) .. expired_parents)
       end
     end
@@ -100,7 +106,7 @@ function inline_path.release_unblocked(children, completed)
   inline_path.release_in_bulk(released_ids, children)
   batch_write('HSET', Key.released_children, expired_parent_fields)
   batch_write('HDEL', Key.blocked_children, released_ids)
-  batch_write('ZREM', Key.parent_polls, ended_polls)
+  batch_write('ZREM', Key.parent_polls, ids_to_stop_polling)
   return #released_ids > 0
 end
 
@@ -109,11 +115,10 @@ end
 function inline_path.complete_parents(parent_records, is_retained)
   local child_lists = {}
   for id, record in pairs(parent_records) do
-    child_lists[id] = ParentRecord.inline_children_if_new(record)
+    child_lists[id] = ParentRecord.inline_children_if_new(record) -- nil unless the record is still as enqueued
   end
   local children = inline_path.read_children(child_lists)
 
-  -- By parent id: 'retained', or 'expired' if its retention is over and it is stored only for its children.
   local completed, parent_fields = {}, {}
   local completed_record = is_retained and ParentRecord.COMPLETED or ParentRecord.COMPLETED_AND_EXPIRED
   for id, child_list in pairs(child_lists) do

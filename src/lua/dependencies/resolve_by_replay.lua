@@ -13,18 +13,18 @@ end
 -- rejects some metadata that JSON.stringify writes, such as a lone surrogate.
 local function replayed_job(definition)
   local options = Definition.options_without_braces(definition) or ''
-  -- Metadata can have its own `replayOf` field, so remove escapes, then braces in strings, then nested objects.
-  options = string.gsub(options, '\\.', '')
+  -- Metadata can have its own `replayOf` field, so remove the nested objects before searching.
+  options = string.gsub(options, '\\.', '') -- escaped characters, so that each remaining quote delimits a string
   options = string.gsub(options, '"[^"]*"', function(text)
-    return (string.gsub(text, '[{}]', ''))
+    return (string.gsub(text, '[{}]', '')) -- braces inside strings, so that the remaining braces are balanced
   end)
-  options = string.gsub(options, '%b{}', '')
+  options = string.gsub(options, '%b{}', '') -- nested objects
   return id_in_this_queue(string.match(options, '"replayOf":"([^"]*)"') or '')
 end
 
 -- Resolves the job `id`. If that job was itself a replay, its original is resolved too, and so on.
 local function resolve_by_replay(id, replay_id)
-  local CHAIN_MAX = 100
+  local CHAIN_MAX = 100 -- limits how long one call can block Redis
   for _ = 1, CHAIN_MAX do
     local has_failed = RunRecord.is_cancelled_or_dead(redis.call('HGET', Key.runs, id) or '')
     local definition = has_failed and redis.call('HGET', Key.definitions, id)
@@ -34,6 +34,7 @@ local function resolve_by_replay(id, replay_id)
     -- Insert the replay as the first field of the JSON object.
     local other_fields = settings and ',' .. string.sub(settings, 2) or '}'
     redis.call('HSET', Key.retry_settings, id, RetrySettings.RESOLVED_BY_PREFIX .. replay_id .. '"' .. other_fields)
+    -- Have the children notified again. That takes a status per child, which `index_children` creates.
     local parent = parse_parent(redis.call('HGET', Key.parents, id))
     if has_flag(parent, ParentFlag.HAS_CHILDREN) then
       index_children(id, parent)

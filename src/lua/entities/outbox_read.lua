@@ -1,4 +1,6 @@
 -- Reads the oldest jobs that wait in this queue's outbox for one target queue.
+-- The outbox holds the jobs that completions have enqueued, until a client delivers them to their target queues. It is
+-- a sorted set of `<target> <number> <job>`, so the jobs for one target form a range, oldest first.
 --
 --! keys: outbox
 --! args:

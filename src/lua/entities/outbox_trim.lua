@@ -1,4 +1,6 @@
 -- Removes delivered jobs from this queue's outbox. It selects them by number, so a late call removes no newer job.
+-- The outbox holds the jobs that completions have enqueued, until a client delivers them to their target queues. It is
+-- a sorted set of `<target> <number> <job>`, so the jobs for one target form a range, oldest first.
 --
 --! keys: outbox
 --! args:
@@ -7,7 +9,8 @@
 --! returns: the number of jobs removed
 --! flags: allow-oom
 
--- Ranks take the place of ZREMRANGEBYLEX, which existing ACL users may not run.
+-- The ACL rules of existing deployments may deny ZREMRANGEBYLEX, so remove the range by rank. The rank of a bound is
+-- the number of members before it.
 local delivered_end = '(' .. OutboxMember.prefix(target, last_number) .. SortsAfter.SPACE
 local first_rank = redis.call('ZLEXCOUNT', Key.outbox, '-', '(' .. target .. ' ')
 local end_rank = redis.call('ZLEXCOUNT', Key.outbox, '-', delivered_end)

@@ -17,6 +17,10 @@ export const ArgCount = {
   NOTIFICATION: 7,
   SEND_ORDER: 2,
   EFFECT: 4,
+  ENTITY: 2,
+  SIGNAL: 4,
+  RELAYED_EVENT: 3,
+  CONSUMER_GROUP: 3,
 } as const
 
 /** Positions in the reply of an enqueue, counted from 1. A claim has its codes and flags at the same positions. */

@@ -108,7 +108,9 @@ export const Counter = {
  * `<created 13> <sequence 14> <priority> <deadline or empty> <run_at or empty>`.
  */
 export const Definition = {
+  DEFAULT_PRIORITY: '0',
   DEFAULT_HEADER_END: ' 0  \n', // priority 0, no deadline, no run time
+  EMPTY_OPTIONS_LENGTH: '{}'.length,
   RESUMED_OPTIONS_START: '{"resumed":true', // tells the first claim that the job already has signals
   header_fields: capture('^(%d+) (%d+) (%-?%d+) (%-?%d*) (%-?%d*)\n'),
   created: slice(1, 13),
@@ -244,6 +246,7 @@ export const Holders = {
  * line `><id>` per replay that continues the job. The prefix means that the job was deleted.
  */
 export const StepHeader = {
+  COUNT_DIGITS_MAX: 6,
   DELETED_PREFIX: '-',
   REPLAY_PREFIX: '\n>',
   each_replay: eachMatch('\n>([^\n]+)'),
@@ -252,6 +255,9 @@ export const StepHeader = {
   has_checkpoint: matches('^[1-9]'),
   awaits_signal: matches('\n'),
 }
+
+/** A chunk of live output: `<number of its last value> <data>`. */
+export const OutputChunk = { COUNT_DIGITS_MAX: 9, last_value: capture('^%d+'), last_value_if_valid: capture('^(%d+) ') }
 
 /** The name of a field of `Key.steps`: a `StepField`, a number or digest, and the job's id. */
 export const StepFieldName = {
@@ -447,6 +453,12 @@ export const Sender = { RELAY_PREFIX: 'from ', is_relay: matches('^from ') }
 
 /** `<updated 13> <full id of the job that wrote it>\n<version and timers as JSON>\n<Encoding><state>` */
 export const EntityRecord = { writer: capture('^%d+ ([^\n]+)'), without_state: capture('^[^\n]*\n?[^\n]*\n?') }
+
+/** entity_read.lua takes two arguments per entity, after `offset` other arguments. */
+export const EntityArgs = {
+  name: (args, offset, position) => `${args}[${offset} + (${position}) * 2 - 1]`,
+  known_writer: (args, offset, position) => `${args}[${offset} + (${position}) * 2]`,
+} satisfies Record<string, Accessor>
 
 /** `<target queue> <number 16> <a JSON list with the job>`, with score 0. */
 export const OutboxMember = {

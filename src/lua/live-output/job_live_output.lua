@@ -8,8 +8,10 @@
 --! args per job:
 --!   id
 --!   after  the number of the last value that the reader has
---! returns: per job that fits, nil if it does not exist, or its `StateCode`, the number of its last value, and the
---!   chunks
+--! returns: per job that fits, nil if it does not exist or
+--!   state       its `StateCode`
+--!   last_value  the number of its last value
+--!   chunks      a page, from the first chunk that has an unread value
 --! flags: no-writes
 --@include jobs/read/read_states live-output/output_header
 
@@ -19,7 +21,7 @@ local reply_chunks, reply_bytes = 0, 0
 -- Returns a chunk and its end.
 local function read_chunk(header, number)
   local chunk = redis.call('HGET', Key.steps, chunk_field(header, number))
-  local chunk_end = tonumber(string.match(chunk or '', '^(%d+) '))
+  local chunk_end = tonumber(OutputChunk.last_value_if_valid(chunk or ''))
   if not chunk_end then error({ err = 'HOLDFAST_DAMAGED a chunk of live output is missing or malformed' }) end
   return chunk, chunk_end
 end
@@ -27,8 +29,8 @@ end
 -- Returns the number of the first chunk with an unread value, by binary search.
 local function find_first_chunk(header, after)
   -- Every chunk has at least one value. So at most `unread` chunks are unread, and at most `after` have been read.
-  local unread = header.last - after
-  local low, high = math.max(1, header.count - unread + 1), math.min(header.count, after + 1)
+  local unread = header.last_value - after
+  local low, high = math.max(1, header.chunk_count - unread + 1), math.min(header.chunk_count, after + 1)
   while low < high do
     local middle = math.floor((low + high) / 2)
     local _, chunk_end = read_chunk(header, middle)
@@ -41,11 +43,12 @@ local function find_first_chunk(header, after)
   return low
 end
 
--- Chunks are read one by one, because each can be as large as a page.
+-- Returns one job's page, and adds its size to the reply's totals. Chunks are read one by one, because each can be as
+-- large as a page.
 local function read_chunks(header, after)
   local chunks, bytes = {}, 0
-  if after >= header.last then return chunks end
-  for number = find_first_chunk(header, after), header.count do
+  if after >= header.last_value then return chunks end
+  for number = find_first_chunk(header, after), header.chunk_count do
     chunks[#chunks + 1] = read_chunk(header, number)
     bytes = bytes + #chunks[#chunks]
     if #chunks >= page_chunks or bytes >= page_bytes then break end
@@ -61,7 +64,7 @@ local function read_page(id, after)
   -- Output with another sequence number belongs to an earlier job with the same id.
   local is_own = header and header.sequence == RunRecord.unpadded_sequence(redis.call('HGET', Key.runs, id) or '')
   if not is_own then return { state, 0, {} } end
-  return { state, header.last, read_chunks(header, after) }
+  return { state, header.last_value, read_chunks(header, after) }
 end
 
 local reply = {}

@@ -1,12 +1,20 @@
--- A job's live output is a series of values, numbered from 1 and stored in chunks. A chunk's end is the number of its
--- last value. Chunks are fields of `Key.steps` (see `StepField`), so the scripts that finish jobs need no further key.
+-- A job's live output is a series of values, numbered from 1 and stored in chunks. The chunks and one header per job
+-- are fields of `Key.steps`, the hash that also has step results, so the scripts that delete jobs need no further key.
 --
--- The header is `<sequence> <chunk count> <end of the last chunk> <total bytes>`. The sequence is the job's number in
--- enqueue order, and separates its chunks from those of an earlier job with the same id.
+-- The header is `<sequence> <chunk count> <number of the last value> <total bytes>`. The sequence is the job's number
+-- in enqueue order, and separates its chunks from those of an earlier job with the same id.
+
+-- Returns nil for a missing or malformed header.
 local function parse_output_header(id, text)
-  local sequence, count, last, bytes = string.match(text or '', '^(%d+) (%d+) (%d+) (%d+)$')
-  if not sequence or #count > 9 then return nil end
-  return { id = id, sequence = sequence, count = tonumber(count), last = tonumber(last), bytes = tonumber(bytes) }
+  local sequence, chunk_count, last_value, bytes = string.match(text or '', '^(%d+) (%d+) (%d+) (%d+)$')
+  if not sequence or #chunk_count > OutputChunk.COUNT_DIGITS_MAX then return nil end
+  return {
+    id = id,
+    sequence = sequence,
+    chunk_count = tonumber(chunk_count),
+    last_value = tonumber(last_value),
+    bytes = tonumber(bytes),
+  }
 end
 
 local function output_header_field(id)

@@ -11,22 +11,23 @@ local DELETIONS_PER_CHUNK = 4
 local BYTES_PER_DELETION = 4096
 
 local function format_output_header(header)
-  return string.format('%s %.0f %.0f %.0f', header.sequence, header.count, header.last, header.bytes)
+  return string.format('%s %.0f %.0f %.0f', header.sequence, header.chunk_count, header.last_value, header.bytes)
 end
 
 -- Deletes the header in `field`, and as many chunks as `deletions_left` allows. Maintenance deletes the other chunks.
 function step_store.delete_output(field, id, header_text)
   local header, fields = parse_output_header(id, header_text), { field }
-  local average_bytes = header and header.count > 0 and math.floor(header.bytes / header.count)
-  while header and header.count > 0 and step_store.deletions_left > 0 do
-    fields[#fields + 1] = chunk_field(header, header.count)
-    header.count, header.bytes = header.count - 1, header.bytes - average_bytes
+  -- Delete from the last chunk backwards. Chunks are not read, so their cost is estimated from their average size.
+  local average_bytes = header and header.chunk_count > 0 and math.floor(header.bytes / header.chunk_count)
+  while header and header.chunk_count > 0 and step_store.deletions_left > 0 do
+    fields[#fields + 1] = chunk_field(header, header.chunk_count)
+    header.chunk_count, header.bytes = header.chunk_count - 1, header.bytes - average_bytes
     local cost = DELETIONS_PER_CHUNK + math.floor(average_bytes / BYTES_PER_DELETION)
     step_store.deletions_left = step_store.deletions_left - cost
   end
   batch_write('HDEL', Key.steps, fields)
   redis.call('ZREM', Key.step_index, field)
-  if not header or header.count == 0 then return end
+  if not header or header.chunk_count == 0 then return end
   -- Chunks remain. Their header moves to another field, so that a new job with this id does not see them.
   local deleted_field = StepFieldName.of(StepField.DELETED_OUTPUT, header.sequence, id)
   redis.call('HSET', Key.steps, deleted_field, format_output_header(header))
@@ -37,6 +38,7 @@ end
 -- value, by which a resent chunk is recognised.
 function step_store.append_output(id, run_record, list, first_index, count)
   local field = output_header_field(id)
+  -- The job's number in enqueue order tells its output from that of an earlier job with the same id.
   local sequence = RunRecord.unpadded_sequence(run_record or '') or '0'
   local fields = {}
   local header_text = redis.call('HGET', Key.steps, field)
@@ -44,17 +46,17 @@ function step_store.append_output(id, run_record, list, first_index, count)
   if not header or header.sequence ~= sequence then
     -- A release without live output deleted an earlier job with this id, and left its chunks behind.
     if header then step_store.delete_output(field, id, header_text) end
-    header = { id = id, sequence = sequence, count = 0, last = 0, bytes = 0 }
+    header = { id = id, sequence = sequence, chunk_count = 0, last_value = 0, bytes = 0 }
   end
 
-  local is_new = header.count == 0
+  local is_new = header.chunk_count == 0
   for index = first_index, first_index + count - 1 do
     local chunk = list[index]
-    local chunk_end = tonumber(string.match(chunk, '^%d+'))
+    local chunk_end = tonumber(OutputChunk.last_value(chunk))
     -- @guard redis-output-ignores-resent-chunk
-    if chunk_end > header.last then
-      header.count, header.last, header.bytes = header.count + 1, chunk_end, header.bytes + #chunk
-      add_pair(fields, chunk_field(header, header.count), chunk)
+    if chunk_end > header.last_value then
+      header.chunk_count, header.last_value, header.bytes = header.chunk_count + 1, chunk_end, header.bytes + #chunk
+      add_pair(fields, chunk_field(header, header.chunk_count), chunk)
     end
   end
   if #fields == 0 then return end

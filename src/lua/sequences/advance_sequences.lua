@@ -1,15 +1,21 @@
--- Removes jobs from their sequences, and releases the next job of each.
+-- Removes jobs from their sequences, and releases (queues or schedules) the next job of each. A sequence is the jobs
+-- that share a sequence key. They run one at a time, in enqueue order.
 --
--- `Key.sequences` sorts the unfinished jobs by the digest of their sequence key, and then in enqueue order. The first
--- job of a sequence, its head, is an ordinary job. The others are blocked like the follow-up of a debounced job: they
--- are in `Key.scheduled` with the score `Time.NEVER`, and their definitions have their real run times.
+-- - number: a job's number in the enqueue order of its queue. The header of its definition calls it `sequence`.
+-- - member: `<digest of the key><number><id>`. The sorted set `Key.sequences` has one per unfinished job.
+-- - position: `<digest><number>`, by job id in `Key.sequence_positions`. The next job's number and id follow if that
+--   job has the default priority and no delay.
+-- - head: the first job of a sequence, which is an ordinary job. The others are blocked: they are in `Key.scheduled`
+--   with the score `Time.NEVER`, and their definitions have their real run times.
+--
+-- The entry points are `leave_sequences`, for jobs that finish or are deleted, and `advance_sequences`, for repairs.
 --@include lib/now lib/batch lib/job_record lib/move_hook
 
--- The most lost jobs that one batch drops. Maintenance drops the rest.
+-- A job is lost if it is still in its sequence although it was deleted by hand, is corrupt, or was finished by an older
+-- version that does not know sequences. One call of `advance_sequences` drops this many, and maintenance the rest.
 local LOST_JOBS_MAX = 300
 
--- A job is lost if it was deleted by hand, is corrupt, or was finished by a release that does not know sequences. While
--- it has a lease, its handler may still be running.
+-- `header` is nil for a deleted or corrupt job. A job with a lease is never lost, because its handler may still run.
 local function is_lost(id, header)
   if redis.call('ZSCORE', Key.leases, id) then return false end
   return not header or RunRecord.is_finished(redis.call('HGET', Key.runs, id) or '')
@@ -21,7 +27,7 @@ local function drop_lost(id, member)
   redis.call('ZREM', Key.waiting_index, id)
   if redis.call('HEXISTS', Key.definitions, id) == 0 then redis.call('HDEL', Key.runs, id) end
   -- The priority of a deleted job is unknown, so this finds only a job with the default priority.
-  redis.call('ZREM', Key.scheduled, Delayed.member(SequenceMember.number(member), '0', id))
+  redis.call('ZREM', Key.scheduled, Delayed.member(SequenceMember.number(member), Definition.DEFAULT_PRIORITY, id))
 end
 
 -- Collects the writes that release a blocked job. The job is already in the indexes of waiting jobs.
@@ -29,6 +35,7 @@ local function release_head(changes, id, header, scheduled_member)
   local is_due = header.run_at == '' or tonumber(header.run_at) <= now
   if is_due then
     changes.unscheduled[#changes.unscheduled + 1] = scheduled_member
+    -- The score is the negated priority. The usual 0 stays a string, which saves converting it twice.
     add_pair(changes.ready, header.priority == '0' and '0' or -header.priority, now_text .. header.sequence .. id)
   else
     add_pair(changes.scheduled, header.run_at, scheduled_member)
@@ -38,7 +45,7 @@ local function release_head(changes, id, header, scheduled_member)
   if move_feed then move_feed.add_move(id, is_due and FeedState.QUEUED or FeedState.SCHEDULED) end
 end
 
--- Releases the first job of a sequence if it is blocked.
+-- Releases the head of a sequence if it is blocked. If it is lost, drops it and tries the next job.
 local function advance_sequence(changes, digest)
   local min, max = '[' .. digest, '(' .. digest .. SortsAfter.DIGITS
   local member = redis.call('ZRANGEBYLEX', Key.sequences, min, max, 'LIMIT', '0', '1')[1]
@@ -56,13 +63,12 @@ local function advance_sequence(changes, digest)
   end
 end
 
--- Takes a list of texts that start with a digest. Returns whether a job was released, and how many lost jobs were
--- dropped.
-local function advance_sequences(positions)
+-- Advances each of these sequences once. Returns whether a job was released, and how many lost jobs were dropped.
+local function advance_sequences(digests_or_positions)
   local changes = { unscheduled = {}, scheduled = {}, ready = {}, runs = {}, lost_count = 0 }
   local is_advanced = {}
-  for _, position in ipairs(positions) do
-    local digest = SequenceMember.digest(position)
+  for _, digest_or_position in ipairs(digests_or_positions) do
+    local digest = SequenceMember.digest(digest_or_position)
     if not is_advanced[digest] then advance_sequence(changes, digest) end
     is_advanced[digest] = true
   end
@@ -81,22 +87,26 @@ local function release_next_jobs(positions)
     ids[index] = SequencePosition.next_id(positions[index])
   end
   for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
-    -- A job with a run record was edited or has finished.
+    -- A next job that has a run record was edited or has finished, so the position is out of date.
     local number = not run_record and ids[index] ~= '' and SequencePosition.next_number(positions[index])
-    if number then scheduled_members[#scheduled_members + 1] = Delayed.member(number, '0', ids[index]) end
-    numbers[index] = number
+    if number then
+      scheduled_members[#scheduled_members + 1] = Delayed.member(number, Definition.DEFAULT_PRIORITY, ids[index])
+    end
+    numbers[index] = number -- false if the fast path does not apply
   end
   if #scheduled_members == 0 then return positions end
+  -- Unblock the next jobs. If ZREM misses one, that job was deleted, and the definitions must tell which one.
   local is_any_deleted = redis.call('ZREM', Key.scheduled, unpack(scheduled_members)) < #scheduled_members
 
-  local runs, ready, remaining, length = {}, {}, {}, 0
+  local runs, ready, remaining, list_length = {}, {}, {}, 0
   for index = 1, #ids do
     local id, number = ids[index], numbers[index]
+    -- Comparing the number also detects a new job that has reused the id.
     local is_deleted = is_any_deleted and Definition.sequence(redis.call('HGET', Key.definitions, id) or '') ~= number
     if number and not is_deleted then
-      length = length + 2
-      runs[length - 1], runs[length] = id, RunRecord.unclaimed(number, now_text, now_text)
-      ready[length - 1], ready[length] = '0', now_text .. number .. id
+      list_length = list_length + 2
+      runs[list_length - 1], runs[list_length] = id, RunRecord.unclaimed(number, now_text, now_text)
+      ready[list_length - 1], ready[list_length] = Definition.DEFAULT_PRIORITY, now_text .. number .. id
       if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
     else
       remaining[#remaining + 1] = positions[index]
@@ -107,8 +117,8 @@ local function release_next_jobs(positions)
   return remaining
 end
 
--- Ignores jobs that are in no sequence. Only a head can run, so completed jobs are known to be heads. Returns whether a
--- job was released.
+-- Removes these jobs from their sequences, if they have any, and returns whether a job was released. Only a head can
+-- run, so jobs that `are_completed` were heads, and try `release_next_jobs` first.
 local function leave_sequences(ids, are_completed)
   local members, positions, count = {}, {}, 0
   for index, position in ipairs(batch_read('HMGET', Key.sequence_positions, ids)) do
@@ -121,5 +131,6 @@ local function leave_sequences(ids, are_completed)
   batch_write('ZREM', Key.sequences, members)
   batch_write('HDEL', Key.sequence_positions, ids)
   local remaining = are_completed and release_next_jobs(positions) or positions
+  -- If fewer positions remain, the fast path has released a job.
   return advance_sequences(remaining) or #remaining < count
 end

@@ -1,26 +1,37 @@
--- Appends the new jobs of an enqueue to their sequences. advance_sequences.lua explains how they are stored.
+-- Appends the new jobs of an enqueue to their sequences. A sequence is the jobs that share a sequence key. They run one
+-- at a time, in enqueue order. The enqueue calls `join_sequence` per job, and then `save_sequences`.
+--
+-- - `Key.sequences` is a sorted set with a member `<digest of the key><number><id>` per unfinished job. The number
+--   counts the jobs of the queue, so each sequence is one range in enqueue order.
+-- - `Key.sequence_positions` maps a job's id to its position, `<digest><number>`.
 --@include lib/batch
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 AssertType.sorted_set(Key.sequences)
 AssertType.hash(Key.sequence_positions)
+
 -- The last `SequenceMember` of each sequence that this call has appended to, and the arguments for `save_sequences`.
 local last_member_by_key, new_members, new_positions = {}, {}, {}
 
--- Returns whether the job has to wait for an earlier job. `number` is its sequence number in the queue.
+-- Appends a job, and returns whether it has to wait for an earlier job. `spec` has its priority and run time.
 local function join_sequence(id, key, number, spec)
-  local previous = last_member_by_key[key]
-  local digest = SequenceMember.digest(previous or redis.sha1hex(key))
-  if not previous then
+  local predecessor = last_member_by_key[key]
+  -- A member starts with the digest, so a known member saves hashing the key again.
+  local digest = SequenceMember.digest(predecessor or redis.sha1hex(key))
+  if not predecessor then
+    -- Read the last stored member of the sequence.
     local max, min = '(' .. digest .. SortsAfter.DIGITS, '[' .. digest
-    previous = redis.call('ZRANGE', Key.sequences, max, min, 'BYLEX', 'REV', 'LIMIT', '0', '1')[1]
+    predecessor = redis.call('ZRANGE', Key.sequences, max, min, 'BYLEX', 'REV', 'LIMIT', '0', '1')[1]
   end
   last_member_by_key[key] = digest .. number .. id
-  add_pair(new_members, '0', last_member_by_key[key])
+  add_pair(new_members, Score.LEXICAL, last_member_by_key[key])
   add_pair(new_positions, id, digest .. number)
-  if previous and spec.priority == '0' and spec.run_at <= now then
-    add_pair(new_positions, SequenceMember.id(previous), SequenceMember.position(previous) .. number .. id)
+  -- Append a job with default settings to the position of the job before it. When that job completes, it can then
+  -- release this one without searching for it or reading its definition.
+  if predecessor and spec.priority == Definition.DEFAULT_PRIORITY and spec.run_at <= now then
+    add_pair(new_positions, SequenceMember.id(predecessor), SequenceMember.position(predecessor) .. number .. id)
   end
-  return previous ~= nil
+  return predecessor ~= nil
 end
 
 local function save_sequences()

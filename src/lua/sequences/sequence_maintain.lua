@@ -1,5 +1,7 @@
--- Deletes old receipts, and repairs one page of sequences. A sequence needs repair if its first job was deleted by
--- hand, or was finished by a release that does not know sequences.
+-- Does two kinds of maintenance for a queue:
+-- - It repairs one page of sequences, which are jobs that share a key and run one at a time. A sequence is stuck if its
+--   first job is lost: deleted by hand, or finished by an older version that does not know sequences.
+-- - It deletes old receipts. A receipt has the number of a client's last enqueued job, by which resends are recognised.
 --
 --! keys: meta definitions runs ready scheduled waiting_index leases sequences sequence_positions receipts receipt_times
 --!   feed
@@ -7,14 +9,15 @@
 --!   limit         the most sequences to check, and the most receipts to delete
 --!   retention_ms  how long to retain a receipt
 --! returns:
---!   has_released  1 if a job was released
+--!   has_released  1 if a repair has unblocked a job
 --!   has_more      1 if another call is likely to find more work
 --! flags: allow-oom
 --@include lib/now lib/batch lib/permissions streams/feed_moves sequences/advance_sequences
 
 local page_size = tonumber(limit)
 
--- Returns the digests of the sequences after the stored cursor.
+-- Returns the next sequences after the stored cursor, as the digests of their keys. A member of `Key.sequences` starts
+-- with that digest and a number, so each read skips all jobs of the previous sequence.
 local function read_page()
   local digests, cursor = {}, redis.call('HGET', Key.meta, Meta.REPAIR_CURSOR)
   while #digests < page_size do
@@ -41,6 +44,7 @@ local function expire_receipts()
   return #senders == page_size
 end
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 for _, set in ipairs({ Key.ready, Key.scheduled, Key.waiting_index, Key.leases, Key.sequences }) do
   AssertType.sorted_set(set)
 end
@@ -52,7 +56,8 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 local digests = read_page()
 local has_more_receipts = expire_receipts()
 local has_released, lost_count = advance_sequences(digests)
+-- At this limit, `advance_sequences` may have left lost jobs behind, so the next call repeats the page.
 if lost_count < LOST_JOBS_MAX then move_cursor_past(digests) end
 if redis.call('EXISTS', Key.sequences, Key.receipt_times) == 0 then redis.call('HDEL', Key.meta, Meta.HAS_SEQUENCES) end
-feed_writer.write()
+feed_writer.write() -- the job events of the unblocked jobs
 return { has_released and 1 or 0, (has_more_receipts or lost_count > 0) and 1 or 0 }

@@ -1,10 +1,13 @@
--- Reads the unfinished jobs of one sequence.
+-- Reads the unfinished jobs of one sequence. A sequence is the jobs that share a sequence key. They run one at a time,
+-- in enqueue order.
+-- The sorted set `Key.sequences` has a member `<digest of the key><job number><id>` per job, so a sequence is one
+-- range. A job's position is its member without the id.
 --
 --! keys: sequences sequence_positions
 --! args:
 --!   sequence_key
 --!   limit  the most ids to return
---!   id     the job whose position is wanted, or empty
+--!   id     the job for which to count `ahead`, or empty
 --! returns:
 --!   ids     the first jobs, in order
 --!   length  the number of jobs

@@ -13,11 +13,13 @@ local function parse_checkpoint_header(id, text)
     is_new = not text,
   }
   if not text then return header end
+  -- All fields are nil if the text is malformed. Otherwise `deleted_mark` is DELETED_PREFIX or empty.
   local deleted_mark, last, signal_count, unconsumed, lines = StepHeader.fields(text)
-  if not deleted_mark or #last > 6 or #signal_count > 6 then
+  if not deleted_mark or #last > StepHeader.COUNT_DIGITS_MAX or #signal_count > StepHeader.COUNT_DIGITS_MAX then
     header.is_corrupt = true
     return header
   end
+  -- A deleted job keeps a marked header until maintenance has deleted all its fields.
   header.is_deleted = deleted_mark == StepHeader.DELETED_PREFIX
   header.last, header.signal_count, header.unconsumed = tonumber(last), tonumber(signal_count), unconsumed
   -- The lines of the awaited names come first, and those of the replays last.

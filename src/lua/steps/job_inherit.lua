@@ -1,5 +1,6 @@
--- Stores the checkpoints and signals that a replay (a new job that continues a finished one) takes over, before the
--- replay is enqueued. Called with neither, it deletes them again, for a replay that was rejected.
+-- A replay is a new job that continues a finished one. It inherits that job's checkpoints (stored step results) and
+-- signals (messages to the job). This script stores them before the replay is enqueued.
+-- If the enqueue is then rejected, the client calls it again without checkpoints or signals, which deletes them.
 --
 --! keys: definitions steps step_index
 --! args:
@@ -14,16 +15,19 @@ local ARGS_PER_SIGNAL = 3
 local first_checkpoint = args_read + 1
 local first_signal = first_checkpoint + checkpoint_count * ArgCount.CHECKPOINT
 if (#ARGV + 1 - first_signal) % ARGS_PER_SIGNAL ~= 0 then return redis.error_reply('HOLDFAST_ARGUMENTS job_inherit') end
+
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 check_checkpoints(ARGV, first_checkpoint, checkpoint_count)
 AssertType.sorted_set(Key.step_index)
 check_permissions(Key.definitions, MOVE_COMMANDS)
 if redis.call('HEXISTS', Key.definitions, id) == 1 then return 0 end
 
 local store = get_step_store()
-if #ARGV == args_read then
+if #ARGV == args_read then -- no checkpoints and no signals
   store.drop({ id })
   return 1
 end
+-- The store buffers the checkpoints (`record`) and the signals until `save`.
 store.record(id, ARGV, first_checkpoint, checkpoint_count)
 for first = first_signal, #ARGV, ARGS_PER_SIGNAL do
   local signal_key, name, value = unpack(ARGV, first, first + ARGS_PER_SIGNAL - 1)

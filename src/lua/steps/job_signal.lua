@@ -12,34 +12,39 @@
 --! returns: a `SignalCode` per signal
 --@include lib/now streams/feed_moves jobs/waiting/add_waiting steps/step_store lib/permissions
 
+-- Redis does not roll back a script that fails, so these checks come before the first write.
 for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines, Key.step_index }) do
   AssertType.sorted_set(set)
 end
 check_permissions(Key.definitions, MOVE_COMMANDS)
 local store = get_step_store()
 
--- A first claim reads only the definition, so the definition must say that there are signals to load.
+-- Adds the option `resumed` to a job's definition, which tells the worker to load its signals. A job's first claim
+-- reads only the definition, so the worker would not otherwise know of them.
 local function mark_resumed(id, definition)
   local first_lines, options, options_end = Definition.split_at_options(definition)
   if not first_lines then return end
-  -- Options of two characters are the empty object.
-  local other_options = #options > 2 and ',' .. string.sub(options, 2) or '}'
+  -- Insert the option as the first field of the JSON object.
+  local other_options = #options > Definition.EMPTY_OPTIONS_LENGTH and ',' .. string.sub(options, 2) or '}'
   local new_options = Definition.RESUMED_OPTIONS_START .. other_options
   redis.call('HSET', Key.definitions, id, first_lines .. new_options .. string.sub(definition, options_end))
 end
 
-local function unconsumed_count(steps)
-  local _, count = string.gsub(steps.unconsumed, '%d+', '')
+-- `step_header` describes a job's signals (see checkpoint_header.lua). Its `unconsumed` is a list such as `,1,3,`.
+local function unconsumed_count(step_header)
+  local _, count = string.gsub(step_header.unconsumed, '%d+', '')
   return count
 end
 
-local function awaits(steps, name)
-  return string.find(steps.awaited_names .. '\n', '\n' .. name .. '\n', 1, true)
+-- Each name in `awaited_names` follows a line feed.
+local function awaits(step_header, name)
+  return string.find(step_header.awaited_names .. '\n', '\n' .. name .. '\n', 1, true)
 end
 
 -- The store writes only at the end, so duplicates within this call are tracked here.
 local is_seen_in_call = {}
 
+-- Stores one signal, and wakes its job if the job is suspended and awaits that name. Returns a `SignalCode`.
 local function send_signal(id, signal_key, name, value)
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
   if not definition then return SignalCode.NOT_FOUND end
@@ -47,18 +52,18 @@ local function send_signal(id, signal_key, name, value)
   if not header or (run_record and not job) then return SignalCode.CORRUPT end
   if job and RunRecord.is_finished(run_record) then return SignalCode.JOB_FINISHED end
 
-  local steps, key_digest = store.open(id), redis.sha1hex(signal_key)
-  if steps.is_corrupt then return SignalCode.CORRUPT end
+  local step_header, key_digest = store.open(id), redis.sha1hex(signal_key)
+  if step_header.is_corrupt then return SignalCode.CORRUPT end
   local seen_field = StepFieldName.of(StepField.SEEN_KEY, key_digest, id)
   if is_seen_in_call[seen_field] or redis.call('HEXISTS', Key.steps, seen_field) == 1 then return SignalCode.STORED end
-  if unconsumed_count(steps) >= tonumber(unconsumed_max) then return SignalCode.TOO_MANY end
+  if unconsumed_count(step_header) >= tonumber(unconsumed_max) then return SignalCode.TOO_MANY end
 
   local was_claimed = job and job.token ~= ''
-  if steps.is_new and steps.signal_count == 0 and not was_claimed then mark_resumed(id, definition) end
+  if step_header.is_new and step_header.signal_count == 0 and not was_claimed then mark_resumed(id, definition) end
   is_seen_in_call[seen_field] = true
-  store.signal(steps, name .. '\n' .. value, key_digest)
+  store.signal(step_header, name .. '\n' .. value, key_digest)
 
-  if not (job and awaits(steps, name)) then return SignalCode.STORED end
+  if not (job and awaits(step_header, name)) then return SignalCode.STORED end
   local was_suspended = redis.call('ZREM', Key.scheduled, delayed_member(id, header)) == 1
   if not was_suspended then return SignalCode.STORED end
   make_due(id, header, job)
@@ -66,8 +71,8 @@ local function send_signal(id, signal_key, name, value)
 end
 
 local codes = {}
-for arg_index = args_read + 1, #ARGV, 4 do
-  codes[#codes + 1] = send_signal(unpack(ARGV, arg_index, arg_index + 3))
+for arg_index = args_read + 1, #ARGV, ArgCount.SIGNAL do
+  codes[#codes + 1] = send_signal(unpack(ARGV, arg_index, arg_index + (ArgCount.SIGNAL - 1)))
 end
 store.save()
 feed_writer.write()

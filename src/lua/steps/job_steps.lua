@@ -10,7 +10,7 @@
 --! returns: the server's time, then per job that fits, nil if it does not exist or
 --!   checkpoints   pairs of number and data
 --!   has_more      1 if more checkpoints follow
---!   signals       pairs of number and data, for the unconsumed signals
+--!   signals       pairs of number and data, for the signals that no step has received yet
 --!   signal_count  the number of signals ever sent
 --! flags: no-writes
 --@include lib/now steps/checkpoint_header
@@ -18,10 +18,11 @@
 max_values, bytes_max = tonumber(max_values), tonumber(bytes_max)
 local bytes, value_count = 0, 0
 
--- Values are read one by one, because each can be as large as a payload. The numbers of a replay can have gaps.
-local function read_value(list, field_prefix, number, id)
+-- Appends a checkpoint or signal to `list`, and counts it towards the reply's limits. Values are read one by one,
+-- because each can be as large as a payload.
+local function append_value(list, field_prefix, number, id)
   local text = redis.call('HGET', Key.steps, StepFieldName.of(field_prefix, number, id))
-  if not text then return end
+  if not text then return end -- a job that inherited only some checkpoints of another job has gaps
   list[#list + 1] = number
   list[#list + 1] = text
   bytes, value_count = bytes + #text, value_count + 1
@@ -34,15 +35,18 @@ end
 local function read_page(id, after)
   local header = read_checkpoint_header(id)
   local checkpoints, signals, number = {}, {}, after
-  if header.is_deleted then header = parse_checkpoint_header(id, nil) end -- left by an earlier job with this id
-  -- Return an unreadable checkpoint, which fails this job without failing the others in the call.
+  -- A deleted header was left by an earlier job with this id, so use an empty one.
+  if header.is_deleted then header = parse_checkpoint_header(id, nil) end
+  -- An error would fail every job in the call. An empty checkpoint, which the client cannot decode, fails only this
+  -- one.
   if header.is_corrupt then checkpoints = { after + 1, '' } end
   while number < header.last and has_room() do
     number = number + 1
-    read_value(checkpoints, StepField.CHECKPOINT, number, id)
+    append_value(checkpoints, StepField.CHECKPOINT, number, id)
   end
-  for unconsumed in StepHeader.each_number(header.unconsumed) do
-    read_value(signals, StepField.SIGNAL, unconsumed, id)
+  -- Signals are not paged: a page has all of them, even if the reply is full.
+  for signal_number in StepHeader.each_number(header.unconsumed) do
+    append_value(signals, StepField.SIGNAL, signal_number, id)
   end
   return { checkpoints, number < header.last and 1 or 0, signals, header.signal_count }
 end

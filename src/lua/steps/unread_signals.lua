@@ -2,11 +2,14 @@
 -- because they would otherwise be lost without a warning.
 --@include lib/batch
 
--- Returns `{ position of the ack from 0, signal name as JSON }` per unread signal. The acks are the script's arguments
--- after `args_read`: first the unretained completions, then the groups of retained ones (see job_ack_and_claim.lua).
+-- Returns `{ position of the ack from 0, signal name as JSON }` per unread signal. It reads the arguments of
+-- job_ack_and_claim.lua, in which these acks follow position `args_read`:
+-- - `unretained_count` acks of jobs that are deleted on completion.
+-- - `retained_groups` groups of acks of jobs that stay stored. Each group starts with a header.
 local function find_unread_signals()
   local ids, header_fields, offset = {}, {}, args_read
-  local function read_ids(count, args_per_ack)
+  -- Collects the job id, which is the first argument, of the next `count` acks, and advances `offset` past them.
+  local function collect_ids(count, args_per_ack)
     for _ = 1, tonumber(count) do
       local id = ARGV[offset + 1]
       ids[#ids + 1] = id
@@ -14,16 +17,16 @@ local function find_unread_signals()
       offset = offset + args_per_ack
     end
   end
-  read_ids(unretained_count, ArgCount.UNRETAINED_ACK)
+  collect_ids(unretained_count, ArgCount.UNRETAINED_ACK)
   for _ = 1, tonumber(retained_groups) do
     offset = offset + ArgCount.GROUP_HEADER
-    read_ids(ARGV[offset], ArgCount.RETAINED_ACK) -- a group's header ends with its number of jobs
+    collect_ids(ARGV[offset], ArgCount.RETAINED_ACK) -- a group's header ends with its number of jobs
   end
 
   local signals = {}
   for index, header in ipairs(batch_read('HMGET', Key.steps, header_fields)) do
     local deleted_mark, _, _, unconsumed = StepHeader.fields(header or '')
-    if deleted_mark == '' then
+    if deleted_mark == '' then -- the header exists, and was not left by a deleted job with the same id
       for number in StepHeader.each_number(unconsumed) do
         local text = redis.call('HGET', Key.steps, StepFieldName.of(StepField.SIGNAL, number, ids[index]))
         local name = text and string.match(text, '^%d+("[^\n]*")\n') -- a signal is `<time><name>\n<value>`

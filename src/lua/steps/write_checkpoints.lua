@@ -1,5 +1,8 @@
 -- Writes and deletes the checkpoints (stored step results) and signals of jobs. It adds its functions to the table
 -- `step_store` of step_store.lua. Changes are buffered, and `save` writes them for all jobs with three commands.
+--
+-- All data is in the hash `Key.steps`. A job's header (checkpoint_header.lua) has the number of its `last` checkpoint,
+-- and lists its `unconsumed` signals, which no step has received yet, as in `,1,3,`.
 --@include lib/now lib/batch steps/checkpoint_header
 
 local open_headers, fields_to_write, fields_to_delete = {}, {}, {}
@@ -14,6 +17,7 @@ function step_store.delete_checkpoints(header)
   for number in StepHeader.each_number(header.unconsumed) do
     fields[#fields + 1] = StepFieldName.of(StepField.SIGNAL, number, id)
   end
+  -- A signal's deduplication key has two fields: SEEN_KEY is named after its digest, and KEY_DIGEST stores that digest.
   for number = 1, header.signal_count do
     digest_fields[number] = StepFieldName.of(StepField.KEY_DIGEST, number, id)
   end
@@ -22,7 +26,7 @@ function step_store.delete_checkpoints(header)
   end
   batch_write('HDEL', Key.steps, fields)
   redis.call('ZREM', Key.step_index, id)
-  step_store.deletions_left = step_store.deletions_left - #fields
+  step_store.deletions_left = step_store.deletions_left - #fields -- limits the work of one script call
 end
 
 -- Returns the job's header, which says which checkpoints and signals it has. `save` stores any change to it.
@@ -38,7 +42,8 @@ function step_store.open(id)
   return header
 end
 
--- Adds `count` checkpoints from `list`, starting at `first_index`. A resent checkpoint is recognised by its number.
+-- Adds `count` checkpoints from `list`, starting at `first_index`, and deletes the signals that their steps consumed. A
+-- checkpoint whose number is not above the last one was resent, and is skipped.
 function step_store.record(id, list, first_index, count)
   local header = step_store.open(id)
   for index = first_index, first_index + count * ArgCount.CHECKPOINT - 1, ArgCount.CHECKPOINT do
@@ -75,6 +80,8 @@ local function format_step_header(header)
   return text
 end
 
+-- Writes the buffered changes and all opened headers. A new header also goes into `Key.step_index`, through which
+-- maintenance finds data whose job is gone.
 function step_store.save()
   local index_members = {}
   for id, header in pairs(open_headers) do

@@ -8,10 +8,11 @@
 -- The state and the functions share one table, because a Lua function can use at most 60 outer variables.
 local feed_writer = { buffer = {} }
 do
-  local is_on, sequence = unpack(redis.call('HMGET', Key.meta, Meta.HAS_FEED, Meta.SEQUENCE))
+  local is_on, job_counter = unpack(redis.call('HMGET', Key.meta, Meta.HAS_FEED, Meta.SEQUENCE))
   feed_writer.is_on = is_on
-  -- Whether to record every state change, and not only finished jobs. The setting is a flag in the queue's job counter.
-  feed_writer.has_moves = is_on and (tonumber(sequence) or 0) >= Sequence.FEED_MOVES_FLAG
+  -- Whether to also record moves, the state changes that do not finish a job. To store this setting, queue_feed.lua
+  -- adds the large number FEED_MOVES_FLAG to the queue's job counter.
+  feed_writer.has_moves = is_on and (tonumber(job_counter) or 0) >= Sequence.FEED_MOVES_FLAG
 end
 if feed_writer.is_on then
   AssertType.stream(Key.feed)

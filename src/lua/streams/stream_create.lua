@@ -12,6 +12,7 @@
 local record = redis.call('HGET', Key.streams, stream)
 local new_record = record
 if not record then
+  -- No consumer group has joined yet, so the line ends with 0.
   new_record = partitions .. ' ' .. (retention == '' and StreamRecord.UNLIMITED_RETENTION or retention) .. ' 0\n'
 elseif retention ~= '' then
   -- Replace the two fields after the partition count.

@@ -9,7 +9,7 @@
 --! args:
 --!   group
 --!   join       the number that the group got when it joined the stream
---!   seen_join  a later join number that the caller saw here but not in the stream's record, or empty
+--!   seen_join  empty, or a higher join number that an earlier call returned and the stream's list of groups lacks
 --!   from       a `StartFrom` to create the position if it is missing, or empty
 --! args per change:
 --!   kind            a `GroupAction`
@@ -29,9 +29,10 @@ local ARGS_PER_CHANGE = 4
 local crash_field = group .. GroupPosition.CRASHES_SUFFIX
 
 local function read_partition()
-  local end_text, latest_join = unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.LATEST_JOIN))
-  local last_offset = tonumber(end_text or 0)
-  local pruned_through = last_offset - redis.call('XLEN', Key.events)
+  local stored_offset, latest_join =
+    unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.LATEST_JOIN))
+  local last_offset = tonumber(stored_offset or 0)
+  local pruned_through = last_offset - redis.call('XLEN', Key.events) -- the last offset that has been removed
   return { last_offset = last_offset, pruned_through = pruned_through, latest_join = tonumber(latest_join or 0) }
 end
 
@@ -47,11 +48,12 @@ local function parse_position(text, crashes, partition)
   }
 end
 
--- Takes over a position that is missing or has another join number. Returns false if the caller may not do that.
-local function take_over(position, partition)
+-- Handles a position that does not have the caller's join number. Returns whether the caller may use it.
+-- - If it is missing, or has the lower number of a dropped group, it is reset to where `from` says.
+-- - A higher number means that the caller is out of date, and must read the stream's list of groups again. If that list
+--   has lost the number, the caller passes it as `seen_join`, and continues from the stored position.
+local function adopt_position(position, partition)
   if from == '' then return false end
-  -- A later join usually means that the caller is out of date. If the caller has already looked for that join in the
-  -- stream's record, the record was lost instead, and the group continues from the stored position.
   if tonumber(position.join or 0) > tonumber(join) then return position.join == seen_join end
   position.offset = from == StartFrom.START and partition.pruned_through or partition.last_offset
   position.holder, position.leased_until = '', 0
@@ -62,6 +64,7 @@ local function is_leased(position)
   return position.holder ~= '' and position.leased_until > now
 end
 
+-- The epoch is at least the time in microseconds, so it still increases after a failover has lost the latest epoch.
 local function change_holder(position, holder)
   position.holder, position.epoch = holder, math.max(position.epoch + 1, now_us)
 end
@@ -93,6 +96,7 @@ local function seek(position, partition, target)
   return GroupCode.DONE
 end
 
+-- Returns a `GroupCode`. A caller that passes an epoch acts as the holder, and is rejected if that epoch is outdated.
 local function apply_change(position, partition, kind, expected_epoch, number, text)
   if kind == GroupAction.SEEK then return seek(position, partition, number) end
   local has_lease = expected_epoch ~= ''
@@ -101,11 +105,12 @@ local function apply_change(position, partition, kind, expected_epoch, number, t
   if kind == GroupAction.LEASE then return lease(position, text, number, has_lease) end
   if kind == GroupAction.ACK then return acknowledge(position, partition, tonumber(number), has_lease) end
   if kind == GroupAction.RELEASE then position.holder = '' end
+  -- An empty text yields false, which deletes the crash record.
   if kind == GroupAction.SET_CRASHES then position.crashes = text ~= '' and join .. ' ' .. text end
   return GroupCode.DONE
 end
 
--- Writes the fields that have changed, and returns both of them.
+-- Writes the position and the crash record if they have changed, and returns both as stored.
 local function save_position(position, stored_text, stored_crashes)
   local text =
     string.format('%s %.0f %.0f %.0f %s', join, position.offset, position.epoch, position.leased_until, position.holder)
@@ -119,7 +124,7 @@ end
 local partition = read_partition()
 local stored_text, stored_crashes = unpack(redis.call('HMGET', Key.positions, group, crash_field))
 local position = parse_position(stored_text, stored_crashes, partition)
-if position.join ~= join and not take_over(position, partition) then return { position.join or '' } end
+if position.join ~= join and not adopt_position(position, partition) then return { position.join or '' } end
 
 local codes = ''
 for first_arg = args_read + 1, #ARGV, ARGS_PER_CHANGE do
@@ -127,5 +132,6 @@ for first_arg = args_read + 1, #ARGV, ARGS_PER_CHANGE do
 end
 
 local records = save_position(position, stored_text, stored_crashes)
+-- stream_prune.lua uses the latest join number to detect a caller that does not know all groups.
 if tonumber(join) > partition.latest_join then redis.call('HSET', Key.meta, StreamMeta.LATEST_JOIN, join) end
 return { now_text, partition.last_offset, partition.pruned_through + 1, records, codes }

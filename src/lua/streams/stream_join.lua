@@ -15,6 +15,7 @@ local function with_group(record)
     if name == group then return record end
   end
   local join_number = StreamRecord.latest_join(record) + 1
+  -- Replace the number at the end of the first line.
   local renumbered_record = string.gsub(record, ' %d+\n', ' ' .. join_number .. '\n', 1)
   return renumbered_record .. join_number .. ' ' .. from .. ' ' .. group .. '\n'
 end

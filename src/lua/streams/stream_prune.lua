@@ -1,4 +1,4 @@
--- Removes the oldest events of a stream partition.
+-- Removes the oldest events of a stream partition. Events are numbered by consecutive offsets.
 -- Each consumer group gets the next join number when it joins, so a higher number means a newer group.
 --
 --! keys: meta events positions
@@ -18,9 +18,10 @@
 --!   lost      per group, how many of them it had not acknowledged
 --! flags: allow-oom
 
-local end_offset, latest_join = unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.LATEST_JOIN))
+local stored_offset, latest_join = unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.LATEST_JOIN))
+-- A group that the caller does not know may still need the events.
 if tonumber(latest_join or 0) > tonumber(known_join) then return { latest_join } end
-local last_offset = tonumber(end_offset or 0)
+local last_offset = tonumber(stored_offset or 0)
 local pruned_through = last_offset - redis.call('XLEN', Key.events) -- the last offset that is already gone
 
 -- Returns the offset of the last event that a group has acknowledged. A position with an earlier join number belongs to
@@ -33,8 +34,8 @@ end
 
 -- Counts the events that have expired and, unless `force` is set, that every group has acknowledged.
 local function count_removable(group_offsets)
-  local last_surplus = max_events == '' and 0 or last_offset - max_events
-  local last_expired = math.max(tonumber(through_offset), last_surplus)
+  local last_over_max_events = max_events == '' and 0 or last_offset - max_events
+  local last_expired = math.max(tonumber(through_offset), last_over_max_events)
   local last_removable = math.min(last_expired, last_offset)
   for _, offset in ipairs(group_offsets) do
     if force ~= Flag.ON then last_removable = math.min(last_removable, offset) end
@@ -43,8 +44,8 @@ local function count_removable(group_offsets)
 end
 
 local group_offsets = {}
-for arg_index = args_read + 1, #ARGV, 3 do
-  table.insert(group_offsets, acknowledged_offset(unpack(ARGV, arg_index, arg_index + 2)))
+for arg_index = args_read + 1, #ARGV, ArgCount.CONSUMER_GROUP do
+  table.insert(group_offsets, acknowledged_offset(unpack(ARGV, arg_index, arg_index + (ArgCount.CONSUMER_GROUP - 1))))
 end
 
 local removable_count = count_removable(group_offsets)

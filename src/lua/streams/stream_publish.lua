@@ -1,6 +1,7 @@
 -- Appends events to one partition of a stream, and numbers them with consecutive offsets.
 -- The partition remembers the nonce of each recent call, so that a resend stores nothing and gets the original offset.
 -- Even and odd minutes keep their nonces in separate hashes, and the first call of a minute clears that minute's hash.
+-- A nonce is therefore remembered for at least a minute.
 --
 --! keys: meta events nonces_even nonces_odd
 --! args:
@@ -8,14 +9,14 @@
 --!   resend           a `Flag`: whether the call may have been sent before
 --!   is_record_fresh  a `Flag`: whether the caller has just checked that the stream exists
 --! args per event:
---!   header  its type and key. If empty, the payload is the trace context of the events that follow
---!   payload
+--!   header   its type and key. An empty header marks a pair that is not an event
+--!   payload  its data or, after an empty header, the trace context of the events that follow
 --! returns: an empty list if the caller must first check that the stream exists, or else
 --!   first_offset  the offset of the first event
 --!   is_awaited    1 if a consumer is waiting for events
 --@include lib/now lib/permissions
 
-local NONCE_TTL_MS = 180000
+local NONCE_TTL_MS = 3 * 60 * 1000 -- removes the nonces once a partition gets no more calls
 
 -- Appends the events in the arguments, and returns the new last offset.
 local function append_events(last_offset)
@@ -45,7 +46,7 @@ end
 
 local stored_offset, stored_minute, awaited_until =
   unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.PUBLISH_MINUTE, StreamMeta.AWAITED_UNTIL))
--- A partition without offsets may belong to a deleted stream.
+-- A partition that has no last offset is either new or deleted. Writing to it must not revive a deleted stream.
 if not stored_offset and is_record_fresh ~= Flag.ON then return {} end
 if resend == Flag.ON then
   local original_offset = redis.call('HGET', Key.nonces_even, nonce) or redis.call('HGET', Key.nonces_odd, nonce)
@@ -53,7 +54,7 @@ if resend == Flag.ON then
   if original_offset then return { original_offset, 0 } end
 end
 
-local minute = math.floor(now / 60000)
+local minute = math.floor(now / (60 * 1000))
 local is_new_minute = stored_minute ~= tostring(minute)
 local nonce_hash = minute % 2 == 0 and Key.nonces_even or Key.nonces_odd
 local first_offset = (stored_offset or 0) + 1
