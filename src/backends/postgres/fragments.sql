@@ -1,9 +1,13 @@
 -- Fragments that the statements of several features use. sql/sql-texts.ts describes the syntax.
 --
--- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. A
--- job that waits for a handler has a label. A label replaces the job's `concurrency_key`, which moves to `own_key`. It
--- starts with byte 0x01 and the job's type. Real keys have no control characters, so only labels sort below 0x02 (see
--- `deferred-types.ts`).
+-- Terms:
+-- - A ready job is queued and in the index that claims read.
+-- - A parked job is queued, but waits outside that index for a limit, a handler or its turn in a topic.
+-- - A topic is a queue whose jobs run in order within each partition. Only its jobs have a `partition_queue`.
+-- - A fair queue serves its concurrency keys in turn, so it parks each new job under its key.
+-- - A label groups the parked jobs that wait for the same handler (see `deferred-types.ts`). It is stored in
+--   `concurrency_key`, and the real key moves to `own_key`. A label is byte 0x01 followed by the job's type. Real keys
+--   have no control characters, so only labels sort below 0x02.
 
 -- fragment: lookup(column, value)
 -- Means `column = value`, but forces one index lookup per value. After a vacuum leaves many nearly empty pages, the
@@ -15,8 +19,9 @@
 {table}.namespace_id + 0 = :ns
 
 -- fragment: lookup_namespace(table, row)
--- Starts a `lookup` in an index that begins with the namespace. The term `0 * row.i` makes the value depend on the
--- input row, so that the planner cannot scan the whole namespace before the join.
+-- Means `table.namespace_id = :ns`, as a `lookup` in an index that begins with the namespace. `row` is a row of the
+-- caller's batch, and `i` is its row number. Adding `0 * i` makes the value depend on that row, so that the planner
+-- cannot scan the whole namespace before the join.
 @lookup({table}.namespace_id, :ns + 0 * {row}.i::integer)
 
 -- fragment: no_index_only_scan(table)
@@ -24,7 +29,8 @@
 {table}.state <> ''
 
 -- fragment: has_no_row(table, required_column, condition)
--- Means NOT EXISTS, but cannot be turned into a join that scans the whole table.
+-- Means NOT EXISTS, but cannot be turned into a join that scans the whole table. `required_column` is any column that
+-- is never NULL in a matching row.
 (SELECT {table}.{required_column} FROM holdfast.{table} AS {table} WHERE {condition} LIMIT 1) IS NULL
 
 -- fragment: job_by_id(row)
@@ -46,6 +52,7 @@ SELECT job.* FROM :input_rows JOIN holdfast.job AS job ON @job_by_id(input)
 job.priority DESC, job.run_at, job.seq
 
 -- fragment: is_never_claimed
+-- Each claim increases the epoch.
 job.lease_epoch = 0
 
 -- fragment: is_topic_job
@@ -60,7 +67,7 @@ E'\x01'
 parked = @is_topic_job, concurrency_key = nullif(job.concurrency_key, @placeholder_key)
 
 -- fragment: unpark_job
--- The assignments that return a job to the index of ready jobs. A topic job is always parked.
+-- The assignments that return a job to the index of ready jobs. A topic job stays parked and keeps its `own_key`.
 parked = @is_topic_job,
 own_key = CASE WHEN @is_topic_job THEN job.own_key END,
 concurrency_key = @key_without_label

@@ -1,9 +1,13 @@
 -- Fragments that the statements of several features use. sql/sql-texts.ts describes the syntax.
 --
--- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. A
--- job that waits for a handler has a label. A label replaces the job's `concurrency_key`, which moves to `own_key`. It
--- starts with byte 0x01 and the job's type. Real keys have no control characters, so only labels sort below 0x02 (see
--- `deferred-types.ts`).
+-- Terms:
+-- - A ready job is queued and in the index that claims read.
+-- - A parked job is queued, but waits outside that index for a limit, a handler or its turn in a topic.
+-- - A topic is a queue whose jobs run in order within each partition. Only its jobs have a `partition_queue`.
+-- - A fair queue serves its concurrency keys in turn, so it parks each new job under its key.
+-- - A label groups the parked jobs that wait for the same handler (see `deferred-types.ts`). It is stored in
+--   `concurrency_key`, and the real key moves to `own_key`. A label is byte 0x01 followed by the job's type. Real keys
+--   have no control characters, so only labels sort below 0x02.
 
 -- fragment: key_without_label
 -- The value of `concurrency_key` once the job is unparked: a label gives way to the job's own key.

@@ -1,7 +1,11 @@
 -- The archive of finished jobs, and its retention by age (`keep_until`) and by count.
 --
--- The table is partitioned by the day on which a record expires. Records without such a day are in `archive_undated`,
--- and `archive_rest` is the default partition. `counter` has the size per queue and state, as changes that are summed.
+-- A record is the row of one archived job. The table is partitioned by `expiry_day`:
+-- - A daily partition has the records that expire on that day. Maintenance drops it whole.
+-- - `archive_undated` has the records that are kept for less than two days, or have no expiry.
+-- - `archive_rest`, the default partition, has the records whose own partition does not exist.
+--
+-- The rows of `counter` add up to the number of records per queue and state, so a deletion inserts a negative row.
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. The
 -- header `reversible` also generates a variant that lists the oldest jobs first.
@@ -28,7 +32,7 @@ CROSS JOIN LATERAL (
 --! reversible
 --! args: before bigint, type text, limit bigint, state text, floor bigint
 SELECT page.*
-FROM (@scan_queues(holdfast.archive, true)) AS queues
+FROM (@archived_queue_names) AS queues
 CROSS JOIN LATERAL (
   SELECT @archived_columns, @no_payload
   FROM holdfast.archive AS archive
@@ -66,6 +70,7 @@ CROSS JOIN LATERAL (
 CROSS JOIN LATERAL (
   SELECT @archived_columns, @no_payload
   FROM (
+    -- By the queue index.
     (
       SELECT *
       FROM holdfast.archive AS archive
@@ -76,6 +81,7 @@ CROSS JOIN LATERAL (
       LIMIT input."limit"
     )
     UNION ALL
+    -- By the state index.
     (
       SELECT *
       FROM holdfast.archive AS archive
@@ -105,8 +111,9 @@ CROSS JOIN LATERAL (
 ) AS page
 
 -- name: archive_scan
--- Reads one page in index order, which bounds the work even if few records match the caller's filter. For `completed`,
--- it reads all states of the queue, since most records are completed. For any other state, it reads all queues.
+-- Reads one page of records with their ages, oldest first, for removal by age. The caller filters the page, so the work
+-- is bounded even if few records match. No index has both queue and state. For `completed`, the page therefore has all
+-- states of the queue, since most records are completed. For any other state, it has that state in all queues.
 --! args: queue text, state text, after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 scanned AS (
@@ -128,7 +135,8 @@ HAVING sum(jobs) > 0
 ORDER BY queue
 
 -- name: archive_clear_token
--- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.
+-- Clears the token of an expired lease on an archived job. A late ack from its worker is then rejected, and is not
+-- mistaken for the resend of an ack that succeeded.
 --! rows: id text, token text
 UPDATE holdfast.archive AS archive
 SET token = NULL
@@ -157,9 +165,11 @@ FROM deleted
 to_regclass('holdfast.archive_undated') IS NOT NULL
 
 -- name: archive_prune
--- Deletes expired records from `archive_undated` and `archive_rest`. Daily partitions are dropped whole instead.
--- `archive_undated` may not exist, so it is reached through the parent table. Without `has_undated_partition`, that
--- would then scan `archive_rest`.
+-- Deletes up to `limit` expired records from `archive_undated` and then `archive_rest`, and returns a row for each.
+-- DELETE has no LIMIT, so subqueries select the rows by their address (`ctid`).
+--
+-- `archive_undated` may not exist yet, so it is addressed as `archive` with `undated_day`. While it is missing, that
+-- day maps to `archive_rest`. `has_undated_partition` then skips both the DELETE's scan and that of its subquery.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 deleted_undated AS (
@@ -215,11 +225,11 @@ ORDER BY archived.seq DESC
 LIMIT 1 OFFSET :count
 
 -- name: archive_trim
--- Deletes the archived jobs that are over the retention count, up to sequence number `last`. Concurrent runs are safe,
--- because each deletes only jobs older than all retained ones.
+-- Deletes the archived jobs that are over the retention count, with `after` < `seq` <= `last`. `archive_surplus` finds
+-- `last`. Concurrent runs are safe, because each deletes only jobs older than all retained ones.
 --! args: queue text, state text, last bigint, limit bigint, after bigint
--- A pinned parent is a job that is retained for its children. It is not deleted here, but its next retention check is
--- made due.
+-- A pinned parent is a job that is retained because other jobs depend on it. Step 1 only marks those as expired, and
+-- makes their next retention check due.
 WITH expired_parents AS (
   UPDATE holdfast.parent AS parent
   SET keep_until = clock.now, check_at = clock.now
@@ -232,9 +242,10 @@ WITH expired_parents AS (
       AND (pinned.keep_until IS NULL OR pinned.keep_until > clock.now)
     ORDER BY pinned.seq
     LIMIT :limit
-  ) AS input
-  WHERE @parent_by_id(input)
+  ) AS surplus_parent
+  WHERE @parent_by_id(surplus_parent)
 ),
+-- Step 2: lock and delete the surplus jobs that are not pinned.
 picked AS MATERIALIZED (
   SELECT surplus.namespace_id, surplus.queue, surplus.seq
   FROM holdfast.archive AS surplus
@@ -273,9 +284,14 @@ FROM (
     AND expired.output_until <= (SELECT now FROM clock)
   ORDER BY expired.output_until
   LIMIT :limit
-) AS input
--- `+ 0` makes the planner find the record by its id, and not in the index of expiring outputs.
-WHERE archive.output_until + 0 IS NOT NULL AND @archive_by_id(input)
+) AS due
+-- Skips an output that a concurrent run has cleared. `+ 0` makes the planner find the record by its id, and not in the
+-- index of expiring outputs.
+WHERE archive.output_until + 0 IS NOT NULL AND @archive_by_id(due)
+
+-- fragment: archived_queue_names
+-- Lists every queue in the archive, so the condition is simply `true`.
+@scan_queues(holdfast.archive, true)
 
 -- fragment: matches_listing(request)
 archive.seq < {request}.before
@@ -308,7 +324,7 @@ counter_changes AS (
   INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
   SELECT namespace_id, queue, state, -count(*)
   FROM deleted
-  GROUP BY 1, 2, 3
+  GROUP BY namespace_id, queue, state
 ),
 freed_keys AS (
   DELETE FROM holdfast.key AS key
@@ -327,7 +343,7 @@ freed_keys AS (
 
 -- fragment: expiry_day(now, keep_ms)
 -- The partition key of a new record. Retention of two days or more is rounded to the day, so that whole partitions can
--- be dropped. Shorter retention is exact to the millisecond.
+-- be dropped. Shorter retention is exact to the millisecond. The subquery is evaluated once per statement.
 CASE WHEN {keep_ms} >= 2 * @day_ms THEN ({now} + {keep_ms}) / @day_ms ELSE (SELECT @no_expiry_day) END
 
 -- fragment: no_expiry_day

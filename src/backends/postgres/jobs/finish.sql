@@ -7,8 +7,12 @@
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish
--- Finishes jobs, which go from state `from` to state `to`. The caller sets `has_dependencies` if it does the further
--- work for a job that does not finish alone. `JobFinish` in sql/jobs/finish.ts describes the other parameters.
+-- Finishes jobs, which go from state `from` to state `to`.
+-- - `keep_ms` is how long the job is retained in the archive. NULL means no expiry, and 0 means not at all.
+-- - `outcome` and `attempt_failure` describe an unsuccessful last attempt, and are otherwise NULL.
+-- - `has_dependencies` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
+--   that needs such work is skipped (see `finishes_alone`).
+-- `JobFinish` in sql/jobs/finish.ts describes the other parameters.
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float
 --! rows: failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint
 --! rows: keeps_token integer, if_expired integer, has_dependencies integer
@@ -32,10 +36,10 @@ finished AS (
     input.keep_output_ms, input.keeps_token,
     CASE
       WHEN job.has_history OR job.signals IS NOT NULL
-        THEN holdfast.step_take(job.seq, job.signals IS NOT NULL, input.keep_ms IS NULL OR input.keep_ms > 0)
+        THEN holdfast.step_take(job.seq, job.signals IS NOT NULL, @is_retained_for(input.keep_ms))
     END AS steps
 ),
--- Step 2: delete the live output (chunks) of the jobs that are not retained.
+-- Step 2: delete the live output (chunks) of the jobs that are not retained. Both fragments work on `deleted`.
 deleted AS (
   SELECT seq
   FROM finished
@@ -73,6 +77,7 @@ WHERE job.state = input."from"
   AND job.token IS NOT DISTINCT FROM input.token
   AND @is_plain_job
   AND job.idempotency_key IS NULL
+  -- Only `job_finish` publishes job events.
   AND NOT EXISTS (SELECT FROM feed)
   AND @job_by_id(input)
 RETURNING input.i
@@ -103,7 +108,7 @@ retried AS (
     AND @job_by_id(input)
   RETURNING @attempt_columns(clock.now), input.i, input.outcome, input.duration_ms, input.failure
 ),
-recorded_attempts AS (@record_attempt(attempts, outcome, duration_ms, failure::json) FROM retried)
+recorded_attempts AS (@record_attempt(retried, attempts, outcome, duration_ms, failure::json))
 SELECT i, now
 FROM retried
 
@@ -130,13 +135,13 @@ requeued AS (
     AND @job_by_id(input)
   RETURNING @attempt_columns(clock.now), input.i, input.failure
 ),
-recorded_attempts AS (@record_attempt(attempts, 'crashed', NULL, failure::json) FROM requeued)
+recorded_attempts AS (@record_attempt(requeued, attempts, 'crashed', NULL AS duration_ms, failure::json))
 SELECT i, now
 FROM requeued
 
 -- name: job_release
--- Returns running jobs to the queue without using an attempt. A job with a delay is scheduled instead, and stops
--- awaiting the signals of an earlier suspension.
+-- Returns running jobs to the queue without using an attempt. If the handler had `started`, the release is added to the
+-- history. With a delay, a job is scheduled instead, and forgets its crashes and the signals that it once awaited.
 --! rows: id text, token text, started integer, duration_ms float, if_expired integer, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 released AS (
@@ -159,13 +164,17 @@ released AS (
     AND @job_by_id(input)
   RETURNING @attempt_columns(clock.now), input.i, input.duration_ms, input.started
 ),
-recorded_attempts AS (@record_attempt(attempts + 1, 'released', duration_ms, NULL) FROM released WHERE started <> 0)
+-- `+ 1` restores the number that the attempt had before the update above.
+recorded_attempts AS (
+  @record_attempt(released, attempts + 1, 'released', duration_ms, NULL AS failure)
+  WHERE started <> 0
+)
 SELECT i, now
 FROM released
 
 -- name: job_suspend
 -- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. A job that has just missed a signal is
--- queued at once, because nothing would wake it later.
+-- queued at once, because nothing would wake it later. The job resumes with fresh counts of attempts and crashes.
 --! rows: id text, token text, delay_ms bigint, awaits text, is_awaiting integer, seen integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.job AS job
@@ -209,6 +218,7 @@ FROM :input_rows
 WHERE (
     @unindexed(job.state) = 'running'
     OR EXISTS (
+      -- A batch lease applies while it lists the job and is newer than the job's own row.
       SELECT FROM holdfast.batch_leases(:ns) AS lease
       WHERE lease.epoch > job.lease_epoch AND job.seq = ANY (lease.seqs)
     )
@@ -226,10 +236,12 @@ archived AS (
   )
   SELECT
     @copied_columns,
-    "to", now, now, @value_if_json(output), @value_if_bytes(output),
+    "to" AS state, now AS updated_at, now AS finished_at,
+    @value_if_json(output) AS output, @value_if_bytes(output) AS output_bytes,
     now + keep_ms AS keep_until,
     CASE WHEN output IS NOT NULL THEN now + keep_output_ms END AS output_until,
     @expiry_day(now, keep_ms) AS expiry_day,
+    -- An unsuccessful attempt has its duration in `history` instead.
     CASE WHEN outcome IS NULL THEN duration_ms END AS duration_ms,
     coalesce(new_crashes, crashes) AS crashes,
     CASE WHEN keeps_token <> 0 THEN token END AS token,
@@ -238,14 +250,14 @@ archived AS (
     CASE WHEN has_history THEN (@log_as_json(finished)) END AS log,
     @real_concurrency_key AS concurrency_key
   FROM finished
-  WHERE keep_ms IS NULL OR keep_ms > 0
+  WHERE @is_retained_for(keep_ms)
 ),
 counter_changes AS (
   INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
   SELECT namespace_id, queue, "to", count(*)
   FROM finished
-  WHERE keep_ms IS NULL OR keep_ms > 0
-  GROUP BY 1, 2, 3
+  WHERE @is_retained_for(keep_ms)
+  GROUP BY namespace_id, queue, "to"
 ),
 --@include free_keys
 
@@ -262,7 +274,11 @@ freed_keys AS (
     AND key.id = finished.id
 )
 
+-- fragment: is_retained_for(keep_ms)
+({keep_ms} IS NULL OR {keep_ms} > 0)
+
 -- fragment: copied_columns
+-- The columns that go into the archive unchanged.
 seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
 replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, payload_bytes, progress, progress_bytes,
 trimmed_attempts, partition_queue, position, key_hash, deduplication, dlq_code, steps
@@ -288,9 +304,10 @@ NOT job.has_history AND job.has_dependencies IS NULL AND job.replay_of IS NULL
 -- fragment: attempt_columns(now)
 job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, {now}
 
--- fragment: record_attempt(number, outcome, duration_ms, failure)
--- Adds an attempt to the history. A FROM clause follows, which provides the `attempt_columns`.
+-- fragment: record_attempt(jobs, number, outcome, duration_ms, failure)
+-- Adds an attempt to the history for each row of `jobs`, which must have the `attempt_columns`.
 INSERT INTO holdfast.attempt (
   job_seq, lease_epoch, started_at, finished_at, duration_ms, attempt, outcome, worker_id, failure
 )
 SELECT seq, lease_epoch, started_at, now, {duration_ms}, {number}, {outcome}, worker_id, {failure}
+FROM {jobs}

@@ -2,14 +2,16 @@
 --
 -- Each claim gives a job a higher `lease_epoch`, so the epoch identifies and orders its attempts. Log lines are
 -- numbered within an attempt. A worker's write applies only while its lease `token` matches. When a job finishes, its
--- attempts and logs move into the JSON columns `history` and `log` of the archive.
+-- attempts and logs move into the JSON columns `history` and `log` of the archive. Until then, `has_history` marks a
+-- job that has such rows.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_update
--- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.
--- `room` is the number of old lines to keep, and `first_number` is the number of the first new line.
+-- Stores a running job's progress, unless it is NULL. If `has_lines` is 1, it also makes room for the log lines that
+-- `log_add` appends next, by deleting all but the newest `room` old lines. The new lines start at `first_number`. A
+-- resent call may already have stored them, so they do not count as old lines.
 --! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
 WITH updated AS (
   UPDATE holdfast.job AS job
@@ -28,6 +30,7 @@ trimmed AS (
   DELETE FROM holdfast.job_log AS log
   USING updated
   CROSS JOIN LATERAL (
+    -- The newest old line that no longer fits.
     SELECT stored.lease_epoch, stored.number
     FROM holdfast.job_log AS stored
     WHERE stored.job_seq = updated.seq
@@ -86,11 +89,13 @@ ON CONFLICT DO NOTHING
 --! args: id text, lease_epoch bigint, number integer, limit bigint
 SELECT :id AS id, lease_epoch, number, line
 FROM (
+  -- An unfinished job has one row per line.
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.job AS job
   JOIN holdfast.job_log AS log ON @lookup(log.job_seq, job.seq)
   WHERE job.namespace_id = :ns AND job.id = :id
   UNION ALL
+  -- An archived job has one JSON array.
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.log) AS log (lease_epoch bigint, number integer, line text)
@@ -122,9 +127,9 @@ WHERE @in_namespace(archive) AND archive.id = ANY (:id)
 ORDER BY id, lease_epoch
 
 -- name: attempt_last
--- Reads the running or completing attempt, which is stored in the job's own row. `trimmed_attempts` counts the attempts
--- that `attempt_trim` deleted.
--- The `batch_` columns take precedence if the job shares one lease row with other jobs (see batch-lease/).
+-- Reads the running attempt, or the attempt that completed the job. That attempt is stored in the job's own row.
+-- `trimmed_attempts` counts the attempts that `attempt_trim` deleted. If the job shares one lease row with other jobs,
+-- its own row is out of date, and the `batch_` columns of that lease take precedence (see batch-lease/).
 --! rows: id text
 SELECT
   id, coalesce(batch_state, state) AS state, coalesce(batch_attempts, attempts) AS attempt,
@@ -144,7 +149,7 @@ WHERE @in_namespace(archive) AND id = ANY (:id)
 --! args: first bigint, newest bigint
 --! rows: id text
 WITH locked AS MATERIALIZED (
-  SELECT job.seq, (@nth_epoch(:first, ASC)) AS first_epoch, (@nth_epoch(:newest, DESC)) AS newest_epoch
+  SELECT job.seq, (@nth_epoch(job, :first, ASC)) AS first_epoch, (@nth_epoch(job, :newest, DESC)) AS newest_epoch
   FROM holdfast.job AS job, :input_rows
   WHERE job.has_history AND @job_by_id(input)
   FOR UPDATE OF job SKIP LOCKED
@@ -158,35 +163,40 @@ deleted AS (
   RETURNING attempt.job_seq
 )
 UPDATE holdfast.job AS job
-SET trimmed_attempts = coalesce(job.trimmed_attempts, 0) + input.count
+SET trimmed_attempts = coalesce(job.trimmed_attempts, 0) + trimmed.count
 FROM (
   SELECT job_seq AS seq, count(*)::integer AS count
   FROM deleted
   GROUP BY job_seq
-) AS input
-WHERE job.has_history AND @job_by_seq(input)
+) AS trimmed
+WHERE job.has_history AND @job_by_seq(trimmed)
 
--- fragment: nth_epoch(n, direction)
+-- fragment: nth_epoch(job, n, direction)
 -- The epoch of the nth oldest (ASC) or nth newest (DESC) attempt of `job`.
 SELECT attempt.lease_epoch
 FROM holdfast.attempt AS attempt
-WHERE @lookup(attempt.job_seq, job.seq)
+WHERE @lookup(attempt.job_seq, {job}.seq)
 ORDER BY attempt.lease_epoch {direction}
 LIMIT 1 OFFSET {n} - 1
 
 -- fragment: attempts_as_json(job)
 -- The archive's `history` of a finishing job: its stored attempts, and the last attempt if that was unsuccessful.
+-- `job` is a row of the CTE `finished` (see finish.sql), whose `outcome` is set only for such an attempt.
 SELECT json_agg(history_entry ORDER BY history_entry.lease_epoch)
 FROM (
   SELECT *
   FROM holdfast.attempt AS earlier
   WHERE earlier.job_seq = {job}.seq
   UNION ALL
-  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts, outcome, worker_id, attempt_failure::json
-  WHERE outcome IS NOT NULL
+  -- The last attempt, in the column order of the table `attempt`.
+  SELECT
+    {job}.seq, {job}.lease_epoch, {job}.started_at, {job}.now AS finished_at, {job}.duration_ms, {job}.attempts,
+    {job}.outcome, {job}.worker_id, {job}.attempt_failure::json
+  WHERE {job}.outcome IS NOT NULL
 ) AS history_entry
 
 -- fragment: log_as_json(job)
+-- The archive's `log` of a finishing job.
 SELECT json_agg(
   json_build_object('lease_epoch', log.lease_epoch, 'number', log.number, 'line', log.line)
   ORDER BY log.lease_epoch, log.number
@@ -195,9 +205,12 @@ FROM holdfast.job_log AS log
 WHERE log.job_seq = {job}.seq
 
 -- fragment: protect_escapes(json)
--- PostgreSQL decodes every string when it parses JSON, and rejects NUL characters and lone surrogates. This hides all
--- Unicode escapes from it: an escaped backslash becomes `\\b`, and then `\u` becomes `\\u`.
+-- PostgreSQL decodes every string when it parses JSON, and rejects NUL characters and lone surrogates. This turns each
+-- Unicode escape into plain text, in two steps (an E'' literal doubles each backslash):
+-- 1. An escaped backslash, `\\`, gets the arbitrary marker `b`, so that a `u` after it does not look like an escape.
+-- 2. `\u` becomes `\\u`.
 replace(replace({json}, E'\\\\', E'\\\\b'), E'\\u', E'\\\\u')
 
 -- fragment: restore_escapes(json)
+-- Reverses `protect_escapes`.
 replace(replace({json}, E'\\\\u', E'\\u'), E'\\\\b', E'\\\\')

@@ -1,10 +1,11 @@
 -- Reading and listing jobs. A job is in the `job` table until it finishes, and in `archive` afterwards.
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
--- filter matches all jobs. The header `reversible` also generates a variant that lists the oldest jobs first.
+-- filter matches all jobs, and `states` is a JSON array. The header `reversible` adds a variant with the oldest first.
 --
--- A batch lease is one row that leases many jobs without updating their own rows. `batch_lease_of_job` joins it, and
--- adds columns such as `batch_state`. They have the real values for such a job, and are NULL for all other jobs.
+-- A batch lease is one row that leases many jobs. They are running, but their own rows still say `queued`. The fragment
+-- `batch_lease_of_job` joins that lease as columns such as `batch_state`, which are NULL for all other jobs.
+-- `batch_leased_jobs` lists all such jobs.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
@@ -19,8 +20,11 @@ SELECT
 FROM (@select_input_jobs) AS job
 --@include batch_lease_of_job
 UNION ALL
-SELECT @archived_columns, @value_as_text(payload), @value_as_text(output), NULL::text, @is_parent(archive)::integer
+SELECT
+  @archived_columns, @value_as_text(payload) AS payload, @value_as_text(output) AS output, NULL::text AS waits,
+  @is_parent(archive)::integer AS is_parent
 FROM holdfast.archive AS archive
+-- `:id` is the batch's whole column, as an array.
 WHERE @in_namespace(archive) AND id = ANY (:id)
 
 -- name: job_find
@@ -44,11 +48,15 @@ CROSS JOIN LATERAL (
 ) AS archived
 
 -- name: job_lock
--- Locks a job before it is edited or gets a signal, so that a concurrent claim or suspend sees the whole change. After
--- waiting for the lock, the statement sees a newer row but the same batch, so it compares their epochs again.
+-- Locks a job before it is edited or gets a signal, so that a concurrent claim or suspend sees the whole change.
+-- Returns its state, the signal names that it awaits, and the number of signals that it was sent.
 --! rows: id text
 SELECT
-  job.seq, job.id, CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state, job.awaits,
+  job.seq, job.id,
+  -- A batch lease applies only while its epoch (claim number) is above the job's. The join has checked that, but the
+  -- job can leave the batch while this statement waits for the lock. PostgreSQL then rereads only the job's row.
+  CASE WHEN job.lease_epoch < batch_epoch THEN batch_state ELSE job.state END AS state,
+  job.awaits,
   coalesce(job.signals, 0) AS signals
 FROM :input_rows
 JOIN holdfast.job AS job ON @job_by_id(input)
@@ -67,42 +75,18 @@ ORDER BY seq DESC
 LIMIT :limit
 
 -- name: job_list_seqs
--- Returns a JSON array with the `seq` of each unfinished job in `states` and in the queues from `first` to `last`.
--- Returns NULL if the limit is reached. Running jobs are always few, so they are not limited. Each branch has an ORDER
--- BY so that the planner picks that state's index. Parked jobs, which wait for a limit, have their own index.
+-- Narrows a filtered listing: finds the unfinished jobs in `states` and in the queues named `first` to `last`. Returns
+-- their `seq` values as a JSON array for `job_list_by_seq`. Returns NULL if there are `limit` or more candidates, and
+-- the caller then scans with `job_list`. Running jobs are always few, so those of all queues are added without a limit.
+-- Each kind of candidate has its own partial index. The ORDER BY of a branch only makes the planner choose that index.
 --! args: states text, first text, last text, limit bigint
 WITH batch_leased AS MATERIALIZED (@batch_leased_jobs),
 candidates AS MATERIALIZED (
-  (@queued_seqs AND NOT parked ORDER BY queue, priority DESC LIMIT :limit)
-  UNION ALL
-  (@queued_seqs AND parked ORDER BY queue, concurrency_key LIMIT :limit)
-  UNION ALL
-  SELECT delayed.seq
-  FROM json_array_elements_text(:states::json) AS listed (state)
-  CROSS JOIN LATERAL (
-    SELECT job.seq
-    FROM holdfast.job AS job
-    WHERE @in_queue_range(job) AND job.state = listed.state AND job.state IN ('scheduled', 'retry_wait')
-    ORDER BY job.queue
-    LIMIT :limit
-  ) AS delayed
-  WHERE listed.state IN ('scheduled', 'retry_wait')
-  UNION ALL
-  (
-    SELECT (SELECT job.seq FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = child.id)
-    FROM holdfast.child AS child
-    WHERE @lists_state(waiting) AND @in_queue_range(child)
-    ORDER BY child.queue
-    LIMIT :limit
-  )
-  UNION ALL
-  (
-    SELECT seq
-    FROM holdfast.job
-    WHERE @lists_state(waiting) AND @in_queue_range(job) AND @waits_in_sequence
-    ORDER BY queue, sequence
-    LIMIT :limit
-  )
+  (@ready_seqs)
+  UNION ALL (@parked_seqs)
+  UNION ALL @delayed_seqs
+  UNION ALL (@seqs_waiting_for_parents)
+  UNION ALL (@seqs_waiting_in_sequences)
   LIMIT :limit
 )
 SELECT CASE
@@ -111,15 +95,61 @@ SELECT CASE
     FROM candidates
     WHERE seq IS NOT NULL
     UNION ALL
+    -- Jobs that run under a lease of their own.
     SELECT seq
     FROM holdfast.job
-    WHERE @lists_state(running) AND namespace_id = :ns AND state = 'running'
+    WHERE @is_state_requested(running) AND namespace_id = :ns AND state = 'running'
     UNION ALL
+    -- Jobs that run under a batch lease.
     SELECT seq
     FROM batch_leased
-    WHERE @lists_state(running)
+    WHERE @is_state_requested(running)
   ))::text
 END AS seqs
+
+-- fragment: ready_seqs
+SELECT seq
+FROM holdfast.job
+WHERE @is_state_requested(queued) AND @in_queue_range(job) AND state = 'queued' AND NOT parked
+ORDER BY queue, priority DESC
+LIMIT :limit
+
+-- fragment: parked_seqs
+-- A parked job is queued, but waits for a limit, a handler or its topic partition.
+SELECT seq
+FROM holdfast.job
+WHERE @is_state_requested(queued) AND @in_queue_range(job) AND state = 'queued' AND parked
+ORDER BY queue, concurrency_key
+LIMIT :limit
+
+-- fragment: delayed_seqs
+SELECT delayed.seq
+FROM json_array_elements_text(:states::json) AS listed (state)
+CROSS JOIN LATERAL (
+  SELECT job.seq
+  FROM holdfast.job AS job
+  -- The IN test repeats the condition of the partial index, which the planner cannot infer from `listed`.
+  WHERE @in_queue_range(job) AND job.state = listed.state AND job.state IN ('scheduled', 'retry_wait')
+  ORDER BY job.queue
+  LIMIT :limit
+) AS delayed
+WHERE listed.state IN ('scheduled', 'retry_wait')
+
+-- fragment: seqs_waiting_for_parents
+-- Unlike a join, the subquery forces one index lookup per child. It returns NULL if the job no longer exists.
+SELECT (SELECT job.seq FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = child.id)
+FROM holdfast.child AS child
+WHERE @is_state_requested(waiting) AND @in_queue_range(child)
+ORDER BY child.queue
+LIMIT :limit
+
+-- fragment: seqs_waiting_in_sequences
+-- Jobs with the same `sequence` key run one at a time. That key is unrelated to `seq`.
+SELECT seq
+FROM holdfast.job
+WHERE @is_state_requested(waiting) AND @in_queue_range(job) AND @waits_in_sequence
+ORDER BY queue, sequence
+LIMIT :limit
 
 -- name: job_list_by_seq
 -- Like `job_list`, but restricted to the JSON array `seqs`.
@@ -135,25 +165,31 @@ ORDER BY seq DESC
 LIMIT :limit
 
 -- name: job_list_scan_count
--- Counts the rows that a listing would scan between two `seq` values. Each part uses the same index as the listing.
--- The three parts are unfinished jobs (if `live` is 1), archived jobs by queue (all queues if `every` is 1), and
--- archived jobs in `states`.
+-- Counts the rows that a listing would scan from `floor` to `before`, so that the caller can bound a slow search.
+-- - `live` is 1 if the listing scans all unfinished jobs.
+-- - `every` is 1 if it scans the whole archive. Otherwise, `queue` and the finished `states` select a part of it.
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
-SELECT
-  (SELECT count(*) FROM holdfast.job WHERE :live = 1 AND @is_in_page AND @in_namespace(job)) + (
-    SELECT coalesce(sum(totals.jobs), 0)::bigint
-    FROM (@scan_queues(holdfast.archive, true)) AS queues
-    CROSS JOIN LATERAL (@count_archived_in_page(archive.queue = queues.queue)) AS totals
-    WHERE :every = 1 OR queues.queue = :queue
-  ) + (
-    SELECT coalesce(sum(totals.jobs), 0)::bigint
-    FROM json_array_elements_text(:states::json) AS listed (state)
-    CROSS JOIN LATERAL (@count_archived_in_page(@has_unsuccessful_state(listed.state))) AS totals
-    WHERE :queue IS NULL
-  ) AS jobs
+SELECT (@unfinished_scan_count) + (@archive_scan_count_by_queue) + (@archive_scan_count_by_state) AS jobs
+
+-- fragment: unfinished_scan_count
+SELECT count(*) FROM holdfast.job WHERE :live = 1 AND @is_in_page AND @in_namespace(job)
+
+-- fragment: archive_scan_count_by_queue
+SELECT coalesce(sum(totals.jobs), 0)::bigint
+FROM (@archived_queue_names) AS queues
+CROSS JOIN LATERAL (@count_archived_in_page(archive.queue = queues.queue)) AS totals
+WHERE :every = 1 OR queues.queue = :queue
+
+-- fragment: archive_scan_count_by_state
+-- Only cancelled and dead-lettered jobs are indexed by state. `states` is empty if the whole archive is scanned.
+SELECT coalesce(sum(totals.jobs), 0)::bigint
+FROM json_array_elements_text(:states::json) AS listed (state)
+CROSS JOIN LATERAL (@count_archived_in_page(@has_unsuccessful_state(listed.state))) AS totals
+WHERE :queue IS NULL
 
 -- name: job_scan
--- Reads one page of unfinished jobs from all queues, oldest first, with their ages.
+-- Reads one page of unfinished jobs from all queues, oldest first, for removal by age. The columns match those of
+-- `archive_scan`, where `age_ms` counts from the finish. For an unfinished job, both ages count from the enqueue.
 --! args: after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 scanned AS (
@@ -177,6 +213,7 @@ SELECT
   (
     SELECT count(*)
     FROM (
+      -- The front of the queue: its first `limit` unclaimed jobs, in claim order.
       SELECT other.priority, other.run_at, other.seq
       FROM holdfast.job AS other
       WHERE other.namespace_id = :ns
@@ -198,28 +235,45 @@ JOIN holdfast.job AS job ON @unindexed(job.state) = 'queued'
   AND @job_by_id(input)
 
 -- fragment: unfinished_columns
-seq, id, queue, coalesce(batch_state, state) AS state, type, priority, created_at,
-coalesce(batch_started_at, updated_at) AS updated_at, run_at, @each_option({column}::{wire_type}),
-coalesce(batch_attempts, attempts) AS attempts, crashes, idempotency_key, @real_concurrency_key AS concurrency_key,
-replay_of, coalesce(batch_epoch, lease_epoch) AS lease_epoch, coalesce(batch_worker_id, worker_id) AS worker_id,
-coalesce(batch_started_at, started_at) AS started_at, cancel_requested::integer, last_failure::text, partition_queue,
-position, key_hash, deduplication, @value_as_text(progress) AS progress,
-coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
+-- The fields of an unfinished job. The statement must include `batch_lease_of_job`.
+seq, id, queue,
+coalesce(batch_state, state) AS state,
+type, priority, created_at,
+coalesce(batch_started_at, updated_at) AS updated_at,
+run_at, @each_option({column}::{wire_type}),
+coalesce(batch_attempts, attempts) AS attempts,
+crashes, idempotency_key, @real_concurrency_key AS concurrency_key, replay_of,
+coalesce(batch_epoch, lease_epoch) AS lease_epoch,
+coalesce(batch_worker_id, worker_id) AS worker_id,
+coalesce(batch_started_at, started_at) AS started_at,
+@job_detail_columns,
+coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at,
+NULL::bigint AS finished_at,
+NULL::text AS dlq_code
 
 -- fragment: archived_columns
-seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}::{wire_type}), attempts,
-crashes, idempotency_key, concurrency_key, replay_of, lease_epoch, worker_id, started_at, cancel_requested::integer,
-last_failure::text, partition_queue, position, key_hash, deduplication, @value_as_text(progress) AS progress,
-NULL::bigint AS lease_expires_at, finished_at, dlq_code
+-- The same fields in the same order, for an archived job.
+seq, id, queue, state, type, priority, created_at, updated_at,
+run_at, @each_option({column}::{wire_type}),
+attempts, crashes, idempotency_key, concurrency_key, replay_of,
+lease_epoch, worker_id, started_at,
+@job_detail_columns,
+NULL::bigint AS lease_expires_at,
+finished_at, dlq_code
+
+-- fragment: job_detail_columns
+cancel_requested::integer, last_failure::text, partition_queue, position, key_hash, deduplication,
+@value_as_text(progress) AS progress
 
 -- fragment: no_payload
--- Listings return an empty value in place of the payload.
+-- Listings return an empty payload. `\x` is how `value_as_text` encodes zero bytes.
 E'\\x' AS payload, NULL::text AS output
 
 -- fragment: is_in_page
 seq < :before AND seq >= :floor
 
 -- fragment: matches_filters
+-- The statement must include `batch_lease_of_job`.
 (:type IS NULL OR type = :type)
   AND (:queue IS NULL OR queue = :queue)
   AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
@@ -227,11 +281,9 @@ seq < :before AND seq >= :floor
 -- fragment: in_queue_range(table)
 {table}.namespace_id = :ns AND {table}.queue BETWEEN :first AND :last
 
--- fragment: lists_state(state)
+-- fragment: is_state_requested(state)
+-- Whether the JSON array `states` contains the state.
 :states::jsonb @> '"{state}"'
-
--- fragment: queued_seqs
-SELECT seq FROM holdfast.job WHERE @lists_state(queued) AND @in_queue_range(job) AND state = 'queued'
 
 -- fragment: count_archived_in_page(condition)
 SELECT count(*) AS jobs
@@ -239,4 +291,5 @@ FROM holdfast.archive AS archive
 WHERE archive.namespace_id = :ns AND {condition} AND @is_in_page
 
 -- fragment: is_parent(job)
+-- Whether other jobs depend on this one.
 EXISTS (SELECT FROM holdfast.parent AS parent WHERE @in_namespace(parent) AND @lookup(parent.id, {job}.id))

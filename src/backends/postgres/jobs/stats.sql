@@ -17,6 +17,7 @@ requested_queue AS MATERIALIZED (
   SELECT value COLLATE "C" AS queue
   FROM json_array_elements_text(:queues_json::json) AS queue_name (value)
 ),
+-- Each `_queue` CTE lists the queues in which to count one kind of job.
 delayed_queue AS MATERIALIZED (@queues_to_count(holdfast.job, state IN ('scheduled', 'retry_wait'))),
 waiting_queue AS MATERIALIZED (@queues_to_count(holdfast.child, true)),
 sequence_queue AS MATERIALIZED (@queues_to_count(holdfast.job, @waits_in_sequence)),
@@ -48,13 +49,15 @@ SELECT :queues_json IS NULL AND count(queue) * :limit::numeric >= greatest(
 FROM ready_queue
 
 -- fragment: count_ready_in_one_pass
+-- `unindexed` keeps the planner from reading the jobs queue by queue to group them.
 SELECT @unindexed(job.queue) AS queue, count(*) AS jobs
 FROM holdfast.job AS job
 WHERE :queues_json IS NULL AND job.namespace_id = :ns AND job.state = 'queued' AND NOT job.parked
 GROUP BY 1
 
 -- fragment: count_ready
--- The limit leaves room for the jobs that `recount_batch_leased` subtracts. ORDER BY selects the index of ready jobs.
+-- Counts queue by queue. The limit leaves room for the jobs that `recount_batch_leased` subtracts. ORDER BY selects the
+-- index of ready jobs.
 SELECT ready_queue.queue, 'queued' AS state, totals.jobs, NULL::bigint AS oldest_ms, 0::bigint AS due
 FROM ready_queue
 CROSS JOIN LATERAL (
@@ -68,12 +71,18 @@ CROSS JOIN LATERAL (
 ) AS totals
 WHERE NOT (SELECT is_one_pass FROM strategy)
 UNION ALL
-SELECT queue, 'queued', jobs, NULL, 0
+-- Or all queues at once, if `strategy` chose that.
+SELECT queue, 'queued', jobs, NULL AS oldest_ms, 0 AS due
 FROM one_pass
 WHERE (SELECT is_one_pass FROM strategy)
 
+-- fragment: max_priority_lookups
+-- The number of priorities per queue whose oldest job gets an index lookup of its own.
+100
+
 -- fragment: highest_priorities
--- Numbers the 101 highest priorities among each queue's ready jobs, with one index lookup each.
+-- The recursive body of `priority_level`. Numbers the priorities of each queue's ready jobs from the highest down,
+-- with one index lookup each. It stops one level after `max_priority_lookups`.
 SELECT ready_queue.queue, highest.priority, 1
 FROM ready_queue
 CROSS JOIN LATERAL (@top_priority(ready_queue.queue, true)) AS highest
@@ -81,7 +90,7 @@ UNION ALL
 SELECT priority_level.queue, next_lower.priority, priority_level.number + 1
 FROM priority_level
 CROSS JOIN LATERAL (@top_priority(priority_level.queue, job.priority < priority_level.priority)) AS next_lower
-WHERE priority_level.number <= 100
+WHERE priority_level.number <= @max_priority_lookups
 
 -- fragment: top_priority(queue, condition)
 SELECT job.priority
@@ -91,15 +100,15 @@ ORDER BY job.priority DESC
 LIMIT 1
 
 -- fragment: age_of_ready
--- Ready jobs are indexed by priority and then by time, so the oldest job is the first job of some priority. After 100
--- priorities, the remaining jobs are scanned instead.
+-- Ready jobs are indexed by priority and then by time, so the oldest job is the first job of some priority. The level
+-- after `max_priority_lookups` stands for all remaining priorities, whose jobs are scanned instead.
 SELECT
-  queue, 'queued', 0,
+  queue, 'queued', 0 AS jobs,
   clock.now - CASE
-    WHEN number <= 100 THEN (@oldest_at_level(priority_level))
+    WHEN number <= @max_priority_lookups THEN (@oldest_at_level(priority_level))
     ELSE (@oldest_from_level(priority_level))
-  END,
-  0
+  END AS oldest_ms,
+  0 AS due
 FROM clock, priority_level
 
 -- fragment: oldest_at_level(level)
@@ -110,6 +119,7 @@ ORDER BY job.run_at
 LIMIT 1
 
 -- fragment: oldest_from_level(level)
+-- The earliest run time among the first `limit` jobs of this priority and all lower ones.
 SELECT min(capped.run_at)
 FROM (
   SELECT job.run_at
@@ -121,7 +131,7 @@ FROM (
 
 -- fragment: count_parked
 -- The filter leaves topic jobs out of the age. They are the only parked jobs without a concurrency key.
-SELECT parked_queue.queue, 'queued', totals.jobs, clock.now - totals.run_at, 0
+SELECT parked_queue.queue, 'queued', totals.jobs, clock.now - totals.run_at AS oldest_ms, 0 AS due
 FROM clock, parked_queue
 CROSS JOIN LATERAL (
   SELECT count(*) AS jobs, min(capped.run_at) FILTER (WHERE capped.concurrency_key IS NOT NULL) AS run_at
@@ -135,13 +145,14 @@ CROSS JOIN LATERAL (
 ) AS totals
 
 -- fragment: count_delayed
-SELECT delayed_queue.queue, listed.state, totals.jobs, NULL, 0
+SELECT delayed_queue.queue, listed.state, totals.jobs, NULL AS oldest_ms, 0 AS due
 FROM delayed_queue
 CROSS JOIN unnest(ARRAY['scheduled', 'retry_wait']) AS listed (state)
 CROSS JOIN LATERAL (@count_to_limit(job, @is_delayed_in(delayed_queue.queue) AND job.state = listed.state)) AS totals
 
 -- fragment: count_due
-SELECT delayed_queue.queue, totals.state, 0, totals.oldest_ms, totals.due
+-- Adds `due` and `oldest_ms` for the delayed jobs whose time has come. `count_delayed` has already counted them.
+SELECT delayed_queue.queue, totals.state, 0 AS jobs, totals.oldest_ms, totals.due
 FROM clock
 CROSS JOIN delayed_queue
 CROSS JOIN LATERAL (
@@ -157,34 +168,42 @@ CROSS JOIN LATERAL (
 ) AS totals
 
 -- fragment: count_waiting
--- Each waiting job has a row in `child`, unless it is in a sequence.
-SELECT waiting_queue.queue, 'waiting', totals.jobs, NULL, 0
+-- Jobs that wait for their parents. Each has a row in `child`.
+SELECT waiting_queue.queue, 'waiting', totals.jobs, NULL AS oldest_ms, 0 AS due
 FROM waiting_queue
 CROSS JOIN LATERAL (@count_to_limit(child, child.namespace_id = :ns AND child.queue = waiting_queue.queue)) AS totals
 
 -- fragment: count_waiting_in_sequences
-SELECT sequence_queue.queue, 'waiting', totals.jobs, NULL, 0
+-- Jobs that wait for an earlier job with the same sequence key. ORDER BY selects the index of those jobs.
+SELECT sequence_queue.queue, 'waiting', totals.jobs, NULL AS oldest_ms, 0 AS due
 FROM sequence_queue
 CROSS JOIN LATERAL (
-  @count_to_limit(job, namespace_id = :ns AND queue = sequence_queue.queue AND @waits_in_sequence ORDER BY sequence)
+  SELECT count(*) AS jobs
+  FROM (
+    SELECT FROM holdfast.job AS job
+    WHERE namespace_id = :ns AND queue = sequence_queue.queue AND @waits_in_sequence
+    ORDER BY sequence
+    LIMIT :limit
+  ) AS capped
 ) AS totals
 
 -- fragment: count_running
 -- Running jobs are always few, so they are counted in full.
-SELECT queue, state, count(*), NULL, 0
+SELECT queue, state, count(*), NULL AS oldest_ms, 0 AS due
 FROM holdfast.job
 WHERE namespace_id = :ns AND state = 'running' AND @is_requested_queue
 GROUP BY queue, state
 
 -- fragment: recount_batch_leased
 -- `count_ready` has counted these jobs as queued. This moves them to the running jobs.
-SELECT queue, moved.state, moved.sign * count(*), NULL, 0
+SELECT queue, moved.state, moved.sign * count(*), NULL AS oldest_ms, 0 AS due
 FROM batch_leased, (VALUES ('running', 1), ('queued', -1)) AS moved (state, sign)
 WHERE @is_requested_queue
 GROUP BY queue, moved.state, moved.sign
 
 -- fragment: count_finished
-SELECT queue, state, sum(jobs)::bigint, NULL, 0
+-- The rows of `counter` add up to the number of archived jobs.
+SELECT queue, state, sum(jobs)::bigint, NULL AS oldest_ms, 0 AS due
 FROM holdfast.counter
 WHERE namespace_id = :ns AND @is_requested_queue
 GROUP BY queue, state

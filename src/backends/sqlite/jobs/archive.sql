@@ -1,9 +1,12 @@
 -- The archive of finished jobs, and its retention by age (`keep_until`) and by count.
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`.
+-- The header `reversible` adds a variant that lists the oldest jobs first.
 --
--- A pinned parent is a finished job that is retained because other jobs depend on it. The header `reversible` also
--- generates a variant that lists the oldest jobs first.
+-- A job's attempts, logs, checkpoints (`job_step`) and signals stay in their own tables. They are found through the
+-- job, so they are deleted before it. CROSS JOIN makes SQLite read the job first, and then look up its checkpoints.
+-- A pinned parent is a finished job that is retained because other jobs depend on it. It is in `holdfast_parent`.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: archive_find
@@ -62,11 +65,12 @@ ORDER BY seq
 LIMIT :limit
 
 -- name: archive_queues
--- Lists the queues in the archive with one index lookup per queue, however many jobs it has.
+-- Lists all queues in the archive (the condition is `true`), with one index lookup per queue.
 --@include scan_queues(holdfast_archive INDEXED BY holdfast_archive_by_queue, true)
 
 -- name: archive_clear_token
--- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.
+-- Clears the token of an expired lease on an archived job. A late ack from its worker is then rejected, and is not
+-- mistaken for the resend of an ack that succeeded.
 UPDATE holdfast_archive
 SET token = NULL
 WHERE namespace_id = :ns AND id = :id AND token = :token
@@ -98,15 +102,15 @@ WHERE namespace_id = :ns AND id = :id
 -- Deletes the archived jobs whose retention has expired, with their attempts, logs, checkpoints and signals. Only jobs
 -- marked `has_history` have such rows.
 DELETE FROM holdfast_attempt
-WHERE job_seq IN (SELECT seq FROM (@expired_jobs LIMIT :limit) WHERE has_history = 1);
+WHERE job_seq IN (SELECT seq FROM (@expired_jobs(:limit)) WHERE has_history = 1);
 
 DELETE FROM holdfast_job_log
-WHERE job_seq IN (SELECT seq FROM (@expired_jobs LIMIT :limit) WHERE has_history = 1);
+WHERE job_seq IN (SELECT seq FROM (@expired_jobs(:limit)) WHERE has_history = 1);
 
 DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
-  FROM (@expired_jobs LIMIT @limit_unless_empty(holdfast_job_step, seq)) AS archived
+  FROM (@expired_jobs(@limit_unless_empty(holdfast_job_step, seq))) AS archived
   CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(archived)
   WHERE archived.has_history = 1
 );
@@ -114,7 +118,7 @@ WHERE seq IN (
 DELETE FROM holdfast_job_signal
 WHERE job_seq IN (
   SELECT seq
-  FROM (@expired_jobs LIMIT @limit_unless_empty(holdfast_job_signal, job_seq))
+  FROM (@expired_jobs(@limit_unless_empty(holdfast_job_signal, job_seq)))
   WHERE has_history = 1
 );
 
@@ -155,23 +159,23 @@ WHERE namespace_id = :ns
   );
 
 DELETE FROM holdfast_attempt
-WHERE job_seq IN (@surplus_jobs LIMIT :limit);
+WHERE job_seq IN (@surplus_jobs(:limit));
 
 DELETE FROM holdfast_job_log
-WHERE job_seq IN (@surplus_jobs LIMIT :limit);
+WHERE job_seq IN (@surplus_jobs(:limit));
 
 DELETE FROM holdfast_job_step
 WHERE seq IN (
   SELECT step.seq
-  FROM (@surplus_jobs LIMIT @limit_unless_empty(holdfast_job_step, seq)) AS archived
+  FROM (@surplus_jobs(@limit_unless_empty(holdfast_job_step, seq))) AS archived
   CROSS JOIN holdfast_job_step AS step ON @step_belongs_to(archived)
 );
 
 DELETE FROM holdfast_job_signal
-WHERE job_seq IN (@surplus_jobs LIMIT @limit_unless_empty(holdfast_job_signal, job_seq));
+WHERE job_seq IN (@surplus_jobs(@limit_unless_empty(holdfast_job_signal, job_seq)));
 
 DELETE FROM holdfast_archive
-WHERE seq IN (@surplus_jobs LIMIT :limit)
+WHERE seq IN (@surplus_jobs(:limit))
 RETURNING seq
 
 -- name: output_drop
@@ -186,7 +190,7 @@ WHERE seq IN (
   LIMIT :limit
 )
 
--- fragment: surplus_jobs
+-- fragment: surplus_jobs(limit)
 -- Selects the archived jobs of a queue and state up to sequence number `last`, except pinned parents.
 SELECT seq
 FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
@@ -203,14 +207,17 @@ WHERE namespace_id = :ns
   )
   AND seq <= :last
 ORDER BY seq
+LIMIT {limit}
 
--- fragment: expired_jobs
+-- fragment: expired_jobs(limit)
 -- Selects the archived jobs whose retention has expired, earliest first.
 SELECT seq, has_history
 FROM holdfast_archive INDEXED BY holdfast_archive_keep
 WHERE namespace_id = :ns AND keep_until <= :now
 ORDER BY keep_until
+LIMIT {limit}
 
 -- fragment: limit_unless_empty(table, key)
 -- A limit of 0 if the table is empty, so that a store without steps or signals skips the search for them.
+-- `key` is the first column of the primary key, so `max` needs one lookup.
 iif((SELECT max({key}) FROM {table}) IS NULL, 0, :limit)

@@ -2,6 +2,11 @@
 --
 -- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
 -- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit.
+--
+-- A queue has a row in `holdfast_enqueue_limiter` if it has an enqueue rate limit, is a topic (ordered by partition)
+-- or is fair (serves its concurrency keys in turn). Jobs with the same `sequence` key run one at a time.
+--
+-- The header `positional` binds the named parameters by position, which is faster.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_enqueue
@@ -14,19 +19,25 @@ INSERT INTO holdfast_job (
   has_history, deduplication, has_dependencies
 )
 SELECT
-  max(coalesce((SELECT max(seq) FROM holdfast_job), 0), coalesce((SELECT max(seq) FROM holdfast_archive), 0)) + 1,
+  max(@highest_seq_in(holdfast_job), @highest_seq_in(holdfast_archive)) + 1 AS seq,
   new_job.ns, :id, new_job.queue, :key,
   CASE
-    WHEN new_job.sequence IS NOT NULL AND @sequence_has_jobs THEN 'waiting'
+    WHEN new_job.sequence IS NOT NULL AND @sequence_has_jobs(new_job) THEN 'waiting'
     WHEN new_job.run_at > new_job.now THEN 'scheduled'
     ELSE 'queued'
-  END,
-  :type, :priority, new_job.now, new_job.now, new_job.run_at, @each_option(:{column}), :replay_of, :concurrency_key,
-  :payload, 0, 0, 0, 0, 0, new_job.deduplication, iif(coalesce(new_job.deduplication, new_job.sequence) IS NULL, NULL, 1)
+  END AS state,
+  :type, :priority, new_job.now AS created_at, new_job.now AS updated_at, new_job.run_at,
+  @each_option(:{column}), :replay_of, :concurrency_key, :payload,
+  0 AS attempts, 0 AS crashes, 0 AS lease_epoch, 0 AS cancel_requested, 0 AS has_history,
+  new_job.deduplication,
+  -- 1 if finishing the job affects other jobs, and otherwise NULL.
+  iif(coalesce(new_job.deduplication, new_job.sequence) IS NULL, NULL, 1) AS has_dependencies
+-- Each use of a positional parameter is bound separately. Reusing a value through `new_job` saves those bindings.
 FROM (
   SELECT *, coalesce(:run_at, now + :delay_ms) AS run_at
   FROM (SELECT :ns AS ns, :queue AS queue, :now AS now, :deduplication AS deduplication, :sequence AS sequence)
 ) AS new_job
+-- ON CONFLICT finds duplicates among the unfinished jobs only, so the archive is checked here.
 WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key)
   AND NOT EXISTS (
@@ -34,7 +45,7 @@ WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE namespace_id = :ns AND id
     FROM holdfast_enqueue_limiter
     WHERE namespace_id = new_job.ns
       AND queue = new_job.queue
-      AND (topic = 1 OR :admitted = 0 AND rate_limit > 0)
+      AND (topic = 1 OR (:admitted = 0 AND rate_limit > 0))
   )
 ON CONFLICT DO NOTHING
 
@@ -50,17 +61,21 @@ FROM (
   FROM holdfast_archive
   WHERE namespace_id = :ns AND queue = :queue AND idempotency_key = :key
   LIMIT 1
-), (
+) AS owner, (
   SELECT EXISTS (
     SELECT 1
     FROM holdfast_enqueue_limiter
     WHERE namespace_id = :ns AND queue = :queue AND topic = 1
   ) AS is_topic
-)
+) AS settings
 
--- fragment: sequence_has_jobs
--- A completion inserts its new jobs before it releases the next head, so a sequence can have only waiting jobs here.
+-- fragment: highest_seq_in(table)
+coalesce((SELECT max(seq) FROM {table}), 0)
+
+-- fragment: sequence_has_jobs(job)
+-- Whether the job's sequence has a head (the one job that may run) or jobs that wait behind it. Both are checked,
+-- because a completing head inserts the jobs that it enqueued before the next job becomes the head.
 (
-  EXISTS (SELECT 1 FROM @job_index(sequence_head) WHERE @is_head_of(new_job.ns, new_job.queue, new_job.sequence))
-  OR EXISTS (SELECT 1 FROM @job_index(sequence) WHERE @is_waiting_in(new_job.ns, new_job.queue, new_job.sequence))
+  EXISTS (SELECT 1 FROM @job_index(sequence_head) WHERE @is_head_of({job}.ns, {job}.queue, {job}.sequence))
+  OR EXISTS (SELECT 1 FROM @job_index(sequence) WHERE @is_waiting_in({job}.ns, {job}.queue, {job}.sequence))
 )

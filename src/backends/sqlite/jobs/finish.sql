@@ -3,21 +3,25 @@
 -- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
 -- lost its lease changes nothing. `has_history` marks a job that has rows in other tables, such as attempts or logs.
 -- A statement with a `when` header runs only if the listed parameters are neither NULL nor 0.
+-- The header `positional` binds the named parameters by position, which is faster.
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_finish
--- Finishes a job, which goes from state `from` to state `to`. `JobFinish` in sql/jobs/finish.ts describes the
--- parameters. Every step checks `may_finish`, so either all steps apply or none does.
+-- Finishes a job, which goes from state `from` to state `to`. Every step checks `may_finish`, so all apply or none.
+-- - `keep_ms` is how long the job is retained in the archive. NULL means no expiry, and 0 means not at all.
+--   `is_retained` and its opposite, `is_deleted`, follow from it.
+-- - `outcome` and `attempt_failure` describe an unsuccessful last attempt, and are otherwise NULL.
+-- - `has_dependencies` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
+--   that needs such work is skipped (see `finishes_alone`).
+-- `JobFinish` in sql/jobs/finish.ts describes the other parameters.
 --
 -- Step 1: if the job is retained, record its unsuccessful attempt and copy the job to the archive.
 --! when: outcome, is_retained
-@record_attempt(:outcome, :duration_ms, :attempt_failure)
-WHERE @may_finish;
+@record_attempt(:outcome, :duration_ms, :attempt_failure, @may_finish);
 
 --! when: is_retained
-@copy_to_archive
-WHERE @may_finish;
+@copy_to_archive(@may_finish);
 
 -- Step 2: if the job is not retained, delete its attempts, logs, live output, checkpoints and signals.
 --! when: is_deleted
@@ -64,8 +68,7 @@ WHERE namespace_id = :ns
 
 -- name: job_retry
 -- Schedules a retry and stores the failed attempt.
-@record_attempt(:outcome, :duration_ms, :failure)
-WHERE @may_run_again AND token = :token;
+@record_attempt(:outcome, :duration_ms, :failure, @may_run_again AND token = :token);
 
 UPDATE holdfast_job
 SET
@@ -82,8 +85,7 @@ WHERE @may_run_again AND token = :token
 
 -- name: job_requeue
 -- Returns a crashed job to the queue and records the attempt. Skips a job whose cancellation was requested.
-@record_attempt('crashed', NULL, :failure)
-WHERE @may_run_again AND token = :token;
+@record_attempt('crashed', NULL AS duration_ms, :failure, @may_run_again AND token = :token);
 
 UPDATE holdfast_job
 SET
@@ -97,11 +99,9 @@ WHERE @may_run_again AND token = :token
 
 -- name: job_release
 -- Returns a running job to the queue without using an attempt. If the handler had `started`, the release is added to
--- the attempt history. A job with a delay is scheduled instead, and stops awaiting the signals of an earlier
--- suspension.
+-- the history. With a delay, the job is scheduled instead, and forgets its crashes and the signals that it awaited.
 --! when: started
-@record_attempt('released', :duration_ms, NULL)
-WHERE @may_run_again AND token = :token;
+@record_attempt('released', :duration_ms, NULL AS failure, @may_run_again AND token = :token);
 
 UPDATE holdfast_job
 SET
@@ -119,7 +119,7 @@ WHERE @may_run_again
 
 -- name: job_suspend
 -- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. A job that has just missed a signal is
--- queued at once, because nothing would wake it later.
+-- queued at once, because nothing would wake it later. The job resumes with fresh counts of attempts and crashes.
 UPDATE holdfast_job
 SET
   state = iif(@has_missed_signal, 'queued', 'scheduled'),
@@ -148,8 +148,7 @@ SET cancel_requested = 1
 WHERE namespace_id = :ns AND id = :id AND state = 'running'
 
 -- fragment: may_finish
--- Matches the job if it still has the expected state and token. The caller sets the parameter `has_dependencies` if it
--- does the further work for a job that does not finish alone.
+-- Matches the job if it still has the expected state and token. IS also matches the NULL token of an unclaimed job.
 namespace_id = :ns
   AND id = :id
   AND state = :from
@@ -164,6 +163,7 @@ namespace_id = :ns
 (has_dependencies IS NULL AND ((replay_of IS NULL AND signals IS NULL) OR :to <> 'completed'))
 
 -- fragment: may_run_again
+-- Matches a running job that may return to its queue. Each statement adds the check of the token.
 namespace_id = :ns AND id = :id AND state = 'running' AND cancel_requested = 0 AND @passes_expiry_check
 
 -- fragment: passes_expiry_check
@@ -174,16 +174,17 @@ namespace_id = :ns AND id = :id AND state = 'running' AND cancel_requested = 0 A
 -- Whether the job awaits a signal, and has received more signals than the attempt has read (`seen`).
 :is_awaiting AND coalesce(signals, 0) > :seen
 
--- fragment: record_attempt(outcome, duration_ms, failure)
--- Adds the current attempt of a job to its history. A WHERE clause follows.
+-- fragment: record_attempt(outcome, duration_ms, failure, condition)
+-- Adds the current attempt of the matching job to its history.
 INSERT INTO holdfast_attempt (
   job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
 )
 SELECT seq, lease_epoch, attempts, {outcome}, worker_id, started_at, :now, {duration_ms}, {failure}
 FROM holdfast_job
+WHERE {condition}
 
--- fragment: copy_to_archive
--- A WHERE clause follows. `outcome` is NULL unless step 1 has recorded an attempt, which then has the duration.
+-- fragment: copy_to_archive(condition)
+-- Archives the matching job. If `outcome` is set, the last attempt and its duration are in the history instead.
 INSERT INTO holdfast_archive (
   @copied_columns,
   state, updated_at, finished_at, dlq_code, output,
@@ -191,7 +192,7 @@ INSERT INTO holdfast_archive (
 )
 SELECT
   @copied_columns,
-  :to, :now, :now, :dlq_code, :output,
+  :to AS state, :now AS updated_at, :now AS finished_at, :dlq_code, :output,
   coalesce(:crashes, crashes) AS crashes,
   CASE WHEN :keeps_token THEN token END AS token,
   CASE WHEN :outcome IS NULL THEN :duration_ms END AS duration_ms,
@@ -201,8 +202,10 @@ SELECT
   CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END AS output_until,
   @real_concurrency_key AS concurrency_key
 FROM holdfast_job
+WHERE {condition}
 
 -- fragment: copied_columns
+-- The columns that go into the archive unchanged.
 seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
 replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, progress, trimmed_attempts, partition_queue,
 position, key_hash, deduplication

@@ -7,12 +7,14 @@
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_update
--- Stores a running job's progress, and deletes its oldest log lines to make room for new ones. Resent lines are not
--- counted twice. `room` is the number of old lines that may stay.
+-- Stores a running job's progress, unless it is NULL. If `has_lines` is 1, it also makes room for the log lines that
+-- `log_add` appends next, by deleting all but the newest `room` old lines. The new lines start at `first_number`. A
+-- resent call may already have stored them, so they do not count as old lines.
 --! when: has_lines
 DELETE FROM holdfast_job_log
 WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @runs_under_token)
   AND (lease_epoch, number) <= (
+    -- The newest old line that no longer fits.
     SELECT log.lease_epoch, log.number
     FROM holdfast_job AS job
     JOIN holdfast_job_log AS log ON log.job_seq = job.seq
@@ -26,6 +28,7 @@ WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @runs_under_token)
 UPDATE holdfast_job
 SET
   progress = coalesce(:progress, progress),
+  -- Marks a job that has rows in other tables. `max` is the OR of the two flags.
   has_history = max(has_history, :has_lines)
 WHERE @runs_under_token
 

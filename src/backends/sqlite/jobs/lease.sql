@@ -1,9 +1,11 @@
 -- The leases of running jobs. A worker renews a lease while the job runs, and the reaper recovers the job if the lease
 -- expires. Each claim writes a new fencing `token`, which every later write of that worker must match.
+--
+-- For speed, the header `positional` binds parameters by position, and `arrays` returns rows as arrays.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: lease_add (SQLite only)
--- Leases a queued job to a worker. This is a hot path, so parameters are bound by position.
+-- Leases a queued job to a worker.
 --! positional
 UPDATE holdfast_job
 SET
@@ -47,7 +49,8 @@ ORDER BY lease_expires_at
 LIMIT :limit
 
 -- name: lease_clear_token
--- Clears the token of a reaped lease, so that a late ack is not mistaken for a resend.
+-- Clears the token of an expired lease on a recovered job. A late ack from its worker is then rejected, and is not
+-- mistaken for the resend of an ack that succeeded.
 UPDATE holdfast_job
 SET token = NULL
 WHERE namespace_id = :ns AND id = :id AND token = :token AND state <> 'running'

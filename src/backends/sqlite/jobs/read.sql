@@ -1,10 +1,8 @@
 -- Reading and listing jobs. A job is in the `job` table until it finishes, and in `archive` afterwards.
 --
 -- A listing pages by `seq`, the enqueue order: it returns at most `limit` jobs with `floor` <= `seq` < `before`. A NULL
--- filter matches all jobs, and `states` is a JSON array.
+-- filter matches all jobs, and `states` is a JSON array. The header `reversible` adds a variant with the oldest first.
 --
--- A parked job is queued, but waits outside the index of ready jobs for a limit, a handler or its topic partition. The
--- header `reversible` also generates a variant that lists the oldest jobs first.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_get
@@ -17,8 +15,8 @@ FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
 UNION ALL
 SELECT
-  @archived_columns, payload, output, NULL,
-  EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id)
+  @archived_columns, payload, output, NULL AS waits,
+  EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
 LIMIT 1
@@ -52,32 +50,38 @@ ORDER BY seq DESC
 LIMIT :limit
 
 -- name: job_list_seqs
--- Uses the state indexes to find the unfinished jobs in `states` and in the queues from `first` to `last`. Returns
--- their sequence numbers as a JSON array, or null if `limit` or more jobs are waiting. Running jobs are always few, so
--- they do not count towards the limit.
+-- Narrows a filtered listing: finds the unfinished jobs in `states` and in the queues named `first` to `last`. Returns
+-- their `seq` values as a JSON array for `job_list_by_seq`. Returns NULL if there are `limit` or more candidates, and
+-- the caller then scans with `job_list`. Running jobs are always few, so those of all queues are added without a limit.
+-- Each branch reads one partial index. CROSS JOIN fixes the join order, so a state that is not requested costs nothing.
 WITH requested (state) AS (SELECT value FROM json_each(:states)),
 matching (seq) AS MATERIALIZED (
+  -- Ready jobs.
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_ready
   WHERE requested.state = 'queued' AND @in_queue_range(job) AND job.state = 'queued' AND parked = 0
   UNION ALL
+  -- Parked jobs, which are queued but wait for a limit, a handler or their topic partition.
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_parked
   WHERE requested.state = 'queued' AND @in_queue_range(job) AND job.state = 'queued' AND parked = 1
   UNION ALL
+  -- Delayed jobs and retries. The IN test repeats the condition of the partial index, so that SQLite can use it.
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_timed
   WHERE @in_queue_range(job) AND job.state = requested.state AND job.state IN ('scheduled', 'retry_wait')
   UNION ALL
+  -- Jobs that wait for their parents.
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_child AS child INDEXED BY holdfast_child_queue
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_id
   WHERE requested.state = 'waiting' AND @in_queue_range(child) AND job.namespace_id = :ns AND job.id = child.id
   UNION ALL
+  -- Jobs that wait for an earlier job with the same `sequence` key, which is unrelated to `seq`.
   SELECT seq
   FROM requested
   CROSS JOIN holdfast_job AS job INDEXED BY holdfast_job_sequence
@@ -109,19 +113,22 @@ ORDER BY seq DESC
 LIMIT :limit
 
 -- name: job_list_scan_count
--- Counts the jobs that a list query scans between the sequence numbers `floor` and `before`. Each subquery uses the
--- same access path as one list statement: `job_list` if `live` is 1, `archive_list` if `every` is 1, and otherwise
--- `archive_list_queue` or `archive_list_state` for each of the `states`.
+-- Counts the rows that a listing would scan from `floor` to `before`, so that the caller can bound a slow search.
+-- - `live` is 1 if the listing scans all unfinished jobs.
+-- - `every` is 1 if it scans the whole archive. Otherwise, `queue` and the finished `states` select a part of it.
 SELECT
   (
+    -- The scan of `job_list`.
     SELECT count(*)
     FROM holdfast_job NOT INDEXED
     WHERE :live = 1 AND @is_in_page AND namespace_id = :ns
   ) + (
+    -- The scan of `archive_list`.
     SELECT count(*)
     FROM holdfast_archive NOT INDEXED
     WHERE :every = 1 AND @is_in_page AND namespace_id = :ns
   ) + (
+    -- The scan of `archive_list_queue`.
     SELECT count(*)
     FROM json_each(:states) AS each_state
     CROSS JOIN holdfast_archive AS archive INDEXED BY holdfast_archive_by_queue
@@ -131,6 +138,7 @@ SELECT
       AND archive.state = each_state.value
       AND @is_in_page
   ) + (
+    -- The scan of `archive_list_state`. The test against `completed` is the condition of the partial index.
     SELECT count(*)
     FROM json_each(:states) AS each_state
     CROSS JOIN holdfast_archive AS archive INDEXED BY holdfast_archive_unsuccessful
@@ -142,8 +150,9 @@ SELECT
   ) AS jobs
 
 -- name: job_scan
--- Reads one page of unfinished jobs, oldest first, with their ages.
--- NOT INDEXED makes SQLite scan by `seq` across all queues, so that the limit bounds the work of each call.
+-- Reads one page of unfinished jobs from all queues, oldest first, for removal by age. The columns match those of
+-- `archive_scan`, where `age_ms` counts from the finish. For an unfinished job, both ages count from the enqueue.
+-- NOT INDEXED makes SQLite scan by `seq`, so that the limit bounds the work of each call.
 SELECT seq, id, queue, state, token, :now - created_at AS age_ms, :now - created_at AS enqueue_age_ms
 FROM holdfast_job NOT INDEXED
 WHERE seq > :after AND namespace_id = :ns
@@ -158,6 +167,7 @@ SELECT
   (
     SELECT count(*)
     FROM (
+      -- The front of the queue: its first `limit` jobs, in claim order.
       SELECT priority, run_at, seq
       FROM holdfast_job INDEXED BY holdfast_job_ready
       WHERE @is_ready_in(job.queue)

@@ -10,6 +10,8 @@
 -- - `queue`, `state` and the number of `jobs`.
 -- - `oldest_ms`: how long the oldest job has been able to run, or NULL. The caller computes it separately for topics.
 -- - `due`: the number of delayed jobs whose time has come.
+--
+-- Each `_queue` CTE lists the queues in which to count one kind of job.
 WITH RECURSIVE ready_queue AS MATERIALIZED (@queues_to_count(@job_index(ready), state = 'queued' AND parked = 0)),
 parked_queue AS MATERIALIZED (@queues_to_count(@job_index(parked), state = 'queued' AND parked = 1)),
 priority_level (queue, priority, level_number) AS (@highest_priorities),
@@ -33,8 +35,13 @@ SELECT
   NULL AS oldest_ms, 0 AS due
 FROM ready_queue
 
+-- fragment: max_priority_lookups
+-- The number of priorities per queue whose oldest job gets an index lookup of its own.
+100
+
 -- fragment: highest_priorities
--- Numbers the 101 highest priorities among each queue's ready jobs, with one index lookup each.
+-- The recursive body of `priority_level`. Numbers the priorities of each queue's ready jobs from the highest down,
+-- with one index lookup each. It stops one level after `max_priority_lookups`.
 SELECT queue, (SELECT max(priority) FROM @job_index(ready) WHERE @is_ready_in(ready_queue.queue)), 1
 FROM ready_queue
 UNION ALL
@@ -47,22 +54,22 @@ SELECT
   ),
   level_number + 1
 FROM priority_level
-WHERE priority IS NOT NULL AND level_number <= 100
+WHERE priority IS NOT NULL AND level_number <= @max_priority_lookups
 
 -- fragment: age_of_ready
--- Ready jobs are indexed by priority and then by time, so the oldest job is the first job of some priority. After 100
--- priorities, the remaining jobs are scanned instead.
+-- Ready jobs are indexed by priority and then by time, so the oldest job is the first job of some priority. The level
+-- after `max_priority_lookups` stands for all remaining priorities, whose jobs are scanned instead.
 SELECT
-  queue, 'queued', 0,
+  queue, 'queued', 0 AS jobs,
   :now - CASE
-    WHEN level_number <= 100 THEN (
+    WHEN level_number <= @max_priority_lookups THEN (
       SELECT min(run_at)
       FROM @job_index(ready)
       WHERE @is_ready_in(priority_level.queue) AND priority = priority_level.priority
     )
     ELSE @oldest_run_at(@job_index(ready), @is_ready_in(priority_level.queue) AND priority <= priority_level.priority)
-  END,
-  0
+  END AS oldest_ms,
+  0 AS due
 FROM priority_level
 WHERE priority IS NOT NULL
 
@@ -70,28 +77,29 @@ WHERE priority IS NOT NULL
 -- `>= ''` leaves topic jobs out of the age. They are the only parked jobs whose concurrency key is NULL.
 SELECT
   queue, 'queued',
-  @count_to_limit(@job_index(parked), @is_parked_in(parked_queue.queue)),
-  :now - @oldest_run_at(@job_index(parked), @is_parked_in(parked_queue.queue) AND concurrency_key >= ''),
-  0
+  @count_to_limit(@job_index(parked), @is_parked_in(parked_queue.queue)) AS jobs,
+  :now - @oldest_run_at(@job_index(parked), @is_parked_in(parked_queue.queue) AND concurrency_key >= '') AS oldest_ms,
+  0 AS due
 FROM parked_queue
 
 -- fragment: count_delayed
--- Only topic jobs have a `partition_queue`.
+-- The index `timed` orders these jobs by state, and `due` by run time. The age is that of the queue's earliest due job
+-- in either state. It is NULL for a topic, whose jobs have a `partition_queue`.
 SELECT
   queue, each_state.value,
-  @count_to_limit(@job_index(timed), @is_delayed_in(delayed_queue.queue) AND state = each_state.value),
+  @count_to_limit(@job_index(timed), @is_delayed_in(delayed_queue.queue) AND state = each_state.value) AS jobs,
   (
     SELECT CASE WHEN partition_queue IS NULL THEN :now - run_at END
     FROM @job_index(due)
     WHERE @is_due_in(delayed_queue.queue)
     ORDER BY run_at
     LIMIT 1
-  ),
+  ) AS oldest_ms,
   (
     SELECT count(*)
     FROM (SELECT state FROM @job_index(due) WHERE @is_due_in(delayed_queue.queue) ORDER BY run_at LIMIT :limit)
     WHERE state = each_state.value
-  )
+  ) AS due
 FROM delayed_queue
 CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
 
@@ -99,31 +107,32 @@ CROSS JOIN json_each('["scheduled", "retry_wait"]') AS each_state
 @is_delayed_in({queue}) AND run_at <= :now
 
 -- fragment: count_waiting
--- Each waiting job has a row in `holdfast_child`, unless it is in a sequence.
+-- Jobs that wait for their parents. Each has a row in `holdfast_child`.
 SELECT
   queue, 'waiting',
   @count_to_limit(holdfast_child INDEXED BY holdfast_child_queue, namespace_id = :ns AND queue = waiting_queue.queue),
-  NULL, 0
+  NULL AS oldest_ms, 0 AS due
 FROM waiting_queue
 
 -- fragment: count_waiting_in_sequences
+-- Jobs that wait for an earlier job with the same sequence key.
 SELECT
   queue, 'waiting',
   @count_to_limit(@job_index(sequence), namespace_id = :ns AND queue = sequence_queue.queue AND @waits_in_sequence),
-  NULL, 0
+  NULL AS oldest_ms, 0 AS due
 FROM sequence_queue
 
 -- fragment: count_finished
 SELECT
   queue, each_state.value,
   @count_many(@archive_by_queue, namespace_id = :ns AND queue = archive_queue.queue AND state = each_state.value),
-  NULL, 0
+  NULL AS oldest_ms, 0 AS due
 FROM archive_queue
 CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS each_state
 
 -- fragment: count_running
 -- Running jobs are always few, so they are counted in full.
-SELECT queue, state, count(*), NULL, 0
+SELECT queue, state, count(*), NULL AS oldest_ms, 0 AS due
 FROM @job_index(lease)
 WHERE namespace_id = :ns
   AND state = 'running'
@@ -142,7 +151,8 @@ FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found
 (SELECT count(*) FROM (SELECT 1 FROM {table} WHERE {condition} LIMIT :limit))
 
 -- fragment: count_many(table, condition)
--- A limit of 2^53 - 1 means no limit, and counting without the subquery then takes a third less time.
+-- `count_to_limit` for states that can have very many jobs. The caller passes Number.MAX_SAFE_INTEGER for no limit,
+-- and counting without the subquery then takes a third less time.
 CASE
   WHEN :limit >= 9007199254740991 THEN (SELECT count(*) FROM {table} WHERE {condition})
   ELSE @count_to_limit({table}, {condition})

@@ -1,13 +1,23 @@
 -- The state of each concurrency key, for fair queues and per-key limits.
 --
 -- Terms:
--- - A parked job is queued, but is indexed by its key instead of with the ready jobs. A key with such jobs has a row.
--- - A deferred job is one that a worker had no handler for. It is parked under a label: byte 0x01, its type and key.
+-- - A parked job is queued, but is indexed by its key instead of with the ready jobs. Its key has a row in `key_state`.
+-- - A fair queue serves its keys round robin. The rotation is that order, and a turn is a key's number in it.
+-- - A deferred job is one that a worker had no handler for. It is parked under a label, which takes the place of its
+--   key: byte 0x01, then its type and key. The label's row has that `type`. For a real key, `type` is empty.
 -- - A hint is a row in `key_hint`. An enqueue that parks jobs adds one, which tells claims to check the key.
+--
+-- The header `positional` binds the named parameters by position, which is faster.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- fragment: key_columns
--- Claims serve keys in the order of the three `rank_` columns, and skip a key while it has a `wake_at`. In a fair
--- queue, `rank_seq` is the key's turn in a round-robin rotation. schema.sql describes the other columns.
+-- - `rank_priority`, `rank_at`, `rank_seq`: the order in which claims serve keys, or NULL without parked jobs. They
+--   come from the key's first job, except that in a fair queue `rank_at` is 0 and `rank_seq` is the key's turn.
+-- - `served`: the number of jobs that the key has started in its current turn.
+-- - `wake_at`: the end of the pause or rate limit that blocks the key.
+-- - `limited_until`: when the pause has ended and the token bucket has refilled.
+-- - `rate_debt`, `rate_at`, `rate_of`: the state of the token bucket, and the rate limit that it enforces.
+-- - `settings`: the key's own limits and its pause, as JSON.
 key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 
 -- name: key_find
@@ -130,7 +140,7 @@ SELECT
   :now AS now
 
 -- name: hint_queues
--- Lists the queues that have hints, with one index lookup per queue.
+-- Lists the queues that have any hint, with one index lookup per queue.
 --@include scan_queues(holdfast_key_hint, true)
 
 -- name: hint_take
@@ -148,7 +158,8 @@ WHERE namespace_id = :ns
 RETURNING key, seq
 
 -- name: queue_advance
--- Saves the token bucket, the turn counter and the cursors of a queue after a claim.
+-- Saves a queue's state after a claim: its token bucket, the highest turn given out, and where the next claim continues
+-- in the hints (`parked_after`) and in the scan that `queue_rescan` starts (`scan_after`).
 UPDATE holdfast_queue_policy
 SET
   rate_debt = :rate_debt,
@@ -178,14 +189,14 @@ SET fair = :fair
 WHERE namespace_id = :ns AND queue = :queue
 
 -- name: fair_queues (SQLite only)
--- Lists the fair queues. It runs once per enqueue step.
+-- Lists the fair queues, so that an enqueue knows which new jobs need `job_park_fair`.
 --! positional
 SELECT queue
 FROM holdfast_enqueue_limiter INDEXED BY holdfast_enqueue_limiter_fair
 WHERE namespace_id = :ns AND fair = 1
 
 -- name: job_park_fair (SQLite only)
--- Parks a new job of a fair queue under its key, and adds a hint for the key. Jobs without a key get the label 0x01.
+-- Parks a new job of a fair queue under its key, and adds a hint for the key. Byte 0x01 alone stands for a missing key.
 --! positional
 UPDATE holdfast_job
 SET parked = 1, concurrency_key = coalesce(concurrency_key, char(1))

@@ -2,9 +2,13 @@
 --
 -- The claim locks the queue's policy, counts the running jobs, and picks from the ready and parked jobs (see
 -- sql/limits/limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
--- so later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
--- A label replaces the job's `concurrency_key`, which moves to `own_key`. It starts with byte 0x01 and the job's type.
--- Real keys have no control characters, so only labels sort below 0x02 (see `deferred-types.ts`).
+-- so later claims do not read it again.
+--
+-- A job that the worker has no handler for is parked under a label: byte 0x01 followed by the job's type (see
+-- `deferred-types.ts`). The label is stored in `concurrency_key`, and the real key moves to `own_key`.
+-- `key_without_label` is the real key in either case.
+--
+-- The header `positional` binds the named parameters by position, which is faster.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_lock
@@ -17,6 +21,7 @@ WHERE namespace_id = :ns AND queue = :queue
 
 -- name: running_count_by_key
 -- Counts running jobs per concurrency key from their leases. There is no separate counter, as running jobs are few.
+-- The jobs of a topic (a queue that is ordered by partition) have their key in `own_key`.
 SELECT coalesce(concurrency_key, own_key) AS key, count(*) AS jobs
 FROM holdfast_job INDEXED BY holdfast_job_lease
 WHERE namespace_id = :ns AND state = 'running' AND queue = :queue
@@ -41,6 +46,7 @@ UPDATE holdfast_job
 SET
   parked = 1,
   concurrency_key = coalesce(:label, @key_without_label),
+  -- Like every assignment, this reads the row as it was before the update.
   own_key = CASE WHEN :label IS NOT NULL THEN @key_without_label END
 WHERE seq = :seq AND state = 'queued'
 
@@ -77,15 +83,17 @@ LIMIT :limit
 -- name: parked_keys
 -- Lists the keys that have parked jobs with one index lookup per key, however many jobs it has.
 WITH RECURSIVE keys (key, key_count) AS (
+  -- The first key. A branch of a UNION needs a subquery to have its own ORDER BY and LIMIT.
   SELECT *
   FROM (
-    SELECT concurrency_key, 1
+    SELECT concurrency_key, 1 AS key_count
     FROM holdfast_job INDEXED BY holdfast_job_parked
     WHERE @is_parked_in(:queue) AND concurrency_key > :after
     ORDER BY concurrency_key
     LIMIT 1
   )
   UNION ALL
+  -- The next key, or NULL after the last one.
   SELECT
     (
       SELECT concurrency_key
@@ -108,7 +116,7 @@ SELECT id, token
 FROM holdfast_job INDEXED BY holdfast_job_parked
 WHERE namespace_id = :ns
   AND queue = :queue
-  -- The range covers the type's own label, and its labels that also name a key (see `deferred-types.ts`).
+  -- `:key` is the type's label. The range also covers that label followed by byte 0x01 and a concurrency key.
   AND concurrency_key >= :key
   AND concurrency_key < :key || char(2)
   AND state = 'queued'

@@ -6,6 +6,9 @@
 --
 -- A rate limit allows `rate_limit` jobs per `rate_per_ms`, and `rate_debt` and `rate_at` are the state of its token
 -- bucket (see shared/limits.ts). schema.sql describes the other columns.
+--
+-- A topic is a queue whose jobs run in order within each partition.
+-- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_find (SQLite only)
 -- Returns whether a queue is paused and until when, and whether its claims must check limits and parked jobs
@@ -24,7 +27,12 @@ FROM holdfast_queue_policy
 WHERE namespace_id = :ns
 UNION ALL
 SELECT
-  1, queue, 0, NULL, NULL, NULL, NULL, 0, 0, NULL, 0, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, '', 0, 0, 0, :now
+  1 AS is_topic, queue, 0 AS paused, NULL AS max_in_flight,
+  NULL AS rate_limit, NULL AS rate_per_ms, NULL AS rate_burst, 0 AS rate_debt, 0 AS rate_at,
+  NULL AS max_per_key, 0 AS limited, '' AS parked_after,
+  NULL AS pause_since, NULL AS pause_by, NULL AS pause_reason, NULL AS pause_until,
+  NULL AS key_rate_limit, NULL AS key_rate_per_ms, NULL AS key_rate_burst,
+  0 AS last_turn, '' AS scan_after, 0 AS fair, 0 AS by_key, 0 AS is_rescanning, :now AS now
 FROM holdfast_topic
 WHERE namespace_id = :ns
 
@@ -59,7 +67,7 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   fair = excluded.fair
 
 -- name: queue_resume
--- Ends the timed pauses that have run out. A policy that then holds nothing is deleted.
+-- Ends a queue's timed pause if it has run out. The policy is deleted if the pause was its only purpose.
 DELETE FROM holdfast_queue_policy
 WHERE namespace_id = :ns AND queue = :queue AND pause_until <= :now AND limited = 0;
 
@@ -104,25 +112,24 @@ WHERE namespace_id = :ns AND queue = :queue
 ORDER BY reason
 
 -- name: enqueue_limiter_list
--- Lists the enqueue rate limiters and the topics. A topic stores its rate limiter in its own row.
-SELECT
-  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue, :now AS now
+-- Lists the enqueue rate limiters and the topics. A topic's limiter is in `holdfast_topic`. Its row in
+-- `holdfast_enqueue_limiter` only marks the queue as a topic, so that row is left out.
+SELECT @topic_limiter_columns
 FROM holdfast_topic
 WHERE namespace_id = :ns
 UNION ALL
-SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL, :now
+SELECT @queue_limiter_columns
 FROM holdfast_enqueue_limiter
 WHERE namespace_id = :ns AND topic IS NULL
 
 -- name: enqueue_limiter_lock
 -- Reads a queue's enqueue rate limiter, or its topic row if the queue is a topic. SQLite needs no row lock, because it
 -- allows only one write transaction at a time.
-SELECT
-  queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue, :now AS now
+SELECT @topic_limiter_columns
 FROM holdfast_topic
 WHERE namespace_id = :ns AND queue = :queue
 UNION ALL
-SELECT queue, rate_limit, rate_per_ms, rate_debt, rate_at, NULL, NULL, NULL, :now
+SELECT @queue_limiter_columns
 FROM holdfast_enqueue_limiter
 WHERE namespace_id = :ns AND queue = :queue AND topic IS NULL
 LIMIT 1
@@ -143,9 +150,17 @@ DELETE FROM holdfast_enqueue_limiter
 WHERE namespace_id = :ns AND queue = :queue
 
 -- fragment: policy_columns
--- The columns of a queue's policy. A timed pause that has run out is reported as not paused.
+-- The columns of a queue's policy. A pause counts until `pause_until`, or indefinitely if that is NULL.
 queue,
 paused AND coalesce(pause_until > :now, 1) AS paused,
 max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited, parked_after, pause_since,
 pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, last_turn, scan_after, fair,
 by_key, is_rescanning, :now AS now
+
+-- fragment: topic_limiter_columns
+queue, rate_limit, rate_per_ms, rate_debt, rate_at,
+partitions, partitions_before, first_partition_queue, :now AS now
+
+-- fragment: queue_limiter_columns
+queue, rate_limit, rate_per_ms, rate_debt, rate_at,
+NULL AS partitions, NULL AS partitions_before, NULL AS first_partition_queue, :now AS now

@@ -3,6 +3,9 @@
 -- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
 -- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit.
 --
+-- A queue has a row in `enqueue_limiter` if it has an enqueue rate limit, is a topic (ordered by partition)
+-- or is fair (serves its concurrency keys in turn). Jobs with the same `sequence` key run one at a time.
+--
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
@@ -13,7 +16,8 @@
 --! rows: @each_option({column} {wire_type}), replay_of text, payload value, concurrency_key text, admitted integer
 --! rows: deduplication json, is_parent integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
-input AS MATERIALIZED (
+-- Step 1: keep the jobs that their queues accept.
+accepted AS MATERIALIZED (
   SELECT
     input.*,
     coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
@@ -30,19 +34,21 @@ input AS MATERIALIZED (
     FROM holdfast.enqueue_limiter AS limiter
     WHERE limiter.namespace_id = :ns
       AND limiter.queue = input.queue
-      AND (input.admitted = 0 AND limiter.rate_limit > 0 OR limiter.topic)
+      AND ((input.admitted = 0 AND limiter.rate_limit > 0) OR limiter.topic)
   )
 ),
+-- Step 2: take the idempotency keys, except for jobs that a resent call has already inserted.
 inserted_keys AS (
   INSERT INTO holdfast.key (namespace_id, queue, key, id)
   SELECT :ns, queue, key, id
-  FROM input
+  FROM accepted
   WHERE key IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id(input))
+    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id(accepted))
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
 ),
+-- Step 3: insert the jobs.
 inserted_jobs AS (
   INSERT INTO holdfast.job (
     namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at,
@@ -50,31 +56,33 @@ inserted_jobs AS (
   )
   SELECT
     :ns, id, queue, key,
-    CASE WHEN sequence IS NOT NULL THEN 'waiting' WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
-    type, priority, now, now, eligible_at, @each_option({column}::{column_type}), replay_of, @value_if_json(payload),
-    @value_if_bytes(payload), deduplication,
-    CASE WHEN deduplication IS NOT NULL OR sequence IS NOT NULL OR is_parent = 1 THEN true END,
+    CASE WHEN sequence IS NOT NULL THEN 'waiting' WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END AS state,
+    type, priority, now AS created_at, now AS updated_at, eligible_at AS run_at,
+    @each_option({column}::{column_type}), replay_of, @value_if_json(payload), @value_if_bytes(payload), deduplication,
+    -- True if finishing the job affects other jobs, and otherwise NULL.
+    CASE WHEN deduplication IS NOT NULL OR sequence IS NOT NULL OR is_parent = 1 THEN true END AS has_dependencies,
     -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs.
-    coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN @placeholder_key END),
-    is_fair AND eligible_at <= now
-  FROM input
+    coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN @placeholder_key END) AS concurrency_key,
+    is_fair AND eligible_at <= now AS parked
+  FROM accepted
   WHERE key IS NULL
     OR id IN (SELECT id FROM inserted_keys)
   ORDER BY i
   ON CONFLICT (namespace_id, id) DO NOTHING
   RETURNING id, seq, queue, concurrency_key, parked
 ),
--- A row in `key_hint` tells claims that a key has new parked jobs. A function inserts it, because PostgreSQL checks
--- privileges for every table that a statement names, and only enqueues into a fair queue should need this one.
+-- Step 4: add a row to `key_hint` for each concurrency key with new parked jobs, so that claims check the key.
+-- PostgreSQL checks privileges for every table that a statement names. With the insert in a function, only enqueues
+-- into a fair queue need a privilege on `key_hint`.
 key_hints AS MATERIALIZED (
   SELECT holdfast.key_hint_add(:ns, queue, concurrency_key, min(seq))
   FROM inserted_jobs
   WHERE parked
   GROUP BY queue, concurrency_key
 )
-SELECT input.i, input.now
-FROM input
-JOIN inserted_jobs ON inserted_jobs.id = input.id
+SELECT accepted.i, accepted.now
+FROM accepted
+JOIN inserted_jobs ON inserted_jobs.id = accepted.id
 -- Always true. PostgreSQL runs `key_hints` only if the statement reads it.
 WHERE (SELECT count(*) FROM key_hints) >= 0
 
@@ -94,7 +102,8 @@ added AS (
   SELECT
     :ns, id, :queue,
     CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END,
-    :type, :priority, now, now, coalesce(:run_at, now + :delay_ms), @each_bulk_option(:{column}::{column_type}),
+    :type, :priority, now AS created_at, now AS updated_at, coalesce(:run_at, now + :delay_ms) AS run_at,
+    @each_bulk_option(:{column}::{column_type}),
     @value_if_json(payload), @value_if_bytes(payload)
   FROM clock, :input_rows
   WHERE NOT EXISTS (
@@ -127,7 +136,7 @@ SELECT 1 AS i, holdfast.job_enqueue_tx(
 SELECT
   key.queue, key.key, key.id,
   coalesce(
-    (SELECT @actual_state FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = key.id),
+    (SELECT @actual_state(job) FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = key.id),
     (SELECT archive.state FROM holdfast.archive AS archive WHERE @is_archived_job(key.id) LIMIT 1)
   ) AS state,
   @queue_is_topic(key.queue)::integer AS is_topic
@@ -144,12 +153,13 @@ WHERE @lookup_namespace(key, input)
   AND key.key = input.key
   AND key.id = input.id
 
--- fragment: actual_state
+-- fragment: actual_state(job)
 -- A job that is leased as part of a batch is running, although its row still has the state `queued`. A function checks
 -- that, because `enqueueTx` runs with the application's role, which cannot read `batch_lease`.
 CASE
-  WHEN job.state = 'queued' AND holdfast.batch_lease_holds(job.namespace_id, job.seq, job.lease_epoch) THEN 'running'
-  ELSE job.state
+  WHEN {job}.state = 'queued' AND holdfast.batch_lease_holds({job}.namespace_id, {job}.seq, {job}.lease_epoch)
+    THEN 'running'
+  ELSE {job}.state
 END
 
 -- fragment: queue_is_topic(queue)

@@ -1,6 +1,8 @@
 -- The public `enqueue` function, for triggers and for producers in other languages. It stores the same job as a client
 -- that enqueues a job type by name. The `enqueue_` functions are private, and run with the settings of `enqueue`.
 
+-- Returns the id of the new job, or of the job that already has the idempotency key.
+--
 -- Runs as its owner, so that a producer needs no privileges on the tables. Sequential scans are disabled because a
 -- session keeps its plans, and may have made them while the tables were empty.
 CREATE OR REPLACE FUNCTION holdfast.enqueue(
@@ -24,6 +26,13 @@ CREATE OR REPLACE FUNCTION holdfast.enqueue(
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off AS $body$
 #variable_conflict use_variable
 DECLARE
+  -- All limits and defaults are the same as the client's.
+  max_input_bytes CONSTANT integer := 1048576;
+  max_metadata_bytes CONSTANT integer := 16384;
+  default_max_attempts CONSTANT integer := 7;
+  default_max_crashes CONSTANT integer := 3;
+  not_supported CONSTANT text := '0A000'; -- The SQLSTATE `feature_not_supported`.
+  placeholder_key CONSTANT text := chr(1); -- Groups the parked jobs that have no concurrency key.
   now_us bigint := round(extract(epoch FROM clock_timestamp()) * 1000000);
   now_ms bigint := now_us / 1000;
   run_at_ms bigint := now_ms;
@@ -31,7 +40,7 @@ DECLARE
   attempt_timeout_ms bigint;
   stored_input json;
   stored_metadata json;
-  space integer;
+  ns_id integer;
   settings record;
   is_parked boolean;
   stored_key text;
@@ -39,7 +48,7 @@ DECLARE
   owner_id text;
   job_seq bigint;
 BEGIN
-  -- Step 1: validate and convert the arguments.
+  -- Step 1: validate and convert the arguments. The number in each text check is the maximum length.
   PERFORM holdfast.enqueue_check_text('type', type, 128), holdfast.enqueue_check_name('queue', queue),
     holdfast.enqueue_check_name('namespace', namespace);
   -- The dashboard runs the jobs of this queue as bulk operations. The name is split, because the installer replaces the
@@ -47,14 +56,15 @@ BEGIN
   IF queue = 'holdfast' || '.operations' THEN
     PERFORM holdfast.enqueue_reject('queue', queue || ' is reserved by Holdfast; use another queue');
   END IF;
-  stored_input := holdfast.enqueue_json('input', coalesce(input, 'null'), 1048576);
+  stored_input := holdfast.enqueue_json('input', coalesce(input, 'null'), max_input_bytes);
+  -- Skips both SQL NULL and JSON null.
   IF metadata <> 'null' THEN
     IF jsonb_typeof(metadata) <> 'object' THEN
       PERFORM holdfast.enqueue_reject('metadata', 'expected a JSON object; got a JSON ' || jsonb_typeof(metadata));
     ELSIF metadata ? '$holdfast' THEN
       PERFORM holdfast.enqueue_reject('metadata', 'the key $holdfast is reserved by Holdfast; use another key');
     END IF;
-    stored_metadata := holdfast.enqueue_json('metadata', metadata, 16384);
+    stored_metadata := holdfast.enqueue_json('metadata', metadata, max_metadata_bytes);
   END IF;
   IF delay IS NOT NULL AND run_at IS NOT NULL THEN
     PERFORM holdfast.enqueue_reject('delay', 'set either delay or run_at, not both');
@@ -88,47 +98,54 @@ BEGIN
   END IF;
 
   -- Step 2: reject the queues that need a client.
-  space := holdfast.enqueue_namespace(namespace);
+  ns_id := holdfast.enqueue_namespace(namespace);
   SELECT limiter.topic, limiter.rate_limit, limiter.fair INTO settings
   FROM holdfast.enqueue_limiter AS limiter
-  WHERE limiter.namespace_id = space AND limiter.queue = queue;
+  WHERE limiter.namespace_id = ns_id AND limiter.queue = queue;
   IF settings.topic THEN
     PERFORM holdfast.enqueue_reject(
-      'queue', queue || ' is a topic, which this function does not support. Enqueue over HTTP or with a client', '0A000'
+      'queue', queue || ' is a topic, which this function does not support. Enqueue over HTTP or with a client',
+      not_supported
     );
   ELSIF settings.rate_limit > 0 THEN
     PERFORM holdfast.enqueue_reject('queue', queue || ' has an enqueueRate, which this function does not support. '
-      'Remove the limit, or enqueue over HTTP or with a client', '0A000');
+      'Remove the limit, or enqueue over HTTP or with a client', not_supported);
   END IF;
 
   -- Step 3: insert the job, unless another job has its idempotency key.
   job_id := queue || '/' || holdfast.enqueue_ulid(now_us);
   IF idempotency_key IS NOT NULL THEN
-    owner_id := holdfast.enqueue_take_key(space, queue, idempotency_key, job_id);
+    owner_id := holdfast.enqueue_take_key(ns_id, queue, idempotency_key, job_id);
     IF owner_id <> job_id THEN RETURN owner_id; END IF;
   END IF;
-  -- A fair queue parks its ready jobs: claims find them by concurrency key, and not in the index of ready jobs. Byte
-  -- 0x01 replaces a missing key. `key_hint_add` tells claims about the key.
+  -- A fair queue serves its concurrency keys in turn, so it parks its ready jobs: claims find them by key, and not in
+  -- the index of ready jobs. `key_hint_add` tells claims about the key.
   is_parked := settings.fair IS TRUE AND run_at_ms <= now_ms AND sequence IS NULL;
-  stored_key := coalesce(concurrency_key, CASE WHEN is_parked THEN chr(1) END);
-  -- 7 attempts and 3 crashes are the client's defaults.
+  stored_key := coalesce(concurrency_key, CASE WHEN is_parked THEN placeholder_key END);
   INSERT INTO holdfast.job AS job (
-    namespace_id, id, queue, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at,
-    timeout_ms, max_attempts, max_attempts_fixed, max_crashes, metadata, trace_id, payload, concurrency_key, parked,
+    namespace_id, id, queue, idempotency_key,
+    state,
+    type, priority,
+    created_at, updated_at, run_at, deadline_at, timeout_ms,
+    max_attempts, max_attempts_fixed, max_crashes,
+    metadata, trace_id,
+    payload, concurrency_key, parked,
     sequence, has_dependencies
   ) VALUES (
-    space, job_id, queue, idempotency_key,
-    CASE WHEN sequence IS NOT NULL THEN 'waiting' WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END, type,
-    coalesce(priority, 0), now_ms, now_ms, run_at_ms, deadline_ms, attempt_timeout_ms,
-    coalesce(max_attempts, 7), max_attempts IS NOT NULL, 3, stored_metadata,
-    coalesce(trace_id, holdfast.enqueue_trace_id(metadata, input)), stored_input, stored_key, is_parked,
+    ns_id, job_id, queue, idempotency_key,
+    CASE WHEN sequence IS NOT NULL THEN 'waiting' WHEN run_at_ms > now_ms THEN 'scheduled' ELSE 'queued' END,
+    type, coalesce(priority, 0),
+    now_ms, now_ms, run_at_ms, deadline_ms, attempt_timeout_ms,
+    coalesce(max_attempts, default_max_attempts), max_attempts IS NOT NULL, default_max_crashes,
+    stored_metadata, coalesce(trace_id, holdfast.enqueue_trace_id(metadata, input)),
+    stored_input, stored_key, is_parked,
     sequence, CASE WHEN sequence IS NOT NULL THEN true END
   )
   RETURNING job.seq INTO job_seq;
-  IF is_parked THEN PERFORM holdfast.key_hint_add(space, queue, stored_key, job_seq); END IF;
-  -- After the commit, a claim releases the job if it is the first of its sequence (see sequences.sql).
+  IF is_parked THEN PERFORM holdfast.key_hint_add(ns_id, queue, stored_key, job_seq); END IF;
+  -- Jobs with the same sequence key run one at a time. After the commit, a claim releases this job if it is the first.
   IF sequence IS NOT NULL THEN
-    INSERT INTO holdfast.sequence_deferred (namespace_id, queue, key) VALUES (space, queue, sequence);
+    INSERT INTO holdfast.sequence_deferred (namespace_id, queue, key) VALUES (ns_id, queue, sequence);
   END IF;
   IF notify IS NOT FALSE THEN PERFORM holdfast.enqueue_notify(namespace, queue); END IF;
   RETURN job_id;
@@ -136,15 +153,16 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue FROM PUBLIC;
 
--- Only the default namespace is created on demand. No worker would ever run the jobs of a misspelled one.
+-- Returns the id of a namespace. Only the default namespace is created on demand, because no worker would ever run the
+-- jobs of a misspelled one. The loop then reads the new row, which a concurrent call may have inserted.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_namespace(in_name text) RETURNS integer
 LANGUAGE plpgsql AS $body$
 DECLARE
-  space integer;
+  ns_id integer;
 BEGIN
   LOOP
-    SELECT namespace_id INTO space FROM holdfast.namespace WHERE name = in_name;
-    IF FOUND THEN RETURN space; END IF;
+    SELECT namespace_id INTO ns_id FROM holdfast.namespace WHERE name = in_name;
+    IF FOUND THEN RETURN ns_id; END IF;
     IF in_name <> 'default' THEN
       PERFORM holdfast.enqueue_reject('namespace', format(
         '%s does not exist. Check the name, or connect a client or worker to the namespace once', in_name
@@ -157,7 +175,7 @@ $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_namespace FROM PUBLIC;
 
 -- Takes an idempotency key for a new job, or finds the job that has it. Returns the id of the key's owner. If an open
--- transaction has inserted the key, the insert waits for its outcome.
+-- transaction has inserted the key, the insert waits for its outcome. `space` is the id of the namespace.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_take_key(space integer, in_queue text, in_key text, new_id text)
 RETURNS text LANGUAGE plpgsql AS $body$
 DECLARE
@@ -168,14 +186,16 @@ BEGIN
     ON CONFLICT DO NOTHING;
     IF FOUND THEN RETURN new_id; END IF;
     SELECT id INTO owner_id FROM holdfast.key WHERE namespace_id = space AND queue = in_queue AND key = in_key;
-    CONTINUE WHEN NOT FOUND;
-    -- One statement reads both tables, because a job moves between them when it finishes.
+    CONTINUE WHEN NOT FOUND; -- The key was freed after the insert failed.
+    -- One statement reads both tables, because a job moves between them when it finishes. `+ 0` makes the planner use
+    -- the archive's index on the id.
     IF EXISTS (SELECT FROM holdfast.job WHERE namespace_id = space AND id = owner_id)
       OR EXISTS (SELECT FROM holdfast.archive WHERE namespace_id + 0 = space AND id = owner_id)
     THEN
       RETURN owner_id;
     END IF;
     -- Maintenance can truncate and refill the job table. It then has a new file, and looks empty to an older snapshot.
+    -- The owner may still exist in that case, so compare the current file with the one that this snapshot sees.
     IF pg_relation_filenode('holdfast.job'::regclass)
       <> (SELECT relfilenode FROM pg_class WHERE oid = 'holdfast.job'::regclass)
     THEN
@@ -188,7 +208,7 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_take_key FROM PUBLIC;
 
--- The default trace id, from the same places as in the client.
+-- The default trace id, from the same places as in the client. `#>> '{}'` converts a JSON string to text.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_trace_id(metadata jsonb, input jsonb) RETURNS text
 LANGUAGE plpgsql AS $body$
 DECLARE
@@ -213,10 +233,11 @@ LANGUAGE plpgsql AS $body$
 DECLARE
   alphabet CONSTANT text := '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
   time_bits bigint := ((time_us / 1000) << 10) | (time_us % 1000);
-  -- The seventh byte of a UUID contains its version.
+  -- The seventh byte of a UUID contains its version and is not random, so it is cut out.
   random_bytes bytea := overlay(uuid_send(gen_random_uuid()) PLACING ''::bytea FROM 7 FOR 1);
   ulid text := '';
 BEGIN
+  -- Each character encodes 5 bits: 10 characters for the milliseconds, and 2 for the microseconds.
   FOR i IN REVERSE 11 .. 0 LOOP
     ulid := ulid || substr(alphabet, ((time_bits >> (5 * i)) & 31)::integer + 1, 1);
   END LOOP;
