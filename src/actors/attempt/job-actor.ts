@@ -124,7 +124,7 @@ export class JobActor implements CallOwner, Member {
   /** Settles when an asynchronous inline handler has finished. Null for other handlers. */
   get inlineResult(): PromiseLike<unknown> | null {
     if (this.call === null || this.isInThread) return null
-    return this.call.middleware?.handlerResult ?? this.call.inlineResult
+    return this.call.middleware?.handlerFinished ?? this.call.inlineResult
   }
 
   get deadlineInMs(): number | null {

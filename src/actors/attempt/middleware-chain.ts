@@ -8,6 +8,7 @@ import type { Middleware, RunningJob } from '../../definitions/middleware.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 
 export interface ChainParts {
+  /** Outermost first. Each must have a `run` hook: one without it would fail the call for not calling `next()`. */
   readonly middleware: readonly Middleware[]
   readonly job: JobInfo
   readonly batch: RunningJob['batch']
@@ -29,12 +30,13 @@ const ignore = (): void => undefined
 export class MiddlewareChain {
   /** True between the call of the handler and its outcome. At other times, only hooks are running. */
   isInHandler = false
-  /** Resolves when the handler has finished. Null until it is called. */
-  handlerResult: Promise<unknown> | null = null
+  /** Resolves when the handler has returned or thrown, and never rejects. Null until the handler is called. */
+  handlerFinished: Promise<void> | null = null
   readonly #parts: ChainParts
   readonly #job: RunningJob
   #isSuspended = false
   #hooksResult: Promise<unknown> | null = null
+  /** These settle the `next()` of the innermost hook. They do nothing until that hook has called it. */
   #resolveNext: (output: unknown) => void = ignore
   #rejectNext: (error: unknown) => void = ignore
 
@@ -64,27 +66,38 @@ export class MiddlewareChain {
     return this.#hooksResult
   }
 
-  /** Resolves `next()`, because the handler of a suspended job never settles. */
+  /**
+   * Resolves `next()`, because the handler of a suspended job never settles. The handler must have been called, or
+   * there is no `next()` to resolve.
+   */
   suspend(): void {
     this.#isSuspended = true
     this.#resolveNext(undefined)
   }
 
-  /** Rejects `next()` without waiting for the handler. Resolves when both the handler and the hooks have finished. */
+  /**
+   * Rejects `next()` without waiting for the handler. Resolves when both the handler and the hooks have finished.
+   * The attempt must already be aborted: only `abortReason` stops a handler that has not been called yet.
+   */
   abandon(reason: HoldfastError): Promise<unknown> {
     this.#rejectNext(reason)
-    return Promise.allSettled([this.handlerResult, this.#hooksResult])
+    return Promise.allSettled([this.handlerFinished, this.#hooksResult])
   }
 
+  /** Runs the hook at `index`. Its `next()` runs the following hook, or the handler after the last one. */
   async #runHook(index: number, handler: () => unknown): Promise<unknown> {
     const middleware = this.#parts.middleware[index]
     if (middleware === undefined) return this.#runHandler(handler)
     let inner: Promise<unknown> | null = null
     let hasReturned = false
+    const runInnerOnce = (): Promise<unknown> => {
+      if (inner !== null) return Promise.reject(misuse('called next() twice'))
+      if (hasReturned) return Promise.reject(misuse('called next() too late'))
+      inner = this.#runHook(index + 1, handler)
+      return inner
+    }
     const next = (): Promise<unknown> => {
-      const problem = inner !== null ? 'called next() twice' : hasReturned ? 'called next() too late' : null
-      const result = problem === null ? this.#runHook(index + 1, handler) : Promise.reject(misuse(problem))
-      if (problem === null) inner = result
+      const result = runInnerOnce()
       // The hook need not await the promise, so its rejection must not be an unhandled one.
       result.catch(ignore)
       return result
@@ -120,9 +133,9 @@ export class MiddlewareChain {
     return new Promise((resolve, reject) => {
       this.#resolveNext = resolve
       this.#rejectNext = reject
-      // Deadlock detection follows the async stack trace to `handlerResult`. With `then(resolve)`, V8 would follow the
-      // promise of `next()` instead.
-      this.handlerResult = call().then((output) => resolve(output), reject)
+      // Deadlock detection follows the async stack trace to `handlerFinished`. With `then(resolve)`, V8 would follow
+      // the promise of `next()` instead.
+      this.handlerFinished = call().then((output) => resolve(output), reject)
     })
   }
 }

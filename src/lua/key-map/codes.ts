@@ -23,6 +23,9 @@ export const ArgCount = {
   CONSUMER_GROUP: 3,
 } as const
 
+/** A retention argument is a number of milliseconds, or one of these. */
+export const Retention = { FOREVER: '', NONE: '0' } as const
+
 /** Positions in the reply of an enqueue, counted from 1. A claim has its codes and flags at the same positions. */
 export const ReplyIndex = {
   CODES: 1,

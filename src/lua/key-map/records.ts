@@ -69,11 +69,11 @@ export const Score = { LEXICAL: '0' } as const
 /** Ends a ZRANGEBYLEX over a prefix: each character sorts after those that can follow the prefix. */
 export const SortsAfter = { SPACE: '!', SLASH: '0', DIGITS: ':', HEX: 'g', ALL: '~' } as const
 
-/** The largest time. NEVER is the score in `Key.scheduled` of a blocked job, and FOREVER the end of an open pause. */
-export const Time = { NEVER: '9999999999999', FOREVER: 9_999_999_999_999 } as const
+/** The largest time is NEVER as a blocked job's score in `Key.scheduled`, and FOREVER as the end of a pause. */
+export const Time = { DIGITS: 13, NEVER: '9999999999999', FOREVER: 9_999_999_999_999 } as const
 
 /** The flags are added to `Meta.SEQUENCE`. An enqueue reads that counter anyway, so they cost other queues nothing. */
-export const Sequence = { MAX: 99_999_999_999_999, RATE_LIMITER_FLAG: 1e15, FEED_MOVES_FLAG: 2e15 } as const
+export const Sequence = { DIGITS: 14, MAX: 99_999_999_999_999, RATE_LIMITER_FLAG: 1e15, FEED_MOVES_FLAG: 2e15 } as const
 
 /** The first letter of a payload, output or other application value. */
 export const Encoding = { JSON: 'j', BYTES: 'b', UNDEFINED: 'u' } as const
@@ -149,6 +149,8 @@ export const RunRecord = {
   RUNNING_BYTE: RunState.RUNNING.charCodeAt(0),
   CANCELLING_BYTE: RunState.CANCELLING.charCodeAt(0),
   SEPARATOR_BYTE: '|'.charCodeAt(0),
+  TOKEN_START: 2,
+  COUNT_DIGITS_MAX: 9, // of the attempts and the crashes
   FIRST_ATTEMPT_COUNTS: '|1|0|',
   unclaimed: (sequence: string, updated: string, runAt: string): string =>
     `('Q|0|0|' .. ${sequence} .. '|,' .. ${updated} .. ',' .. ${runAt})`,
@@ -167,6 +169,9 @@ export const RunRecord = {
   is_finished: matches('^[CKD]'),
   is_cancelled_or_dead: matches('^[KD]'),
 }
+
+/** The fencing token in a `RunRecord`. */
+export const Token = { epoch: capture('^(%d+)'), epoch_and_worker: capture('^%d+:[^:]*') }
 
 /** The `RunRecord` of a running job ends in fixed-width fields, so a completion can edit it without parsing it. */
 export const RunningRecord = {

@@ -1,5 +1,5 @@
 -- Helpers for commands with many members. Lists are sent in chunks, because `unpack` cannot take a long list.
-local BATCH_CHUNK = 1000
+local BATCH_CHUNK = 1000 -- even, so that a chunk never splits a pair
 
 -- Appends a pair, such as a field and its value, or a score and its member.
 local function add_pair(list, first, second)

@@ -2,8 +2,10 @@
 -- malformed counter must fail the call before any write. Keys that a claim reads first need no check.
 --@include lib/now
 
+-- A plain FIFO queue has all its waiting jobs in the list `Key.fifo`. Priorities, delays, retries and deadlines also
+-- need `Key.ready` or these sets.
 local SECONDARY_SETS = { Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines }
--- Whether any of `SECONDARY_SETS` exists, and whether `Key.ready` has members. Both are false in a plain FIFO queue.
+-- Whether any of `SECONDARY_SETS` exists, and whether `Key.ready` has members. Later code skips the empty keys.
 local has_secondary_sets, has_ready = false, false
 
 -- Fails for a value that HINCRBY would reject.
@@ -17,8 +19,9 @@ end
 -- - placeholder_count: the entries that removed jobs have left in `Key.fifo`.
 -- - limits_text: the queue's `Limits`, or false.
 -- - awaited_until: until when a client waits for results, or 0.
--- - has_dependencies: set if jobs have dependencies or the feed is enabled.
--- - has_sequences: set if the queue may have sequences or receipts.
+-- - has_dependencies: set if jobs have dependencies or the job event feed is enabled.
+-- - has_sequences: set if the queue may have sequences (jobs that run one at a time per key), or receipts (records
+--   that detect a resent enqueue).
 local function check_claim_keys_and_read_meta()
   AssertType.sorted_set(Key.leases)
   has_ready = redis.call('ZCARD', Key.ready) > 0
@@ -28,20 +31,22 @@ local function check_claim_keys_and_read_meta()
       AssertType.sorted_set(set)
     end
   end
-  -- In a plain FIFO queue, `Key.runs` gets the first write, which is check enough.
+  -- In a plain FIFO queue, the first write is to `Key.runs`, so a wrong type fails before anything has changed.
   if has_secondary_sets or has_ready then AssertType.hash(Key.runs) end
 
-  local pause, placeholders, orphans, limits_text, awaited_until, has_dependencies, has_sequences = unpack(redis.call(
-    'HMGET', Key.meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.LIMITS, Meta.AWAITED_UNTIL,
-    Meta.HAS_DEPENDENCIES, Meta.HAS_SEQUENCES
-  ))
+  local pause_record, placeholders, orphans, limits_text, awaited_until, has_dependencies, has_sequences =
+    unpack(redis.call(
+      'HMGET', Key.meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.LIMITS, Meta.AWAITED_UNTIL,
+      Meta.HAS_DEPENDENCIES, Meta.HAS_SEQUENCES
+    ))
+  -- A claim updates these counters when it drops a placeholder, or an orphan: an entry whose job does not exist.
   if placeholders then check_counter(placeholders) end
   if orphans then check_counter(orphans) end
 
   -- This repeats pause_end.lua, which is not included because every claim would pay for creating its functions.
-  local pause_end = pause and tonumber(Pause.end_time(pause) or '')
-  local paused = pause and true
-  if pause_end then paused = pause_end > now and pause_end end
+  local pause_end = pause_record and tonumber(Pause.end_time(pause_record) or '')
+  local paused = pause_record and true
+  if pause_end then paused = pause_end > now and pause_end end -- false once a timed pause has ended
   awaited_until = tonumber(awaited_until or 0) or 0
   return paused, tonumber(placeholders or 0), limits_text, awaited_until, has_dependencies, has_sequences
 end

@@ -1,5 +1,9 @@
 -- Checks the type of every key of a queue before any write, because Redis does not roll back a script that fails. Most
 -- of these keys usually do not exist, and one EXISTS covers them all.
+--
+-- The checks also record which features the queue uses, so that later code can skip the others: `has_steps` below, and
+-- in `dedupe_state` (free_keys.lua), `exists` for deduplication keys and `has_sequences` for sequences. A sequence is a
+-- group of jobs that run one at a time, in order.
 --@include lib/check_claim_keys lib/permissions deduplication/free_keys
 
 local OPTIONAL_HASHES = {
@@ -11,8 +15,8 @@ local OPTIONAL_SETS =
 -- Whether any job has checkpoints, signals or live output.
 local has_steps = false
 
--- Sends a read command to each key, which fails for a key of another type. Also notes whether two of the keys exist.
-local function check_each(command, keys)
+-- `command` reads the size of a key, and fails for a key of another type. Sets `dedupe_state.exists` and `has_steps`.
+local function check_optional_keys(command, keys)
   if redis.call('EXISTS', unpack(keys)) == 0 then return end
   for _, key in ipairs(keys) do
     local exists = redis.call(command, key) > 0
@@ -26,13 +30,14 @@ end
 local function check_keys_and_read_meta()
   AssertType.hash(Key.definitions)
   AssertType.list(Key.fifo)
-  check_each('HLEN', OPTIONAL_HASHES)
-  check_each('ZCARD', OPTIONAL_SETS)
+  check_optional_keys('HLEN', OPTIONAL_HASHES)
+  check_optional_keys('ZCARD', OPTIONAL_SETS)
   local paused, placeholder_count, limits_text, awaited_until, has_dependencies, has_sequences =
     check_claim_keys_and_read_meta()
   if has_sequences then
     AssertType.hash(Key.sequence_positions)
-    -- Releasing a job takes these two reads, so a user who may not send them must fail now.
+    -- Releasing the next job of a sequence needs these two commands. Sending them now checks both the key's type and
+    -- the ACL permissions, so their results are not used.
     redis.call('ZRANGEBYLEX', Key.sequences, '-', '-')
     redis.call('ZSCORE', Key.sequences, '')
     dedupe_state.has_sequences = true

@@ -1,5 +1,5 @@
--- Counts the members of a sorted set with a score up to `time`. This is a binary search, because ACLs written for 0.2.0
--- allow no command that counts by score.
+-- Counts the members of a sorted set with a score up to `time`. This is a binary search by rank, because ACL rules that
+-- users wrote for Holdfast 0.2.0 do not allow ZCOUNT.
 local function count_due(set, time)
   local low, high = 0, redis.call('ZCARD', set)
   while low < high do

@@ -3,18 +3,37 @@
 --
 -- Both parsers return nil for a malformed record. They limit the length of each number, so that no later Redis command
 -- can reject it after the script has started to write.
+
+-- All fields are strings. `sequence` is the job's number in arrival order. `deadline` and `run_at` may be empty.
 local function parse_header(definition)
   local created, sequence, priority, deadline, run_at = Definition.header_fields(definition)
-  -- A time has 13 digits and a sequence 14. The other three numbers may average 16 characters.
-  if not created or #created ~= 13 or #sequence ~= 14 or #priority + #deadline + #run_at > 48 then return nil end
+  if
+    not created
+    or #created ~= Time.DIGITS
+    or #sequence ~= Sequence.DIGITS
+    or #priority + #deadline + #run_at > 3 * Counter.SAFE_INTEGER_DIGITS
+  then
+    return nil
+  end
+  -- The pattern for an optional signed number also matches a sign without digits.
   if deadline == '-' or run_at == '-' then return nil end
   return { created = created, sequence = sequence, priority = priority, deadline = deadline, run_at = run_at }
 end
 
+-- All fields except `attempts` are strings. `cancel_flag` is stored in the record if the job finishes.
 local function parse_run(run_record)
   local state, token, attempts, crashes, sequence, started, updated, run_at, finish_fields =
     RunRecord.fields(run_record)
-  if not state or #sequence ~= 14 or #attempts > 9 or #crashes > 9 or #run_at > 16 then return nil end
+  if
+    not state
+    or #sequence ~= Sequence.DIGITS
+    or #attempts > RunRecord.COUNT_DIGITS_MAX
+    or #crashes > RunRecord.COUNT_DIGITS_MAX
+    or #run_at > Counter.SAFE_INTEGER_DIGITS
+  then
+    return nil
+  end
+  -- Only a finished job has further fields, and a separator must precede them.
   if finish_fields ~= '' and string.byte(finish_fields) ~= RunRecord.SEPARATOR_BYTE then return nil end
   return {
     state = state,
@@ -34,9 +53,10 @@ local function format_run(run)
     .. run.started .. ',' .. run.updated .. ',' .. run.run_at
 end
 
--- Invalidates a token by removing its nonce. The epoch remains, so that the next epoch is higher.
+-- Invalidates a token, `<epoch>:<worker>:<nonce>.<ordinal>`, by cutting it off after the worker. The epoch remains,
+-- because the next claim must choose a higher one.
 local function revoked_token(token)
-  return string.match(token, '^%d+:[^:]*') or ''
+  return Token.epoch_and_worker(token) or ''
 end
 
 -- Returns the `Entry` of a runnable job in `Key.fifo` or `Key.ready`.

@@ -8,11 +8,13 @@ local function read_waiting_job(id)
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
   local header = definition and parse_header(definition)
   if not header then return nil end
+  -- `first_run` builds the default for a job without a valid stored run.
   local run = run_record and parse_run(run_record) or first_run(header)
   return { id = id, header = header, run = run, has_stored_run = run_record ~= false }
 end
 
--- A job that has failed before keeps that failure instead of `failure`. An empty `retention_ms` means forever.
+-- `job` comes from `read_waiting_job`. A job that has failed before keeps that failure instead of `failure`. An empty
+-- `retention_ms` means forever.
 local function dead_letter_waiting(job, error_code, failure, retention_ms)
   remove_waiting(job.id, job.header, job.has_stored_run and job.run)
   redis.call('HSETNX', Key.failures, job.id, failure)

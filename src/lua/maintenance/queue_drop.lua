@@ -4,8 +4,10 @@
 --! returns: 1 if the keys were deleted, else 0
 --! flags: allow-oom
 
--- Only a topic has a `Meta.GENERATION`, which is its partition count.
--- `Meta.OUTBOX_NUMBER` must never decrease, because other queues have receipts for it.
+-- Besides the settings, two fields of `Key.meta` must survive:
+-- - `Meta.GENERATION` has the partition count of a topic. Other queues do not have it.
+-- - `Meta.OUTBOX_NUMBER` numbers the jobs that this queue's completions have enqueued. Their target queues remember the
+--   last number, so they would drop new jobs as duplicates if the numbering started again.
 local pause, limits, enqueue_rate, is_topic, outbox_number =
   unpack(redis.call('HMGET', Key.meta, Meta.PAUSE, Meta.LIMITS, Meta.ENQUEUE_RATE, Meta.GENERATION, Meta.OUTBOX_NUMBER))
 if pause or limits or enqueue_rate or is_topic or outbox_number then return 0 end

@@ -19,7 +19,7 @@ for _, id in ipairs(redis.call('ZRANGEBYSCORE', Key.deadlines, '-inf', now, 'LIM
     dead_letter_waiting(job, 'DEADLINE_EXCEEDED', failure, retention_ms)
     dead_lettered_ids[#dead_lettered_ids + 1] = id
   else
-    -- The job is missing or corrupt. Its deadline would otherwise stop every claim.
+    -- The job is missing or corrupt. Drop its deadline, because claims lease nothing while a passed deadline remains.
     redis.call('ZREM', Key.deadlines, id)
   end
 end

@@ -16,7 +16,10 @@
 --@include lib/now lib/batch jobs/waiting/promote_due jobs/ack/finish lib/check_keys lib/permissions limits/pause_end
 --@include deduplication/free_keys lib/count_due
 
-local PROMOTE_MAX, THROTTLES_MAX, BLOCKED_PAGE_SIZE = 500, 500, 100
+-- These bound the work of one call.
+local PROMOTE_MAX = 500
+local THROTTLES_MAX = 500
+local BLOCKED_PAGE_SIZE = 100
 
 -- Reads a sorted set whose scores are expiry times.
 local function read_expired(set, max_count)
@@ -98,17 +101,19 @@ local function release_stranded_follow_ups()
 end
 
 local paused, _, limits_text = check_keys_and_read_meta()
+-- The check above records in `dedupe_state` (free_keys.lua) which features the queue uses.
 local uses_deduplication = dedupe_state.exists
 if uses_deduplication then AssertType.sorted_set(Key.throttles) end
 check_permissions(Key.meta, MOVE_COMMANDS)
 
+-- A timed pause stops applying at its end time, but its record remains until it is deleted here.
 local has_timed_pause_ended = not paused and parse_pause_end(redis.call('HGET', Key.meta, Meta.PAUSE))
 if has_timed_pause_ended then redis.call('HDEL', Key.meta, Meta.PAUSE) end
 local promoted_count = promote_due(Key.scheduled, PROMOTE_MAX) + promote_due(Key.retrying, PROMOTE_MAX)
 
-local job_count = expire_jobs(tonumber(limit))
-local output_count = expire_outputs(limit - job_count)
-local has_reached_limit = job_count + output_count >= tonumber(limit)
+local expired_job_count = expire_jobs(tonumber(limit))
+local expired_output_count = expire_outputs(limit - expired_job_count)
+local has_reached_limit = expired_job_count + expired_output_count >= tonumber(limit)
 -- The sweep removes the checkpoints that deleted jobs have left behind.
 local has_more_checkpoints = redis.call('EXISTS', Key.step_index) == 1 and get_step_store().sweep()
 local has_more_throttles = uses_deduplication and expire_throttles()
@@ -116,8 +121,8 @@ if uses_deduplication then release_stranded_follow_ups() end
 
 local has_passed_deadline = #read_expired(Key.deadlines, 1) > 0
 return {
-  job_count,
-  output_count,
+  expired_job_count,
+  expired_output_count,
   promoted_count,
   (has_reached_limit or has_more_checkpoints or has_more_throttles) and 1 or 0,
   has_passed_deadline and 1 or 0,

@@ -17,7 +17,7 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/control/remove_job lib/check_keys jobs/claim/remove_claimed lib/permissions
 
-local BYTES_MAX = 524288
+local BYTES_MAX = 512 * 1024
 local END_OF_SCAN = ''
 local FINISHED_SETS = { [Source.COMPLETED] = Key.completed, [Source.CANCELLED] = Key.cancelled, [Source.DLQ] = Key.dlq }
 local page_size, cutoff = tonumber(limit), now - min_age_ms
@@ -49,16 +49,18 @@ local function purge_fifo(placeholder_count)
     if Entry.has_job(entry) then table.insert(ids, Entry.id(entry)) end
   end
   local placeholders_taken = entry_count - #ids
+  -- The entries leave the front of the list in the same way as in a claim.
   remove_claimed({ ready = 0, fifo = entry_count }, placeholders_taken, placeholder_count)
   delete_jobs(ids)
   batch_write('ZREM', Key.deadlines, ids)
   return #ids, entry_count < page_size and END_OF_SCAN or after
 end
 
--- Purges all other waiting jobs. Definitions include payloads, so they are read one by one, up to a byte limit.
+-- Purges the waiting jobs outside `Key.fifo`. Definitions include payloads, so they are read one by one, up to
+-- BYTES_MAX.
 local function purge_waiting()
   local ids, sequence_of = read_page(Key.waiting_index)
-  local count, bytes = 0, 0
+  local purged_count, bytes = 0, 0
   for index, id in ipairs(ids) do
     local definition = redis.call('HGET', Key.definitions, id)
     local header = definition and parse_header(definition)
@@ -66,15 +68,16 @@ local function purge_waiting()
     local is_corrupt, is_old = not header, header and tonumber(header.created) <= cutoff
     if is_corrupt or (is_old and string.find(states, waiting_state(id, header), 1, true)) then
       remove_job(id, definition, redis.call('HGET', Key.runs, id))
-      count = count + 1
+      purged_count = purged_count + 1
     end
     bytes = bytes + #(definition or '')
-    if bytes > BYTES_MAX or index == page_size then return count, sequence_of[id] end
+    if bytes > BYTES_MAX or index == page_size then return purged_count, sequence_of[id] end
   end
-  return count, END_OF_SCAN
+  return purged_count, END_OF_SCAN
 end
 
--- Also returns the old jobs that must stay for now.
+-- Purges the finished jobs in `set`. Also returns the old jobs that must stay because of a pending trigger: their
+-- failure hook has not been enqueued yet, or the job that called them has not been resumed.
 local function purge_finished(set)
   local ids, sequence_of = read_page(set)
   if #ids == 0 then return 0, END_OF_SCAN end

@@ -8,6 +8,7 @@
 --! flags: allow-oom
 --@include lib/now
 
+-- For the namespace, `Key.feed` holds no events. It is a sorted set whose members are the settings that are on.
 local feed_mode = FeedMode.OFF
 if redis.call('ZSCORE', Key.feed, FeedSetting.ENABLED) then
   feed_mode = redis.call('ZSCORE', Key.feed, FeedSetting.ALL_CHANGES) and FeedMode.ALL_CHANGES or FeedMode.FINISHED_JOBS

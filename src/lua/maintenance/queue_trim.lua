@@ -10,11 +10,11 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/ack/finish lib/check_keys lib/permissions
 
--- Returns up to `max_count` jobs to remove from the `surplus` oldest jobs of `set`.
-local function select_surplus(set, surplus, max_count)
+-- Returns up to `max_removed` jobs to remove from the `surplus` oldest jobs of `set`.
+local function select_surplus(set, surplus, max_removed)
 --@if dependencies
-  -- A parent (a job that others depend on) is pinned: it stays until its children have finished. Parents could fill the
-  -- first page forever, so the page to scan changes every second.
+  -- A parent (a job that others depend on) must stay until its children have finished, so it is pinned: marked for
+  -- later removal. Parents could fill the first page forever, so the page to scan changes every second.
   local PAGE_SIZE = 1000
   local page_number = math.floor(now / 1000) % math.ceil(surplus / PAGE_SIZE)
   local page_start = page_number * PAGE_SIZE
@@ -23,22 +23,22 @@ local function select_surplus(set, surplus, max_count)
   for index, parent_record in ipairs(batch_read('HMGET', Key.parents, ids)) do
     if parent_record and has_flag(parse_parent(parent_record), ParentFlag.HAS_CHILDREN) then
       pin_parent(ids[index])
-    elseif #childless_ids < max_count then
+    elseif #childless_ids < max_removed then
       table.insert(childless_ids, ids[index])
     end
   end
   return childless_ids
 --@else
-  return redis.call('ZRANGE', set, 0, math.min(surplus, max_count) - 1)
+  return redis.call('ZRANGE', set, 0, math.min(surplus, max_removed) - 1)
 --@end
 end
 
 -- Trims the jobs of one state, and returns how many it removed.
-local function trim(set, max_retained, max_count)
-  if max_retained == '' or max_count <= 0 then return 0 end
+local function trim(set, max_retained, max_removed)
+  if max_retained == '' or max_removed <= 0 then return 0 end
   local surplus = redis.call('ZCARD', set) - max_retained
   if surplus <= 0 then return 0 end
-  local ids = select_surplus(set, surplus, max_count)
+  local ids = select_surplus(set, surplus, max_removed)
   if #ids > 0 then remove_finished(ids) end
   return #ids
 end

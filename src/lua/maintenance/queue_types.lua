@@ -28,8 +28,8 @@ local function read_reports()
   return reports
 end
 
--- Returns the parked types of a queue with per-key flow control. Such a queue keeps a list of them, which may still
--- name types that have no parked job left.
+-- Returns the parked types of a keyed queue: one that is fair, or has settings per concurrency key. Such a queue lists
+-- them in `Meta.TYPE_LABELS`. The list may be stale, so a type counts only if a job is still parked under it.
 local function listed_parked_types(max_count)
   local types = {}
   for _, entry in ipairs(parse_labels(redis.call('HGET', Key.meta, Meta.TYPE_LABELS) or '')) do
@@ -47,12 +47,14 @@ local function scan_parked_types(max_count)
     if not member then break end
     local group_name = parked_under(member)
     if is_label(group_name) then table.insert(types, TypeLabel.without_prefix(group_name)) end
+    -- Continue after all members with this digest.
     next_group = '(' .. Parked.digest(member) .. SortsAfter.DIGITS
   end
   return types
 end
 
--- Returns the outages by job type. An outage without a recent report is dropped, because it may have ended unnoticed.
+-- Parses lines of `<since> <reported at> <job type>` into outages by job type. An outage without a recent report is
+-- dropped, because it may have ended unnoticed.
 local function parse_outages(text)
   local outages = {}
   for since, reported_at, job_type in string.gmatch(text, '(%d+) (%d+) ([^\n]*)\n') do

@@ -12,7 +12,7 @@
 --@include lib/now
 
 local NAMES_MAX = 1000
-local OVERFLOW_NAME = '\n'
+local OVERFLOW_NAME = '\n' -- a name is `<queue>\n<job type>`
 local NAME_RETENTION_MS = 8 * 24 * 3600 * 1000 -- 8 days
 
 local function parse_numbers(text)
@@ -35,6 +35,7 @@ local function add_counts(stored_counts, new_counts)
   return table.concat(totals, ' ')
 end
 
+-- `Key.series_names` has the names of all buckets, scored by when each was last counted.
 local function series_name(queue, job_type)
   local name = queue .. '\n' .. job_type
   local has_room = redis.call('ZSCORE', Key.series_names, name) or redis.call('ZCARD', Key.series_names) < NAMES_MAX

@@ -13,7 +13,7 @@
 local NAMES_MAX = 1001
 local names = redis.call('ZRANGEBYSCORE', Key.series_names, since, '+inf', 'LIMIT', 0, NAMES_MAX)
 local reply = { names }
-for key_index = 2, #KEYS do
+for key_index = 2, #KEYS do -- the buckets follow `Key.series_names`
   local series = KEYS[key_index]
   reply[key_index] = redis.call('EXISTS', series) == 1 and batch_read('HMGET', series, names) or false
 end

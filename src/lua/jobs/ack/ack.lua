@@ -1,5 +1,6 @@
--- The state that all kinds of ack share, and the simplest kind: a completion that deletes its job. An ack reports how
--- an attempt ended. It is applied only if its fencing token, which the claim issued, still holds the job's lease.
+-- An ack reports how an attempt ended. It is applied only if its fencing token, which the claim issued, still holds the
+-- job's lease. This file has what all kinds of ack share: their results, and the reason why one was not applied. It
+-- also applies the simplest kind, a completion that deletes its job.
 --@include lib/batch jobs/lease/lease_token jobs/ack/finish
 
 -- The `AckCode` of each ack so far.
@@ -11,13 +12,14 @@ local completed_leases = {}
 local function unapplied_result(id, run_record, token, kind)
   local definition = redis.call('HGET', Key.definitions, id)
   if not definition then
-    -- The job was deleted by hand while it ran. Free its slot in the queue's limits, and its key.
+    -- The job was deleted by hand while it ran. Free its slot in the queue's limits, and its deduplication key.
     redis.call('ZREM', Key.leases, id)
     free_dedupe_keys({ id })
     return AckCode.GONE
   end
   if not run_record or not has_token(run_record, token) then return AckCode.LEASE_LOST end
-  -- The states that a job can be in after each kind of ack, used to recognise a resend. See STATES_AFTER in rules.ts.
+  -- The token matches, but its attempt has ended. The ack is a resend if the job is in a state that this kind of ack
+  -- leads to. Each state is one letter, so a string serves as a set. This mirrors STATES_AFTER in rules.ts.
   local STATES_AFTER = {
     complete = RunState.COMPLETED,
     retry = RunState.WAITING .. RunState.QUEUED .. RunState.CANCELLED,
@@ -29,7 +31,7 @@ local function unapplied_result(id, run_record, token, kind)
   }
   local state = RunRecord.state(run_record)
   if not string.find(STATES_AFTER[kind], state, 1, true) then return AckCode.LEASE_LOST end
-  -- Retries and suspensions have the same state, so the set that holds the job shows which one was applied.
+  -- Both a retry and a wait lead to WAITING, so the set that holds the job shows which one was applied.
   local header = state == RunState.WAITING and parse_header(definition)
   if header then
     local member = delayed_member(id, header)
@@ -42,9 +44,9 @@ end
 -- Completes and deletes jobs that are not retained. These are the first acks of a call. Their arguments are pairs of
 -- id and token that follow position `args_read`, which this function advances.
 local function ack_unretained(count)
-  local args, ids = ARGV, {}
+  local args, ids = ARGV, {} -- a local is faster than the global
   for index = 1, count do
-    ids[index] = args[args_read + index * ArgCount.UNRETAINED_ACK - 1]
+    ids[index] = args[args_read + index * ArgCount.UNRETAINED_ACK - 1] -- the first of the pair
   end
   local run_records = batch_read('HMGET', Key.runs, ids)
   local completed_runs, completed_count = {}, 0
@@ -66,5 +68,6 @@ local function ack_unretained(count)
 --@if dependencies
   record_completed(completed_leases, completed_runs) -- for the job event feed
 --@end
-  delete_records(completed_leases, true)
+  -- No other ack has run yet, so `completed_leases` has exactly the jobs that were completed above.
+  delete_records(completed_leases, true) -- true: the jobs have completed
 end

@@ -16,9 +16,10 @@ local function read_other_ack(offset)
     crashes = crashes, -- the job's new count of consecutive crashes
     failure = failure,
   }
+  -- The meaning of `details` and `delay_or_code` depends on the kind. These three kinds have nothing to validate.
   local is_valid = kind == 'dead' or kind == 'cancel' or kind == 'requeue'
   if kind == 'dead' then
-    ack.code = delay_or_code
+    ack.code = delay_or_code -- the error code of the dead letter
   elseif kind == 'retry' then
     ack.delay_ms, ack.retry_settings = tonumber(delay_or_code), details
     is_valid = ack.delay_ms
@@ -31,97 +32,98 @@ local function read_other_ack(offset)
     ack.signals_seen, ack.awaited_names = string.match(details, '^(%d+)(.*)$')
     is_valid = ack.delay_ms and ack.signals_seen
   end
-  if is_valid and (retention_ms == '' or tonumber(retention_ms)) then return ack end
+  if is_valid and (retention_ms == Retention.FOREVER or tonumber(retention_ms)) then return ack end
 end
 
--- Decodes the arguments after position `offset`, up to `last`. An invalid ack fails the call before any write.
-local function read_other_acks(offset, last)
+-- Decodes the arguments after position `offset`, up to `last_arg`. An invalid ack fails the call before any write.
+local function read_other_acks(offset, last_arg)
   local acks = {}
-  for ack_offset = offset, last - 1, ArgCount.OTHER_ACK do
+  for ack_offset = offset, last_arg - 1, ArgCount.OTHER_ACK do
     acks[#acks + 1] = read_other_ack(ack_offset) or error({ err = 'HOLDFAST_ARGUMENTS invalid ack' })
   end
   return acks
 end
 
 -- One function per kind of ack. Each takes the ack, the job's parsed run record, which it updates, and the header of
--- the job's definition.
+-- the job's definition. `get_step_store()` creates `step_store`, which holds the checkpoints and signals of jobs.
 local APPLY = {}
 
 -- Suspends a job that sleeps or waits for a signal, and resets its attempt and crash counts.
-function APPLY.wait(ack, job, header)
+function APPLY.wait(ack, run, header)
   local checkpoints = get_step_store().open(ack.id)
   checkpoints.awaited_names = ack.awaited_names
   step_store.save()
-  job.attempts, job.crashes = 0, '0'
+  run.attempts, run.crashes = 0, '0'
   -- @guard redis-suspend-checks-signals
   if ack.awaited_names ~= '' and checkpoints.signal_count > tonumber(ack.signals_seen) then
     -- A signal arrived after the run read its signals. Nothing else would wake the job, so queue it now.
-    job.state, job.run_at = RunState.QUEUED, now_text
+    run.state, run.run_at = RunState.QUEUED, now_text
     add_ready(ack.id, header, now)
   else
-    job.state, job.run_at = RunState.WAITING, Format.integer(now + ack.delay_ms)
-    add_delayed(Key.scheduled, ack.id, header, job.run_at)
+    run.state, run.run_at = RunState.WAITING, Format.integer(now + ack.delay_ms)
+    add_delayed(Key.scheduled, ack.id, header, run.run_at)
   end
 end
 
 -- Schedules a job that was released with a delay.
-local function snooze(ack, job, header)
+local function snooze(ack, run, header)
   -- The signals that an earlier suspension awaited must not wake the job.
   if redis.call('HEXISTS', Key.steps, StepField.HEADER .. ack.id) == 1 then
     get_step_store().open(ack.id).awaited_names = ''
     step_store.save()
   end
-  job.crashes, job.state, job.run_at = '0', RunState.WAITING, Format.integer(now + ack.delay_ms)
-  add_delayed(Key.scheduled, ack.id, header, job.run_at)
+  run.crashes, run.state, run.run_at = '0', RunState.WAITING, Format.integer(now + ack.delay_ms)
+  add_delayed(Key.scheduled, ack.id, header, run.run_at)
 end
 
 -- Returns a job to the queue without using an attempt.
-function APPLY.release(ack, job, header)
-  if ack.outcome ~= '' then add_attempt(ack.id, job, 'released', ack.duration, '') end
+function APPLY.release(ack, run, header)
+  if ack.outcome ~= '' then add_attempt(ack.id, run, 'released', ack.duration, '') end -- no failure
   -- @guard redis-release-refunds-attempt
-  job.attempts = job.attempts - 1
-  if ack.delay_ms then return snooze(ack, job, header) end
-  job.state = RunState.QUEUED
+  run.attempts = run.attempts - 1
+  if ack.delay_ms then return snooze(ack, run, header) end
+  run.state = RunState.QUEUED
   -- The backend claimed this job, but the worker has no handler for it. A job without attempts or checkpoints is reset
   -- to never claimed, so that a debounced enqueue can still replace it.
   if ack.is_unhandled then
     local has_attempts = redis.call('HEXISTS', Key.history, ack.id) == 1
     local has_checkpoints = redis.call('HEXISTS', Key.steps, StepField.HEADER .. ack.id) == 1
     if not (has_attempts or has_checkpoints) then
-      job.token, job.started = '', ''
+      run.token, run.started = '', ''
     end
   end
-  add_ready(ack.id, header, job.run_at)
+  add_ready(ack.id, header, run.run_at)
 end
 
 -- Queues a job again after a crash, without a backoff.
-function APPLY.requeue(ack, job, header)
-  add_attempt(ack.id, job, ack.outcome, '', ack.failure)
+function APPLY.requeue(ack, run, header)
+  add_attempt(ack.id, run, ack.outcome, '', ack.failure) -- the duration is unknown
   redis.call('HSET', Key.failures, ack.id, ack.failure)
-  job.crashes, job.state = ack.crashes, RunState.QUEUED
-  add_ready(ack.id, header, job.run_at)
+  run.crashes, run.state = ack.crashes, RunState.QUEUED
+  add_ready(ack.id, header, run.run_at)
 end
 
-function APPLY.retry(ack, job, header)
-  add_attempt(ack.id, job, ack.outcome, ack.duration, ack.failure)
+-- Records a failed attempt, and schedules the next one after its backoff.
+function APPLY.retry(ack, run, header)
+  add_attempt(ack.id, run, ack.outcome, ack.duration, ack.failure)
   redis.call('HSET', Key.failures, ack.id, ack.failure)
   redis.call('HSET', Key.retry_settings, ack.id, ack.retry_settings)
-  job.crashes, job.state, job.run_at = ack.crashes, RunState.WAITING, Format.integer(now + ack.delay_ms)
-  add_delayed(Key.retrying, ack.id, header, job.run_at)
+  run.crashes, run.state, run.run_at = ack.crashes, RunState.WAITING, Format.integer(now + ack.delay_ms)
+  add_delayed(Key.retrying, ack.id, header, run.run_at)
 end
 
 -- `crashes` is empty for a job that is dead-lettered because its definition is corrupt.
-function APPLY.dead(ack, job)
-  add_attempt(ack.id, job, ack.outcome, ack.duration, ack.failure)
+function APPLY.dead(ack, run)
+  add_attempt(ack.id, run, ack.outcome, ack.duration, ack.failure)
   redis.call('HSET', Key.failures, ack.id, ack.failure)
-  if ack.crashes ~= '' then job.crashes = ack.crashes end
-  job.state = RunState.DEAD
+  if ack.crashes ~= '' then run.crashes = ack.crashes end
+  run.state = RunState.DEAD
 end
 
-function APPLY.cancel(ack, job)
-  add_attempt(ack.id, job, 'cancelled', ack.duration, ack.failure)
+function APPLY.cancel(ack, run)
+  add_attempt(ack.id, run, 'cancelled', ack.duration, ack.failure)
   redis.call('HSET', Key.failures, ack.id, ack.failure)
-  job.state = RunState.CANCELLED
+  run.state = RunState.CANCELLED
 end
 
 -- Applies an ack, and returns its `AckCode`. The reaper sets `ack.is_reaped` when it acks for a worker that is gone.
@@ -130,7 +132,7 @@ local function ack_other(ack)
   local run_record = redis.call('HGET', Key.runs, ack.id)
   if not run_record or not holds_lease(run_record, ack.token) then
     -- A release with a delay schedules the job, as a wait does.
-    local kind = ack.kind == 'release' and ack.delay_ms and 'wait' or ack.kind
+    local kind = (ack.kind == 'release' and ack.delay_ms) and 'wait' or ack.kind
     local result = unapplied_result(ack.id, run_record, ack.token, kind)
     -- The reaper uses the worker's token, so an ack that is already applied may be the worker's. Report a lost lease.
     if ack.is_reaped and result == AckCode.ALREADY_APPLIED then return AckCode.LEASE_LOST end
@@ -141,14 +143,14 @@ local function ack_other(ack)
   if not definition then return AckCode.GONE end
   -- @guard redis-reap-checks-expiry
   if ack.is_reaped and tonumber(redis.call('ZSCORE', Key.leases, ack.id) or 0) > now then return AckCode.LEASE_LOST end
-  local job = parse_run(run_record)
+  local run = parse_run(run_record)
   local header = parse_header(definition)
   local kind = ack.kind
   local result = AckCode.APPLIED
-  if not job then return AckCode.LEASE_LOST end
+  if not run then return AckCode.LEASE_LOST end
   local would_run_again = kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait'
   -- @guard redis-ack-honours-cancellation
-  if job.state == RunState.CANCELLING and would_run_again then
+  if run.state == RunState.CANCELLING and would_run_again then
     kind, result = 'cancel', AckCode.CANCELLED
   end
   -- A job with a corrupt definition cannot be queued again.
@@ -158,16 +160,16 @@ local function ack_other(ack)
 
   -- @guard redis-failure-removes-lease
   redis.call('ZREM', Key.leases, ack.id)
-  APPLY[kind](ack, job, header)
+  APPLY[kind](ack, run, header)
   -- @guard redis-reap-clears-token
-  if ack.is_reaped then job.token = revoked_token(job.token) end
+  if ack.is_reaped then run.token = revoked_token(run.token) end
   if kind == 'dead' then
-    finish(ack.id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = ack.retention_ms, code = ack.code })
+    finish(ack.id, run, { set = Key.dlq, state = RunState.DEAD, retention_ms = ack.retention_ms, code = ack.code })
   elseif kind == 'cancel' then
-    finish(ack.id, job, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = ack.retention_ms, code = '' })
+    finish(ack.id, run, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = ack.retention_ms, code = '' })
   else
-    job.updated = now_text
-    redis.call('HSET', Key.runs, ack.id, format_run(job))
+    run.updated = now_text
+    redis.call('HSET', Key.runs, ack.id, format_run(run))
   end
   return result
 end

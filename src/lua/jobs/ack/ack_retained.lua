@@ -1,5 +1,8 @@
 -- Completes jobs that are retained: their records and outputs stay readable for some time. The client sends these acks
 -- in groups that have the same retention.
+--
+-- A parent is a job that other jobs, its children, depend on. Only the script can tell which jobs are parents, so in a
+-- queue with dependencies, completions without retention also come here.
 --@include jobs/ack/ack
 --@if dependencies
 --@include dependencies/completion_hook
@@ -15,9 +18,9 @@ local function read_retained_group()
   local group = {
     ids = {},
     first_arg = args_read + 1,
-    is_retained = retention_ms ~= '0',
-    is_output_retained = output_retention_ms ~= '0',
-    expires_at = retention_ms ~= '' and Format.integer(now + retention_ms),
+    is_retained = retention_ms ~= Retention.NONE,
+    is_output_retained = output_retention_ms ~= Retention.NONE,
+    expires_at = retention_ms ~= Retention.FOREVER and Format.integer(now + retention_ms),
     output_expires_at = output_retention_ms ~= '' and Format.integer(now + output_retention_ms),
   }
   for index = 1, tonumber(count) do
@@ -34,10 +37,11 @@ local function add_completed(writes, group, id, run_record, duration, output)
     -- An undefined output is stored as a flag, which saves a hash field.
     flags = flags .. FinishFlag.OUTPUT_UNDEFINED
   elseif output ~= '' then
-    add_pair(writes.outputs, id, string.sub(output, 2))
+    add_pair(writes.outputs, id, string.sub(output, 2)) -- without the `=`
     if group.output_expires_at then add_pair(writes.output_expiry, group.output_expires_at, id) end
   end
-  -- Replace the record's state and update time, and append the fields of a finished job.
+  -- Replace the record's state and update time in place, which is faster than parsing it. Then append the fields of a
+  -- finished job, `|<flags><duration>|<error code>`, with an empty error code.
   local completed_record = RunState.COMPLETED .. RunningRecord.between_state_and_updated(run_record) .. now_text
     .. RunningRecord.after_updated(run_record) .. '|' .. flags .. duration .. '|'
   writes.count = writes.count + 1
@@ -59,6 +63,7 @@ local function ack_retained()
     end
   end
 --@end
+  -- Each list has the argument pairs of one HSET or ZADD to the key of the same name. `count` is the number of jobs.
   local writes = { count = 0, runs = {}, outputs = {}, completed = {}, job_expiry = {}, output_expiry = {} }
   local completed_ids, next_arg = {}, group.first_arg
   for _, run_record in ipairs(batch_read('HMGET', Key.runs, group.ids)) do
@@ -86,7 +91,7 @@ local function ack_retained()
   batch_write('ZADD', Key.completed, writes.completed)
   batch_write('ZADD', Key.job_expiry, writes.job_expiry)
   batch_write('ZADD', Key.output_expiry, writes.output_expiry)
-  free_dedupe_keys(completed_ids, true)
+  free_dedupe_keys(completed_ids, true) -- true: the jobs have completed
 --@if dependencies
   record_completed(completed_ids, completed_runs) -- for the job event feed
   after_jobs_completed(completed_ids, parent_records, group.is_retained)

@@ -18,8 +18,10 @@ local function read_update(offset)
 
   check_checkpoints(ARGV, first_checkpoint, checkpoint_count)
   for index = first_chunk, last_arg do
-    local chunk_end = string.match(ARGV[index] or '', '^(%d+) ') -- a chunk is `<end> <data>`
-    if not chunk_end or #chunk_end > 16 then error({ err = 'HOLDFAST_ARGUMENTS invalid chunk of live output' }) end
+    local last_number = string.match(ARGV[index] or '', '^(%d+) ') -- a chunk is `<number of its last value> <data>`
+    if not last_number or #last_number > Counter.SAFE_INTEGER_DIGITS then
+      error({ err = 'HOLDFAST_ARGUMENTS invalid chunk of live output' })
+    end
   end
   local update = {
     id = id,
@@ -42,8 +44,9 @@ local function read_updates(count)
   return updates, writes_steps
 end
 
--- Appends lines to a job's log, and drops the oldest lines over the limit. A line is identified by its lease epoch and
--- its number. The log's header has those of its last line, so resent lines are skipped.
+-- Appends lines to a job's log, and drops the oldest lines over the limit. A line is identified by its epoch, which is
+-- different for each lease of the job, and its number. The log starts with a header, `<epoch> <number> <line count>`,
+-- which identifies its last line, so that resent lines are skipped.
 local function append_log(id, lines)
   local log = redis.call('HGET', Key.logs, id) or ''
   local stored_epoch, stored_number, stored_count, body_start = Log.header_and_body_start(log)
@@ -57,17 +60,20 @@ local function append_log(id, lines)
   end
   if not last_line_id then return end
 
-  local new_count = math.min(#new_lines, lines.retained_max)
-  local old_count = math.min(stored_count or 0, lines.retained_max - new_count)
+  -- Keep the last of the new lines, and fill any remaining room with the last of the old lines.
+  local kept_new_count = math.min(#new_lines, lines.retained_max)
+  local kept_old_count = math.min(stored_count or 0, lines.retained_max - kept_new_count)
   local old_text, new_text = '', ''
-  if old_count > 0 then
-    for _ = 1, stored_count - old_count do
+  if kept_old_count > 0 then
+    for _ = 1, stored_count - kept_old_count do
       body_start = string.find(log, '\n', body_start, true) + 1
     end
     old_text = string.sub(log, body_start)
   end
-  if new_count > 0 then new_text = table.concat(new_lines, '\n', #new_lines - new_count + 1) .. '\n' end
-  redis.call('HSET', Key.logs, id, last_line_id .. ' ' .. (old_count + new_count) .. '\n' .. old_text .. new_text)
+  if kept_new_count > 0 then new_text = table.concat(new_lines, '\n', #new_lines - kept_new_count + 1) .. '\n' end
+  redis.call(
+    'HSET', Key.logs, id, last_line_id .. ' ' .. (kept_old_count + kept_new_count) .. '\n' .. old_text .. new_text
+  )
 end
 
 -- Applies each update whose token holds the lease. Returns an `AckCode` per update.
@@ -87,6 +93,7 @@ local function apply_updates(updates)
       codes[index] = job_exists and AckCode.LEASE_LOST or AckCode.GONE
     end
   end
+  -- `step_store` buffers the checkpoints. It is nil unless `get_step_store` was called.
   if step_store then step_store.save() end
   batch_write('HSET', Key.progress, progress_fields)
   return table.concat(codes)

@@ -2,7 +2,8 @@
 -- Most of these hashes usually do not exist, and are skipped.
 --@include lib/batch steps/step_store deduplication/free_keys
 
--- Deletes the extra fields of jobs with many attempts: a counter, and a ring of numbered fields (see `History`).
+-- A job's first attempts share one field of `Key.history`. Later attempts go into a ring buffer of numbered fields, and
+-- another field counts them. This deletes the ring and its counter.
 local function delete_later_attempts(ids)
   local counter_fields, fields = {}, {}
   for index, id in ipairs(ids) do
@@ -17,6 +18,7 @@ local function delete_later_attempts(ids)
   batch_write('HDEL', Key.history, fields)
 end
 
+-- `Key.idempotency_keys` maps a job's id to its key, and `Key.idempotency_owners` maps the key back to the id.
 local function free_idempotency_keys(ids)
   local keys, keyed_ids, owned_keys = {}, {}, {}
   for index, key in ipairs(batch_read('HMGET', Key.idempotency_keys, ids)) do
@@ -35,10 +37,12 @@ end
 
 --@if topic
 -- The ids of the jobs that this call deleted, which have therefore left their topic partitions.
+-- claim_heads.lua reads it, so that it does not remove them again.
 local has_left_partition = {}
 
 --@end
--- Deletes everything that is stored under these ids. It does not notify jobs that depend on them.
+-- Deletes everything that is stored under these ids. It does not notify jobs that depend on them. An ack that has just
+-- completed the jobs passes `are_completed`, which saves `free_dedupe_keys` some work.
 local function delete_records(ids, are_completed)
 --@if topic
   leave_partitions(ids)

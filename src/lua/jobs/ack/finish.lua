@@ -1,6 +1,6 @@
 -- Ends attempts and jobs: records an attempt, cancels or dead-letters a job, and deletes jobs. In a queue with
 -- dependencies, the hooks of finish_hooks.lua also update the job's parents and children.
--- Throughout, `job` is a parsed run record (see lib/job_record.lua).
+-- Throughout, `run` is a parsed run record (see lib/job_record.lua).
 --@include lib/job_record jobs/waiting/add_waiting jobs/ack/delete_records
 --@if dependencies
 --@include dependencies/finish_hooks
@@ -9,7 +9,8 @@
 -- A job's first attempts are lines in one field of `Key.history`. Later attempts go into a ring of fields, where the
 -- newest overwrites the oldest, so recording an attempt costs the same however many came before it.
 
--- Older releases stored all attempts in the first field. Moves the surplus into the ring, and returns its count.
+-- Older releases stored all attempts in the first field. This moves those beyond `History.FIRST_ATTEMPTS` into the
+-- ring, and returns how many it moved.
 local function move_surplus_to_ring(id, history)
   local first_lines, ring_count, line_by_field = {}, 0, {}
   for line in string.gmatch(history, '[^\n]*\n') do
@@ -29,8 +30,9 @@ local function move_surplus_to_ring(id, history)
 end
 
 -- Appends the job's current attempt to its history.
-local function add_attempt(id, job, outcome, duration, failure)
-  local line = table.concat({ job.attempts, job.token, job.started, now_text, outcome, duration, failure }, '|') .. '\n'
+local function add_attempt(id, run, outcome, duration, failure)
+  local line = table.concat({ run.attempts, run.token, run.started, now_text, outcome, duration, failure }, '|') .. '\n'
+  -- The number of attempts ever written to the ring. The counter does not exist until the first field is full.
   local ring_count = redis.call('HGET', Key.history, History.counter_field(id))
   if not ring_count then
     local history = redis.call('HGET', Key.history, id) or ''
@@ -57,27 +59,28 @@ end
 -- Cancels or dead-letters a job. `final` has these fields:
 -- - state, set: the job's last `RunState`, and the sorted set that lists the jobs in that state.
 -- - code: the error code of a dead letter, or empty.
--- - retention_ms: how long to retain the job, as a string. Empty means forever.
-local function finish(id, job, final)
+-- - retention_ms: how long to retain the job, as a string, or a `Retention`.
+local function finish(id, run, final)
 --@if dependencies
-  before_job_finished(id, job, final)
+  before_job_finished(id, run, final)
 --@end
 --@if topic
   leave_partitions({ id })
 --@end
-  if final.retention_ms == '0' then
+  if final.retention_ms == Retention.NONE then
     delete_jobs({ id })
   else
     free_dedupe_keys({ id })
-    job.state = final.state
-    job.updated = now_text
-    redis.call('HSET', Key.runs, id, format_run(job) .. '|' .. job.cancel_flag .. '|' .. final.code)
-    redis.call('ZADD', final.set, job.sequence, id)
-    if final.retention_ms ~= '' then
+    run.state = final.state
+    run.updated = now_text
+    -- The record of a finished job has two more fields: its flags and its error code.
+    redis.call('HSET', Key.runs, id, format_run(run) .. '|' .. run.cancel_flag .. '|' .. final.code)
+    redis.call('ZADD', final.set, run.sequence, id)
+    if final.retention_ms ~= Retention.FOREVER then
       redis.call('ZADD', Key.job_expiry, Format.integer(now + final.retention_ms), id)
     end
   end
 --@if dependencies
-  free_parents({ id })
+  free_parents({ id }) -- deletes the parents that were retained only for this job
 --@end
 end

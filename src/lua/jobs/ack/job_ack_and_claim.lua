@@ -7,13 +7,13 @@
 --!   worker            the worker's id
 --!   nonce             identifies the claim, so that a resend can find its jobs
 --!   lease_ms          the duration of the new leases
---!   ordinal           the number in the first claimed job's token
+--!   ordinal           the number that ends the first claimed job's fencing token. Later jobs count up from it
 --!   update_count      the number of job updates (apply_updates.lua)
 --!   unretained_count  the number of completions that delete their job (ack.lua)
 --!   retained_groups   the number of groups of retained completions (ack_retained.lua)
 --!   other_count       the number of other acks (ack_other.lua)
---! more args: those four sections, in that order, then any effects (completion_effects.lua).
---!   backends/redis/jobs/ack.ts encodes them
+--! more args: those four sections, in that order, then any effects: the entity writes and enqueues that are stored
+--!   together with a completion (completion_effects.lua). backends/redis/jobs/ack.ts encodes them
 --! returns:
 --!   ack_codes  an `AckCode` per ack
 --!   now_us     the server's time
@@ -61,7 +61,8 @@ local function apply_acks(other_acks)
   for _, ack in ipairs(other_acks) do
     ack_results[#ack_results + 1] = ack_other(ack)
   end
-  -- Busy sequences release jobs in every call. If jobs were ready before, idle workers have been woken already.
+  -- An unblocked job normally wakes an idle worker. With sequences (jobs that run one at a time per key), nearly every
+  -- call unblocks a job, so the wake-up is skipped if jobs were ready before: those have woken the workers already.
   dedupe_state.needs_wake_up = dedupe_state.has_released and not (dedupe_state.has_sequences and had_ready)
   -- Jobs may have been put back into the queue, so the claim cannot skip the keys that were empty before.
   if #other_acks > 0 or dedupe_state.has_released then
@@ -79,12 +80,12 @@ if #ARGV < effects_offset or (#ARGV - effects_offset) % ArgCount.EFFECT ~= 0 the
 end
 local other_acks = read_other_acks(completions_end, effects_offset)
 
--- Check the queue.
+-- Check the queue. `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
 local paused, placeholder_count, limits_text, awaited_until = check_keys_and_read_meta()
 --@if dependencies
--- An unretained completion carries no output, but a parent must store its output for its children. The client sends one
--- here if it knows of no dependencies, and needs this variant of the script only to write the job event feed. If the
--- queue has dependencies after all, this error makes the client resend the completions with their outputs.
+-- This variant serves queues with dependencies, and also queues that only write the job event feed. A client that knows
+-- only of the feed still sends unretained completions, which carry no output. A parent must store its output for its
+-- children, so if the queue has dependencies, this error makes the client resend the completions with their outputs.
 -- @guard redis-feed-ack-refuses-dependencies
 if unretained_count ~= '0' and redis.call('EXISTS', Key.parents, Key.blocked_children) > 0 then
   return redis.error_reply(ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies')

@@ -7,14 +7,14 @@
 --!   worker    the worker's id
 --!   nonce     identifies the claim, so that a resend can find its jobs
 --!   lease_ms  the duration of the leases
---!   ordinal   the number in the first job's token
+--!   ordinal   the number that ends the first job's fencing token. Later jobs count up from it
 --! args per job type:
 --!   type  a type that the worker handles. Without any, the claim covers all types
 --! returns: the same as job_ack_and_claim, with empty `ack_codes`
 --! flags: allow-oom
 --@include lib/now lib/batch lib/job_record
 
--- The claim code subtracts the jobs that the same call completed from the running jobs. Here there are none.
+-- claim_and_reply.lua expects the ids of the jobs that this call has completed. This script completes none.
 local completed_leases = {}
 -- Defines `claim_and_reply`, and `types`: the set of job types to claim, which stays nil to claim all types.
 --@include jobs/claim/claim_and_reply
@@ -24,9 +24,10 @@ for arg_index = args_read + 1, #ARGV do
 end
 
 -- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
-local paused, placeholder_count, limits_text, _, has_dependencies = check_claim_keys_and_read_meta()
--- A queue with the feed enabled is also marked as having dependencies, so only such queues load the feed.
-if not has_dependencies then return claim_and_reply('', paused, placeholder_count, limits_text) end
+local paused, placeholder_count, limits_text, _, may_have_feed = check_claim_keys_and_read_meta()
+-- Enabling the job event feed also sets `Meta.HAS_DEPENDENCIES`, so a queue without that field skips the feed's code.
+-- The empty first argument is the reply's `ack_codes`.
+if not may_have_feed then return claim_and_reply('', paused, placeholder_count, limits_text) end
 -- Defines `feed_writer`, and makes the claim buffer its events there if the feed records every state change.
 --@include streams/feed_moves
 local reply = claim_and_reply('', paused, placeholder_count, limits_text)

@@ -2,22 +2,24 @@
 -- fencing token, `<epoch>:<worker>:<nonce>.<ordinal>`, whose last three parts come from the script's arguments.
 --
 -- Every kind of claim describes its choice as a `claimable` table:
--- - entries, ids, definitions, runs: the jobs, by position. Only jobs that have run or moved before have a run record.
+-- - entries, ids, definitions, runs: the jobs, by position. A job has a run record only if it has run before, or if it
+--   was moved before its first run, such as when it was promoted by hand or unblocked.
 -- - ready_ids: the jobs that do not come from `Key.fifo`.
 -- - taken, placeholders_taken: the entries to remove from the queue (see remove_claimed.lua).
--- - update_parked: an optional function that makes the claim's further writes.
+-- - update_parked: an optional function that updates the claim's own indexes, such as that of the jobs it skipped.
 --
 -- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`. `has_ready` and
 -- `has_secondary_sets` (check_claim_keys.lua) are false if those sets are empty. `move_feed` (move_hook.lua) is set if
 -- the job event feed records every state change.
 --@include jobs/claim/ready_order lib/permissions lib/move_hook
 
--- Returns the previous runs by position, and the ids of the jobs from `Key.ready`. Only those can have run before.
-local function previous_runs(ids, is_ready, count)
+-- Returns the run records by position, and the ids of the jobs from `Key.ready`, for the first `count` jobs. Only jobs
+-- from that set can have a record, and only their positions are set in `ready_scores`.
+local function previous_runs(ids, ready_scores, count)
   local ready_ids, positions, runs = {}, {}, {}
-  if not next(is_ready) then return runs, ready_ids end
+  if not next(ready_scores) then return runs, ready_ids end
   for index = 1, count do
-    if is_ready[index] then
+    if ready_scores[index] then
       ready_ids[#ready_ids + 1] = ids[index]
       positions[#positions + 1] = index
     end
@@ -30,14 +32,17 @@ end
 
 -- Returns a `claimable` with as many of the first waiting jobs as fit into one reply. Writes nothing.
 local function read_claimable(limit, placeholder_count)
-  local entries, is_ready, fifo_taken, taken = first_waiting(limit, placeholder_count)
+  local entries, ready_scores, fifo_taken, taken = first_waiting(limit, placeholder_count)
   local ids, sub = {}, string.sub
   for index = 1, #entries do
     ids[index] = sub(entries[index], Entry.ID_START)
   end
   local definitions = read_definitions(ids)
-  local runs, ready_ids = previous_runs(ids, is_ready, #definitions)
+  local runs, ready_ids = previous_runs(ids, ready_scores, #definitions)
+  -- If the reply is full, take only the entries up to the last job that fits. `fifo_taken` has the number of `Key.fifo`
+  -- entries up to each position, and is empty if that number is always the position itself.
   if #definitions < #entries then taken = { ready = #ready_ids, fifo = fifo_taken[#definitions] or #definitions } end
+  -- The entries taken from `Key.fifo`, minus the jobs among them.
   local placeholders_taken = taken.fifo - (#definitions - #ready_ids)
   return {
     entries = entries,
@@ -53,24 +58,33 @@ end
 -- Returns the epoch and the `|<attempts>|<crashes>|` of a job's next run. The epoch is the server's time in
 -- microseconds, but exceeds the previous epoch even if the clock went backwards.
 local function next_attempt(previous_run)
-  local previous_epoch = tonumber(string.match(previous_run.token, '^(%d+)') or 0)
+  local previous_epoch = tonumber(Token.epoch(previous_run.token) or 0)
   local epoch = Format.integer(math.max(previous_epoch + 1, now_us))
   return epoch, '|' .. (previous_run.attempts + 1) .. '|' .. previous_run.crashes .. '|'
 end
 
 -- Builds the run record and the lease of each job. An entry whose definition was deleted by hand is skipped.
 local function prepare_leases(claimable)
-  local leases = { ids = {}, definitions = {}, previous_records = {}, runs = {}, members = {}, has_run = false }
+  local leases = {
+    ids = {},
+    definitions = {},
+    previous_records = {}, -- for the reply: the job's run record, its run time if it was only moved, or empty
+    runs = {}, -- pairs of id and new run record, for `Key.runs`
+    members = {}, -- pairs of expiry and id, for `Key.leases`
+    has_run = false, -- whether any job has run before. `has_moved` is added if any job was only moved
+  }
   local first_epoch, expires_at = Format.integer(now_us), Format.integer(now + lease_ms)
-  local claim_name, times = ':' .. worker .. ':' .. nonce .. '.', '|' .. now_text .. ',' .. now_text .. ','
-  local count, next_ordinal, sub, format = 0, tonumber(ordinal), string.sub, string.format
+  local claim_name = ':' .. worker .. ':' .. nonce .. '.' -- the middle of each token
+  local started_and_updated = '|' .. now_text .. ',' .. now_text .. ','
+  local count, next_ordinal = 0, tonumber(ordinal)
+  local sub, format = string.sub, string.format -- locals are faster in the loop
   for index = 1, #claimable.definitions do
     local id, entry, definition = claimable.ids[index], claimable.entries[index], claimable.definitions[index]
     if definition then
       local previous_record = claimable.runs[index]
-      -- A job that has only moved, such as one that its sequence has released, needs no parsing.
-      local is_first_claim = previous_record and RunRecord.has_no_attempts(previous_record)
-      local previous_run = previous_record and not is_first_claim and parse_run(previous_record)
+      -- A record without attempts has nothing to carry over, so it needs no parsing.
+      local was_only_moved = previous_record and RunRecord.has_no_attempts(previous_record)
+      local previous_run = previous_record and not was_only_moved and parse_run(previous_record)
       local epoch, counts = first_epoch, RunRecord.FIRST_ATTEMPT_COUNTS
       if previous_run then
         epoch, counts = next_attempt(previous_run)
@@ -79,11 +93,11 @@ local function prepare_leases(claimable)
       -- Building the record directly is faster than `format_run`.
       local sequence, run_at = sub(entry, Entry.SEQUENCE_START, Entry.SEQUENCE_END), sub(entry, 1, Entry.RUN_AT_END)
       local run_record = RunState.RUNNING .. epoch .. claim_name .. format('%d', next_ordinal) .. counts .. sequence
-        .. times .. run_at
+        .. started_and_updated .. run_at
       count, next_ordinal = count + 1, next_ordinal + 1
       leases.ids[count], leases.definitions[count] = id, definition
-      leases.previous_records[count] = is_first_claim and run_at or previous_record or ''
-      if is_first_claim then leases.has_moved = true end
+      leases.previous_records[count] = was_only_moved and run_at or previous_record or ''
+      if was_only_moved then leases.has_moved = true end
       Pairs.set(leases.runs, count, id, run_record)
       Pairs.set(leases.members, count, expires_at, id)
     end
@@ -94,6 +108,7 @@ end
 -- Leases the jobs. Returns their ids, definitions, previous runs and retry settings, all in the same order. The last
 -- two lists may be empty if no job has run before. For a job that has only moved, its run time replaces the record.
 local function lease_jobs(claimable, placeholder_count)
+  -- Buffered state changes are read from the run records, so turn them into events before those are overwritten.
   if move_feed then move_feed.flush_moves() end
   local has_other_writes = placeholder_count > 0 or claimable.update_parked
   if #claimable.definitions == 0 and not has_other_writes then return {}, {}, {}, {} end

@@ -40,6 +40,7 @@ for first_key = 2, #KEYS, KEYS_PER_QUEUE do -- the first key is the registry
   table.insert(reply, ms_until(lease_expiry))
 end
 
+-- The registry `Key.queues` is scored by registration time. Its size and its highest score make up its version.
 local latest_registration = redis.call('ZREVRANGEBYSCORE', Key.queues, '+inf', '-inf', 'WITHSCORES', 'LIMIT', 0, 1)[2]
 reply[#reply + 1] = redis.call('ZCARD', Key.queues) .. ' ' .. (latest_registration or '')
 return reply

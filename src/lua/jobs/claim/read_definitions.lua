@@ -1,6 +1,6 @@
 -- Reads the definitions of `ids` in order, and stops when the reply is full. A missing job yields false.
 -- Definitions include payloads of unknown size, so the first chunk is small, and later chunks use the average so far.
-local BYTES_MAX = 524288 -- 512 KiB per reply
+local BYTES_MAX = 512 * 1024 -- per reply
 
 local function read_definitions(ids)
   local definitions, bytes, chunk_size = {}, 0, 4
@@ -13,7 +13,7 @@ local function read_definitions(ids)
       definitions[previous_count + index] = definition
       if definition then bytes = bytes + #definition end
     end
-    local average_bytes = bytes / #definitions + 1
+    local average_bytes = bytes / #definitions + 1 -- never 0, because it is a divisor
     -- Read as many as should still fit, but at most 250 in case the next ones are larger.
     chunk_size = math.max(1, math.min(250, math.floor((BYTES_MAX - bytes) / average_bytes)))
   end

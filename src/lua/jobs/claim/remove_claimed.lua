@@ -1,6 +1,7 @@
 -- Removes claimed entries from the front of `Key.ready` and `Key.fifo`. A placeholder is the entry that a removed job
 -- leaves in `Key.fifo`. If only placeholders remain, `Key.fifo` is deleted, because it would look like runnable work.
 -- `taken` has the number of entries to remove from each, and `placeholders_taken` counts the placeholders among them.
+-- `placeholder_count` is the number of placeholders in the whole list before the removal.
 local function remove_claimed(taken, placeholders_taken, placeholder_count)
   local ready_count, fifo_count = taken.ready, taken.fifo
   if ready_count > 0 then redis.call('ZREMRANGEBYRANK', Key.ready, 0, ready_count - 1) end

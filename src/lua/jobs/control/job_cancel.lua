@@ -8,7 +8,7 @@
 --!   failure       the failure to record, as JSON
 --! args per job:
 --!   id
---! returns: a `CancelCode` per job, then any `ReplySuffix`
+--! returns: a `CancelCode` per job, then a `ReplySuffix` if that has unblocked another job
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/waiting/remove_waiting jobs/ack/finish lib/check_keys lib/permissions
 
@@ -23,25 +23,27 @@ local function cancel_job(id)
   if not header or (run_record and not stored_run) then return CancelCode.CORRUPT end
   if run_record and RunRecord.is_finished(run_record) then return CancelCode.ALREADY_FINISHED end
 
-  local job = stored_run or first_run(header)
+  -- A job that was never claimed may have no run record, so `first_run` builds one.
+  local run = stored_run or first_run(header)
   local is_running = run_record and RunRecord.is_running(run_record)
   if not is_running then
     remove_waiting(id, header, stored_run)
   elseif is_forced then
     redis.call('ZREM', Key.leases, id)
-    add_attempt(id, job, dead_letter_code and 'failed' or 'cancelled', '', failure)
+    add_attempt(id, run, dead_letter_code and 'failed' or 'cancelled', '', failure) -- the duration is unknown
   else
     -- The worker sees this state when it next renews the lease.
     redis.call('HSET', Key.runs, id, RunState.CANCELLING .. RunRecord.without_state(run_record))
     return CancelCode.REQUESTED
   end
+  -- A worker that still runs the job must not be able to ack it.
   -- @guard redis-force-cancel-clears-token
-  job.token = revoked_token(job.token)
+  run.token = revoked_token(run.token)
   if dead_letter_code then
     redis.call('HSET', Key.failures, id, failure)
-    finish(id, job, { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = dead_letter_code })
+    finish(id, run, { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = dead_letter_code })
   else
-    finish(id, job, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = retention_ms, code = '' })
+    finish(id, run, { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = retention_ms, code = '' })
   end
   return CancelCode.CANCELLED
 end

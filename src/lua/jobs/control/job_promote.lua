@@ -21,14 +21,16 @@ local function promote_job(id)
   local removed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
   if removed_count == 0 then return PromoteCode.INVALID_STATE end
 
-  local job = stored_run or first_run(header)
+  local run = stored_run or first_run(header)
   -- A job that is suspended in a sleep or wait step gets a signal with an empty name, which ends that step.
-  local is_suspended = scheduled_at and job.state == RunState.WAITING
+  local is_suspended = scheduled_at and run.state == RunState.WAITING
+  -- A signal is `<name as JSON>\n<value>`. `get_step_store()` runs first, and creates `step_store`.
   if is_suspended then get_step_store().signal(step_store.open(id), '""\n' .. Encoding.UNDEFINED) end
-  make_due(id, header, job)
+  make_due(id, header, run)
   return PromoteCode.PROMOTED
 end
 
+-- Redis does not roll back a script that fails, so check the keys before the first write.
 for _, set in ipairs({ Key.ready, Key.scheduled, Key.retrying, Key.waiting_index, Key.deadlines, Key.step_index }) do
   AssertType.sorted_set(set)
 end
@@ -41,5 +43,5 @@ for index, id in ipairs(ARGV) do
 end
 -- `step_store` is nil unless `get_step_store` was called above.
 if step_store then step_store.save() end
-feed_writer.write()
+feed_writer.write() -- the state changes that `make_due` has buffered for the job event feed
 return table.concat(codes)

@@ -3,10 +3,10 @@
 --
 --! keys: JOB_KEYS
 --! args:
---!   states  `*`, or a `StateCode` per selected waiting state. A job in another state counts as not found
+--!   states  `*` for all states, or a `StateCode` per waiting state. A job in another state counts as not found
 --! args per job:
 --!   id
---! returns: a `RemoveCode` per job, then any `ReplySuffix`
+--! returns: a `RemoveCode` per job, then a `ReplySuffix` if that has unblocked another job
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/control/remove_job lib/check_keys lib/permissions
 
@@ -17,6 +17,7 @@ local function is_selected(id, definition, run_record)
   if states == '*' then return true end
   if run_record and (RunRecord.is_running(run_record) or RunRecord.is_finished(run_record)) then return false end
   local header = definition and parse_header(definition)
+  -- A missing or corrupt job has no state to compare. It is selected, so that its remains are cleaned up.
   return not header or string.find(states, waiting_state(id, header), 1, true)
 end
 
@@ -29,7 +30,7 @@ for index = 1, #ARGV - args_read do
   elseif definition and RunRecord.is_running(run_record or '') then
     codes[index] = RemoveCode.RUNNING
   elseif definition and RunRecord.is_finished(run_record or '') and has_pending_trigger(id) then
-    -- The job's failure hook or its caller still needs the record.
+    -- The record is still needed to enqueue the job's failure hook, or to resume the job that called it.
     codes[index] = RemoveCode.TRIGGER_PENDING
   else
     codes[index] = definition and RemoveCode.REMOVED or RemoveCode.NOT_FOUND

@@ -1,4 +1,4 @@
--- Removes one job with all of its data, for job_remove and queue_purge.
+-- Removes one job with all of its data, and has the checks that job_remove and queue_purge make before that.
 --@include jobs/waiting/remove_waiting jobs/ack/finish jobs/read/read_states
 
 -- Returns the `StateCode` of a job that is neither running nor finished.
@@ -11,6 +11,7 @@ end
 local function has_pending_trigger(id)
 --@if dependencies
   for _, trigger in ipairs({ ChildMember.HOOK, ChildMember.CALLER }) do
+    -- Look for one child that starts with `<prefix>/`: a trigger of this kind that has not been notified of the finish.
     local prefix = ChildStatus.UNNOTIFIED .. trigger
     if #child_members(id, prefix .. '/', prefix .. SortsAfter.SLASH, 1) > 0 then return true end
   end

@@ -1,11 +1,15 @@
 -- Decides which jobs of a `batch` (see enqueue_batch.lua) are created. A job is rejected if it is a duplicate, or if
 -- it exceeds the queue's enqueue rate limit. A script calls `begin_admission`, `admit` per job, and `end_admission`.
 --
--- Redis creates a script's functions on every call, so the two optional features include their code only when used.
+-- Redis creates a script's functions on every call, so the code of the rate limiter and of the job event feed is
+-- included inside the functions that load them.
+--
+-- In the ordered variant, the sender numbers its jobs, and `batch.order` (send_order.lua) tracks which have arrived.
 --@include lib/now lib/batch
 
--- Returns the queue's enqueue rate limiter, which is a token bucket. Fails if it is malformed, or if the queue is a
--- topic. A topic pretends to have a limiter, so that other queues need no separate check.
+-- Returns the queue's enqueue rate limiter, which is a token bucket. Fails if it is malformed.
+-- It also fails if the queue is a topic, which needs another script. A topic sets `Sequence.RATE_LIMITER_FLAG` only to
+-- get here, so that enqueues into other queues need no separate check.
 local function load_rate_limiter()
 --@include limits/throttle_counters
   local rate_text, bucket, is_topic =
@@ -51,19 +55,20 @@ end
 -- Reserves a sequence number (the position in arrival order) for each job. This is the script's first write. The job
 -- at `index` gets the number `last_sequence + index`.
 local function begin_admission(batch)
-  -- The counter also carries a flag for each optional feature, so a queue without them needs no further read.
+  -- Each optional feature adds a large constant, its flag, to the counter, so a queue without them needs no further
+  -- read. Subtracting the flags, the larger one first, leaves the last sequence number.
   local counter = redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, #batch.ids) - #batch.ids
   local has_feed = counter >= Sequence.FEED_MOVES_FLAG
   if has_feed then counter = counter - Sequence.FEED_MOVES_FLAG end
   local limiter = nil
   if counter >= Sequence.RATE_LIMITER_FLAG then
     counter = counter - Sequence.RATE_LIMITER_FLAG
-    local is_loaded, result = pcall(load_rate_limiter)
-    if not is_loaded then abort_admission(batch, result) end
-    limiter = result
+    local is_loaded, limiter_or_error = pcall(load_rate_limiter)
+    if not is_loaded then abort_admission(batch, limiter_or_error) end
+    limiter = limiter_or_error
   end
 --@if ordered
-  -- The completion that enqueued these jobs is final, so they cannot be refused.
+  -- A relay delivers jobs that another job enqueued when it completed. That cannot be undone, so no limit applies.
   if batch.order.is_relay then limiter = nil end
 --@end
   if counter < 0 or counter + #batch.ids > Sequence.MAX then
@@ -76,7 +81,7 @@ end
 -- job that already has the same deduplication key, if any.
 local function admit(admission, batch, index, dedupe_owner_id)
   local id, spec = batch.ids[index], batch.specs[index]
-  local owner_id = spec and batch.idempotency_owners[spec.idempotency_key] or dedupe_owner_id
+  local owner_id = (spec and batch.idempotency_owners[spec.idempotency_key]) or dedupe_owner_id
   -- @guard redis-enqueue-deduplicates-id
   if batch.is_stored[id] then
     batch.codes[index] = EnqueueCode.ID_EXISTS
@@ -85,6 +90,7 @@ local function admit(admission, batch, index, dedupe_owner_id)
     table.insert(batch.owner_ids, owner_id)
 --@if ordered
   elseif index <= batch.order.received_count then
+    -- A resend: an earlier call delivered this job, which may have been deleted since.
     batch.codes[index] = EnqueueCode.ID_EXISTS
 --@end
   elseif admission.limiter and not admission.limiter.take_token() then
@@ -112,7 +118,7 @@ local function end_admission(admission, batch)
   if admission.feed then
     for index, id in ipairs(batch.ids) do
       local state = initial_state(batch.codes[index], batch.specs[index])
-      if state then admission.feed.add_event(id, state, 0, '') end
+      if state then admission.feed.add_event(id, state, 0, '') end -- no attempts, no error code
     end
     admission.feed.write()
   end

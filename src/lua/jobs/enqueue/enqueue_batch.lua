@@ -1,5 +1,9 @@
 -- Reads the jobs of an enqueue call into a `batch` table, and writes the data that queues and topics store alike.
 -- Writes are collected in `batch.writes`, so that the whole batch takes one command per Redis key.
+--
+-- Two variants add to this. With deduplication, `dedupe_keys` (unique_rules.lua) tracks the jobs' deduplication keys.
+-- In an ordered enqueue, `batch.order` (send_order.lua) has the sender's number and the sequence key of each job. Jobs
+-- with the same sequence key run one at a time.
 --@include lib/now lib/batch
 --@if deduplication
 --@include deduplication/unique_rules
@@ -12,7 +16,8 @@
 -- `[@<bytes> <concurrency key> ]<priority> <run_at> <delay_ms> <deadline> <idempotency key>`.
 -- An option that is not set is empty, in the text and in the result. The result's `run_at` is always a number.
 local function parse_spec(text)
-  local SPEC_PATTERN, DEFAULT_FIELDS = '^(%-?%d+) (%-?%d*) (%d*) (%-?%d*) (.*)$', '0    '
+  local SPEC_PATTERN = '^(%-?%d+) (%-?%d*) (%d*) (%-?%d*) (.*)$'
+  local DEFAULT_FIELDS = '0    ' -- priority 0, and four empty fields
   local concurrency_key, fields = '', text
   local key_bytes, key_start = string.match(text, '^@(%d+) ()')
   if key_bytes then
@@ -21,10 +26,11 @@ local function parse_spec(text)
   end
   if fields == '' then fields = DEFAULT_FIELDS end
   local priority, run_at, delay_ms, deadline, idempotency_key = string.match(fields, SPEC_PATTERN)
+  -- The pattern for an optional signed number also matches a sign without digits.
   if not priority or deadline == '-' or run_at == '-' then error({ err = 'HOLDFAST_ARGUMENTS job_enqueue' }) end
   return {
     priority = priority,
-    run_at = run_at ~= '' and tonumber(run_at) or now + (delay_ms ~= '' and delay_ms or 0),
+    run_at = (run_at ~= '' and tonumber(run_at)) or (now + (delay_ms ~= '' and delay_ms or 0)),
     deadline = deadline,
     idempotency_key = idempotency_key,
     concurrency_key = concurrency_key,
@@ -45,6 +51,7 @@ end
 
 local function count_jobs(args, args_per_job)
 --@if ordered
+  -- Each job has further arguments, and one last argument names the sender.
   local count = (#args - 1) / (args_per_job + ArgCount.SEND_ORDER)
   if count % 1 ~= 0 then error({ err = 'HOLDFAST_ARGUMENTS job_enqueue' }) end
   return count

@@ -17,22 +17,23 @@ if redis.call('HEXISTS', Key.definitions, id) == 1 then return EnqueueCode.ID_EX
 
 local sequence = redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, 1)
 local sequence_text = Format.sequence(sequence)
--- A sequence has 14 digits. A longer number carries flags (see `Sequence`) that only job_enqueue handles.
-if sequence < 1 or #sequence_text ~= 14 then
+-- The counter numbers jobs in arrival order. It is out of range if it is corrupt, or if a rate limit or the job event
+-- feed has added its flag to it (see `Sequence`). Only job_enqueue handles those cases, so give the number back.
+if sequence < 1 or #sequence_text ~= Sequence.DIGITS then
   redis.call('HINCRBY', Key.meta, Meta.SEQUENCE, -1)
   return ''
 end
 
 redis.call('HSET', Key.definitions, id, now_text .. ' ' .. sequence_text .. Definition.DEFAULT_HEADER_END .. definition)
-local fifo_length = redis.pcall('RPUSH', Key.fifo, now_text .. sequence_text .. id)
-if type(fifo_length) == 'table' then
+local length_or_error = redis.pcall('RPUSH', Key.fifo, now_text .. sequence_text .. id)
+if type(length_or_error) == 'table' then
   -- RPUSH was denied. Undo the write, because a definition without a queue entry would look like a stored job.
   redis.call('HDEL', Key.definitions, id)
-  return fifo_length
+  return length_or_error
 end
 
-local reply = sequence == 1 and EnqueueCode.QUEUED .. EnqueueFlag.FIRST_JOB or EnqueueCode.QUEUED
+local reply = sequence == 1 and (EnqueueCode.QUEUED .. EnqueueFlag.FIRST_JOB) or EnqueueCode.QUEUED
 -- Wake a worker only if the queue had no runnable job before.
-if fifo_length > 1 or redis.call('EXISTS', Key.ready) == 1 then return reply end
+if length_or_error > 1 or redis.call('EXISTS', Key.ready) == 1 then return reply end
 if Key.wake then wake_one(1) end -- store at most one wake-up token
 return reply .. EnqueueFlag.WAKE_WORKER

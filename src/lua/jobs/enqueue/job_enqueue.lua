@@ -1,6 +1,10 @@
 -- Enqueues a batch of jobs, and wakes a worker if the wake key is given. Each new job waits in one of three keys:
 -- `Key.scheduled` if it is not due, the list `Key.fifo` if it runs now at priority 0, and otherwise `Key.ready`.
 -- A job is not created if an existing job, its owner, has the same idempotency or deduplication key.
+-- The script starts at the bottom. It reads the jobs into `batch` (enqueue_batch.lua), and calls one of two versions of
+-- `enqueue`, with or without deduplication. Both decide which jobs to create (admit_jobs.lua), collect the writes, and
+-- then send them. A job's `sequence` is its number in arrival order. That differs from a sequence key, which the
+-- ordered variant takes: jobs with the same sequence key run one at a time.
 --
 --! keys: meta definitions fifo ready scheduled waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys parked key_order feed wake?
@@ -25,6 +29,7 @@
 --@include sequences/join_sequences
 --@end
 
+-- Returns what this call knows about the queue, with empty lists for its new runnable jobs.
 local function open_queue()
   local last_entry = redis.call('LINDEX', Key.fifo, -1)
   return {
@@ -79,6 +84,7 @@ local function add_job(batch, queue, index, sequence)
 --@if ordered
   local sequence_key = batch.order.sequence_keys[index]
   if sequence_key and join_sequence(id, sequence_key, sequence, spec) then
+    -- An earlier job has the same sequence key. This job is never due until that job releases it.
     add_pair(writes.scheduled, Time.NEVER, Delayed.member(sequence, spec.priority, id))
     add_pair(writes.waiting_index, sequence, id)
     return EnqueueCode.FOLLOW_UP
@@ -92,6 +98,7 @@ local function add_job(batch, queue, index, sequence)
   elseif spec.priority == '0' and run_at == now and queue.can_append then
     queue.fifo[#queue.fifo + 1] = now_text .. sequence .. id
   else
+    -- The score is negated, so that the highest priority sorts first.
     add_pair(queue.ready, -spec.priority, Format.time(run_at) .. sequence .. id)
     add_pair(writes.waiting_index, sequence, id)
   end
@@ -128,7 +135,7 @@ end
 
 -- Wakes a worker if needed, and returns the reply's flags.
 local function wake_and_report(admission, should_wake)
-  if should_wake and Key.wake then wake_one(1) end
+  if should_wake and Key.wake then wake_one(1) end -- store at most one wake-up token
   local is_new_queue = admission.last_sequence == 0
   return (should_wake and EnqueueFlag.WAKE_WORKER or '') .. (is_new_queue and EnqueueFlag.FIRST_JOB or '')
 end
@@ -142,7 +149,7 @@ local function load_debounce(batch)
     or dedupe_keys.has_claimed_owner
     or redis.call('EXISTS', Key.scheduled) == 1
   if not is_needed then return nil end
-  local debounce
+  local debounce -- assigned by the include
 --@include deduplication/debounce_rules
   return debounce
 end
@@ -164,6 +171,7 @@ local function enqueue(batch, queue)
   local debounce = load_debounce(batch)
   check_permissions(Key.meta, { 'HDEL', 'RPUSH', 'HSET', 'ZADD' })
   local admission = begin_admission(batch)
+  -- Free the debounce keys of jobs that were lost, such as by a deletion by hand, before new jobs are matched to them.
   if debounce then debounce.repair() end
   for index = 1, #batch.ids do
     local key, rule = dedupe_keys.fields[index], dedupe_keys.rules[index]
@@ -188,6 +196,7 @@ local function add_plain_jobs(admission, batch, queue)
   local definitions, fifo, count = batch.writes.definitions, queue.fifo, 0
   for index = 1, #ids do
     local id = ids[index]
+    -- `admit` is called only for an id that exists, which it rejects by recording the code.
     if not is_stored[id] or admit(admission, batch, index) then
       local sequence, definition = format_sequence(admission.last_sequence + index), EnqueueArgs.definition(args, index)
       codes[index], is_stored[id] = EnqueueCode.QUEUED, true
@@ -218,6 +227,7 @@ end
 --@end
 
 local queue = open_queue()
+-- A job without a spec always goes to `Key.fifo`, so empty specs may be skipped only if that list can be appended to.
 local batch = read_batch(ARGV, count_jobs(ARGV, ArgCount.NEW_JOB), queue.can_append)
 queue.is_fair = batch.has_concurrency_key and redis.call('HEXISTS', Key.meta, Meta.FAIR_SINCE) == 1
 check_key_types(batch, queue)

@@ -9,10 +9,12 @@ local function park_new_jobs(batch, queue)
   for id, key in each_pair(batch.writes.concurrency_keys) do
     key_by_id[id] = key
   end
+  -- The new members of `Key.parked`, and one member per key for `Key.key_order`. Both start with the key's digest (its
+  -- SHA-1), which gives all keys the same length.
   local parked_members, key_members = {}, {}
 
   -- Returns false if the job has no key. `rank` is its priority as sortable text.
-  local function park(entry, rank)
+  local function try_park(entry, rank)
     local key = key_by_id[Entry.id(entry)]
     if not key then return false end
     if not digest_by_key[key] then
@@ -27,7 +29,7 @@ local function park_new_jobs(batch, queue)
   local keyless_fifo, keyless_ready = {}, {}
   local default_rank = priority_rank(0)
   for _, entry in ipairs(queue.fifo) do
-    if park(entry, default_rank) then
+    if try_park(entry, default_rank) then
       -- Listings find the jobs outside `Key.fifo` through this index.
       add_pair(batch.writes.waiting_index, Entry.sequence(entry), Entry.id(entry))
     else
@@ -35,13 +37,14 @@ local function park_new_jobs(batch, queue)
     end
   end
   for score, entry in each_pair(queue.ready) do
-    if not park(entry, priority_rank(score)) then add_pair(keyless_ready, score, entry) end
+    if not try_park(entry, priority_rank(score)) then add_pair(keyless_ready, score, entry) end
   end
   queue.fifo, queue.ready = keyless_fifo, keyless_ready
   if #parked_members == 0 then return false end
 
   local was_empty = redis.call('EXISTS', Key.parked) == 0
   batch_write('ZADD', Key.parked, parked_members)
+  -- The rotation is the order in which keys take their turns. Keys that are not yet in it join at the end.
   local new_key_count = join_rotation(key_members)
   return new_key_count > 0 or was_empty
 end

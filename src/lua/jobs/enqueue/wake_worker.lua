@@ -1,5 +1,5 @@
--- Pushes a wake-up token for one idle worker. At most `limit` tokens are stored, because each worker wakes the next one
--- while work remains.
+-- Wakes one idle worker by pushing a token to the list `Key.wake`, on which idle workers block. Returns the list's
+-- length. At most `limit` tokens are stored, because each worker wakes the next one while work remains.
 local function wake_one(limit)
   local token_count = redis.call('LLEN', Key.wake)
   if token_count >= limit then return token_count end

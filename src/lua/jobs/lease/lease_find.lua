@@ -2,7 +2,7 @@
 --
 --! keys: definitions runs leases retry_settings step_index
 --! args:
---!   owner       the part of a token that identifies the claim, `:<worker>:<nonce>.`
+--!   owner       the part of a fencing token that identifies the claim, `:<worker>:<nonce>.`
 --!   first_rank  where the page starts in `Key.leases`
 --!   count       the size of the page
 --! returns:

@@ -17,21 +17,23 @@
 --!   details
 --!   delay_or_code
 --! returns:
---!   codes  an `AckCode` per decision, then any `ReplySuffix`
+--!   codes  an `AckCode` per decision, then a `ReplySuffix` if that has unblocked another job
 --!   now    the server's time
 --!   ids    the jobs with expired leases. Four lists in the same order follow: expiry times, definitions, run records
 --!          and retry settings
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/ack/ack_other lib/check_keys lib/permissions
 
-local CORRUPT_LEASE_EXTENSION_MS = 3600000
+local CORRUPT_LEASE_EXTENSION_MS = 3600 * 1000 -- 1 hour
 
 -- Handles an expired lease that the reaper cannot decide on, because its job is corrupt or was changed by hand.
-local function repair_lease(id, header, run_record, job)
+local function repair_lease(id, header, run_record, run)
   if header and not run_record then
+    -- Only the run record is missing, so the job can start again.
     add_ready(id, header, now)
     redis.call('ZREM', Key.leases, id)
-  elseif job then -- it is not running
+  elseif run then
+    -- The job is intact but not running, so the lease is a leftover.
     redis.call('ZREM', Key.leases, id)
   else
     -- Extend the lease of a corrupt job, so that it does not hide other expired leases.
@@ -39,8 +41,9 @@ local function repair_lease(id, header, run_record, job)
   end
 end
 
--- Returns the running jobs with expired leases, as the lists of the reply.
-local function find_expired()
+-- Returns the running jobs with expired leases, as the lists of the reply. It repairs any other expired lease, and
+-- deletes the remains of jobs that have no definition.
+local function find_expired_and_repair()
   local expired = { ids = {}, expiries = {}, definitions = {}, runs = {} }
   if limit == '0' then return expired end
   local ids, expiry_by_id, deleted_ids = {}, {}, {}
@@ -52,13 +55,13 @@ local function find_expired()
   for index, id in ipairs(ids) do
     local definition, run_record = definitions[index], run_records[index]
     local header = definition and parse_header(definition)
-    local job = header and run_record and parse_run(run_record)
-    if job and RunRecord.is_running(run_record) then
+    local run = header and run_record and parse_run(run_record)
+    if run and RunRecord.is_running(run_record) then
       local row = #expired.ids + 1
       expired.ids[row], expired.expiries[row] = id, expiry_by_id[id]
       expired.definitions[row], expired.runs[row] = Definition.without_payload(definition), run_record
     elseif definition then
-      repair_lease(id, header, run_record, job)
+      repair_lease(id, header, run_record, run)
     else
       table.insert(deleted_ids, id)
     end
@@ -75,10 +78,10 @@ local decisions = read_other_acks(args_read, #ARGV)
 check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 for index, ack in ipairs(decisions) do
-  ack.is_reaped = true
+  ack.is_reaped = true -- the ack then applies only if the lease is still expired
   ack_results[index] = ack_other(ack)
 end
-local expired = find_expired()
+local expired = find_expired_and_repair()
 local codes = table.concat(ack_results) .. released_suffix()
 local retry_settings = batch_read('HMGET', Key.retry_settings, expired.ids)
 return { codes, now_text, expired.ids, expired.expiries, expired.definitions, expired.runs, retry_settings }

@@ -3,7 +3,8 @@ local find, byte = string.find, string.byte
 
 -- The token follows the one-letter state, and ends at the first separator. It must match in full.
 local function has_token(run_record, token)
-  return find(run_record, token, 2, true) == 2 and byte(run_record, 2 + #token) == RunRecord.SEPARATOR_BYTE
+  return find(run_record, token, RunRecord.TOKEN_START, true) == RunRecord.TOKEN_START
+    and byte(run_record, RunRecord.TOKEN_START + #token) == RunRecord.SEPARATOR_BYTE
 end
 
 -- A job keeps its token after the attempt ends, so the job must also still be running.

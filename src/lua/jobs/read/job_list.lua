@@ -1,5 +1,7 @@
 -- Scans one page of a queue's jobs, newest first, and returns those that match the filters.
--- A sequence is a job's number in its queue's order of arrival.
+-- A sequence is a job's number in its queue's order of arrival. Jobs are spread over several keys, the sources.
+-- `merge_sources` merges their newest jobs by sequence, and `fill_page` reads the definitions and applies the filters.
+-- To list oldest first, sequences and times are mirrored (counted from the other end), and the code stays the same.
 --
 --! keys: definitions runs fifo ready scheduled retrying waiting_index parked leases completed cancelled dlq
 --! args:
@@ -19,13 +21,14 @@
 --! flags: no-writes
 --@include jobs/read/newest_first jobs/read/read_states
 
-local FEW_JOBS_MAX = 1000
+-- The most jobs that are read and sorted in full, from sets that are not ordered by sequence.
+local FULL_READ_MAX = 1000
 -- Bounds the bytes that one call reads, because definitions include their payloads.
-local BYTES_MAX = 1048576 -- 1 MiB
+local BYTES_MAX = 1024 * 1024
 local SETS = { [Source.COMPLETED] = Key.completed, [Source.CANCELLED] = Key.cancelled, [Source.DLQ] = Key.dlq }
 before, since, limit, scan_max = tonumber(before), tonumber(since), tonumber(limit), tonumber(scan_max)
 
-local function wants(state)
+local function wants_state(state)
   return string.find(states, state, 1, true) ~= nil
 end
 
@@ -35,20 +38,21 @@ local function sets_of_wanted_states()
   local sets, job_count = {}, 0
   local scheduled_count, retry_count = redis.call('ZCARD', Key.scheduled), redis.call('ZCARD', Key.retrying)
   local queued_count = redis.call('ZCARD', Key.waiting_index) - scheduled_count - retry_count
-  if wants(StateCode.QUEUED) and queued_count > 0 then
-    -- The counts differ in a topic, which has its runnable jobs in other keys.
+  if wants_state(StateCode.QUEUED) and queued_count > 0 then
+    -- Queued jobs are in `Key.ready`, or in `Key.parked` if a claim had to skip them. If the counts differ, the queue
+    -- is a topic, which has them in other keys.
     if redis.call('ZCARD', Key.ready) + redis.call('ZCARD', Key.parked) ~= queued_count then return nil end
     sets, job_count = { Key.ready, Key.parked }, queued_count
   end
-  if wants(StateCode.RETRYING) then
+  if wants_state(StateCode.RETRYING) then
     table.insert(sets, Key.retrying)
     job_count = job_count + retry_count
   end
-  if wants(StateCode.SCHEDULED) or wants(StateCode.BLOCKED) then
+  if wants_state(StateCode.SCHEDULED) or wants_state(StateCode.BLOCKED) then
     table.insert(sets, Key.scheduled)
     job_count = job_count + scheduled_count
   end
-  return job_count <= FEW_JOBS_MAX and sets or nil
+  return job_count <= FULL_READ_MAX and sets or nil
 end
 
 -- Returns the state, sequence and id of a member of one of those sets.
@@ -62,10 +66,12 @@ end
 local function read_whole_sets(sets)
   local jobs = {}
   for _, set in ipairs(sets) do
-    for member, score in each_pair(redis.call('ZRANGE', set, 0, FEW_JOBS_MAX, 'WITHSCORES')) do
+    for member, score in each_pair(redis.call('ZRANGE', set, 0, FULL_READ_MAX, 'WITHSCORES')) do
       local state, digits, id = parse_member(set, member, score)
       local sequence = tonumber(digits) and mirror_sequence(tonumber(digits))
-      if sequence and sequence < before and wants(state) then jobs[#jobs + 1] = { id = id, sequence = sequence } end
+      if sequence and sequence < before and wants_state(state) then
+        jobs[#jobs + 1] = { id = id, sequence = sequence }
+      end
     end
   end
   return sort_newest_first(jobs)
@@ -108,11 +114,13 @@ end
 local function matches_filters(job, definition)
   if type ~= '' and Definition.job_type(definition) ~= type then return false end
   if not job.needs_state_check then return true end
+  -- Mirroring again restores the stored sequence, which is needed to look the job up in the sets of delayed jobs.
   local sequence, priority = Format.sequence(mirror_sequence(job.sequence)), Definition.priority(definition) or ''
-  return wants(state_of_member(Delayed.member(sequence, priority, job.id)))
+  return wants_state(state_of_member(Delayed.member(sequence, priority, job.id)))
 end
 
--- The first 20 definitions give an average size. Each later read aims at a quarter of BYTES_MAX, up to 500 jobs.
+-- Reads the definitions of the next jobs to scan. Their sizes are unknown, so the first read takes only 20. Each later
+-- read takes as many as fill a quarter of BYTES_MAX at the average size so far, and at most 500.
 local function read_next_definitions(page, jobs)
   local ids, count = {}, 20
   if page.scanned > 0 then count = math.ceil(math.min(500, BYTES_MAX / 4 * page.scanned / (page.bytes + 1))) end
@@ -130,6 +138,7 @@ local function fill_page(page, jobs)
       local created_at = definition and tonumber(Definition.created(definition))
       if created_at then
         page.last_created_at = mirror_time(created_at)
+        -- This job is not consumed. `before` is exclusive, so adding 1 makes the next page start with it.
         if page.last_created_at < since then return job.sequence + 1 end
       end
       page.scanned, page.bytes = page.scanned + 1, page.bytes + #(definition or '')

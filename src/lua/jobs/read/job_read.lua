@@ -2,7 +2,7 @@
 --
 --! keys: meta definitions runs scheduled retrying leases failures retry_settings outputs progress history dedupe
 --! args:
---!   detail  a `ReadDetail`
+--!   detail  a `ReadDetail`: VALUES adds the payload and output, and HISTORY adds the attempts
 --! args per job:
 --!   id
 --! returns: per job, nil if it does not exist, or the row that `read_job` builds
@@ -23,13 +23,14 @@ end
 
 -- Returns the job that must finish before this debounced job gets its deduplication key, or false.
 local function deduplication_key_owner(id)
+  -- `Key.dedupe` maps a job's id to the field of its key, and that field to the jobs that hold the key.
   local field = redis.call('HGET', Key.dedupe, id)
   local owner = field and Holders.owner(redis.call('HGET', Key.dedupe, field) or '')
   return owner ~= id and owner or false
 end
 
 -- Returns the `StateCode` and due time that apply unless the job is running or finished.
-local function read_wait(id, definition)
+local function read_waiting_state(id, definition)
   local member = Delayed.member(Definition.sequence(definition), (Definition.priority_at_offset(definition) or ''), id)
   local scheduled_at = redis.call('ZSCORE', Key.scheduled, member)
   if scheduled_at then return StateCode.SCHEDULED, scheduled_at end
@@ -38,10 +39,11 @@ local function read_wait(id, definition)
   return StateCode.QUEUED, ''
 end
 
+-- A value that is missing or was not requested is false, which reaches the client as nil.
 local function read_job(id, queue_has_dependencies)
   local definition = redis.call('HGET', Key.definitions, id)
   if not definition then return false end
-  local waiting_state, due_at = read_wait(id, definition)
+  local waiting_state, due_at = read_waiting_state(id, definition)
   local attempts, ring_count = '', 0
   if detail == ReadDetail.HISTORY then
     attempts, ring_count = read_attempts(id)
@@ -59,7 +61,7 @@ local function read_job(id, queue_has_dependencies)
     attempts,
     ring_count,
     queue_has_dependencies,
-    due_at == Time.NEVER and deduplication_key_owner(id),
+    due_at == Time.NEVER and deduplication_key_owner(id), -- a job that waits for another job is due NEVER
   }
 end
 

@@ -32,7 +32,8 @@ local function sort_newest_first(jobs)
   return jobs
 end
 
--- Leases are not ordered by sequence. There are only as many as workers have slots, so all are read, up to a bound.
+-- Lists the running jobs. Leases are not ordered by sequence, so all are read and sorted, up to RUNNING_MAX. There are
+-- only as many as workers have slots.
 local function running_before(leases, runs, before)
   local ids, jobs = redis.call('ZRANGE', leases, -RUNNING_MAX, -1), {}
   for index, run_record in ipairs(batch_read('HMGET', runs, ids)) do
@@ -67,7 +68,9 @@ local function fifo_before(fifo, before, limit)
     local first, last = mirror_index(page_start), mirror_index(page_end - 1)
     local entries = redis.call('LRANGE', fifo, math.min(first, last), math.max(first, last))
     for index = 1, #entries do
+      -- LRANGE returns the stored order, so walk it backwards unless the order is mirrored.
       local entry = entries[is_mirrored and index or #entries + 1 - index]
+      -- A removed job leaves an entry without an id.
       if Entry.has_job(entry) then jobs[#jobs + 1] = { id = Entry.id(entry), sequence = fifo_sequence(entry) } end
       if #jobs >= limit then return jobs end
     end
@@ -76,7 +79,7 @@ local function fifo_before(fifo, before, limit)
   return jobs
 end
 
--- `set` is scored by sequence.
+-- Lists the jobs of a sorted set whose members are ids, scored by sequence.
 local function indexed_before(set, before, limit)
   local bound, jobs = '(' .. Format.integer(mirror_sequence(before)), {}
   local scored_ids = is_mirrored and redis.call('ZRANGEBYSCORE', set, bound, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)

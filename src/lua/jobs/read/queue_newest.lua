@@ -1,5 +1,6 @@
 -- Finds the newest job before a given time in many queues on one server, so that a listing can skip most queues.
 -- A job is identified by its sequence: its number in the queue's order of arrival.
+-- For an oldest-first listing, the `mirror_` functions count from the other end, so the same code finds the oldest job.
 --
 --! keys per queue: definitions runs fifo waiting_index leases completed cancelled dlq
 --! args:
@@ -14,17 +15,18 @@
 local KEYS_PER_QUEUE = 8
 
 -- Returns the creation time from a definition or from an entry of `Key.fifo`, which both start with it.
-local function time_in(text)
+local function leading_time(text)
   local time = tonumber(Definition.created(text))
   return time and mirror_time(time) or 0
 end
 
-local function created_at(hash, id)
-  return time_in(redis.call('HGET', hash, id) or '')
+local function created_at(definitions, id)
+  return leading_time(redis.call('HGET', definitions, id) or '')
 end
 
--- Returns the index of the newest job created before `created_before`, or -1. That job is usually near the end, so the
--- search steps back from there in doubling steps before it bisects.
+-- Searches `count` jobs in arrival order, where `time_of(index)` is a job's creation time. Returns the index of the
+-- newest job created before `created_before`, or -1. That job is usually near the end, so the search steps back from
+-- there in doubling steps before it bisects.
 local function search_newest(count, created_before, time_of)
   local high, low, step = count, count - 1, 1
   while low >= 0 and time_of(low) >= created_before do
@@ -44,14 +46,14 @@ local function newest_in_set(set, definitions, created_before)
 end
 
 local function newest_in_fifo(fifo, created_before)
-  local function entry(index)
+  local function entry_at(index)
     return redis.call('LINDEX', fifo, mirror_index(index))
   end
   local position = search_newest(redis.call('LLEN', fifo), created_before, function(index)
-    return time_in(entry(index))
+    return leading_time(entry_at(index))
   end)
   if position < 0 then return 0, 0 end
-  return fifo_sequence(entry(position)), time_in(entry(position))
+  return fifo_sequence(entry_at(position)), leading_time(entry_at(position))
 end
 
 local function newest_running(leases, definitions, runs, created_before)

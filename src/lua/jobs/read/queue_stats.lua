@@ -25,11 +25,12 @@ local function oldest_in_fifo(key)
   end
 end
 
+-- Times are strings of equal length, so they compare as text. `oldest` is the earliest so far, or nil.
 local function earlier(oldest, run_at)
   return (not oldest or run_at < oldest) and run_at or oldest
 end
 
--- Within each priority, the first entry is the oldest.
+-- `Key.ready` has one score per priority, and the first entry with each score is the oldest. This visits each score.
 local function oldest_in_ready(set, oldest)
   local entry, score = unpack(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES'))
   for _ = 1, PRIORITIES_MAX do
@@ -63,6 +64,7 @@ local function read_stats(first_key)
   local parked_count = redis.call('ZCARD', parked)
   local oldest = oldest_in_ready(ready, oldest_in_fifo(fifo))
   if parked_count > 0 then oldest = oldest_in_parked(parked, oldest) end
+  -- A delayed job that is due counts as runnable for `oldest`, even though no claim has moved it yet.
   local due_counts = {}
   for _, set in ipairs({ scheduled, retrying }) do
     local first_due_at = SortedSet.lowest_score(set)
@@ -74,9 +76,10 @@ local function read_stats(first_key)
 
   local fifo_count = redis.call('LLEN', fifo) - (tonumber(placeholder_count) or 0)
   local queued_count = fifo_count + redis.call('ZCARD', ready) + parked_count
-  -- A follow-up is a debounced job that waits for another job with its key.
+  -- Children wait for their parents. A follow-up is a debounced job that waits for another job with its key.
   local blocked_count = redis.call('HLEN', blocked_children) + (tonumber(follow_up_count) or 0)
-  -- Sequences have no counter, because an older release that cancels a waiting job would not update it.
+  -- Jobs that wait for an earlier job of their sequence have no counter, because an older release that cancels one
+  -- would not update it. Blocked jobs of every kind are scheduled at `Time.NEVER`, so count those instead.
   if has_sequences then blocked_count = redis.call('ZCARD', scheduled) - count_due(scheduled, Time.NEVER - 1) end
   return {
     is_pause_active(pause) and 1 or 0,

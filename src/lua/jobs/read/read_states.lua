@@ -11,6 +11,7 @@ local CODE_BY_RUN_STATE = {
 }
 
 -- Returns the state of a waiting job, given the member that it would have in the sets of delayed jobs.
+-- The optional `has_never_run` saves a lookup, because such a job cannot be retrying.
 local function state_of_member(member, has_never_run)
   if not has_never_run and redis.call('ZSCORE', Key.retrying, member) then return StateCode.RETRYING end
   local due_at = redis.call('ZSCORE', Key.scheduled, member)
@@ -23,7 +24,8 @@ local function state_of_job(id, run_record)
   if code then return code end
   local has_never_run = not run_record or RunRecord.is_unclaimed(run_record)
   if has_never_run and not redis.call('ZSCORE', Key.waiting_index, id) then
-    -- The job is in `Key.fifo`, if it exists. Its definition includes the payload, so avoid reading it.
+    -- The index has all waiting jobs outside `Key.fifo`, so this job is in that list, if it exists. Its definition
+    -- includes the payload, so avoid reading it.
     return redis.call('HEXISTS', Key.definitions, id) == 1 and StateCode.QUEUED or StateCode.NOT_FOUND
   end
   local header = parse_header(redis.call('HGET', Key.definitions, id) or '')

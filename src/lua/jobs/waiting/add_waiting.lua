@@ -9,6 +9,7 @@ local function index_waiting(id, header, run_at)
   redis.call('ZADD', Key.waiting_index, header.sequence, id)
   if header.deadline ~= '' then redis.call('ZADD', Key.deadlines, header.deadline, id) end
 --@if topic
+  -- A `Placement` records the job's partition, its position there and its run time. Replace only the run time.
   local placement = redis.call('HGET', Key.placements, id)
   if not placement then return end
   local before_run_at, after_run_at = Placement.member_prefix(placement), Placement.after_run_at(placement)
@@ -18,6 +19,7 @@ local function index_waiting(id, header, run_at)
 --@end
 end
 
+-- Adds a runnable job. Its score is the negated priority, so that the highest priority sorts first.
 local function add_ready(id, header, run_at)
 --@if not topic
   redis.call('ZADD', Key.ready, -header.priority, ready_entry(id, header, run_at))
@@ -26,11 +28,11 @@ local function add_ready(id, header, run_at)
   if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
 end
 
--- `set` is `Key.scheduled` or `Key.retrying`.
+-- Adds a job that becomes due at `run_at`. `set` is `Key.scheduled` or `Key.retrying`.
 local function add_delayed(set, id, header, run_at)
   redis.call('ZADD', set, Format.integer(run_at), delayed_member(id, header))
 --@if topic
-  has_delayed = true -- declared in partition_queue.lua
+  has_delayed = true -- tells partition_queue.lua that it can no longer skip these two sets
 --@end
   index_waiting(id, header, run_at)
   if move_feed then move_feed.add_move(id, set == Key.retrying and FeedState.RETRYING or FeedState.SCHEDULED) end
@@ -51,10 +53,9 @@ local function first_run(header)
   }
 end
 
--- Makes a job runnable now, after the caller removed it from `Key.scheduled` or `Key.retrying`. `job` is its parsed
--- run.
-local function make_due(id, header, job)
-  job.state, job.updated, job.run_at = RunState.QUEUED, now_text, now_text
-  redis.call('HSET', Key.runs, id, format_run(job))
+-- Makes a job runnable now. The caller must have removed it from `Key.scheduled` or `Key.retrying`.
+local function make_due(id, header, run)
+  run.state, run.updated, run.run_at = RunState.QUEUED, now_text, now_text
+  redis.call('HSET', Key.runs, id, format_run(run))
   add_ready(id, header, now)
 end

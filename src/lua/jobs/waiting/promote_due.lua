@@ -11,6 +11,7 @@ local function promote_due(set, limit)
     ids[index] = Delayed.id(member) or ''
     if move_feed then move_feed.add_move(ids[index], FeedState.QUEUED) end
   end
+  -- A job's placement names its partition. `partitions_needing_head` and `fill_heads` are in partition_queue.lua.
   for _, placement in ipairs(batch_read('HMGET', Key.placements, ids)) do
     if placement then partitions_needing_head[Placement.partition(placement)] = true end
   end
@@ -22,20 +23,20 @@ end
 -- dropped and counted in `Meta.ORPHAN_COUNT`.
 local function promote_due(set, limit)
   local due_members = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
-  local removed_members, ready_members = {}, {}
+  local removed_members, ready_pairs = {}, {}
   for member, due_at in each_pair(due_members) do
     local sequence, priority, id = Delayed.fields(member)
     removed_members[#removed_members + 1] = member
     -- The length check rejects a corrupt priority that ZADD might not accept as a score.
-    if sequence and #priority <= 16 then
+    if sequence and #priority <= Counter.SAFE_INTEGER_DIGITS then
       -- The score in `Key.ready` is the negated priority. Ties sort by member: first the due time, then the sequence.
-      add_pair(ready_members, -priority, Format.time(due_at) .. sequence .. id)
+      add_pair(ready_pairs, -priority, Format.time(due_at) .. sequence .. id)
       if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
     end
   end
   batch_write('ZREM', set, removed_members)
-  batch_write('ZADD', Key.ready, ready_members)
-  local malformed_count = #removed_members - #ready_members / 2
+  batch_write('ZADD', Key.ready, ready_pairs)
+  local malformed_count = #removed_members - #ready_pairs / 2 -- two values per job
   if malformed_count > 0 then redis.call('HINCRBY', Key.meta, Meta.ORPHAN_COUNT, malformed_count) end
   return #removed_members
 end

@@ -6,28 +6,30 @@
 
 -- In a topic, only the head (first job) of each partition is runnable. A job leaves its partition when it finishes.
 local function remove_head(id, header)
-  local placement = redis.call('HGET', Key.placements, id)
+  local placement = redis.call('HGET', Key.placements, id) -- the job's partition, position and run time
   if not placement then return end
   redis.call('ZREM', Key.heads, head_member(placement, id))
   -- A head is also in `Key.parked`, under its type, if a worker had no handler for it.
   if redis.call('EXISTS', Key.parked) == 0 then return end
   local job_type = parse_job_type(redis.call('HGET', Key.definitions, id) or '') or ''
   local entry = Placement.run_at(placement) .. header.sequence .. id
-  redis.call('ZREM', Key.parked, parked_member(type_label(job_type), 0, entry))
+  redis.call('ZREM', Key.parked, parked_member(type_label(job_type), 0, entry)) -- priority 0
 end
 --@else
 
 -- The number of interpolated probes before the search falls back to bisection.
 local INTERPOLATED_PROBES_MAX = 8
 
--- Finds an entry in the sorted list `Key.fifo` by interpolation search, because each probe makes Redis walk the list.
--- It probes both ends first. Sequence numbers grow about evenly, so the third probe usually hits the entry.
+-- Returns the index of an entry in the sorted list `Key.fifo`, if it is there. Each probe makes Redis walk the list, so
+-- this is an interpolation search: it probes both ends, and then estimates the index from the last two probes. Their
+-- sequences (the jobs' numbers in arrival order) grow about evenly, so the third probe usually hits the entry.
 local function index_in_fifo(entry)
   local sort_key, target_sequence = Entry.without_id(entry), tonumber(Entry.sequence(entry)) or 0
   local low, high = 0, redis.call('LLEN', Key.fifo) - 1
   local index, probes, previous_index, previous_sequence = 0, 0, 0, 0
   while low <= high do
     local probed_entry = redis.call('LINDEX', Key.fifo, index)
+    -- An entry with the same sort key but without the id is what an earlier removal has left.
     if Entry.without_id(probed_entry) == sort_key then return probed_entry == entry and index end
     if Entry.without_id(probed_entry) < sort_key then
       low = index + 1
@@ -61,8 +63,8 @@ local function remove_from_fifo(entry)
 end
 
 -- A runnable job is in `Key.ready`, in `Key.parked` if a claim had to skip it, or in `Key.fifo`.
-local function remove_runnable(id, header, job)
-  local run_at = job and job.run_at or header.run_at
+local function remove_runnable(id, header, run)
+  local run_at = run and run.run_at or header.run_at
   if run_at == '' then run_at = header.created end
   local entry = ready_entry(id, header, run_at)
   if redis.call('ZREM', Key.ready, entry) == 1 then return end
@@ -74,14 +76,14 @@ local function remove_runnable(id, header, job)
 end
 --@end
 
--- `header` is the parsed header of the job's definition. `job` is its parsed run record, if it has one.
-local function remove_waiting(id, header, job)
+-- `header` is the parsed header of the job's definition. `run` is its parsed run record, if it has one.
+local function remove_waiting(id, header, run)
   local member = delayed_member(id, header)
   local delayed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
 --@if topic
   remove_head(id, header)
 --@else
-  if delayed_count == 0 then remove_runnable(id, header, job) end
+  if delayed_count == 0 then remove_runnable(id, header, run) end
 --@end
   redis.call('ZREM', Key.waiting_index, id)
   redis.call('ZREM', Key.deadlines, id)
