@@ -150,6 +150,15 @@ export function sequenceStoreSuite({ harness }: SuiteContext): void {
       expect(await members(raw)).toHaveLength(2)
     })
 
+    it('does not repeat a job without a sequence or options, such as a due timer', async () => {
+      const raw = await harness().raw()
+      const request = { jobs: [definition()], order }
+      await raw.call('job.enqueue', request)
+      await runNext(raw)
+      await raw.call('job.enqueue', request)
+      expect(await ready(raw)).toEqual([])
+    })
+
     it('stores on a resend the jobs that the rate limit had refused', async () => {
       const raw = await harness().raw()
       await setPolicy(raw, { enqueueRate: perHour(1) })

@@ -94,9 +94,10 @@ local function read_batch(args, count, skips_empty_specs)
   end
 --@if ordered
   batch.order = read_send_order(args, count)
+  -- A batch without specs would take the fast path, which neither checks nor saves the sender's receipt.
   local default_spec = parse_spec('')
   for index = 1, count do
-    if batch.order.sequence_keys[index] then batch.specs[index] = batch.specs[index] or default_spec end
+    batch.specs[index] = batch.specs[index] or default_spec
   end
 --@end
   local stored_definitions = batch_read('HMGET', Key.definitions, ids)
