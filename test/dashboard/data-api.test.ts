@@ -163,7 +163,8 @@ test('lists and cancels the jobs of one partition only', async () => {
   const { get, post } = apiClient()
   expect((await get<Jobs>(`jobs?queue=orders&partition=${partition}`)).jobs.map(({ id }) => id)).toEqual(ids)
   const request = { action: 'cancel', asOf: Date.now() + 60_000, requestId: 'a' }
-  expect((await post('operations', { ...request, filter: { partition: 'first' } })).status).toBe(400)
+  for (const filter of [{ partition: 'first' }, { queue: '' }, { states: [] }, { meta: { tenant: '' } }, { meta: 5 }])
+    expect((await post('operations', { ...request, filter })).status, JSON.stringify(filter)).toBe(400)
   const { body } = await post('operations', { ...request, filter: { queue: 'orders', partition } })
   const { id: operation } = body as { id: string }
   await hf.result(operation)

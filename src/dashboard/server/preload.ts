@@ -14,7 +14,7 @@ export function jobsApiPath(query: URLSearchParams): string {
 }
 
 export const causeFilter = (query: URLSearchParams): URLSearchParams =>
-  new URLSearchParams([...query].filter(([name]) => name === 'queue' || name === 'type'))
+  new URLSearchParams([...query].filter(([name, text]) => (name === 'queue' || name === 'type') && text !== ''))
 
 export function causesApiPath(query: URLSearchParams): string {
   const params = String(causeFilter(query))

@@ -104,6 +104,11 @@ function parseFilter(filter: unknown, nowMs: number): JobFilter {
   if (states !== undefined) query.set('state', Array.isArray(states) ? states.join(',') : String(states))
   for (const [name, value] of Object.entries(others)) query.set(name, String(value))
   for (const [name, value] of Object.entries(meta ?? {})) query.set(`meta.${name}`, String(value))
+  // A list ignores an empty condition. Here that would change more jobs than the caller has asked for.
+  const [emptyName] = [...query].find(([, text]) => text === '') ?? []
+  if (emptyName !== undefined) throw invalidArgument(`filter.${emptyName}`, 'is empty; omit it to match every job')
+  if (meta !== undefined && typeof meta !== 'object')
+    throw invalidArgument('filter.meta', `expected an object such as { "tenant": "42" }; got ${show(meta)}`)
   return parseJobFilter(query, nowMs)
 }
 
