@@ -9,6 +9,7 @@ const ONCE = '--runs 1 --cold'
 const GRAPHILE = 'graphile-worker'
 const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
 const HALF_OF_PLAIN = { least: { percentOfPlain: 50 } }
+const SEQUENCES_OF_PLAIN = { least: { percentOfPlain: 50, entityPercent: 33.4 } }
 const FLAT_COST = { under: 1.5 }
 const HALF_OF_SEPARATE = {
   least: { ofSeparate: 0.5, liveOfSeparate: 0.5, slowOfSeparate: 0.5, stoppedOfSeparate: 0.5, smallOfSeparate: 0.5 },
@@ -41,7 +42,8 @@ const ROWS = {
     ['idle', '', '--processes 8 --jobs 50'],
     ['threads-noop', slots(2, 'bullmq'), '--jobs 8000', { ratio: 4 }],
     ['ordered', '--peer bullmq', '--jobs 14000', HALF_OF_UNORDERED],
-    ['sequence', '--peer groupmq', '--jobs 30000', { ratio: 2, least: { percentOfPlain: 50, entityPercent: 33.4 } }],
+    ['sequence', '--peer groupmq', '--jobs 30000', { ratio: 2, ...SEQUENCES_OF_PLAIN }],
+    ['sequence/kept', '--keep 7d', '--jobs 30000', SEQUENCES_OF_PLAIN],
     ['blocked-keys', '', ONCE, FLAT_COST],
     ['long-entity', ONCE, '--jobs 10000', FLAT_COST],
     ['flow', '--peer bullmq', '--jobs 2000', { ratio: 3 }],

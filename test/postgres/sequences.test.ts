@@ -58,6 +58,13 @@ async function drain(): Promise<readonly (readonly number[])[]> {
   return rounds
 }
 
+it('keeps the order of a batch whose first job has the idempotency key of a deleted job', async () => {
+  const [deleted] = await enqueue(definition({ idempotencyKey: 'once' }))
+  await tx.query('DELETE FROM holdfast.job WHERE id = $1', [deleted])
+  await enqueue({ ...job(1), idempotencyKey: 'once' }, job(2))
+  expect(await drain()).toEqual([[1], [2]])
+})
+
 describe.each([
   ['enqueueTx', enqueueTx],
   ['the SQL function', enqueueWithSql],

@@ -25,7 +25,7 @@ import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
-import { warnIfStepsRepeat, warnOfResumeAfterHook } from '../steps/replay-warnings.ts'
+import { warnIfStepsRepeat, warnOfResumeAfterHook, warnOfResumedMessage } from '../steps/replay-warnings.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import type { SubJobTree } from '../subjobs/sub-job-tree.ts'
 import { addMiddleware, prepareJob, toTarget, validateJob } from './enqueue.ts'
@@ -220,6 +220,7 @@ export class JobOperations {
     if ('input' in options) warnIfInputSkipsHooks(id, this.#context.definition.middleware, this.#context.warn)
     await warnIfStepsRepeat([source], options, this.#context)
     const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
+    warnOfResumedMessage(source, rootReplay, this.#context.warn)
     await warnOfResumeAfterHook(source, rootReplay, this.#context)
     if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))
     return isOnce ? this.#storeOnce(rootReplay, allowMissing) : this.#storeReplay(rootReplay, allowMissing)

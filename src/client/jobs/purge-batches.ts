@@ -1,6 +1,9 @@
 /**
  * Deletes the jobs of a purge in batches, and spares unfinished hook jobs. A store cannot tell those from other jobs,
  * so it deletes unfinished jobs in bulk only after a scan has found no hook job among them.
+ *
+ * Deleting the head of a sequence changes the state of the next job, and with it whether the purge selects that job. A
+ * queue with sequences is therefore purged by id, newest first.
  */
 import type { Reply, Request, StoredJob } from '../../backends/protocol/index.ts'
 import { isTerminal, JOB_STATES, type JobId, type JobState } from '../../core/job.ts'
@@ -9,6 +12,7 @@ import type { Engine } from '../../worker/engine.ts'
 
 type Context = Pick<Engine, 'backend' | 'clock'>
 type Selection = Pick<Request<'queue.purge'>, 'queue' | 'states' | 'olderThanMs'>
+type Order = 'oldest' | 'newest'
 type PurgedBatch = Omit<Reply<'queue.purge'>, 'cursor'> & { readonly hookIds?: readonly JobId[] }
 
 /** Jobs per store call. Each call blocks other clients for a few milliseconds. */
@@ -26,9 +30,11 @@ export async function* purgeBatches(selection: Selection, context: Context): Asy
     const startedAt = context.clock.monotonic()
     // The scan does not cover jobs that were enqueued after it began.
     const scannedAgeMs = (): number => Math.ceil(context.clock.monotonic() - startedAt) + IN_FLIGHT_MS
-    const hasHooks = await hasHookJobs(queue, context)
-    if (!hasHooks) yield* deleteInBulk(unfinished, context, scannedAgeMs)
-    if (hasHooks || olderThanMs < scannedAgeMs()) yield* deleteById(unfinished, context)
+    const { hasHooks, hasSequences } = await scanUnfinished(queue, context)
+    const allowsBulk = !hasHooks && !hasSequences
+    if (allowsBulk) yield* deleteInBulk(unfinished, context, scannedAgeMs)
+    if (!allowsBulk || olderThanMs < scannedAgeMs())
+      yield* deleteById(unfinished, hasSequences ? 'newest' : 'oldest', context)
   }
   if (states.some(isTerminal)) yield* deleteInBulk({ ...selection, states: states.filter(isTerminal) }, context)
 }
@@ -36,9 +42,16 @@ export async function* purgeBatches(selection: Selection, context: Context): Asy
 async function* listPages(
   queue: string,
   states: readonly JobState[],
+  order: Order,
   { backend }: Context,
 ): AsyncGenerator<readonly StoredJob[]> {
-  const query = { queue, states, type: null, limit: BATCH_SIZE, isOldestFirst: true } as const
+  const query = {
+    queue,
+    states,
+    type: null,
+    limit: BATCH_SIZE,
+    ...(order === 'oldest' && { isOldestFirst: true as const }),
+  }
   let cursor: string | null = null
   do {
     const page: Reply<'job.list'> = await backend.ask('job.list', { ...query, cursor })
@@ -48,9 +61,13 @@ async function* listPages(
 }
 
 /** Scans every unfinished state, because a hook job may enter a selected state during the purge. */
-async function hasHookJobs(queue: string, context: Context): Promise<boolean> {
-  for await (const jobs of listPages(queue, UNFINISHED_STATES, context)) if (jobs.some(isHookJob)) return true
-  return false
+async function scanUnfinished(queue: string, context: Context): Promise<{ hasHooks: boolean; hasSequences: boolean }> {
+  let hasHooks = false
+  for await (const jobs of listPages(queue, UNFINISHED_STATES, 'oldest', context)) {
+    hasHooks ||= jobs.some(isHookJob)
+    if (jobs.some(({ sequence }) => sequence !== undefined)) return { hasHooks, hasSequences: true }
+  }
+  return { hasHooks, hasSequences: false }
 }
 
 async function* deleteInBulk(
@@ -67,11 +84,15 @@ async function* deleteInBulk(
   } while (cursor !== null)
 }
 
-async function* deleteById({ queue, states, olderThanMs }: Selection, context: Context): AsyncGenerator<PurgedBatch> {
+async function* deleteById(
+  { queue, states, olderThanMs }: Selection,
+  order: Order,
+  context: Context,
+): AsyncGenerator<PurgedBatch> {
   const { backend } = context
   const cutoff =
     olderThanMs === 0 ? Number.POSITIVE_INFINITY : (await backend.ask('store.health', {})).nowMs - olderThanMs
-  for await (const page of listPages(queue, states, context)) {
+  for await (const page of listPages(queue, states, order, context)) {
     const jobs = page.filter(({ createdAt }) => createdAt <= cutoff)
     const ids = jobs.filter((job) => !isHookJob(job)).map(({ id }) => id)
     const reply: Reply<'job.remove'> =

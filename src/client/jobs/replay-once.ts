@@ -15,7 +15,7 @@ import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
 import { warnOfDroppedReplay } from '../dependencies/replay-positions.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
-import { warnIfStepsRepeat, warnOfResumeAfterHook } from '../steps/replay-warnings.ts'
+import { warnIfStepsRepeat, warnOfResumeAfterHook, warnOfResumedMessage } from '../steps/replay-warnings.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
@@ -86,6 +86,7 @@ async function planReplay(
   const job = await buildReplay(source, replayOptions, { backend, clock, definition, warn })
   if ('input' in options) warnIfInputSkipsHooks(source.id, context.middleware, warn)
   const inherited = await inheritedSteps(source.id, options, context)
+  warnOfResumedMessage(source, inherited, warn)
   await warnOfResumeAfterHook(source, inherited, { backend, warn })
   return { ...job, ...inherited }
 }

@@ -2,6 +2,7 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { readHookStatus } from '../../explain/hook-status.ts'
@@ -53,6 +54,19 @@ export async function warnOfResumeAfterHook(
   warn(
     { code: 'RESUMED_AFTER_HOOK', job_id: source.id, hook: status.hook },
     `${source.id} triggered its ${status.hook} hook '${status.type}', but the replay skips its completed steps. If the hook undoes those steps, cancel the replay and replay all steps`,
+  )
+}
+
+/** A step may have read the entity's state, which later messages may have changed. */
+export function warnOfResumedMessage(
+  source: StoredJob,
+  { steps = [] }: Pick<JobDefinition, 'steps'>,
+  warn: Warn,
+): void {
+  if (steps.length === 0 || originOf(source.metadata)?.entity === undefined) return
+  warn(
+    { code: 'RESUMED_STALE_RESULTS', job_id: source.id },
+    `the replay reuses steps of ${source.id} that saw an earlier state of the entity. If their results depend on the state, cancel the replay and replay with fromStep`,
   )
 }
 

@@ -78,6 +78,18 @@ function enqueueTests({ harness, capabilities }: SuiteContext): void {
     expect(withCode('SEQUENCE_KEY_KEPT')).toMatchObject([{ job_id: id }])
   })
 
+  it('purges jobs by the state that they had before their head was deleted', async () => {
+    const hf = await harness().connect()
+    await enqueueAll(hf, 'a1', 'a2', 'a3')
+    await harness().advance(HOUR)
+    expect(await hf.purge(entry.queue, { state: 'queued' })).toBe(1)
+    expect(await runEntries(hf)).toEqual(['a2', 'a3'])
+    await hf.enqueue(entry, 'b1', { delay: 2 * HOUR })
+    await enqueueAll(hf, 'b2', 'b3')
+    await harness().advance(HOUR)
+    expect(await hf.purge(entry.queue, { state: ['scheduled', 'waiting'] })).toBe(3)
+  })
+
   it('appends the ticks and manual runs of a schedule', async () => {
     const hf = await harness().connect()
     await hf.enqueue(entry, 'a1', { delay: 1.5 * HOUR })

@@ -225,6 +225,16 @@ describe('validation', () => {
     expect(codes).toEqual(['UNKNOWN_MESSAGE_TYPE', 'BAD_PAYLOAD'])
   })
 
+  it('warns if a replay reuses a step that saw an earlier state', async () => {
+    const { hf, run, withCode } = await deploy()
+    const { id } = await run(async (ctx) => {
+      await ctx.step('count', () => ctx.state.length)
+      throw new Error('declined')
+    })
+    await hf.replay(id, { resume: true })
+    expect(withCode('RESUMED_STALE_RESULTS')).toMatchObject([{ job_id: id }])
+  })
+
   it('reports a change through a variable in a step, a change after the return, and a changed queue', async () => {
     const { harness, run, withCode } = await deploy()
     let late = (): unknown => null

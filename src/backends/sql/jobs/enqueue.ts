@@ -7,7 +7,7 @@ import { registerChildren } from '../dependencies/parent.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
 import { atomically, byId, change, type Plan, type Row, read, unwrittenItems, write, writtenItems } from '../plan.ts'
 import { enqueueOnce } from '../sequences/receipts.ts'
-import { isSequenced, joinSequences } from '../sequences/sequences.ts'
+import { isSequenced, joinSequences, requireNotOvertaken } from '../sequences/sequences.ts'
 import { continueSources } from '../steps/checkpoints.ts'
 import { createdAs, enqueueRow } from './enqueue-row.ts'
 import { FINISH_DEFAULTS, finishRow } from './finish.ts'
@@ -23,6 +23,8 @@ export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false }
   const enqueueNew = (newJobs: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> =>
     enqueueBatch({ ...request, jobs: newJobs }, isAdmitted)
   return yield* atomically(function* () {
+    // The lookup frees the idempotency keys of deleted jobs, so that one insert can store the whole batch in order.
+    if (jobs.length > 1) yield* findExisting(jobs.filter(({ idempotencyKey }) => idempotencyKey !== null))
     const results = yield* order ? enqueueOnce(jobs, order, { enqueue: enqueueNew, findExisting }) : enqueueNew(jobs)
     return { results: yield* joinSequences(jobs, results) }
   })
@@ -67,6 +69,7 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
   addResults(yield* findExisting(notInserted))
   // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `storeJobs`).
   const jobsToAdmit = notInserted.filter((job) => !results.has(job))
+  if (jobsToAdmit.some(isSequenced)) requireNotOvertaken(jobs, results)
   if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store: storeJobs, findExisting, mayBeResend }))
   // The job that had the idempotency key may have finished and been deleted between two steps.
   const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job) && job.idempotencyKey !== null)

@@ -6,6 +6,7 @@
  * On PostgreSQL, advancing locks the sequences. A transaction must therefore advance all of them in one call, after
  * every statement that can wait for another lock. That prevents deadlocks, and waits for the application's transaction.
  */
+import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { type Plan, type Row, read } from '../plan.ts'
@@ -46,6 +47,25 @@ export function* joinSequences(
   return results.map((result) =>
     'state' in result ? { ...result, state: headStates.get(result.id) ?? result.state } : result,
   )
+}
+
+/**
+ * An insert skips a job whose idempotency key is taken. If the key is then freed, a second insert would put that job
+ * behind the later jobs of its batch. This error rolls the batch back, and the client sends it again.
+ */
+export function requireNotOvertaken(
+  jobs: readonly JobDefinition[],
+  results: ReadonlyMap<JobDefinition, EnqueueResult>,
+): void {
+  const sequencesWithGaps = new Set<string>()
+  for (const job of jobs.filter(isSequenced)) {
+    const sequence = `${job.queue}\n${job.sequence}`
+    const outcome = results.get(job)?.outcome
+    if (outcome === undefined) sequencesWithGaps.add(sequence)
+    if (outcome !== 'created' || !sequencesWithGaps.has(sequence)) continue
+    const problem = 'an idempotency key was freed while the jobs of a sequence were being stored. Try again'
+    throw new HoldfastError('STORE_BUSY', problem, { details: { outcome: 'notDone' } })
+  }
 }
 
 interface SequenceRow {
