@@ -1,7 +1,14 @@
 -- The child's side of a dependency. A child is a job that waits for other jobs, its parents. While it waits, it has a
 -- `ChildRecord` in the hash `Key.blocked_children`, and its parents are stored in one of two ways:
--- - Inline: the record lists all of their ids. This is faster, but works only as long as parents simply complete.
+-- - Inline: the record lists all of their ids. This is faster, and used for a few parents from the same enqueue call.
 -- - Indexed: each parent that the child still waits for is a member of the sorted set `Key.pending_parents`.
+--
+-- An inline list can only answer whether all parents have completed. A script converts it to the indexed form before it
+-- handles one dependency separately, for example because that parent failed or was deleted. It is never converted back.
+--
+-- An expired parent is past its retention, and is stored only until its last child finishes and deletes it. For that,
+-- `Key.released_children` maps a child's id to `<queue>/<child id> <expired parent id>...`. Despite the key's name, the
+-- entry can be written while the child still waits. It remains after the child is released to run.
 --@include dependencies/parent_record
 
 -- Redis does not roll back a script that fails, so these checks come before the first write.
@@ -37,8 +44,7 @@ local function index_parents(id, child_record)
     end
   end
   batch_write('ZADD', Key.pending_parents, pending_members)
-  -- An expired parent is past its retention, and is stored only for its children. The child lists such parents after
-  -- its own `<queue>/<id>`, so that it can delete them when it finishes.
+  -- The inline list is dropped below, so save the expired parents that the child must delete later.
   if expired_parents ~= '' then redis.call('HSET', Key.released_children, id, full_id(id) .. expired_parents) end
   local new_record = ChildRecord.without_inline_parents(child_record)
   redis.call('HSET', Key.blocked_children, id, new_record)
@@ -59,5 +65,6 @@ end
 local function delete_child_record(id)
   redis.call('HDEL', Key.blocked_children, id)
   redis.call('ZREM', Key.parent_polls, id)
+  -- One read gets them all: BATCH_CHUNK is 1,000, and so is PARENTS_MAX per job (definitions/dependencies.ts).
   batch_write('ZREM', Key.pending_parents, pending_parent_members(id, BATCH_CHUNK))
 end

@@ -22,7 +22,7 @@ local function complete_trigger_only_parents(ids, parent_records, is_retained)
     -- This exact record means that the parent has no special flags, and all its children are in `Key.children`.
     if parent_records[id] == ParentRecord.UNFINISHED then candidate_ids[#candidate_ids + 1] = id end
   end
-  local only_member_by_parent = read_only_children(candidate_ids)
+  local only_member_by_parent = find_sole_children(candidate_ids)
   for _, id in ipairs(candidate_ids) do
     local member = only_member_by_parent[id]
     if member and ChildMember.is_unnotified_trigger(member, id) and finished_report.free_child_slots > 0 then

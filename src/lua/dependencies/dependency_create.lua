@@ -31,7 +31,7 @@ local function register_parent(id, state_code)
   if replay_id then set_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) end
   if final_state and parent.state == ParentState.UNFINISHED then
     parent.state = final_state
-    -- If it already has children, a worker of an earlier release finished it without notifying them.
+    -- If it already has children, a worker on an older Holdfast version finished it without notifying them.
     if has_flag(parent, ParentFlag.HAS_CHILDREN) then mark_for_notification(id, parent) end
   end
   set_flag(parent, ParentFlag.HAS_CHILDREN)

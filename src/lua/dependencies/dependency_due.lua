@@ -16,6 +16,7 @@
 --! flags: allow-oom
 --@include lib/now dependencies/parent_record dependencies/child_record dependencies/read_children lib/permissions
 
+-- Stored check counts stop at CHECK_COUNT_MAX, by which the doubling backoff has reached its maximum.
 local BACKOFF_MIN_MS, BACKOFF_MAX_MS, CHECK_COUNT_MAX = 2000, 3600000, 12
 local RELEASED_CHILD_CHECK_MS = 60000
 -- Per call: roughly the most parents to list for polling, and the most due children to examine.
@@ -116,7 +117,7 @@ local function collect_polling_children(limit)
       -- `index_parents` moves any inline parents to `Key.pending_parents`, which is read next.
       postpone_poll(id, index_parents(id, child_record))
       local entry = { id }
-      for _, member in ipairs(pending_parent_members(id, BATCH_CHUNK)) do
+      for _, member in ipairs(pending_parent_members(id, BATCH_CHUNK)) do -- no job has more parents
         entry[#entry + 1] = ParentMember.parent(member, id)
         parent_count = parent_count + 1
       end

@@ -9,7 +9,7 @@
 --! flags: allow-oom
 --@include lib/now dependencies/parent_record dependencies/read_children lib/permissions
 
-local DEPENDENCIES_MAX = 1000
+local DEPENDENCIES_MAX = 1000 -- per call. Must equal FORGET_MAX in backends/redis/dependencies/due-dependencies.ts
 -- Most parents have this record, so it is parsed only once. Nothing below changes such a parent.
 local COMMON_PARENT = parse_parent(ParentRecord.COMPLETED_AND_EXPIRED)
 -- The arguments of the writes at the end.
@@ -53,7 +53,7 @@ for id, finished_count in each_pair(ARGV) do
   ids[#ids + 1] = id
   finished_counts[#ids] = tonumber(finished_count)
 end
-local only_member_by_parent = read_only_children(ids)
+local only_member_by_parent = find_sole_children(ids)
 for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do
   local id = ids[index]
   local parent = record == ParentRecord.COMPLETED_AND_EXPIRED and COMMON_PARENT or parse_parent(record)

@@ -41,7 +41,7 @@ end
 
 -- Advances the status of every child. Returns the set of parents that are known to have no other child to notify.
 local function advance_children(parent_ids, parents)
-  local only_member = read_only_children(parent_ids) -- by parent id, for parents known to have just one child
+  local only_member = find_sole_children(parent_ids) -- by parent id, for parents known to have just one child
   local old_members, new_members, is_fully_notified = {}, {}, {}
   for id, child in each_pair(ARGV) do
     local parent = parents[id]

@@ -12,7 +12,7 @@
 --! flags: no-writes
 --@include dependencies/read_children
 
-local PENDING_PARENTS_MAX = 1000
+local PENDING_PARENTS_MAX = 1000 -- all that a job can have (PARENTS_MAX in definitions/dependencies.ts)
 local queue_prefix, page_size = HashTag.queue(Key.parents) .. '/', tonumber(limit)
 
 local function read_pending_parents(id)

@@ -20,7 +20,7 @@ end
 local INLINE_CHILDREN_MAX, INLINE_PARENTS_MAX = 5, 10
 -- When maintenance first checks a child's parents, in case a notification is lost (BACKOFF_MIN_MS in dependency_due).
 local FIRST_POLL_AT = Format.integer(now + 2000)
--- Two sets of job ids.
+-- Sets of ids: the jobs that this call created, and those among them whose children are stored inline.
 local is_created, has_inline_children = {}, {}
 -- The arguments of the writes at the end, by key.
 local writes = { blocked_children = {}, parents = {}, parent_polls = {}, pending_parents = {}, children = {} }

@@ -12,7 +12,7 @@ local function stop_waiting_for_parents(ids)
   if redis.call('EXISTS', Key.blocked_children) == 0 then return end
   for index, record in ipairs(batch_read('HMGET', Key.blocked_children, ids)) do
     if record then
-      -- Called for its side effect: it copies the child's pinned parents to where `free_parents` looks for them.
+      -- The record may be the only list of the child's pinned parents. Indexing saves them for `free_parents`.
       index_parents(ids[index], record)
       delete_child_record(ids[index])
     end

@@ -49,5 +49,6 @@ local reply = run_wrapped()
 if type(reply) == 'table' and reply.err then return reply end
 feed_writer.write()
 local need = variant_need()
+-- Despite its name, this field marks a queue that needs the wrapper for either reason: dependencies or the feed.
 if need == VariantNeed.NONE then redis.call('HDEL', Key.meta, Meta.HAS_DEPENDENCIES) end
 return { reply, finished_report.parents, need, #feed_writer.buffer > 0 and 1 or 0 }

@@ -32,7 +32,7 @@ local function id_in_this_queue(name)
   return string.sub(name, #queue_prefix + 1)
 end
 
--- A missing or malformed record counts as an unfinished job without children.
+-- Parses a `ParentRecord`. A missing or malformed record counts as an unfinished job without children.
 local function parse_parent(record)
   local state, flags, checks, replayed, inline = ParentRecord.fields(record or '')
   return {

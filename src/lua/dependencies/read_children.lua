@@ -20,7 +20,7 @@ end
 
 -- Finds parents that have exactly one child, and returns their members by parent id. Jobs of one batch usually have
 -- consecutive ids, so one range read replaces a read per parent. This is only a shortcut: it may miss any parent.
-local function read_only_children(ids)
+local function find_sole_children(ids)
   local RANGE_READ_MIN = 8 -- fewer parents are cheap enough to read one by one
   local only_member = {}
   if #ids < RANGE_READ_MIN then return only_member end

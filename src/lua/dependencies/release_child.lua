@@ -22,6 +22,7 @@ local function release_child(id, child_record)
   local priority, delay, run_at = ChildRecord.priority_and_timing(child_record)
   local header = waiting_header(id, priority)
   if not header then return NotifyCode.GONE end
+  -- A fixed run time takes precedence. A delay counts from the release, not from the enqueue.
   local due_at = run_at ~= ChildRecord.UNSET and tonumber(run_at) or now + delay
   redis.call('ZREM', Key.scheduled, delayed_member(id, header))
   header.run_at = Format.integer(due_at)

@@ -63,7 +63,8 @@ function inline_path.check_parents(child, completed)
   return true, expired_parents
 end
 
--- Has the effect of `release_child` for each id. Except in a topic, children that can run at once share their writes.
+-- Queues or schedules the children. Those that can run at once share their writes to `Key.ready`. A topic does not use
+-- that set, so it releases each child separately.
 function inline_path.release_in_bulk(ids, children)
 --@if topic
   for _, id in ipairs(ids) do

@@ -1,6 +1,6 @@
 -- A replay is a new job that runs a failed job again. When it completes, it resolves the failed job: children that wait
 -- for that job are released as if it had completed. The replay's id is stored in the failed job's `RetrySettings`, in a
--- JSON field that earlier releases ignore.
+-- JSON field that older Holdfast versions ignore.
 --@include dependencies/parent_record
 
 -- Returns the id of the replay that resolved the job (or nil), and the job's retry settings.

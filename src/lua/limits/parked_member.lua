@@ -6,12 +6,12 @@
 
 -- Turns a score of `Key.ready`, which is the negated priority, into text that sorts the same way.
 local function priority_rank(score)
-  local PRIORITY_MAX = 2147483647
+  local PRIORITY_MAX = 2147483647 -- adding the highest priority makes every rank non-negative
   return string.format('%010.0f', PRIORITY_MAX + score)
 end
 
--- Returns the SHA-1 of a group. In a fair queue, a label has both a type and a key. Its digest then joins half of the
--- SHA-1 of each, so that the groups of one type are adjacent.
+-- Returns the digest of a group, normally its SHA-1. In a fair queue, whose keys take turns, a label has both a type
+-- and a key. Its digest then joins half of the SHA-1 of each, so that the groups of one type are adjacent.
 local function group_digest(group)
   local label, key = TypeLabel.label_and_key(group)
   if not label then return redis.sha1hex(group) end

@@ -1,6 +1,6 @@
 -- Reads a queue's `Meta.PAUSE`. A timed pause remains stored after its end, until maintenance removes it.
 
--- Returns nil or false unless the queue has a timed pause.
+-- Returns when a timed pause ends, in Unix milliseconds. Returns nil for an open-ended pause, and false for no pause.
 local function parse_pause_end(pause)
   return pause and tonumber(Pause.end_time(pause) or '')
 end

@@ -43,7 +43,7 @@ local function pause_queue()
   redis.call('HSET', Key.meta, Meta.PAUSE, (Pause.since(active_pause or '') or now_text) .. ' ' .. details)
 end
 
--- Applies `fair` and `key_rate`.
+-- Applies `fair` and `key_rate`. `sequence` is the value of `Meta.SEQUENCE`.
 local function change_key_settings(sequence)
   if fair == '' then redis.call('HDEL', Key.meta, Meta.FAIR_SINCE) end
   if fair == Flag.ON then
@@ -61,7 +61,7 @@ end
 local function change_claim_limits(old_text, has_parked)
   local old_in_flight, old_rate, old_per_key, suffix = Limits.settings(old_text or Limits.NONE)
   if suffix == '' and (fair == Flag.ON or (key_rate ~= '' and key_rate ~= Flag.UNCHANGED)) then
-    -- Earlier releases would ignore `fair` and `key_rate`. They reject this suffix, which stops their claims.
+    -- Older Holdfast versions would ignore `fair` and `key_rate`. They reject this suffix, which stops their claims.
     suffix = Limits.KEYED_SUFFIX
     -- They also park jobs without listing the keys in `Key.key_order`. An empty cursor starts a rebuild of that index.
     if has_parked then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end
@@ -81,7 +81,7 @@ local function change_claim_limits(old_text, has_parked)
   end
 end
 
--- A flag in the sequence counter tells enqueues to apply the limit.
+-- Applies `enqueue_rate`. Enqueues check that limit only while the sequence counter includes RATE_LIMITER_FLAG.
 local function change_enqueue_rate()
   local is_changed, previous = change_field(Meta.ENQUEUE_RATE, enqueue_rate)
   if not is_changed then return end

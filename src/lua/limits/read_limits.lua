@@ -11,7 +11,7 @@ local function read_limits(text)
   local limits = { in_flight = tonumber(in_flight), per_key = tonumber(per_key) }
   if rate_limit ~= '' then
     limits.rate = { limit = tonumber(rate_limit), period_ms = tonumber(period_ms), burst = tonumber(burst) }
-    -- The used tokens, multiplied by the period.
+    -- The rate limit is a token bucket, and each job start uses a token. `debt` is the used tokens times `period_ms`.
     limits.debt = current_debt(limits.rate.limit, redis.call('HGET', Key.meta, Meta.START_BUCKET))
   end
 

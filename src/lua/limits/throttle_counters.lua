@@ -1,7 +1,7 @@
 -- Writes what limits record in `Key.meta`: token buckets, and how often each limit has throttled the queue.
 --@include limits/token_bucket
 
--- A token bucket's debt is its used tokens, multiplied by the period in milliseconds.
+-- Returns a bucket's stored form. `debt` is its used tokens as of now, multiplied by the period in milliseconds.
 local function format_bucket(debt)
   return Format.integer(debt) .. ' ' .. now_text
 end

@@ -4,7 +4,7 @@
 -- A bucket is stored as `<debt> <time of that debt>`. Using a token adds `period_ms` to the debt, and each millisecond
 -- repays `limit`, which keeps all values integers.
 
--- A missing bucket is full.
+-- Returns the stored debt and its time. A missing bucket has no debt, so all its tokens are available.
 local function parse_bucket(text)
   local debt, debt_time = string.match(text or '0 0', '^(%d+) (%d+)$')
   if not debt or #debt > Counter.SAFE_INTEGER_DIGITS or #debt_time > Counter.SAFE_INTEGER_DIGITS then

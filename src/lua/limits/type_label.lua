@@ -17,7 +17,8 @@ local function parse_job_type(definition)
   return Definition.job_type_if_terminated(definition)
 end
 
--- Reads the job's own concurrency key from the JSON options in its definition, or returns nil.
+-- Reads the job's own concurrency key from the JSON options in its definition, or returns nil. It avoids cjson, which
+-- rejects some metadata that JSON.stringify writes.
 local function parse_concurrency_key(definition)
   local options = Definition.options(definition) or ''
   -- Cut off the metadata, if any, which may have a field of the same name. All user text before it is escaped.
@@ -35,7 +36,7 @@ local function parse_concurrency_key(definition)
   end
 end
 
--- Returns the key or label that a member of `Key.parked` is parked under.
+-- Returns the key or label that a member of `Key.parked` is parked under, or '' if it has none.
 local function parked_under(member)
 --@if topic
   -- In a topic, a job is parked only for lack of a handler. The `Key.concurrency_keys` hash still holds the job's own

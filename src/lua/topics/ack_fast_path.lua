@@ -41,6 +41,7 @@ local function has_other_work(ids)
   local key_count =
     redis.call('EXISTS', Key.dedupe, Key.heads, Key.scheduled, Key.retrying, Key.deadlines, Key.parked, Key.steps)
   if key_count == 0 then return false end
+  -- EXISTS counts keys, so this means that `Key.steps` is the only one that exists.
   local has_only_steps = key_count == redis.call('EXISTS', Key.steps)
   if not has_only_steps then return true end
   local header_fields = {}

@@ -23,7 +23,7 @@ end
 
 -- Returns the heads in the worker's partitions, and whether this call has created a head for another worker.
 local function read_heads(request)
-  local HEADS_MAX = 1024
+  local HEADS_MAX = 1024 -- covers all heads: at most 256 partitions (PARTITIONS_MAX), and as many old ones
   local members_and_scores = redis.call('ZRANGE', Key.heads, 0, HEADS_MAX - 1, 'WITHSCORES')
   local heads, should_wake_others = {}, false
   -- After a change of the partition count, a new partition is closed until the old ones with its keys have drained.
@@ -169,6 +169,7 @@ local function claim_and_reply(ack_codes, paused, _placeholder_count, limits_tex
   elseif request.is_ack_only then
     result.flags = next(partitions_with_new_head) and ClaimFlag.JOB_UNBLOCKED or ''
   elseif deadline and deadline <= now then
+    -- The client dead-letters the expired jobs, and claims again.
     result.flags = ClaimFlag.DEADLINE_PASSED .. ClaimFlag.HAS_MORE
   else
     has_secondary_sets = deadline -- lets `lease_jobs` skip a command if no job has a deadline

@@ -25,8 +25,7 @@ local function has_job_after(partition, position)
   if redis.call('ZRANGEBYLEX', Key.partition_queues, later_positions, partition_end, 'LIMIT', 0, 1)[1] then
     return true
   end
-  -- A started job that an earlier replay has moved to the front (see `move_to_front`) counts with its original
-  -- position.
+  -- A started job that `move_to_front` has moved ahead of an earlier replay counts with its original position.
   local first_member = first_in_partition(partition)
   local placement = first_member and redis.call('HGET', Key.placements, PartitionMember.id(first_member))
   return placement and Placement.is_moved_to_front(placement) and Placement.original_position(placement) > position
@@ -96,7 +95,7 @@ end
 -- Collects the writes that create the job at `index`, and returns its `EnqueueCode`.
 local function add_job(batch, topic, index, sequence)
   local id, spec = batch.ids[index], batch.specs[index]
-  local run_at_text = spec.run_at == now and '' or Format.integer(spec.run_at)
+  local run_at_text = spec.run_at == now and '' or Format.integer(spec.run_at) -- empty means the creation time
   -- The 0 is the priority, which is the same for all jobs of a topic.
   local header = now_text .. ' ' .. sequence .. ' 0 ' .. spec.deadline .. ' ' .. run_at_text
   add_pair(batch.writes.definitions, id, header .. '\n' .. EnqueueArgs.definition(ARGV, index))

@@ -20,6 +20,7 @@ local function unapplied_result(id, run_record, token, kind)
   if not run_record or not has_token(run_record, token) then return AckCode.LEASE_LOST end
   -- The token matches, but its attempt has ended. The ack is a resend if the job is in a state that this kind of ack
   -- leads to. Each state is one letter, so a string serves as a set. This mirrors STATES_AFTER in rules.ts.
+  -- CANCELLED is listed for other kinds too, because a pending cancellation overrides an ack that would rerun the job.
   local STATES_AFTER = {
     complete = RunState.COMPLETED,
     retry = RunState.WAITING .. RunState.QUEUED .. RunState.CANCELLED,

@@ -112,7 +112,7 @@ function APPLY.retry(ack, run, header)
   add_delayed(Key.retrying, ack.id, header, run.run_at)
 end
 
--- `crashes` is empty for a job that is dead-lettered because its definition is corrupt.
+-- Records the last attempt of a dead letter. `crashes` can be empty if a corrupt definition forced this kind of ack.
 function APPLY.dead(ack, run)
   add_attempt(ack.id, run, ack.outcome, ack.duration, ack.failure)
   redis.call('HSET', Key.failures, ack.id, ack.failure)

@@ -9,8 +9,8 @@
 -- A job's first attempts are lines in one field of `Key.history`. Later attempts go into a ring of fields, where the
 -- newest overwrites the oldest, so recording an attempt costs the same however many came before it.
 
--- Older releases stored all attempts in the first field. This moves those beyond `History.FIRST_ATTEMPTS` into the
--- ring, and returns how many it moved.
+-- Older Holdfast versions stored all attempts in the first field. This moves those beyond `History.FIRST_ATTEMPTS` into
+-- the ring, and returns how many it moved.
 local function move_surplus_to_ring(id, history)
   local first_lines, ring_count, line_by_field = {}, 0, {}
   for line in string.gmatch(history, '[^\n]*\n') do

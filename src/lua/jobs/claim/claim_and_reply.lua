@@ -55,6 +55,7 @@ local function claim_and_reply(ack_codes, paused, placeholder_count, limits_text
     claim_within_limits, is_limited = prepare_limited_claim(limits_text)
   end
   local result = { flags = '', throttle = '', ids = {}, definitions = {}, runs = {}, retry_settings = {} }
+  -- NO_CLAIM marks a call that only acks. A limit of 0 also leases nothing, but still promotes due jobs.
   if limit ~= ClaimLimit.NO_CLAIM then
     promote_due_jobs()
     claim_jobs(result, claim_within_limits, placeholder_count)

@@ -13,13 +13,13 @@
 -- the job event feed records every state change.
 --@include jobs/claim/ready_order lib/permissions lib/move_hook
 
--- Returns the run records by position, and the ids of the jobs from `Key.ready`, for the first `count` jobs. Only jobs
--- from that set can have a record, and only their positions are set in `ready_scores`.
-local function previous_runs(ids, ready_scores, count)
+-- Returns `runs` and `ready_ids` of a `claimable`, for the first `count` jobs. `may_have_run` has a value at the
+-- position of each job that does not come from `Key.fifo`. Jobs in that list are new, so they have no run record.
+local function previous_runs(ids, may_have_run, count)
   local ready_ids, positions, runs = {}, {}, {}
-  if not next(ready_scores) then return runs, ready_ids end
+  if not next(may_have_run) then return runs, ready_ids end
   for index = 1, count do
-    if ready_scores[index] then
+    if may_have_run[index] then
       ready_ids[#ready_ids + 1] = ids[index]
       positions[#positions + 1] = index
     end
@@ -115,6 +115,7 @@ local function lease_jobs(claimable, placeholder_count)
   local leases = prepare_leases(claimable)
   local ids = leases.ids
   local retry_settings = leases.has_run and batch_read('HMGET', Key.retry_settings, ids) or {}
+  -- Each permission check takes time, so a plain FIFO claim checks only the commands after its first write.
   local uses_only_fifo = not (has_secondary_sets or has_ready or has_other_writes)
   local write_commands = uses_only_fifo and { 'ZADD', 'LTRIM' } or MOVE_COMMANDS
   check_permissions(Key.meta, write_commands)

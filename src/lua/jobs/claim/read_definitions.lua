@@ -1,7 +1,8 @@
--- Reads the definitions of `ids` in order, and stops when the reply is full. A missing job yields false.
--- Definitions include payloads of unknown size, so the first chunk is small, and later chunks use the average so far.
-local BYTES_MAX = 512 * 1024 -- per reply
+-- Reads job definitions (type, options and payload) for a claim, within a limit on the size of its reply.
+local BYTES_MAX = 512 * 1024 -- a soft limit: the chunk that crosses it is still returned
 
+-- Returns the definitions of the first `ids` that fit, in order, with false for a missing job. Payload sizes are
+-- unknown, so the first chunk is small, and later chunks are sized by the average so far.
 local function read_definitions(ids)
   local definitions, bytes, chunk_size = {}, 0, 4
   while #definitions < #ids and bytes < BYTES_MAX do

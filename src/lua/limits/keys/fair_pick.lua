@@ -37,7 +37,7 @@ end
 -- Serves the only turn of a key that has no limit, pause or weight. It does the same as `serve_turn` without building
 -- the key's state, which would double the cost of a claim that takes one job from each of many keys.
 local function serve_plain_turn(rotation, pick, key_member)
-  local members = read_group(KeyMember.digest(key_member), '2')
+  local members = read_group(KeyMember.digest(key_member), '2') -- the second only shows whether jobs remain
   local member, has_more, position = members[1], members[2], pick.count + 1
   if member then
     pick.unparked_members[#pick.unparked_members + 1] = member

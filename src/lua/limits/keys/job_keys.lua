@@ -52,8 +52,8 @@ local function read_runnable(max_count)
   return jobs, counts
 end
 
--- Returns whether a `Key.fifo` entry is from before the queue became fair. Later entries never have a key, because a
--- fair queue groups jobs with a key when they are enqueued.
+-- Returns whether a `Key.fifo` entry is from before the queue became fair (began to serve its keys in turn), or false
+-- without an entry. Later entries never have a key, because a fair queue enqueues such jobs into `Key.parked`.
 local function predates_fairness(policy, entry)
   return (tonumber(Entry.sequence(entry or '')) or math.huge) <= policy.fair_since
 end

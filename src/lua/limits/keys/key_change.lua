@@ -84,7 +84,7 @@ for _, state in ipairs(changed) do
   index_key(policy, state)
 end
 if policy.has_state and not policy.is_keyed then
-  -- Earlier releases would ignore overrides and pauses. They reject this suffix, which stops their claims.
+  -- Older Holdfast versions would ignore overrides and pauses. They reject this suffix, which stops their claims.
   redis.call('HSET', Key.meta, Meta.LIMITS, (policy.limits_text or Limits.NONE) .. Limits.KEYED_SUFFIX)
   -- They also set jobs aside in `Key.parked` without updating `Key.key_order`. An empty cursor starts its rebuild.
   if redis.call('EXISTS', Key.parked) == 1 then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end

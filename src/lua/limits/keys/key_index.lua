@@ -56,7 +56,8 @@ local function keep_listed(jobs)
   batch_write('ZADD', Key.waiting_index, members)
 end
 
--- Parks the first runnable jobs of a fair queue, which claims only from `Key.parked`.
+-- Parks the first runnable jobs of a fair queue, which claims only from `Key.parked`. `placeholder_count` is the number
+-- of entries that removed jobs have left in `Key.fifo`.
 local function index_runnable(max_count, placeholder_count)
   local jobs, counts = read_runnable(max_count)
   park_in_rotation(jobs)
@@ -114,8 +115,8 @@ local function index_keys(policy, max_count)
   return has_due_keys or policy.index_cursor
 end
 
--- Releases before 0.7.0 park jobs without indexing them, unless the queue is `is_keyed`. Their claims overwrite
--- `Meta.INDEX_MARK` with a cursor, which is how this release notices them during a rolling deploy.
+-- Returns whether some parked jobs may be missing from the index. Holdfast before 0.7.0 parks jobs without indexing
+-- them, and overwrites `Meta.INDEX_MARK` as it does. Those versions cannot claim from a queue that `is_keyed`.
 local function has_unmarked_jobs(policy)
   local is_marked = policy.limits_text and policy.index_mark == KeyOrder.INDEXED
   return not (policy.is_keyed or is_marked) and redis.call('EXISTS', Key.parked) == 1
@@ -126,7 +127,7 @@ local function rebuild_if_outdated(policy)
   -- @guard redis-claim-indexes-jobs-of-earlier-release
   if not has_unmarked_jobs(policy) then return false end
   if policy.index_cursor then return true end
-  policy.index_cursor = ''
+  policy.index_cursor = '' -- before the first group. Without a rebuild, there is no cursor at all
   return false
 end
 

@@ -10,8 +10,10 @@ local function label_prefix(job_type)
   return Digest.short(redis.sha1hex(type_label(job_type)))
 end
 
--- Parses the list, which has a line `<last digest>[+] <type>` per label. Only fair queues set the first two parts:
--- `last_digest` is the group that a claim read last, and `+` means that the next claim skips the type.
+-- Parses the list, which has a line `<last digest>[+] <type>` per label. Only fair queues, whose keys take turns, set
+-- the first two parts (see restore_labels.lua):
+-- - `last_digest` is the group that a claim read last, or '' before the first read.
+-- - `+` makes the next claim skip the type, so that jobs of other types get turns too.
 local function parse_labels(text)
   local labels = {}
   for last_digest, skip_mark, job_type in string.gmatch(text, '(%x*)(%+?) ([^\n]*)\n') do

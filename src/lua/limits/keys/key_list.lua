@@ -35,8 +35,7 @@ local function usage_for_key(key)
   return usage_by_key[key]
 end
 
--- `order` is a string that sorts the first of these jobs in claim order. `usage.order` keeps that of the key's next
--- job.
+-- Counts `count` waiting jobs. `order` is the sort key of the first, and `usage.order` keeps the earliest one seen.
 local function add_waiting(usage, count, order)
   usage.waiting = usage.waiting + count
   if not usage.order or order < usage.order then usage.order = order end
@@ -129,7 +128,7 @@ local function first_page()
 end
 
 -- Returns the number of members of `Key.parked` that sort before `bound`. This is a binary search, because ACLs written
--- for earlier releases allow no command that returns a rank.
+-- for older Holdfast versions allow no command that returns a rank.
 local function count_before(bound)
   local low, high = 0, redis.call('ZCARD', Key.parked)
   while low < high do

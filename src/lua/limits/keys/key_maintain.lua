@@ -15,13 +15,14 @@ local function read_counter(field)
   error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' })
 end
 
--- A fair queue claims only from `Key.parked`, so runnable jobs elsewhere must be moved there.
+-- A fair queue claims only from `Key.parked`, so runnable jobs elsewhere must be moved there. Jobs that joined
+-- `Key.fifo` after the queue became fair have no key, and are left for claims to move.
 local function has_jobs_to_park(policy)
   if not policy.is_fair then return false end
   return predates_fairness(policy, redis.call('LINDEX', Key.fifo, 0)) or redis.call('EXISTS', Key.ready) == 1
 end
 
--- Saving a key deletes its state if its pause has ended and its token bucket is full.
+-- Deletes the state of keys whose pause has ended and whose token bucket is full: `save_keys` drops such a state.
 local function expire_keys(policy)
   local states = read_keys(policy, due_members(policy, Key.key_expiry, '-inf', BATCH_SIZE))
   save_keys(policy, states)

@@ -20,7 +20,7 @@ local function new_pick(request, max_jobs)
     request = request,
     max_jobs = max_jobs,
     bytes = 0, -- of the definitions that were read
-    is_truncated = false, -- whether the pick stopped at a bound
+    is_truncated = false, -- whether it stopped at a bound on its work, such as SKIPPED_MAX
     unparked_members = {}, -- to remove from `Key.parked`
     unhandled = {}, -- jobs to park under their type
     blocked = {}, -- jobs to park under their key
@@ -85,6 +85,7 @@ local function unpark_next(pick, cursor)
   return member
 end
 
+-- Returns the job's definition, or ''. Ends the pick once it has read BYTES_MAX (read_definitions.lua) in total.
 local function read_definition(pick, order)
   local definition = redis.call('HGET', Key.definitions, Order.id(order)) or ''
   pick.bytes = pick.bytes + #definition

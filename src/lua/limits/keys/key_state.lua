@@ -4,7 +4,7 @@
 --@include limits/token_bucket limits/keys/key_policy
 
 -- A record in `Key.key_state` has an empty field for each value that is not set:
---   <max in flight> <rate limit> <period ms> <burst> <weight>   the override
+--   <max in flight> <rate limit> <period ms> <burst> <weight>   the override of the queue's defaults
 --   <jobs started in the current turn>
 --   <debt> <time> <epoch>                                       the token bucket
 --   <paused since> <paused until> <who paused the key and why>
@@ -83,7 +83,7 @@ local function format_rate(rate)
   return rate and string.format('%.0f %.0f %.0f', rate.limit, rate.period_ms, rate.burst) or Limits.NO_RATE
 end
 
--- Returns the record without its bucket, turn and pause.
+-- Returns the first five fields of the key's record, which hold its override.
 local function format_override(state)
   local max = state.max_override and Format.integer(state.max_override) or ''
   local weight = state.weight and Format.integer(state.weight) or ''

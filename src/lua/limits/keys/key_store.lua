@@ -1,8 +1,8 @@
 -- Writes the state of concurrency keys (see key_state.lua), and their members in `Key.key_order`. That set orders the
 -- keys that have parked jobs: runnable jobs that wait in `Key.parked`, grouped by the digest (SHA-1) of their key.
 -- A key's score there is one of:
--- - `KeyOrder.HEAD`, in a queue that is not fair.
--- - its turn, from 0, in a fair queue.
+-- - `KeyOrder.HEAD`, in a queue that is not fair. The keys then sort by their first parked job.
+-- - its turn, from 0, in a fair queue, which serves its keys in round-robin order.
 -- - a `time_score`, from `KeyOrder.BLOCKED`, while its pause or rate limit blocks it.
 --@include limits/keys/key_order limits/keys/key_state limits/parked_member limits/throttle_counters
 
@@ -24,7 +24,7 @@ local function due_members(policy, set, lowest, max_count)
   return redis.call('ZRANGEBYSCORE', set, next_range_start, '+inf', 'LIMIT', 0, max_count)
 end
 
--- An absent bucket or pause is three empty fields.
+-- Returns the key's record for `Key.key_state`. An absent bucket or pause is three empty fields, hence two spaces.
 local function format_key(policy, state)
   local bucket, pause = '  ', '  '
   if state.debt > 0 then bucket = Format.integer(state.debt) .. ' ' .. now_text .. ' ' .. policy.epoch end
@@ -34,7 +34,8 @@ local function format_key(policy, state)
   return format_override(state) .. ' ' .. (state.turn_starts or '') .. ' ' .. bucket .. ' ' .. pause
 end
 
--- Stores the keys. State without an override expires when its pause has ended and its bucket is full.
+-- Stores the keys' states, and deletes those that have expired. A state without an override (the key's own limits or
+-- weight) expires when its pause has ended and its token bucket is full, because it then equals the default.
 local function save_keys(policy, states)
   local records, expiries, idle, without_expiry = {}, {}, {}, {}
   for _, state in ipairs(states) do
@@ -104,7 +105,7 @@ local function drop_unused_state(policy)
   redis.call('ZREMRANGEBYRANK', Key.key_order, 0, BATCH_CHUNK - 1)
   if redis.call('EXISTS', Key.key_order) == 1 then return true end
   redis.call('HDEL', Key.meta, Meta.KEY_EPOCH, Meta.TYPE_LABELS, Meta.INDEX_CURSOR, Meta.INDEX_MARK)
-  -- The suffix has locked out the earlier releases that ignore key state.
+  -- Without the suffix, older Holdfast versions that do not know key state can claim from this queue again.
   local limits_text = policy.is_keyed and Limits.without_keyed_suffix(policy.limits_text) or policy.limits_text
   if limits_text and limits_text ~= Limits.NONE then
     redis.call('HSET', Key.meta, Meta.LIMITS, limits_text)

@@ -41,6 +41,7 @@ local function pick_jobs(policy, request, allowance)
   local max_jobs, running = allowance.max_jobs, allowance.running
   local long_scan = max_jobs + SKIPPED_MAX + running
   local scan_size = max_jobs + 1 + (policy.per_key and running or 0)
+  -- Any job in line may have a type that the worker must skip, so start with the long scan.
   if request.types and not policy.is_fair then scan_size = long_scan end
   local pick = try_pick(max_jobs, scan_size)
   if pick.needs_longer_scan and scan_size < long_scan then
@@ -104,7 +105,7 @@ local function key_throttle(policy)
     if not member then break end
     -- Report the first blocked key that still has a job, and remove those before it. At the bound, assume it has one.
     if tries == OUTDATED_MAX or read_group(KeyMember.digest(member), '1')[1] then
-      local unblocks_at = score - time_score(policy, 0)
+      local unblocks_at = score - time_score(policy, 0) -- the score is the time plus this offset
       return ThrottleCode.KEY .. (unblocks_at < Time.FOREVER and Format.integer(math.max(0, unblocks_at - now)) or '')
     end
     redis.call('ZREM', Key.key_order, member)
@@ -113,7 +114,7 @@ local function key_throttle(policy)
   return redis.call('EXISTS', Key.key_order) == 1 and ThrottleCode.KEY or ''
 end
 
--- Parked jobs count only if the index lists a key. Otherwise they all wait for a handler.
+-- Returns whether runnable jobs remain. Parked jobs count only if the index lists a key. Otherwise they lack a handler.
 local function has_waiting_jobs()
   return redis.call('EXISTS', Key.fifo, Key.ready) > 0 or redis.call('EXISTS', Key.parked, Key.key_order) == 2
 end
@@ -124,6 +125,7 @@ local function claim_with_limits(limits, policy, request, result)
 
   -- Indexing continues while the limits allow no start, so that every key has its turn when they allow one again.
   local is_rebuild_postponed, may_have_more = rebuild_if_outdated(policy), false
+  -- A claim for no jobs can leave the index to key_maintain.lua, but that script serves only `is_keyed` queues.
   if request.count > 0 or not policy.is_keyed then
     may_have_more, result.has_due_backlog = update_index(policy, request)
   end

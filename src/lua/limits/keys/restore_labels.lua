@@ -55,7 +55,8 @@ local function restore_to_front(policy, types, max_count)
   return #key_members > 0
 end
 
--- Restores a large batch for later claims, and returns whether there were any jobs. Their keys wait for their turns.
+-- Restores a large batch for later claims, and returns whether there were any jobs. Their keys wait for their turns. A
+-- claim calls this if it still has room after `restore_to_front`, for example because those keys were blocked.
 local function restore_to_back(policy, types)
   local key_members = restore_jobs(policy, types, function(batch, label)
     read_label(batch, label, RESTORE_AHEAD_COUNT)
