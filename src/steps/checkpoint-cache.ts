@@ -36,7 +36,7 @@ export interface NamedCheckpoints {
   readonly isLost?: boolean
   /** True if all sub-jobs of an `invoke` are enqueued. */
   readonly isEnqueued?: boolean
-  /** The encoded hash of the inputs of an enqueued `invoke`. Empty if an earlier release has enqueued it. */
+  /** The encoded hash of the inputs of an enqueued `invoke`. Empty if an earlier version has enqueued it. */
   readonly inputsDigest?: Payload
   /** The progress that the sub-jobs of an `invoke` inherit in a replay. */
   readonly progress?: Payload
@@ -155,7 +155,10 @@ export class CheckpointCache {
     this.#usedNames.delete(name)
   }
 
-  /** Creates the next checkpoint. Throws BAD_STEP if the job would exceed the limit on their number or total size. */
+  /**
+   * Creates the next checkpoint. `takes` is the number of the signal that it consumes. Throws BAD_STEP if the job would
+   * exceed the limit on the number or total size of its checkpoints.
+   */
   write(head: StepHead, value: Payload, takes?: number): Checkpoint {
     requireCapacity(head.name, this.#bytes + sizeOf(value), this.#payloadBytesMax)
     const number = this.nextNumber(head.name)
@@ -185,6 +188,7 @@ export class CheckpointCache {
     return Math.max(records / BOOKKEEPING_RECORDS_MAX, bytes / BOOKKEEPING_BYTES_MAX)
   }
 
+  /** The number of checkpoints that count against `RECORDS_MAX`. */
   get #records(): number {
     return this.#lastNumber - this.#bookkeeping.records
   }

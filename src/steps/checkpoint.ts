@@ -99,6 +99,7 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
     const outcome = lost === true ? 'lost' : storedOutcome
     const waitStartedAt = waitStarts.get(name)
     const { number } = step
+    // A checkpoint that only repeats the start of an open wait must not move its start time.
     const at = lost === false || isEnqueued ? (waitStartedAt ?? step.at) : step.at
     if (outcome === 'open') waitStarts.set(name, at)
     // Deleting first moves the record to the end, after everything that was stored before it.

@@ -1,6 +1,6 @@
 /**
  * The idempotency keys of a step and of the jobs that it enqueues. The key of a step must never change between
- * releases, because external systems have stored it.
+ * Holdfast versions, because external systems have stored it.
  */
 
 import { createHash, hash } from 'node:crypto'
@@ -60,7 +60,7 @@ export class EnqueueKeys {
   }
 }
 
-/** Times such as `runAt` are left out: they are often computed from the clock, and would differ in every retry. */
+/** Hashes a job's content. Times such as `runAt` are left out, because they often differ in every retry. */
 function digestsOf(enqueue: StepEnqueue, payloadBytesMax: number): { digest: string; debounceDigest: string | null } {
   const { job, input, handlerOptions: options = enqueue.options } = enqueue
   const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
@@ -68,7 +68,7 @@ function digestsOf(enqueue: StepEnqueue, payloadBytesMax: number): { digest: str
   const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]
   const definition = typeof job === 'string' ? { type } : job
   const { unique, debounce } = resolveDeduplication(definition, input, options) ?? {}
-  // These keys are appended only if they are set, so that the digests of other jobs stay the same across releases.
+  // These keys are appended only if they are set, so that the digests of other jobs stay the same across versions.
   const deduplicationKey = (unique ?? debounce)?.key
   if (deduplicationKey !== undefined) target.push(deduplicationKey)
   const sequence = resolveSequence(definition, input, options.sequence)

@@ -23,7 +23,7 @@ export function parseStepName(name: unknown): string {
   throw badStep('name', show(name), `step name: expected a string of 1 to ${NAME_BYTES_MAX} bytes; got ${show(name)}`)
 }
 
-/** Signals with the reserved prefix tell a caller that its sub-jobs have finished. */
+/** Validates a signal name like a step name, and rejects the prefix that is reserved for signals from sub-jobs. */
 export function parseSignalName(value: unknown): string {
   const name = parseStepName(value)
   if (!name.startsWith(SUB_JOBS_SIGNAL_PREFIX)) return name
@@ -45,10 +45,11 @@ export function parseStepOptions(name: string, options: StepOptions): StepSettin
       'the backoff of a step must not exceed 2 minutes; for longer delays let the job retry, which skips completed steps'
     throw badStep('retry', name, `'${name}': ${problem}`)
   }
+  // A timeout of 0 means no timeout.
   return { retry, timeoutMs: options.timeout === undefined ? null : parseDuration(options.timeout, 'timeout') || null }
 }
 
-/** Returns the longest backoff of a policy, before jitter. */
+/** Returns the longest backoff before jitter. There are `attempts - 1` backoffs, and the first is not doubled. */
 const longestDelay = ({ kind, attempts, baseMs, capMs }: RetryPolicy): number =>
   kind === 'exponential' ? Math.min(capMs, baseMs * 2 ** Math.max(0, Math.min(attempts - 2, 60))) : baseMs
 

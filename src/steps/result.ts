@@ -9,6 +9,7 @@ export function encodeResult(name: string, value: unknown, bytesMax: number): Pa
   try {
     return encodeValue(value, 'result', bytesMax)
   } catch (cause) {
+    // Null: the value cannot be serialized. Undefined: it is too large, but its exact size is not known.
     const bytes = isHoldfastError(cause) && cause.code === 'PAYLOAD_TOO_LARGE' ? cause.details.bytes : null
     if (bytes === null) throw unstorableResult(name, cause)
     const size = bytes === undefined ? '' : ` (${String(bytes)} bytes)`

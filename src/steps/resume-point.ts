@@ -5,7 +5,7 @@ import { headOf, isReceipts } from './checkpoint.ts'
 /** Keeps a stored point small if thousands of waits are open, or thousands of steps were removed. */
 const NAMES_MAX = 20
 
-/** It is stored with the job's live output, so the format must stay readable. */
+/** A point is stored with the job's live output, so its format must stay compatible across versions. */
 export interface ResumePoint {
   /** The handler had received the results in all checkpoints up to this number. */
   readonly checkpoint: number
@@ -32,11 +32,13 @@ export function resumePointOf(
   pending: Iterable<string>,
   unread: readonly { readonly name: string; readonly number: number }[],
 ): ResumePoint {
+  // `skipped` holds at most `NAMES_MAX` names, so the point ends before the first unread result that does not fit.
   const checkpoint = Math.min(highest, (unread[NAMES_MAX]?.number ?? Number.POSITIVE_INFINITY) - 1)
   const skipped = unread.filter(({ number }) => number <= checkpoint).map(({ name }) => name)
   return { checkpoint, pending: [...pending].slice(0, NAMES_MAX), ...(skipped.length > 0 && { skipped }) }
 }
 
+/** True if the handler had received the result of the call `name` when it stopped at this point. */
 export function hasReceived({ checkpoint, skipped }: ResumePoint, name: string, numberOf: ResultNumberOf): boolean {
   return (numberOf(name) ?? Number.POSITIVE_INFINITY) <= checkpoint && skipped?.includes(name) !== true
 }

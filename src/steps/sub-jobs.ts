@@ -19,6 +19,7 @@ export interface Group {
   readonly size: number
   /** Equal to `size` if the call has no limit. */
   readonly concurrency: number
+  /** The call's `settle` and `detached` options. They do not describe the state of the sub-jobs. */
   readonly isSettled: boolean
   readonly isDetached: boolean
 }
@@ -36,6 +37,9 @@ export interface StoredCall {
   readonly progress?: Payload | undefined
 }
 
+/**
+ * The base 32 alphabet of ULIDs. A position replaces the last three digits, so `INVOKE_INPUTS_MAX` must fit in them.
+ */
 const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const POSITION_CHARS = 3
 export const SUB_JOBS_SIGNAL_PREFIX = '~invoke/'
@@ -90,6 +94,7 @@ export function idsInInputOrder({ head, group, inherited }: StoredCall): readonl
 /** The name of the signal that resumes the caller. */
 export const groupSignal = ({ idPrefix }: Group): string => `${SUB_JOBS_SIGNAL_PREFIX}${idPrefix}`
 
+/** Encodes the group as the id of a trigger, which runs when a sub-job or the caller finishes (`core/trigger.ts`). */
 export function groupTrigger(kind: 'subjob' | 'caller', group: Group): string {
   const { caller, idPrefix, size, concurrency, isSettled, isDetached } = group
   return triggerId(kind, [caller, idPrefix, size, concurrency, Number(isSettled), Number(isDetached)].join(':'))

@@ -17,11 +17,11 @@ type Timed = Pick<StepRecord, 'kind' | 'at' | 'durationMs' | 'leaseEpoch'>
 export interface StepBar<Step> {
   readonly step: Step
   readonly ms: number
-  /** Null if the step ran in the source job of a replay. */
+  /** Null if the step ran in the source job of a replay. `isFolded` means that the bar is compressed. */
   readonly place: { readonly from: number; readonly width: number; readonly isFolded: boolean } | null
 }
 
-/** Steps and waits that have not finished are drawn up to `nowMs`. */
+/** Returns one bar per step. Steps and waits that have not finished are drawn up to `nowMs`. */
 export function stepWaterfall<Step extends Timed>(steps: readonly Step[], nowMs: number): readonly StepBar<Step>[] {
   const spans = steps.map((step) => {
     const { at, durationMs, leaseEpoch } = step
@@ -43,13 +43,13 @@ export function stepWaterfall<Step extends Timed>(steps: readonly Step[], nowMs:
 function compressIdleTime(
   spans: readonly { readonly start: number; readonly end: number; readonly isWork: boolean }[],
 ) {
-  const changes = new Map<number, number>()
+  const runningDeltas = new Map<number, number>()
   for (const { start, end, isWork } of spans) {
-    changes.set(start, (changes.get(start) ?? 0) + Number(isWork))
-    changes.set(end, (changes.get(end) ?? 0) - Number(isWork))
+    runningDeltas.set(start, (runningDeltas.get(start) ?? 0) + Number(isWork))
+    runningDeltas.set(end, (runningDeltas.get(end) ?? 0) - Number(isWork))
   }
   let runningSteps = 0
-  const intervals = [...changes]
+  const intervals = [...runningDeltas]
     .sort(([a], [b]) => a - b)
     .map(([at, change], index, all) => {
       runningSteps += change

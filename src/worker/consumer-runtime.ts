@@ -25,7 +25,6 @@ import { bindEngine, type Engine, type WorkerEngine } from './engine.ts'
 import { Listeners } from './listeners.ts'
 import { registerMember } from './registration.ts'
 
-/** Number of renewals per lease duration. */
 const RENEWALS_PER_LEASE = 6
 /** How long a stopping consumer waits for the store to release its partitions. */
 const RELEASE_TIMEOUT_MS = 2_000

@@ -1,4 +1,7 @@
-/** The inputs of a worker: its own settings, and the services that it shares with its client. */
+/**
+ * Defines a worker's settings and its engine: the services that it shares with its client. The functions bind those
+ * services to one worker's middleware and async context.
+ */
 
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'

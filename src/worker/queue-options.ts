@@ -24,6 +24,10 @@ const EXPECTED = "expected an array of at least one queue, such as ['mail']"
 
 const isList = (value: unknown): value is QueueList => Array.isArray(value)
 
+/**
+ * Selects the queues from a non-empty `queues` array, else from the deprecated `lanes`, else from the handlers' job
+ * definitions. An empty `queues` array counts as absent, but an empty `lanes` array is an error.
+ */
 export function parseQueues(
   { queues = {}, lanes }: { readonly queues?: QueueChoice; readonly lanes?: readonly string[] },
   handlers: HandlerTable,

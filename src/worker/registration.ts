@@ -25,7 +25,7 @@ export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, h
   const { id, queues, handlers, leaseMs, typeLeases } = settings
   warnIfNoQueueMatches(settings, engine.warn)
   const shortestLeaseMs = Math.min(leaseMs, ...typeLeases.values())
-  // `types` lists every type, because earlier releases do not read `queueTypes`.
+  // `types` lists every type, because earlier Holdfast versions do not read `queueTypes`.
   const handled = { ...handlers.handledBy(), types: handlers.types, ...publishDefinitions(settings) }
   const member = { id, queues, ...handled, leaseMs: shortestLeaseMs }
   const mayShareId = !settings.isIdGenerated && engine.backend.backend.capabilities.sameHostProcesses
@@ -41,7 +41,10 @@ export function publishDefinitions({ handlers }: WorkerSettings): Pick<Heartbeat
   return definitions.length === 0 ? {} : { definitions }
 }
 
-/** A lower crash limit is not published, because the next worker that claims the job applies it. */
+/**
+ * Returns null if other processes need nothing from this definition. A crash limit below the default is not published,
+ * because the next worker that claims the job applies it.
+ */
 function toPublished(handler: Handler<unknown>): PublishedDefinition | null {
   const { type, hooks, maxCrashes, retry } = handler.contract
   const entity = toPublishedEntity(handler)
@@ -63,7 +66,7 @@ function toPublishedEntity(handler: Handler<unknown>): PublishedEntity | null {
   return { queue: job.queue, version, messageTypes, hasConcurrencyKey: concurrencyKey !== undefined }
 }
 
-/** Registers a worker or a stream consumer. The store lists consumers as workers. */
+/** Returns the sender whose heartbeats register a worker or stream consumer. The store lists both as workers. */
 export function registerMember(
   { backend, clock, timers, random, warn, attemptCounts, release }: WorkerEngine,
   member: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'queueTypes' | 'leaseMs' | 'definitions'>,

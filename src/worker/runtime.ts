@@ -237,7 +237,6 @@ export class Runtime {
     return this.stopping === null && this.mayClaim && !this.dispatcher.quarantine.isActive
   }
 
-  /** The worker's current status. */
   get currentStatus() {
     const { concurrency, active: running } = this.dispatcher
     return { id: this.settings.id, concurrency, running, isStopping: this.stopping !== null }
@@ -377,7 +376,7 @@ export class Runtime {
     if (cleanup !== null) this.track(cleanup)
   }
 
-  /** Most attempts succeed and have no listener. In that case the event fields are not built. */
+  /** False for a successful attempt that is neither logged nor listened to. Its event fields need not be built. */
   private isObserved(kind: Ack['kind'], state: JobState): boolean {
     if (kind !== 'complete' || state !== 'completed') return true
     return this.events.has('completed') || this.engine.logger.isLevelEnabled('debug')

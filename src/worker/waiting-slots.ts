@@ -61,6 +61,7 @@ export class WaitingSlots {
     this.#options.timers.clear(this.#timer)
   }
 
+  /** True if every slot is in use, and no job has started since the last check. */
   get #isStalled(): boolean {
     const { active, concurrency, counts } = this.#options.dispatcher
     return active > 0 && active >= concurrency && counts.started === this.#startedCount
@@ -107,7 +108,7 @@ export class WaitingSlots {
     return new Map(entries.filter(([, ids]) => ids.length > 0))
   }
 
-  /** Probes are costly, so only handlers that have run since the last check are probed. */
+  /** Warns of handlers that wait for their own sequence. Probes are costly, so a handler's first check skips it. */
   async #checkSequenceHeads(): Promise<void> {
     const { actors, backend, warn } = this.#options
     const heads = actors().filter(({ job }) => job.sequence !== undefined)

@@ -209,7 +209,8 @@ export function toSettings(
 }
 
 /**
- * `leaseMs` can be undefined, because a job definition may come from another release or be written without `defineJob`.
+ * Returns the lease durations that differ from the worker's. `contract.leaseMs` can also be undefined, because a job
+ * definition may come from another Holdfast version or be written without `defineJob`.
  */
 function toTypeLeases(handlers: HandlerTable, leaseMs: number): WorkerSettings['typeLeases'] {
   const leases = handlers.values().map((handler) => [handler, handler.contract.leaseMs ?? leaseMs] as const)

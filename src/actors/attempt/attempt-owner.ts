@@ -1,4 +1,7 @@
-/** The view of an attempt that a handler's `ctx` and its steps need. `JobActor` implements it. */
+/**
+ * Defines the view of an attempt that a handler's `ctx` and its steps need, and the helpers that they share for lost
+ * leases, failure hooks and undecodable values. `JobActor` implements the view.
+ */
 
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { isUnreadableError } from '../../backends/value/envelope.ts'
@@ -31,13 +34,19 @@ export function leaseLost(job: ClaimedJob, reason: string): HoldfastError {
   })
 }
 
-/** Call this when code outlives its attempt. A sub-job always warns, because it does not know its callers' hooks. */
+/**
+ * Warns that code which outlives its attempt may overlap an `onDead` or `onCancelled` hook. A completed job runs
+ * neither hook. A sub-job always warns, because it does not know its callers' hooks.
+ */
 export function warnIfHookMayOverlap({ env, job }: AttemptOwner, cause: string, hasCompleted = false): void {
   const { hooks = env.handlers.get(job)?.contract.hooks, invokedBy } = originOf(job.metadata) ?? {}
   if (invokedBy !== undefined || (hooks !== undefined && !hasCompleted)) warnOfHookOverlap(job.id, cause, env.warn)
 }
 
-/** Ends the attempt at once, so that a handler that catches the error cannot continue without the value. */
+/**
+ * Requeues the job with a delay if `error` means that this worker cannot decode a stored value. The attempt ends at
+ * once, so that a handler that catches the error cannot continue without the value.
+ */
 export function postponeIfUnreadable(owner: AttemptOwner, error: unknown): void {
   if (!isUnreadableError(error) || owner.isOver || owner.abortedBy?.code === 'LEASE_LOST') return
   owner.abort(error, { kind: 'release', delayMs: owner.env.unreadableJobs.report(owner.job, error) })

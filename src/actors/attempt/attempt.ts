@@ -229,6 +229,7 @@ export type Suspension =
       readonly signalsSeen: number
     }
 
+/** Builds the ack that releases or suspends a job without using an attempt. */
 export function ackSuspension(
   env: AttemptEnvironment,
   job: ClaimedJob,

@@ -46,6 +46,7 @@ export class DeduplicationCheck {
     )
   }
 
+  /** Counts a job against the sample of its type. Returns false if the current sample is full. */
   #addToSample(contract: JobContract): boolean {
     const now = this.clock.monotonic()
     let sample = this.#samples.get(contract)

@@ -9,6 +9,7 @@ import { type Override, originOf } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 
+/** True if the enqueue explicitly set the option to its default, which the stored value alone cannot show. */
 const overrides = ({ metadata }: Pick<ClaimedJob, 'metadata'>, option: Override): boolean =>
   originOf(metadata)?.overrides?.includes(option) === true
 
@@ -20,7 +21,10 @@ export function withDefaults(job: ClaimedJob, contract: JobContract | undefined)
   return timeoutMs === job.timeoutMs && keepResultMs === job.keepResultMs ? job : { ...job, timeoutMs, keepResultMs }
 }
 
-/** `withDefaults` leaves `maxCrashes` alone, because workers and reapers must derive prefetching from the same value. */
+/**
+ * Returns the job's effective `maxCrashes`: that of its definition, unless the enqueue chose one. `withDefaults` leaves
+ * the field alone, because workers and reapers must decide from the same stored value whether a job may be prefetched.
+ */
 export const crashLimit = (job: Pick<ClaimedJob, 'maxCrashes' | 'metadata'>, ofDefinition = job.maxCrashes): number =>
   job.maxCrashes === DEFAULTS.maxCrashes && !overrides(job, 'maxCrashes') ? ofDefinition : job.maxCrashes
 

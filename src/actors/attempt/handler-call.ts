@@ -113,8 +113,7 @@ export class HandlerCall {
   }
 
   /**
-   * JSON input without a schema is parsed in the handler's thread, so that the main thread neither parses nor clones
-   * it.
+   * True if the input goes to the handler's thread as JSON text, so that the main thread neither parses nor clones it.
    */
   get isSentEncoded(): boolean {
     const { kind, contract } = this.handler

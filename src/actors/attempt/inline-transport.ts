@@ -73,7 +73,7 @@ export class InlineTransport implements ContextTransport {
     return updates.steps?.reportProgress(report) ?? report()
   }
 
-  /** Throws LEASE_LOST. */
+  /** The buffer for the values of `ctx.emit`. Throws LEASE_LOST if the lease is lost or the attempt has ended. */
   get output(): OutputBuffer {
     const owner = this.#requireLease()
     if (this.#output === null) {

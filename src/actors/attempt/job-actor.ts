@@ -177,6 +177,7 @@ export class JobActor implements CallOwner, Member {
       this.fail(exhausted)
       return
     }
+    // A payload is still wrapped only if this worker cannot decode it.
     if (isWrapped(this.job.payload)) {
       // Deferred like a failure, because a batch does not expect a job to end while it is being started.
       queueMicrotask(() => this.isOver || this.end(this.postponeAck(unreadableError(this.job.payload), null)))

@@ -29,7 +29,7 @@ const EVENT_BY_ACK_KIND = {
   requeue: 'expire',
 } as const satisfies Record<Ack['kind'], JobEventType>
 
-/** Returns the lifecycle event that corresponds to an ack. */
+/** Returns the lifecycle event for an ack. A release with a delay, such as a snooze, counts as a wait. */
 export const eventOf = (ack: Ack): JobEventType =>
   ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : EVENT_BY_ACK_KIND[ack.kind]
 

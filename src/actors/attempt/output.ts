@@ -53,7 +53,7 @@ const unstorableOutput = (error: unknown): StoredOutput => ({
   omitted: { why: toFailure(error).message, isEntireOutput: true },
 })
 
-/** Child jobs receive an output even if it is not retained. */
+/** True if the output stays in the store after the job completes. Child jobs receive it either way. */
 export const isOutputRetained = ({ env, job }: AttemptOwner): boolean =>
   retentionIn(env.retention, job.queue).completedMs !== 0 && job.keepResultMs !== 0
 

@@ -6,7 +6,7 @@ import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { outcomeOf } from '../../core/steps/awaited.ts'
 import type { JobLogger } from '../../definitions/job-context.ts'
 
-/** Equal to the limit on the checkpoints of a job, so more calls could never succeed. */
+/** Must equal `RECORDS_MAX` in `steps/checkpoint-cache.ts`, the limit on a job's checkpoints. */
 const STEPS_MAX = 10_000
 
 interface Transport {
@@ -77,7 +77,7 @@ export class PendingCalls {
     return rejection(error)
   }
 
-  /** A handler that does not await its calls never sees their errors. */
+  /** Logs the first refusal, because a handler that does not await its calls never sees their errors. */
   #warn({ message }: HoldfastError): void {
     if (this.#hasWarned) return
     this.#hasWarned = true

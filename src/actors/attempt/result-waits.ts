@@ -24,7 +24,10 @@ export interface ResultWait {
 
 let markerCount = 0
 
-/** Returns the marker. Call it once per handler, because a stack trace ends at a promise with two listeners. */
+/**
+ * Awaits the handler in a function with a unique name, and returns that name: the handler's marker. Call it once per
+ * handler, because a stack trace ends at a promise with two listeners.
+ */
 export function markHandler(finished: PromiseLike<unknown>): string {
   const marker = `${MARKER_PREFIX}${++markerCount}`
   const awaitHandler = async (): Promise<void> => void (await finished)
@@ -48,7 +51,7 @@ export class ResultWaits {
   /** One per running worker. Each is called when a wait starts. */
   readonly listeners = new Set<() => void>()
 
-  /** Returns a promise that settles like `outcome`. */
+  /** Returns a promise that settles like `outcome`. Without a running worker, the wait need not be tracked. */
   track<T>(id: JobId, outcome: Promise<T>): Promise<T> {
     return this.listeners.size === 0 ? outcome : this.#answerProbes(id, outcome)
   }

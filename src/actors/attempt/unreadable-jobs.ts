@@ -1,6 +1,6 @@
 /**
  * Postpones the jobs that need a value which this worker cannot decode. The job is not at fault, so it uses no attempt
- * and waits for a worker that has the key.
+ * and waits for a worker that has the codec or encryption key.
  */
 import type { ClaimedJob, Heartbeat } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'

@@ -28,7 +28,7 @@ export class BatchBuffer {
   /** In the order in which they were opened. */
   private readonly open = new Map<string, OpenBatch>()
   private readyBatches: OpenBatch[] = []
-  /** The total load of the open and ready batches. */
+  /** The room that the open and ready batches take, measured in full batches. */
   private load = 0
   /** False if no job on its last attempt was added since the buffer was last empty. */
   hasLastAttempts = false

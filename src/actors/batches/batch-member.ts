@@ -39,7 +39,10 @@ export class BatchMember extends HandlerCall {
     this.batch.graceEnded(this, reason)
   }
 
-  /** The timeout applies to the whole call, so it does not discard the work that the handler has marked as complete. */
+  /**
+   * Ends the job with the outcome that the handler has marked. The timeout applies to the whole call, so it does not
+   * discard a job that was marked as complete.
+   */
   apply([output, failure, omitted = null]: Mark): void {
     if (failure !== undefined) this.owner.endWithFailure(failure, false)
     else if (this.owner.abortedBy?.code === 'TIMEOUT') this.validateOutput(output, omitted)

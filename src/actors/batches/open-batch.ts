@@ -53,8 +53,9 @@ export class OpenBatch {
   }
 
   /**
-   * The jobs of a backlog are all overdue, so a batch that did not wait for further claims would never fill. It does
-   * not wait for a job that would arrive too late.
+   * Returns when to start the batch, given when the store will have its next job. Both times are monotonic. The batch
+   * waits past `dueAt` if that job arrives in time: the jobs of a backlog are all overdue, so it would never fill
+   * otherwise.
    */
   startsAt(nextJobAt: number): number {
     return nextJobAt < this.filledBy ? this.filledBy : this.dueAt
@@ -94,6 +95,7 @@ export class OpenBatch {
     return actors
   }
 
+  /** Records that no job's log says any longer that it is waiting, so the handler may be called. */
   clearToStart(): void {
     for (const actor of this.loggedAsWaiting) this.assumedStarted.add(actor)
     this.loggedAsWaiting.clear()

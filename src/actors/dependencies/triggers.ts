@@ -1,4 +1,7 @@
-/** Passes the triggers of finished jobs (see `core/trigger.ts`) to the handler of their kind. */
+/**
+ * Passes triggers to the handler of their kind. A trigger is work that must follow a finished job, such as enqueuing
+ * its failure hook. The store records it as a child of that job (see `core/trigger.ts`).
+ */
 import type { Dependency } from '../../backends/protocol/index.ts'
 import type { JobId, TerminalState } from '../../core/job.ts'
 import { type Warn, warnOfError } from '../../core/telemetry.ts'

@@ -1,8 +1,7 @@
 /**
- * Holds the requests that a dispatcher still has to send: its acks, in order, and a claim whose reply was lost.
- *
- * If a call fails with a non-retryable error, its acks are resent one at a time, so that one bad ack cannot block the
- * others.
+ * Tracks a dispatcher's ack-and-claim calls. `CallsInFlight` has the calls that were sent. `AckQueue` has the requests
+ * still to send: the acks, in order, and a claim whose reply was lost. If a call fails with a non-retryable error, its
+ * acks are resent one at a time, so that one bad ack cannot block the others.
  */
 import type { Ack, Claim } from '../../backends/protocol/index.ts'
 import type { JobActor } from '../attempt/job-actor.ts'

@@ -27,7 +27,6 @@ export class ClaimHealth {
 
   constructor(private readonly monotonic: () => number) {}
 
-  /** Records that a claim was sent. */
   recordSent(): void {
     this.lastActivityAt = this.monotonic()
   }

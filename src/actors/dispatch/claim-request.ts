@@ -72,8 +72,8 @@ export class ClaimRequests {
   }
 
   /**
-   * Each queue gets a claim for free slots only. The worker also runs as many jobs as one claim can prefetch, so that a
-   * queue with mixed jobs releases at most about one job for each job that it runs.
+   * Turns prefetching off for at least one claim per queue, and for long enough to run as many jobs as one claim can
+   * prefetch. A queue with mixed jobs then releases at most about one job for each job that it runs.
    */
   private suspendPrefetch(): void {
     const { prefetch, concurrency } = this.options

@@ -290,8 +290,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   /**
-   * Synchronous handlers run one after another, so all jobs of a claim but the first are in effect prefetched. Last
-   * attempts with such handlers are therefore claimed one at a time.
+   * The free slots that the next claim may fill. Synchronous handlers run one after another, so all jobs of a claim but
+   * the first are in effect prefetched. Last attempts with such handlers are therefore claimed one at a time.
    */
   private get usableSlots(): number {
     const isSerial = this.claims.hasLastAttemptBacklog && this.wasSynchronous && this.running === 0

@@ -36,7 +36,9 @@ export class LockingEnqueues {
     this.retries = createMerger(1, { skipLocked: true, resend: true })
   }
 
-  /** An idempotency key can block the whole call, so a request that has one is not merged with these. */
+  /**
+   * True if the request belongs here. One with an idempotency key does not, because that key can block a whole call.
+   */
   accepts({ jobs }: Enqueue): boolean {
     return jobs.some((job) => job.deduplication !== undefined) && jobs.every((job) => job.idempotencyKey === null)
   }
@@ -52,7 +54,7 @@ export class LockingEnqueues {
     return reply.results.some(isLocked) ? this.retry(request, reply, deadlineAt) : reply
   }
 
-  /** Needs no backoff, because the store waits for a key before it reports the key as locked. */
+  /** Resends the locked jobs until the deadline. The store itself waits for each lock, so no backoff is needed. */
   private async retry({ jobs }: Enqueue, { results }: Enqueued, deadlineAt: number): Promise<Enqueued> {
     const resultByJob = new Map(jobs.map((job, index) => [job, results[index]]))
     let lockedJobs = jobs.filter((job) => isLocked(resultByJob.get(job)))

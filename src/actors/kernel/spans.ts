@@ -43,6 +43,7 @@ export interface SpanSwitch {
   on: Spans | null
 }
 
+/** Calls `store` and returns its result, inside an enqueue span if tracing is on. */
 export const traced = <T>(
   { on }: SpanSwitch,
   jobs: readonly JobDefinition[],

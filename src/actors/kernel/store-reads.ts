@@ -56,7 +56,10 @@ export async function readSteps(id: JobId, backend: BackendActor): Promise<reado
   return steps
 }
 
-/** Returns an empty list on a non-retryable error, such as a missing permission. */
+/**
+ * Lists the workers with a heartbeat in the last `forgetAfterMs`. On a non-retryable error, such as a missing
+ * permission, it returns no workers and a placeholder `nowMs` of 0.
+ */
 export async function listWorkers(backend: BackendActor, forgetAfterMs: number): Promise<Reply<'worker.list'>> {
   try {
     return await backend.ask('worker.list', { forgetAfterMs, limit: DEFAULTS.workerListMax })

@@ -295,6 +295,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     for (const actor of this.leased.list()) {
       const renewedAt = this.table?.renewedAt(actor.tableSlot) ?? Number.NEGATIVE_INFINITY
       const confirmedAt = Math.max(actor.leaseConfirmedAt, renewedAt, notBefore)
+      // Until its first renewal, an adopted lease has the claim's duration. `paceMs` never exceeds that duration.
       const hasClaimDuration = this.adopted.has(actor) && renewedAt < actor.leaseConfirmedAt
       if (actor.isOver || !isOverdue(now - confirmedAt, hasClaimDuration ? terms.paceMs : terms.leaseMs)) continue
       this.drop(actor)

@@ -1,6 +1,6 @@
 /**
  * The stored format of live output. A chunk is text: a JSON header, followed by one line per value. Chunks are stored,
- * so the format must stay readable.
+ * so the format must stay compatible across versions.
  */
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { OutputChunk } from '../../backends/protocol/index.ts'
@@ -18,7 +18,7 @@ export interface ChunkHeader {
   readonly totalBytes: number
   /** Set if the chunk's values were emitted inside steps. */
   readonly isInStep?: true
-  /** Set if the chunk marks a suspension. Such a chunk has no values, but uses one number. */
+  /** Set if the chunk is a *mark*, which records a suspension. A mark has no values, but uses one value number. */
   readonly resumeAt?: ResumePoint
   /** In a mark: the number of values outside steps that the handler had emitted. */
   readonly valueCount?: number
@@ -35,7 +35,7 @@ export interface ParsedChunk extends ChunkHeader {
   readonly lines: readonly string[]
 }
 
-/** Throws INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
+/** Encodes an emitted value as one line of a chunk. Throws INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
 export function encodeLine(value: unknown, limitBytes: number): string {
   const payload = encodeValue(value, 'value', limitBytes)
   return typeof payload === 'string' ? payload : BINARY_PREFIX + Buffer.from(payload).toString('base64')
@@ -49,7 +49,7 @@ export function formatChunk(header: ChunkHeader, lines: readonly string[]): stri
   return [JSON.stringify(header), ...lines].join('\n')
 }
 
-/** Throws STORE_CORRUPT or VALUE_UNREADABLE. */
+/** Splits a stored chunk into its header and its encoded values. Throws STORE_CORRUPT or VALUE_UNREADABLE. */
 export function parseChunk({ end, data }: OutputChunk): ParsedChunk {
   requireReadable(data)
   try {

@@ -14,24 +14,31 @@ async function readPage({ env, job }: AttemptOwner, after: number): Promise<Outp
   return (await env.backend.ask('job.liveOutput', { queries: [{ id: job.id, after }] })).pages[0] ?? null
 }
 
-/** Even attempt 1 may follow an earlier run, because a release and a suspension leave no attempt count behind. */
+/**
+ * Returns the job's last stored chunk, or null if it has none. Even attempt 1 may have one, because a job that was
+ * released or suspended runs again without using an attempt.
+ */
 export async function readLastChunk(owner: AttemptOwner): Promise<ParsedChunk | null> {
-  // Every value and every suspension mark together cannot reach this number, so the page has no chunks.
+  // Only `last`, the highest stored number, is needed. Reading after a number that no job can reach loads no chunks.
   const last = (await readPage(owner, 2 * LIVE_OUTPUT_BYTES_MAX))?.last ?? 0
   const chunk = last === 0 ? undefined : (await readPage(owner, last - 1))?.chunks[0]
   return chunk === undefined ? null : parseChunk(chunk)
 }
 
-/** Returns null unless the chunk marks a suspension. */
+/** Returns where the handler stopped when its job was suspended, or null if the chunk does not mark a suspension. */
 export async function readResumePoint({ env, job }: AttemptOwner, chunk: ParsedChunk): Promise<ResumePoint | null> {
   if (chunk.resumeAt !== undefined) return chunk.resumeAt
   if (chunk.suspendedAfter === undefined) return null
+  // Workers of 0.6.1 and earlier store only a count of results, so rebuild the point from earlier runs' checkpoints.
   const checkpoints = await readSteps(job.id, env.backend)
   const earlier = checkpoints.filter((step) => headOf(step).leaseEpoch !== leaseEpochOf(job))
   return resumePointAfter(chunk.suspendedAfter, earlier)
 }
 
-/** Counts the values that the attempt of `mark` has emitted outside steps, by their encoding. */
+/**
+ * Counts how often each encoded value was emitted outside steps, in the attempt that `mark` suspended. Stops early,
+ * with a warning, after `DISTINCT_VALUES_MAX` different values.
+ */
 export async function countStoredValues(owner: AttemptOwner, mark: ParsedChunk): Promise<Map<string, number>> {
   const counts = new Map<string, number>()
   for (let after = 0; after < mark.end && counts.size <= DISTINCT_VALUES_MAX; ) {

@@ -236,6 +236,7 @@ export class OutputBuffer implements EmittedOutput {
     if (this.#lines.length > 0) this.#addChunk({ ...this.#header, ...(this.#areLinesInStep && { isInStep: true }) })
   }
 
+  /** Appends a mark: a chunk without values that tells the next run where this one was suspended. */
   #addMark(point: ResumePoint, suspendedAfter: number): void {
     const { mark, point: earlier = point, filter } = this.#resumed ?? {}
     // A run can stop before it gets as far as the previous one, for example at a wait that a deployment has added.

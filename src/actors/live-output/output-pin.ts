@@ -1,6 +1,6 @@
 /**
- * Retains a finished job until its viewers have read the end of its live output. Viewers store nothing, so the job is
- * pinned for a fixed time with an `output` trigger.
+ * Decides whether a job with live output must be pinned, that is, protected from retention after it finishes. Viewers
+ * do not report when they have read the end, so an `output` trigger (see `core/trigger.ts`) pins it for a fixed time.
  */
 import { triggerId } from '../../core/trigger.ts'
 import type { QueueRetention } from '../../definitions/retention.ts'
@@ -10,7 +10,7 @@ export const PIN_GRACE_MS = 10_000
 
 export const OUTPUT_TRIGGER = triggerId('output')
 
-/** A limit on the number of jobs can delete a job at any age. */
+/** True if retention could delete the job within `PIN_GRACE_MS`. A count limit can delete a job at any age. */
 export function needsPin(retention: QueueRetention): boolean {
   const { completedMs, cancelledMs, deadMs, completedCount, cancelledCount, deadCount } = retention
   return (

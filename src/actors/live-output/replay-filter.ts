@@ -29,8 +29,10 @@ export class ReplayFilter {
   /** True once the handler has continued from the point at which the earlier run stopped. */
   isPastPoint = false
   readonly #parts: ReplayFilterParts
+  /** The calls that were pending when the earlier run stopped, and that this run has not made yet. */
   readonly #uncalled: Set<string>
   #hasPendingReturned = false
+  /** True at the start, and after a result that the earlier run had also received, until a new call or result. */
   #isAfterOldCall = true
   /** The values since the last call or result. */
   readonly #recent = new PackedLines()
@@ -38,6 +40,7 @@ export class ReplayFilter {
   readonly #trailing = new PackedLines()
   /** The values that were ignored without a comparison. Each of them accounts for one stored value. */
   readonly #ignored = new PackedLines()
+  /** How many stored copies of each value this run has not repeated yet. Null until the first comparison. */
   #unmatched: Map<string, number> | null = null
 
   constructor(parts: ReplayFilterParts) {
@@ -78,7 +81,7 @@ export class ReplayFilter {
     }
   }
 
-  /** Call this before a value that must not overtake the held ones, and when the run is over. */
+  /** Accepts or ignores the held values. Call it before a value that must not overtake them, and when the run ends. */
   async decideHeld(): Promise<void> {
     // A suspended run has emitted everything that precedes its waits. A shutdown may have stopped other branches early.
     const wereEmitted = this.#uncalled.size === 0 && this.#parts.point.isShutdown !== true

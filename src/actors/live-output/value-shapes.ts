@@ -17,7 +17,7 @@ const shapeOf = (line: string): string => {
 export class ValueShapes {
   /** The number of ignored values whose shape no earlier run has emitted. */
   unknownCount = 0
-  /** Null if the job has emitted too many values, or if an earlier release has suspended it. */
+  /** Null if the job has emitted too many values, or if a Holdfast version that stores no shapes suspended it. */
   #shapes: Set<string> | null
   #addedCount = 0
 

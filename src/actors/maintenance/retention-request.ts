@@ -2,6 +2,7 @@
 import type { DeadRetention, RetentionCounts, StateCounts } from '../../backends/protocol/index.ts'
 import type { QueueRetention, Retention } from '../../definitions/retention.ts'
 
+/** Returns how long dead letters are retained. Only the queues that differ from the default are listed. */
 export function deadRetentionOf({ deadMs, queues }: Retention): DeadRetention {
   const overrides = [...queues].filter(([, queue]) => queue.deadMs !== deadMs)
   if (overrides.length === 0) return { deadRetentionMs: deadMs }
@@ -9,7 +10,7 @@ export function deadRetentionOf({ deadMs, queues }: Retention): DeadRetention {
   return { deadRetentionMs: deadMs, deadRetentionMsByQueue }
 }
 
-/** Returns undefined if no count limit is set, so that the store can skip the check. */
+/** Returns how many finished jobs to retain, or undefined if nothing is limited, so that the store skips the check. */
 export function retentionCountsOf(retention: Retention): RetentionCounts | undefined {
   const all = countLimitsOf(retention)
   const queues = [...retention.queues].map(([name, queue]): [string, StateCounts] => [name, countLimitsOf(queue)])

@@ -5,7 +5,7 @@ import type { JobId } from '../../core/job.ts'
 import { leaseEpochOf } from '../attempt/attempt-owner.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
-/** Reapers of later releases look for this line in the store, so it must never change. */
+/** Reapers of later Holdfast versions look for this line in the store, so it must never change. */
 export const WAITING = { fields: { code: 'BATCH_WAITING' }, message: 'the last attempt is waiting for its batch' }
 /** The reaper reads this many lines of a lease. A lease with more lines counts as started. */
 const LINES_MAX = 50
@@ -26,6 +26,7 @@ export async function findWaiting(backend: BackendActor, expired: readonly Lease
 
 function endsWithWaiting(lines: readonly StoredLogLine[]): boolean {
   const last = lines.length > LINES_MAX ? undefined : lines.at(-1)
-  // The whole ending is compared, so that a handler's own line is not mistaken for this one.
+  // A stored line is JSON that ends with `msg` and `fields` (see `serializeLogLine`); `slice` drops the opening brace.
+  // Both fields are compared, so that a handler's own line is not mistaken for this one.
   return last?.text.endsWith(JSON.stringify({ msg: WAITING.message, fields: WAITING.fields }).slice(1)) === true
 }

@@ -26,13 +26,13 @@ export class LostSlots {
 
   /** Counts the slot until `handlerFinished` settles. */
   add(slot: LostSlot, handlerFinished: PromiseLike<unknown>): void {
-    const weight = slot.where === 'inline' ? 0 : 1
+    const isolatedSlots = slot.where === 'inline' ? 0 : 1
     this.count += 1
-    this.isolatedCount += weight
+    this.isolatedCount += isolatedSlots
     this.listener(slot, 'lost')
     const recovered = (): void => {
       this.count -= 1
-      this.isolatedCount -= weight
+      this.isolatedCount -= isolatedSlots
       this.listener(slot, 'recovered')
     }
     handlerFinished.then(recovered, recovered)

@@ -106,7 +106,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   }
 
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void {
-    const [_sentCount, _output, _failure, _leftOut, isUnloaded] = reply
+    const [_sentCount, _output, _failure, _omitted, isUnloaded] = reply
     if (isUnloaded === true || this.#isStopped || this.#hasReachedMaxJobs(child) || child.isEnding) child.end()
     else this.#makeIdle(child)
     this.handleReply(run, reply)

@@ -74,6 +74,7 @@ export class ThreadChannels {
     for (const port of this.#portsOf(run)) this.#postAbort(port, run)
   }
 
+  /** Tells all threads to discard the abort of a finished run, which they store in case the run reaches them later. */
   forget(run: PoolRun): void {
     for (const port of this.#ports.keys()) port.postMessage({ type: 'forget', task: run.parts.number })
   }

@@ -10,6 +10,7 @@ export class ThreadError extends Error {
 
   constructor({ code, message, name, stack, cause, permanent, retryAfterMs, snoozeScope }: Failure) {
     super(message, cause === undefined ? undefined : { cause })
+    // `toFailure` reads `delay` only from a snooze or from an error with the name `RetryAfter`.
     this.name = retryAfterMs === undefined || snoozeScope !== undefined ? (name ?? 'Error') : 'RetryAfter'
     this.code = code
     this.permanent = permanent === true

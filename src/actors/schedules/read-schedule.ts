@@ -7,7 +7,10 @@ export interface ScheduleWithRevision {
   readonly schedule: Schedule
 }
 
-/** `nowMs` is the store's time. Throws UNSUPPORTED if a later release wrote the schedule. */
+/**
+ * `found` is null if the schedule does not exist, and `nowMs` is the store's time. Throws UNSUPPORTED if only a later
+ * Holdfast version can read the schedule.
+ */
 export async function readSchedule(
   backend: BackendActor,
   id: string,

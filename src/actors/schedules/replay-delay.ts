@@ -34,7 +34,7 @@ export function replayDelay(
   if (origin?.replayedAt === undefined) return null
   const { id: scheduleId, replayedAt } = origin
   return registerAndGetDelay({ backend, random, warn }, job, scheduleId, replayedAt).catch((error: unknown) => {
-    // Only a later release can read this schedule, so waiting would never end.
+    // Only a later Holdfast version can read this schedule, so waiting would never end.
     if (isHoldfastError(error) && error.code === 'UNSUPPORTED') return 0
     warn(
       { code: 'SCHEDULE_REPLAY_DELAYED', schedule_id: scheduleId, job_id: job.id, err: toFailure(error).message },

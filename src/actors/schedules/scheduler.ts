@@ -149,6 +149,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
     let inMs = ids.length === 0 ? null : (await this.firePage({ ids })).nextInMs
     while (isDue) {
       const { due, nextInMs } = await this.firePage({})
+      // A schedule that this process cannot read stays due. Checking it again at once would be a busy loop.
       inMs = nextInMs === 0 ? RETRY_MS : nextInMs
       if (due === 0) break
     }

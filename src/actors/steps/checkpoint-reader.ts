@@ -1,6 +1,6 @@
 /**
- * Reads the checkpoints of jobs from the store. The reads that a worker's jobs request in one tick of the event loop
- * share one call.
+ * Gives a worker's steps access to the store: it reads checkpoints, and provides the write and the lease check for
+ * `ctx.transaction`. The reads that jobs request in one tick of the event loop share one call.
  */
 import { requireTransactions } from '../../backends/capabilities.ts'
 import type { JobSteps, LeaseRef, StepQuery } from '../../backends/protocol/index.ts'

@@ -190,6 +190,7 @@ export class Checkpoints {
     )
   }
 
+  /** Reserves the next checkpoint number for a `ctx.transaction`, which writes its checkpoint itself. */
   reserve(name: string): ReservedNumber {
     const number = this.cache.nextNumber(name)
     let onTransactionEnded = (): void => undefined

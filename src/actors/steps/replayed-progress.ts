@@ -6,7 +6,10 @@ import { RECEIPTS_HEAD } from '../../steps/checkpoint.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
-/** An empty list of receipts. As the last checkpoint, it shows that the code after the last result has run too. */
+/**
+ * The head of the checkpoint that a run writes when a shutdown stops it between steps. It shows that the code after the
+ * last result has run too. It is stored as an empty list of receipts (see `step-receipts.ts`), so it is not a step.
+ */
 export const SHUTDOWN_HEAD = { ...RECEIPTS_HEAD, isShutdown: true } as const
 
 /** Stores one progress value. */
@@ -16,7 +19,7 @@ interface EarlierRuns {
   /** The names of the finished calls that have not returned in this run. */
   readonly unread: Set<string>
   readonly lastFinished: string | undefined
-  /** A wait that a deployment has added is younger, and may come anywhere in the handler. */
+  /** The first wait that is still open. A later one may come from a deployment, and be anywhere in the handler. */
   readonly oldestWait: string | undefined
   /** True if the last run stopped at a call, and not somewhere after its last result. */
   readonly hasStoppedAtCall: boolean
@@ -92,6 +95,7 @@ export class ReplayedProgress {
     await report?.()
   }
 
+  /** True while the handler may be repeating code that an earlier run has run. */
   get #isReplaying(): boolean {
     if (this.#hasCaughtUp || this.#earlier === null) return !this.#hasCaughtUp
     const { unread, lastFinished, hasStoppedAtCall } = this.#earlier

@@ -46,7 +46,7 @@ export const runInStep = <T>(owner: AttemptOwner, name: string | null, call: () 
 
 const OUTSIDE_TRANSACTION_CODES = { enqueue: 'ENQUEUE_OUTSIDE_TRANSACTION', publish: 'PUBLISH_OUTSIDE_TRANSACTION' }
 
-/** These calls use the store's own connection, and start work that a rollback cannot take back. */
+/** Warns inside `ctx.transaction`: these calls use the store's own connection, so a rollback does not undo them. */
 export function warnIfInTransaction(owner: AttemptOwner, method: 'enqueue' | 'publish'): void {
   const scope = currentStep.getStore()
   if (scope?.owner !== owner || owner.updates.steps?.isTransaction(scope.name) !== true) return

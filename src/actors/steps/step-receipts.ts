@@ -88,7 +88,7 @@ export class StepReceipts {
     return this.#inFlight.size === 0 ? null : Promise.allSettled(this.#inFlight)
   }
 
-  /** The step has a result and will not run again. */
+  /** Drops the unwritten receipts of a step that has a result, and so will not run again. */
   discard(step: string): void {
     this.#unwritten.delete(step)
   }
@@ -99,7 +99,7 @@ export class StepReceipts {
     this.#unwritten.clear()
   }
 
-  /** Returns the last write, which need not be awaited. */
+  /** Writes the pending receipts. Returns the last write, or null if there are no receipts or no room for them. */
   flush(): Promise<void> | null {
     const { cache, owner } = this.#checkpoints
     const keys = [...this.#unwritten.values()].flatMap((ofStep) => [...ofStep])

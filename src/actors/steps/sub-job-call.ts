@@ -227,7 +227,7 @@ export class SubJobCall {
     })
   }
 
-  /** Other waits cannot end while the outputs are read, so the call wins a race if its signal came first. */
+  /** Stores the call's result. No other wait ends in the meantime, so the call wins a race if its signal came first. */
   #recordOutcome(call: StoredCall, signal: StoredSignal | null): Promise<Recorded> {
     const { checkpoints, name, method, earlier } = this.#parts
     const { env } = checkpoints.owner

@@ -51,6 +51,7 @@ export class Suspender {
   onCalled(name: string): void {
     this.#pendingCalls += 1
     if (this.#owner.abortedBy === null) this.#pendingNames.add(name)
+    // Unless a call has returned since the abort, the abort may have interrupted the code before this call.
     else this.wasCutShort ||= !this.#hasReturnedSinceAbort
     this.#activeAt = this.#owner.env.clock.monotonic()
   }

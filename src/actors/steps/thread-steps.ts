@@ -107,7 +107,7 @@ export class ThreadSteps {
     return inScope(scope, work)
   }
 
-  /** Only the thread knows whether a step was awaited. */
+  /** Records a step that the handler never awaited, which only the thread can detect. */
   unawaited(name: string): void {
     this.#stepRun.unawaited.add(name)
   }
@@ -143,9 +143,7 @@ export class ThreadSteps {
     else running?.reject(new ThreadError(failure))
   }
 
-  /**
-   * The thread asks for the result with `awaited`, and reports with `interest` whether the handler is waiting for it.
-   */
+  /** Starts a sleep or a signal wait. `wait` is its id in the thread's later `awaited` and `interest` messages. */
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: Post): void {
     const options = fromCloneable(step.options)
     const result = this.#begin(step, post, (name) =>

@@ -9,7 +9,7 @@ import type { CheckpointReader } from './checkpoint-reader.ts'
 const LAST_CHECKPOINT = 2 ** 14 - 1
 const LOGGED_NAMES_MAX = 10
 
-/** Holdfast sends the other signals itself, to end a wait early or to resume a caller. */
+/** Holdfast itself sends the empty name to end a wait early, and the prefixed names to resume a sub-job's caller. */
 const isFromApplication = (name: string): boolean => name !== '' && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX)
 
 export class UnreadSignals {

@@ -146,12 +146,12 @@ export class BatchRun {
   async run(): Promise<BatchResult> {
     const { batch } = this
     for (let attempt = 1; ; attempt += 1) {
-      const thrown = await this.runAttempt(attempt)
-      if (thrown === 'interrupted') return thrown
-      if (thrown === null) return 'done'
+      const result = await this.runAttempt(attempt)
+      if (result === 'interrupted') return result
+      if (result === null) return 'done'
       // An error after an abort is the handler's way of stopping, not a failure.
       if (this.isAborted) return 'interrupted'
-      const batchFailure = this.describeFailure(thrown.error, attempt)
+      const batchFailure = this.describeFailure(result.error, attempt)
       this.env.onFailed(batchFailure)
       if (batchFailure.retryInMs === null) return batchFailure
       if (batch.isOver()) return 'interrupted'

@@ -29,7 +29,7 @@ const QUARANTINE_AFTER = 2
 
 export const NO_CRASHES: CrashRecord = { heldBy: null, crashes: 0, through: 0, suspect: null }
 
-/** A damaged record only loses the count, so it must not stop the partition. */
+/** Returns `NO_CRASHES` for a missing or damaged record, because a lost count must not stop the partition. */
 export function parseCrashRecord(text: string | undefined): CrashRecord {
   try {
     return text === undefined ? NO_CRASHES : { ...NO_CRASHES, ...JSON.parse(text) }

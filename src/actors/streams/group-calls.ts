@@ -16,6 +16,7 @@ interface PartitionRead {
 /** The maximum number of events that one read returns for one partition. */
 export const EVENTS_MAX = 1_000
 const BYTES_MAX = 1024 * 1024
+/** The maximum number of changes, or of partition reads, that are merged into one store call. */
 const CALLS_MAX = 1_000
 
 export class GroupCalls {

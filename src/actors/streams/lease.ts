@@ -59,6 +59,7 @@ export class Lease {
     return this.processedOffset - this.acknowledgedOffset
   }
 
+  /** True if the last renewal by the main thread has run out at the monotonic time `now`. */
   isOverAt(now: number): boolean {
     return now >= this.expiresAt
   }

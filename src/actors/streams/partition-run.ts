@@ -139,7 +139,10 @@ export class PartitionRun {
     await this.deliver(lease, unreadableIndex === -1 ? events : events.slice(0, unreadableIndex))
   }
 
-  /** The event is not at fault, so it is neither skipped nor dead-lettered. It is read again after the next poll. */
+  /**
+   * Rewinds to an event that this process cannot decode, and throws, so that `run` reports it and retries after the
+   * poll interval. The event is not at fault, so it is neither skipped nor dead-lettered.
+   */
   private async waitAtUnreadable(lease: Lease, { offset, payload }: StoredEvent): Promise<never> {
     this.buffer.length = 0
     this.nextRead = null

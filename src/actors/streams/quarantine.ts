@@ -1,6 +1,7 @@
 /**
- * Keeps the other consumer handlers of a client from running next to a quarantined event, so that their crashes are not
- * blamed on it. Both waits are bounded, because a handler may run for long or depend on another handler.
+ * Runs a quarantined event, which is suspected of crashing the process, apart from the client's other consumer
+ * handlers, so that their crashes are not blamed on it. The event waits for running handlers, and new handlers wait for
+ * the event. Both waits are bounded, because a handler may run for long or depend on another handler.
  */
 import type { Timers } from '../../core/clock.ts'
 import { Pause } from './partition-wait.ts'
