@@ -86,7 +86,7 @@ export class PostgresBackend implements Backend {
   private readonly plans: Planned
   private readonly limitedQueues = new LimitedQueues()
   private isClosed = false
-  /** Set once the schema is too new for this release. Every later call throws it. */
+  /** Set once the schema is too new for this version. Every later call throws it. */
   private schemaError: HoldfastError | null = null
 
   private constructor(private readonly parts: BackendParts) {
@@ -212,7 +212,7 @@ export class PostgresBackend implements Backend {
     return { ...reply, pruned: reply.pruned + (await this.parts.maintenance.run()) }
   }
 
-  /** Checks whether a newer release has migrated the schema since the store was opened. */
+  /** Checks whether a newer version has migrated the schema since the store was opened. */
   private async checkSchemaVersion(): Promise<void> {
     try {
       await checkLedger(this.parts.db, this.parts.options)

@@ -91,6 +91,7 @@ export class Runner {
     const hasTokens = statement.rows.some(({ name }) => name === 'token')
     // A statement locks its jobs in the order of its input rows.
     const rows = hasTokens ? inClaimOrder(step.rows) : step.rows
+    // A job that was leased in a batch needs the lease copied into its row ("spilled") before its token is checked.
     const spill = hasTokens ? spillBefore(rows, spilled) : null
     // @guard postgres-spills-before-token-check
     if (spill !== null) await this.step(spill, query, spilled)

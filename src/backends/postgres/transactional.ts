@@ -70,12 +70,16 @@ export class PostgresTransactional implements TransactionalEnqueue {
     return published
   }
 
+  /**
+   * Returns the statements that store a step checkpoint in the application's transaction. They check the lease in the
+   * job's row, so a batch lease is first spilled (copied) there.
+   */
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { statements, mark } = this.options
-    const touch = batchMemberOf(token) === null ? [] : [statements.get('batch_spill_in_transaction')]
+    const spill = batchMemberOf(token) === null ? [] : [statements.get('batch_spill_in_transaction')]
     return {
       dialect: this.dialect,
-      statements: [...touch, statements.get('step_add_in_transaction')].map((statement) => ({
+      statements: [...spill, statements.get('step_add_in_transaction')].map((statement) => ({
         text: this.textOf(statement, false),
         names: ['mark', ...statement.args.map(({ name }) => name)],
       })),
@@ -152,6 +156,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 }
 
+/** Statements in the application's transaction are planned on every call, and `job_enqueue_one` is cheaper to plan. */
 const isSingleInsert = ({ name, rows }: Step): boolean => name === 'job_enqueue' && rows.length === 1
 
 const EVENT_CHUNK_LIMITS = { count: 1_000, size: 4 * 1024 * 1024 }

@@ -11,7 +11,7 @@ import type { StoreLabel } from './migration.ts'
 /** Workers send a heartbeat every 5 s. This adds a margin, and still fits into the 10 s timeout of `connect()`. */
 const HEARTBEAT_GAP_MS_MAX = 6_500
 
-/** A row of the `worker` table. Up to release 0.6.1, the time is in `beat_at`. */
+/** A row of the `worker` table. Up to version 0.6.1, the time is in `beat_at`. */
 export type HeartbeatRow = { readonly id: string; readonly now: number } & (
   | { readonly heartbeat_at: number }
   | { readonly beat_at: number }

@@ -27,13 +27,14 @@ export function planMigration(path: string): MigrationPlan {
 }
 
 /**
- * Applies a pending breaking upgrade, which opening the store would reject while earlier workers are running. It blocks
- * the calling thread, and waits up to `timeoutMs` for the write lock.
+ * Applies a pending breaking upgrade, which opening the store would reject while workers of an earlier version are
+ * running. It blocks the calling thread, and waits up to `timeoutMs` for the write lock.
  */
 export function applyBreakingUpgrade(path: string, { clock, random, timeoutMs }: UpgradeOptions): void {
   if (!isBreakingUpgrade(readSchemaFiles(), planMigration(path).missing)) return
   const pause = (durationMs: number): void =>
     void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, durationMs)
+  // Opening a connection migrates the file.
   new Connection({ path, isExplicitMigration: true, busyDeadlineMs: timeoutMs }, { clock, random, pause }).close()
 }
 

@@ -20,6 +20,7 @@ import { TEXTS } from './texts.js'
 /** One statement of a section. */
 export interface ParsedStatement {
   readonly text: string
+  /** The parameter names in positional order, or null if the statement binds them by name. */
   readonly bind: readonly string[] | null
   readonly when: readonly string[]
   readonly arrays: boolean

@@ -53,7 +53,7 @@ export class SqliteStore {
     return this.run(this.planOf(type, request))
   }
 
-  /** Stops all further calls if a later release has applied a breaking migration since the file was opened. */
+  /** Stops all further calls if a later version has applied a breaking migration since the file was opened. */
   private checkSchemaVersion(): void {
     const { database, path } = this.connection
     try {

@@ -70,6 +70,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     return published
   }
 
+  /** Returns the statements that store a step checkpoint in the caller's transaction, if the lease is still valid. */
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { namespace, clock } = this.options
     const values = { namespace, id, token, now: Math.floor(clock.now()) }

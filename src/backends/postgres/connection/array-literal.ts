@@ -10,6 +10,7 @@ const JSON_ESCAPE = /(?:^|[^\\])(?:\\\\)*\\[^"\\]/
 
 /** https://www.postgresql.org/docs/current/arrays.html#ARRAYS-IO */
 export function arrayLiteral(values: readonly unknown[]): string {
+  // The fast path: a JSON array usually differs from the literal only in its brackets.
   if (values.every(isJsonCompatible)) {
     const json = JSON.stringify(values)
     if (!json.includes('\\') || !JSON_ESCAPE.test(json)) return `{${json.slice(1, -1)}}`

@@ -96,6 +96,7 @@ export function targetOfPool({ options }: Pool): PoolTarget | null {
   // In these cases the driver would take the setting from the environment.
   if (ssl === undefined && process.env.PGSSLMODE !== undefined) return null
   if (host === undefined && process.env.PGHOST !== undefined) return null
+  // The pool makes `ssl.key` non-enumerable, so a spread alone would lose it.
   const tls = typeof ssl === 'object' ? { ...ssl, ...(ssl.key === undefined ? {} : { key: ssl.key }) } : (ssl ?? false)
   const target = {
     endpoints: [{ host: host ?? 'localhost', port: Number(port ?? DEFAULT_PORT) }],

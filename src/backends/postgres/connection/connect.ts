@@ -39,6 +39,7 @@ export interface DatabaseParts {
   readonly isPooled: boolean
 }
 
+/** Returns a connected database. It waits for `openDeadlineMs`, and the timeout error reports `totalDeadlineMs`. */
 export async function databaseOver(
   parts: DatabaseParts,
   openDeadlineMs: number,
@@ -63,15 +64,15 @@ export async function databaseOver(
  */
 export async function openedInTime<O extends OpenOptions, T>(options: O, open: (options: O) => Promise<T>): Promise<T> {
   const { clock, random, timers = systemTimers, openDeadlineMs, totalDeadlineMs = openDeadlineMs } = options
-  const deadlineMs = clock.monotonic() + openDeadlineMs
+  const deadlineAt = clock.monotonic() + openDeadlineMs
   for (let failures = 0; ; failures += 1) {
     try {
-      const remainingMs = Math.max(1, Math.round(deadlineMs - clock.monotonic()))
+      const remainingMs = Math.max(1, Math.round(deadlineAt - clock.monotonic()))
       return await open({ ...options, openDeadlineMs: remainingMs, totalDeadlineMs })
     } catch (error) {
       const waitMs = backOffMs(failures, random, OPEN_BACK_OFF)
       const isConnectionLost = isHoldfastError(error) && error.code === 'STORE_UNAVAILABLE'
-      if (!isConnectionLost || clock.monotonic() + waitMs >= deadlineMs) throw error
+      if (!isConnectionLost || clock.monotonic() + waitMs >= deadlineAt) throw error
       await new Promise<void>((resolve) => timers.set(resolve, waitMs))
     }
   }
@@ -98,18 +99,18 @@ async function untilConnected(
   { timeoutMs, totalTimeoutMs }: { readonly timeoutMs: number; readonly totalTimeoutMs: number },
 ): Promise<void> {
   const { clock, timers, random } = wiring
-  const deadlineMs = clock.monotonic() + timeoutMs
+  const deadlineAt = clock.monotonic() + timeoutMs
   const timeoutError = new Error('the server did not answer')
   let lastError: Error = timeoutError
   for (let failures = 0; ; failures += 1) {
     try {
-      const remainingMs = Math.max(0, deadlineMs - clock.monotonic())
+      const remainingMs = Math.max(0, deadlineAt - clock.monotonic())
       return await withDeadline(db.connect(), remainingMs, timers, () => timeoutError)
     } catch (error) {
       if (isFinal(error)) throw error
       if (error !== timeoutError && isError(error)) lastError = error
       const waitMs = backOffMs(failures, random, OPEN_BACK_OFF)
-      if (error === timeoutError || clock.monotonic() + waitMs >= deadlineMs)
+      if (error === timeoutError || clock.monotonic() + waitMs >= deadlineAt)
         throw connectTimeout(totalTimeoutMs, lastError)
       await new Promise<void>((resolve) => timers.set(resolve, waitMs))
     }

@@ -50,7 +50,7 @@ const namesByText = new Map<string, string>()
  */
 const NAMES_MAX = 1000
 
-/** Derives the name from the text, so that different releases never use one name for different statements. */
+/** Derives the name from the text, so that different versions never use one name for different statements. */
 export function preparedName({ text }: Prepared): string {
   let name = namesByText.get(text)
   if (name === undefined) {

@@ -47,6 +47,7 @@ const ROUTING = /(?:^|\s)(?:endpoint|project|reference)=[\w-]+(?=\s|$)/g
 /** The part of `options` that also applies to another host of the same database. */
 export const withoutRouting = (options: string): string => options.replace(ROUTING, '').trim()
 
+/** Must match the limit in `url.ts`. A larger `connection_limit` is capped, so that the URL is still accepted. */
 const CONNECTIONS_MAX = 100
 
 const SUPAVISOR = /\.pooler\.supabase\.com$/i

@@ -95,6 +95,10 @@ export class ServerWatch {
     }
   }
 
+  /**
+   * Announces a change of server. For an unchanged server it returns the previous report, because `isKnown` and
+   * `isOutdated` compare reports by reference.
+   */
   private accept(report: ServerReport): ServerReport {
     const previous = this.report
     const isSameServer = previous?.identity === report.identity && !this.isCrashSuspected

@@ -82,6 +82,7 @@ function parse(
   const { userinfo, hosts, query, ...urlParts } = splitUrl(url.replace(SCHEME, ''))
   const path = urlParts.path.replace(/\/$/, '')
   const parameters = readQuery(query, validNames)
+  // Only validated, because Holdfast always connects to a primary.
   readChoice(parameters, 'target_session_attrs', ['read-write', 'primary'])
   const endpoints = readEndpoints(hosts, parameters)
   const applicationName = parameters.get('application_name') ?? 'holdfast'

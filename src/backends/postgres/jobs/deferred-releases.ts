@@ -1,6 +1,6 @@
 /**
  * Releases the waiting jobs that a transaction has left for later, so that it did not have to wait for a lock:
- * - The follow-up of a deduplication key that was locked when its job finished (see `stored-keys.ts`).
+ * - A debounced job whose deduplication key was locked when the previous job finished (see `stored-keys.ts`).
  * - The first job of a deferred sequence (see sequences.sql).
  */
 import type { JobId } from '../../../core/job.ts'

@@ -40,7 +40,10 @@ export async function listUnkeyedPartitions(db: Database, schema: string): Promi
   return (rows as readonly { readonly name: string }[]).map(({ name }) => name)
 }
 
-/** Needs a pool of exactly two connections that Holdfast owns. Does nothing while another process is doing the work. */
+/**
+ * Does nothing while another process is doing the work. Needs a pool of exactly two connections that Holdfast owns: one
+ * holds the advisory lock, so the session settings and the index builds all use the other.
+ */
 export async function completeArchiveKey(options: SchemaChangeOptions): Promise<void> {
   const { db, schema } = options
   const work = async (query: Database['query']): Promise<void> => {

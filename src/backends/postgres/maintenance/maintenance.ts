@@ -15,8 +15,8 @@ import { isLarge, REST_STATE, type RestState, Undated } from './undated-partitio
 /** How many days ahead to create partitions. It exceeds the default retention of seven days for completed jobs. */
 const DAYS_AHEAD = 9
 /**
- * The minimum for today's records. It applies while `archive_rest` is large, when creating a partition blocks other
- * sessions.
+ * Replaces `DAYS_AHEAD` while `archive_rest` is large, because creating a partition then blocks other sessions. It just
+ * covers the default retention of jobs that finish today.
  */
 const DAYS_NEEDED = 7
 /** Records with a longer retention stay in `archive_rest`. */

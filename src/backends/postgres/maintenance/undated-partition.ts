@@ -1,8 +1,8 @@
 /**
  * Manages `archive_undated`, the partition for records that are retained forever or for less than two days. Earlier
- * releases stored them in `archive_rest`, which PostgreSQL scans under an exclusive lock whenever a partition is
+ * versions stored them in `archive_rest`, which PostgreSQL scans under an exclusive lock whenever a partition is
  * created. A large `archive_rest` is therefore validated once without blocking, and its records are then moved in
- * batches.
+ * batches. Their `expiry_day`, the partition key, is 0 in `archive_rest` and -1 in `archive_undated`.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Database } from '../connection/database.ts'

@@ -29,8 +29,9 @@ export interface FinishNotificationsOptions {
 export class FinishNotifications {
   /** Keyed by queue mark. */
   private readonly listeners = new FinishListeners()
-  /** Keyed by the mark of a job's output hint. */
+  /** Keyed by the mark of an output hint: the name that stands for one job's live output in place of a queue. */
   private readonly outputListeners = new FinishListeners()
+  /** For each mark that a waiting client has announced, the monotonic time at which the announcement expires. */
   private readonly awaitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
   private isAnnouncementScheduled = false

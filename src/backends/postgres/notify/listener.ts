@@ -39,12 +39,13 @@ export interface ListenerOptions {
   makeClient(attempt: number): ListeningClient
   /** Sends a notification on the channel from another connection. */
   sendProbe(payload: string): Promise<unknown>
-  /** Called when the queues with these marks may have ready jobs. null means any queue. */
+  /** Called when the queues with these marks (hashed names) may have ready jobs. null means any queue. */
   onHint(marks: readonly string[] | null): void
   /** Called when a running job may have been cancelled. */
   onCancelled(): void
   /** Called when a client starts waiting for results, or jobs have finished. */
   onFinishes?(message: { readonly waiting: Marks; readonly ended: Marks }): void
+  /** For tests: overrides `HEALTH_CHECK_EVERY_MS`. */
   readonly aliveEveryMs?: number
 }
 

@@ -56,6 +56,7 @@ export class SharedConnection {
 }
 
 class SharedClient extends EventEmitter implements ListeningClient {
+  /** Mimics the driver's socket. `Listener` destroys it to disconnect, which here leaves the shared connection. */
   readonly connection = { stream: { destroy: (): void => this.leave() } }
   private physical: PhysicalConnection | null = null
   private pendingCalls = 0
@@ -79,6 +80,7 @@ class SharedClient extends EventEmitter implements ListeningClient {
     return this.trackPending(this.physical.query(text, values))
   }
 
+  /** A failed call stays counted, so `leave` destroys the connection after a failure too. */
   private async trackPending<T>(work: Promise<T>): Promise<T> {
     this.pendingCalls += 1
     const result = await work

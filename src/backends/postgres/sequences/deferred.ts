@@ -1,4 +1,7 @@
-/** Advances the sequences that could not be advanced when they changed. sequences.sql explains when that happens. */
+/**
+ * Advances deferred sequences, which releases the first waiting job of each. The application's transaction, for
+ * example, only marks a sequence as deferred, because locking it would block acks. sequences.sql has the details.
+ */
 import type { JobId } from '../../../core/job.ts'
 import { atomically, byQueue, type Plan, read } from '../../sql/plan.ts'
 import { advanceSequences } from '../../sql/sequences/sequences.ts'
@@ -6,7 +9,7 @@ import { advanceSequences } from '../../sql/sequences/sequences.ts'
 /** Bounds how long one transaction locks its sequences. The next claim continues the work. */
 const DEFERRED_PER_QUEUE_MAX = 5_000
 
-/** Returns the heads that need a worker. */
+/** Returns the heads (the first jobs of the sequences) that need a worker. */
 export function* advanceDeferred(queues: readonly string[]): Plan<readonly JobId[]> {
   if (queues.length === 0) return []
   const pages = byQueue(queues, { limit: DEFERRED_PER_QUEUE_MAX })

@@ -12,10 +12,11 @@ import { offsetsFrom, parseFirstOffsets } from '../../sql/streams/publish-receip
 type Publish = Request<'stream.publish'>
 type Published = Reply<'stream.publish'>
 
-/** The interval between deletions of expired deduplication records. */
+/** The interval between deletions of expired receipts, the records that make a resent publish idempotent. */
 const TRIM_INTERVAL_MS = 10_000
 const TRIM_MAX = 10_000
 
+/** Returns the handler of `stream.publish`. Its `offsets` are null if the stream or a partition does not exist. */
 export function publishing(clock: Pick<Clock, 'monotonic'>): (request: Publish) => Plan<Published> {
   let nextTrimAt = Number.NEGATIVE_INFINITY
   return function* publish(request) {
@@ -44,6 +45,7 @@ function* publishResend(request: Publish): Plan<Published> {
 interface ReservationRow {
   readonly partition_id: number
   readonly partition: number
+  /** True if events from an application's transaction still need their offsets, and must get them first. */
   readonly is_waiting: boolean
   /** The partition's last offset before this publish, or null if nothing was written. */
   readonly before: number | null

@@ -41,7 +41,7 @@ interface KeyedJob {
 
 type Results = Map<JobId, EnqueueResult>
 
-/** The ids of `jobs` must be distinct. */
+/** Returns one result per job, in order. The ids of `jobs` must be distinct. */
 export function deduplicate(
   jobs: readonly JobDefinition[],
   options: DeduplicationOptions,
@@ -65,7 +65,7 @@ export function deduplicate(
   })
 }
 
-/** Returns the keys that were locked, by name. */
+/** Locks the keys and returns them by name. With `skipsLocked`, keys that another transaction holds are left out. */
 function* lockKeys(keyedJobs: readonly KeyedJob[], skipsLocked: boolean): Plan<ReadonlyMap<string, Key>> {
   const rows = [...groupBy(keyedJobs, ({ name }) => name)].map(([name, group]) => ({
     name,

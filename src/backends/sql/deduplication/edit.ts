@@ -27,7 +27,7 @@ function* hasStarted({ id, state, awaits }: LockedRow): Plan<boolean> {
   return state === 'running' || awaits !== null || (yield* read('attempt_list', [{ id }])).length > 0
 }
 
-/** Sets the delay that starts when the job's parents have finished. A follow-up has no parents, and is unchanged. */
+/** Sets the delay that starts when the job's parents have finished. A job that waits without parents is unchanged. */
 function* setDelayAfterParents(id: string, delayMs: number | null): Plan<void> {
   const [child] = yield* read<ChildRow>('child_find', [{ id }])
   const waits = parseWaits(child?.waits ?? null, id)

@@ -48,7 +48,7 @@ export interface Holder {
 }
 
 type Debounce = Extract<Deduplication, { kind: 'debounce' }>
-/** Each sender with its last applied id, least recent first. */
+/** Each sender (an enqueuing client) with its last applied job id, least recent first. */
 type Senders = readonly (readonly [sender: string, id: JobId])[]
 
 export class Key {

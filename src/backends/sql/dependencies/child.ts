@@ -104,6 +104,7 @@ class Child {
     if (parents.length === 0) this.outcome = 'released'
   }
 
+  /** A missing parent may not have been stored yet, so the child is dead-lettered only after `lostAfterMs`. */
   private handleMissingParent(notification: Dependency & ParentFailed, lostAfterMs: number): void {
     const { now } = this.row
     const { unknownSince = now } = this.waits

@@ -42,11 +42,16 @@ interface Registration {
   readonly lockedIds: readonly JobId[]
 }
 
+/**
+ * Marks unfinished parents, so that they notify their children when they finish. Pins finished parents, so that
+ * retention does not delete them. Then adds the dependencies.
+ */
 function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): Plan<Registration> {
   const statuses = yield* checkParents(ids)
   const unregistered = statuses.filter(({ is_registered }) => is_registered === 0)
   const liveIds = unregistered.filter(isLive).map(({ id }) => id)
   const unmarkedIds = unwrittenItems(liveIds, yield* write('parent_mark', liveIds.map(parentMarkRow)))
+  // A parent that could not be marked has just finished, or is locked by another transaction.
   const recheckedStatuses = yield* checkParents(unmarkedIds)
   const lockedIds = recheckedStatuses.filter(isLive).map(({ id }) => id)
   const rows = new Map(
@@ -81,6 +86,10 @@ const toParentStatus = (row: ParentStatusRow | undefined): ParentStatus | null =
         ...(row.resolved_by !== null && { resolvedBy: row.resolved_by }),
       }
 
+/**
+ * Records the notifications that the caller has delivered (`notified`), and returns the parents in `forget` to normal
+ * retention. Then lists up to `limit` items of each kind of due work.
+ */
 export const dueDependencyWork = ({
   notified,
   forget,

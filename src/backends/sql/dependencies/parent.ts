@@ -65,6 +65,7 @@ export function* registerChildren(jobs: readonly JobDefinition[]): Plan<void> {
   yield* change('dependency_add', dependencies)
 }
 
+/** Returns whether each finish was applied, and the parents whose children the caller must still notify. */
 export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> {
   const finishRows = finishes.map((jobFinish) => finishRow(jobFinish))
   const firstWrite = yield* write('job_finish', finishRows)
@@ -135,8 +136,9 @@ function* signalsOfCompleting(
 }
 
 /**
- * A job can become a parent while the first statement waits for its lock, and that statement does not see the change.
- * The other jobs are therefore read again. A trigger never polls its job, so it would be lost otherwise.
+ * Locks and returns the related jobs, or all jobs if `hasEffects` is set. A job can become a parent while the statement
+ * waits for its lock, and the statement does not see that change. Jobs without children are therefore read again. A
+ * missed child would poll its parent, but a missed trigger (such as a failure hook) would be lost.
  */
 function* lockRelated(finishes: readonly JobFinish[], hasEffects: boolean): Plan<ReadonlyMap<JobId, RelatedRow>> {
   const has_effects = Number(hasEffects)

@@ -9,6 +9,7 @@ import { CLAIM_COLUMN, type ClaimRow } from './row.ts'
 
 /** Collects the result of a claim that visits its queues one after another. `ClaimResult` describes the fields. */
 export class ClaimProgress {
+  /** The payload bytes claimed so far, and their limit. */
   readonly load: ByteLimit
   readonly limited = new Set<string>()
   readonly dueBacklogs = new Set<string>()

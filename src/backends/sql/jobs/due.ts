@@ -23,8 +23,12 @@ export interface ExpiryScan {
   readonly keepDead: DeadRetention
 }
 
-/** Dead-letters jobs that waited past their deadline. The token is kept, so a resent ack is still recognised. */
+/**
+ * Dead-letters jobs that waited past their deadline, and returns their ids. Each job keeps its last lease token, so a
+ * resent ack is still recognised.
+ */
 export function* deadLetterExpired(scan: ExpiryScan): Plan<readonly JobId[]> {
+  // Usually no job has expired, and this check saves the transaction.
   if ((yield* read('deadline_passed', byQueue(scan.queues, { limit: 1 }))).length === 0) return []
   // The jobs stay locked until they are finished, because a debounced enqueue could give one a new deadline.
   return yield* atomically(() => finishExpired(scan))

@@ -10,7 +10,10 @@ interface Created {
   readonly state: JobState
 }
 
-/** Returns the enqueue result for a job that was inserted at store time `now`. See also `joinSequences`. */
+/**
+ * Returns the enqueue result for a job that was inserted at store time `now`. A job in a sequence is reported as
+ * `waiting`. `joinSequences` corrects that if the job is the first of its sequence.
+ */
 export function createdAs(job: JobDefinition, now: number): Created {
   if (isWaiting(job) || job.sequence !== undefined) return { outcome: 'created', id: job.id, state: 'waiting' }
   return { outcome: 'created', id: job.id, state: runAtOf(job, now) > now ? 'scheduled' : 'queued' }
@@ -18,6 +21,7 @@ export function createdAs(job: JobDefinition, now: number): Created {
 
 const runAtOf = ({ runAt, delayMs }: JobDefinition, now: number): number => runAt ?? now + delayMs
 
+/** The job fields that map directly to a statement parameter. Other code stores the `separate` ones. */
 const COLUMNS = JOB_FIELD_LIST.flatMap(([name, { sql }]) => (sql === 'separate' ? [] : [{ name, ...sql }]))
 /** Rows are copied from this one, so that they share a shape and only the fields that are set need a write. */
 const EMPTY_ROW: Row = Object.fromEntries([
@@ -26,7 +30,7 @@ const EMPTY_ROW: Row = Object.fromEntries([
   ['is_parent', 0],
 ])
 
-/** Builds the parameters of `job_enqueue` for a job. */
+/** Builds the parameters of `job_enqueue` for a job. `isAdmitted` bypasses the queue's enqueue rate limit. */
 export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
   const row: Record<string, unknown> = { ...EMPTY_ROW }
   row.admitted = isAdmitted ? 1 : 0

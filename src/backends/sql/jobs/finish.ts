@@ -14,6 +14,7 @@ export interface JobFinish {
   readonly from: string
   readonly token: string | null
   readonly to: TerminalState
+  /** How long the finished job is retained. 0 deletes it at once, and null sets no expiry. */
   readonly retentionMs: number | null
   /** The attempt to record. Null if the attempt succeeded or the job was not running. */
   readonly attempt: { readonly outcome: AttemptOutcome; readonly failure: Failure } | null
@@ -50,7 +51,7 @@ export const FINISH_DEFAULTS = {
   ifExpired: false,
 } as const satisfies Partial<JobFinish>
 
-/** The output to write. A parent finishes without retention times (see `parent.ts`), so its output is written. */
+/** Returns the output to write, or null if the job or its output is not retained. */
 export const retainedOutput = (
   jobFinish: Pick<JobFinish, 'output' | 'retentionMs' | 'outputRetentionMs'>,
 ): Payload | null => (jobFinish.retentionMs === 0 || jobFinish.outputRetentionMs === 0 ? null : jobFinish.output)

@@ -19,7 +19,7 @@ const JOBS_PER_WINDOW = { min: 10_000, max: 40_000 } as const
 /** Up to this many live jobs, the state indexes are faster than a table scan. */
 const CANDIDATES_MAX = 5_000
 
-/** The start of a listing without a cursor is one above this position. */
+/** Oldest first, a position is `MIRROR - seq`. A listing without a cursor starts at `MIRROR + 1`, above all jobs. */
 const MIRROR = Number.MAX_SAFE_INTEGER - 1
 
 const positionOf = ({ isOldestFirst }: ListQuery, { seq }: JobRow): number => (isOldestFirst ? MIRROR - seq : seq)
@@ -131,6 +131,7 @@ function* nextUpperBound(filter: Filter, before: number): Plan<number> {
   return Math.max(0, ...[...live, ...archived].map((row) => positionOf(query, row))) + 1
 }
 
+/** Counts the jobs that the query examines between two positions, whether or not they match. */
 function* countBetween(filter: Filter, before: number, floor: number): Plan<number> {
   const { query, finishedStates, candidateSeqs } = filter
   const scansWholeArchive = scansArchive(filter)

@@ -37,7 +37,11 @@ interface JobDetailRow extends JobRow {
   readonly waits: string | null
 }
 
-/** Returns the `children` field of each parent that has one. Triggers are included only if `after` is set. */
+/**
+ * Returns the `children` field of each parent that has one. Without `after`, it is a short preview of the child jobs.
+ * With `after`, it is a full page that also lists triggers: actions, such as failure hooks, that are stored like
+ * children.
+ */
 function* readChildren(
   parents: readonly JobId[],
   after: JobId | undefined,
@@ -99,6 +103,7 @@ export function* history({ ids }: Request<'job.history'>): Plan<Reply<'job.histo
   return { attempts: ids.map((id) => buildHistory(lastAttemptById.get(id), pastAttempts)) }
 }
 
+/** A running or successful attempt has no row of its own, so it is built from the job's row. */
 function buildHistory(
   row: LastAttemptRow | undefined,
   attemptRows: readonly (AttemptRow & { readonly id: string })[],

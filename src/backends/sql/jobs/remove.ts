@@ -1,6 +1,7 @@
 /**
  * Removes and purges jobs. A job that has not started is cancelled with zero retention, and a finished job is deleted
- * from the archive. Running jobs are never removed, and neither are finished jobs that a pending trigger needs.
+ * from the archive. Running jobs are never removed, and neither are finished jobs that a pending trigger needs. A
+ * trigger is an action that follows a job's end, such as resuming its caller or enqueueing its failure hook.
  */
 import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
 import type { FinishedParent, RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
@@ -15,20 +16,20 @@ import { type FoundRow, readState } from './row.ts'
 export function* remove({ ids, states }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
   const outcomes = new Map<JobId, RemoveOutcome>()
   const finishedParents: FinishedParent[] = []
-  let pendingIds: readonly JobId[] = [...new Set(ids)]
-  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
-    const found = yield* read<FoundRow>('job_find', byId(pendingIds))
+  let undecidedIds: readonly JobId[] = [...new Set(ids)]
+  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && undecidedIds.length > 0; tries += 1) {
+    const found = yield* read<FoundRow>('job_find', byId(undecidedIds))
     const jobRows = found.filter(({ id, state }) => states?.includes(readState(state, id)) ?? true)
     const rows = new Map(jobRows.map((row) => [row.id, row]))
-    for (const id of pendingIds) if (!rows.has(id)) outcomes.set(id, 'not_found')
+    for (const id of undecidedIds) if (!rows.has(id)) outcomes.set(id, 'not_found')
     for (const { id, state } of jobRows) if (state === 'running') outcomes.set(id, 'running')
     const removal = yield* removeUnchanged(jobRows)
     for (const id of removal.ids) outcomes.set(id, 'removed')
     for (const id of removal.keptIds) outcomes.set(id, 'pending')
     finishedParents.push(...removal.finishedParents)
-    pendingIds = pendingIds.filter((id) => !outcomes.has(id))
+    undecidedIds = undecidedIds.filter((id) => !outcomes.has(id))
   }
-  if (pendingIds.length > 0) throw concurrentChangeError(pendingIds.length, 'removed')
+  if (undecidedIds.length > 0) throw concurrentChangeError(undecidedIds.length, 'removed')
   // A duplicate id finds the job already removed.
   const removedIds = new Set<JobId>()
   return {

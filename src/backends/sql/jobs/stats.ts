@@ -17,6 +17,7 @@ export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'
   const policies = yield* read<{ queue: string; paused: number }>('queue_list', [{}])
   const paused = new Set(policies.filter((policy) => policy.paused === 1).map(({ queue }) => queue))
   const countsByQueue = new Map((queues ?? policies.map(({ queue }) => queue)).map((queue) => [queue, noJobs()]))
+  // A count of `atMost + 1` tells the caller that there are more than `atMost` jobs.
   const maxCount = atMost === undefined ? Number.MAX_SAFE_INTEGER : atMost + 1
   const oldestAgeByQueue = new Map<string, number>()
   const dueByQueue = new Map<string, DueCounts>()

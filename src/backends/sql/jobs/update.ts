@@ -54,7 +54,10 @@ function* storeUpdates(updates: readonly LeasedUpdate[]): Plan<readonly boolean[
   return outcome.written
 }
 
-/** Returns the parameters of `job_update`. `room` is the number of old log lines that remain. */
+/**
+ * Returns the parameters of `job_update`. `room` is the number of old log lines that remain. `has_lines` sets the job's
+ * `has_history`, so it also covers checkpoints and live output.
+ */
 function updateRow({ id, token, progress, lines, maxLogLines, steps, emitted }: LeasedUpdate): Row {
   return {
     id,

@@ -57,7 +57,7 @@ function maintainedQueues(reply: Reply<'store.maintain'>): readonly (string | nu
   return promoted > 0 ? ANY_QUEUE : [...new Set([...deadlinedIds, ...unknownTypeIds].map(queueOf))]
 }
 
-/** A timed pause may replace a longer one, so idle workers must learn its end. */
+/** Any change but a pause may let jobs start. So may a timed pause, because it can replace a longer one. */
 const mayUnblock = ({ paused, pause }: PauseChange): boolean =>
   paused !== true || (pause?.forMs !== undefined && pause.onlyIfLonger !== true)
 
@@ -69,7 +69,10 @@ function queuesOfNotifiedChildren(
   return [...new Set(released.map(({ child }) => queueOf(child)))]
 }
 
-/** A debounced enqueue can make an existing job ready, or due before the next poll. */
+/**
+ * Returns true if the enqueue created a ready job. A debounced enqueue also counts, because it can make an existing job
+ * ready, or due before the next poll.
+ */
 export function wakesWorkers({ deduplication }: JobDefinition, result: EnqueueResult): boolean {
   if (result.outcome !== 'created' && result.outcome !== 'deduplicated') return false
   if (deduplication?.kind === 'debounce') return result.state === 'queued' || result.state === 'scheduled'

@@ -24,15 +24,19 @@ interface EnqueueSteps {
   readonly mayBeResend: boolean
 }
 
+/**
+ * Stores as many jobs as the limits allow, and refuses the rest. A job may get no result if the job that had its
+ * idempotency key has just been deleted. The caller then retries it.
+ */
 export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan<Results> {
   return atomically(function* () {
     const results = new Map<JobDefinition, EnqueueResult>()
     const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
-    const enqueueRates = yield* read<EnqueueRateRow>('enqueue_limiter_lock', byQueue(queues))
+    const limiterRows = yield* read<EnqueueRateRow>('enqueue_limiter_lock', byQueue(queues))
     for (const queue of queues) {
       const queueJobs = jobs.filter((job) => job.queue === queue)
-      const enqueueRate = enqueueRates.find((row) => row.queue === queue)
-      for (const [job, result] of yield* admitToQueue(enqueueRate, queueJobs, steps)) results.set(job, result)
+      const limiterRow = limiterRows.find((row) => row.queue === queue)
+      for (const [job, result] of yield* admitToQueue(limiterRow, queueJobs, steps)) results.set(job, result)
     }
     return results
   })
@@ -40,17 +44,17 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
 
 /** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
 function* admitToQueue(
-  enqueueRate: EnqueueRateRow | undefined,
+  limiterRow: EnqueueRateRow | undefined,
   requested: readonly JobDefinition[],
   { store, findExisting, mayBeResend }: EnqueueSteps,
 ): Plan<Results> {
-  const isTopic = (enqueueRate?.partitions ?? null) !== null
+  const isTopic = (limiterRow?.partitions ?? null) !== null
   const jobs = requested.filter((job) => isForTopic(job) === isTopic)
   const results = new Map<JobDefinition, EnqueueResult>()
   for (const job of requested)
     if (isForTopic(job) !== isTopic) results.set(job, { outcome: 'misplaced', id: job.id, isTopic })
   if (jobs.length === 0) return results
-  if (enqueueRate === undefined) {
+  if (limiterRow === undefined) {
     // The queue has no rate limit, so the insert must have conflicted on the id. An earlier send of this request
     // created the job, which has since run and been deleted.
     const finishedJobs = mayBeResend ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
@@ -64,24 +68,24 @@ function* admitToQueue(
     keys.add(idempotencyKey)
     return isFirst
   })
-  const rate = storedEnqueueRate(enqueueRate)
-  let bucket = storedBucket(enqueueRate)
-  const tokens = rate === null ? distinctJobs.length : tokensAt(rate, bucket, enqueueRate.now)
+  const rate = storedEnqueueRate(limiterRow)
+  let bucket = storedBucket(limiterRow)
+  const tokens = rate === null ? distinctJobs.length : tokensAt(rate, bucket, limiterRow.now)
   const { created } = yield* store(distinctJobs.slice(0, tokens), { isAdmitted: true })
   for (const [job, result] of created) results.set(job, result)
   const remainingJobs = jobs.filter((job) => !results.has(job))
   for (const [job, result] of yield* findExisting(remainingJobs)) results.set(job, result)
   if (rate === null) return results
   if (created.size > 0) {
-    bucket = takeTokens(rate, bucket, enqueueRate.now, created.size)
+    bucket = takeTokens(rate, bucket, limiterRow.now, created.size)
     yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [
-      { ...enqueueRate, rate_debt: bucket.debt, rate_at: bucket.at },
+      { ...limiterRow, rate_debt: bucket.debt, rate_at: bucket.at },
     ])
   }
   const refused = jobs.filter((job) => !results.has(job))
   if (refused.length === 0) return results
-  yield* change('throttle_add', [{ queue: enqueueRate.queue, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
-  const retryAfterMs = Math.max(1, nextTokenInMs(rate, bucket, enqueueRate.now))
+  yield* change('throttle_add', [{ queue: limiterRow.queue, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
+  const retryAfterMs = Math.max(1, nextTokenInMs(rate, bucket, limiterRow.now))
   for (const job of refused) results.set(job, { outcome: 'refused', id: job.id, retryAfterMs })
   return results
 }

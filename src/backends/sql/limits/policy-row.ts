@@ -23,7 +23,7 @@ export interface QueueRow {
   readonly limited: number
   /** The key after which the next claim continues through `key_hint`. */
   readonly parked_after: string
-  /** Null if the queue is not paused or was paused by release 0.1.0. */
+  /** Null if the queue is not paused or was paused by version 0.1.0. */
   readonly pause_since: number | null
   readonly pause_by: string | null
   readonly pause_reason: string | null
@@ -48,6 +48,7 @@ export interface QueueRow {
 
 export interface EnqueueRateRow {
   readonly queue: string
+  /** 0 means no limit. A topic or a fair queue needs its row even then. */
   readonly rate_limit: number
   readonly rate_per_ms: number
   readonly rate_debt: number
@@ -72,7 +73,7 @@ export const storedBucket = (row: Pick<EnqueueRateRow, 'rate_debt' | 'rate_at'>)
   at: row.rate_at,
 })
 
-/** Returns the enqueue rate limit, or null for a topic that has none. */
+/** Returns the enqueue rate limit, or null if the queue has none. */
 export const storedEnqueueRate = ({ rate_limit: limit, rate_per_ms: perMs }: EnqueueRateRow): RateLimit | null =>
   limit === 0 ? null : { limit, perMs, burst: limit }
 

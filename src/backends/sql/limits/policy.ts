@@ -1,6 +1,8 @@
 /**
  * Sets and reads queue policies. A policy is stored in two rows: claims read one, and enqueues read the other. A row
  * is deleted when it is no longer needed, because claims and enqueues are faster without it.
+ *
+ * A *parked* job is ready to run, but is kept outside the index of ready jobs (see `limited-claim.ts`).
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { PolicyChange, QueueLimits, QueuePolicy, QueueUsage, Reply, Request } from '../../protocol/index.ts'
@@ -80,7 +82,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
 /** Saves the pause and the limits on starting jobs. */
 function* saveClaimRow(row: QueueRow | undefined, before: QueueLimits, after: QueuePolicy): Plan<void> {
   const { queue } = after
-  // The ordinary claim ignores per-key state and skipped jobs, both of which can outlast the last limit.
+  // The ordinary claim ignores per-key state and parked jobs, both of which can outlast the last limit.
   const hasClaimState = row?.by_key === 1 || (row?.limited === 1 && (yield* isAnyParked(queue)))
   const needsLimitedClaim = limitsClaims(after) || after.fair === true || hasClaimState
   if (after.paused || needsLimitedClaim) {
@@ -107,7 +109,7 @@ function* pauseStateAfter(
 ): Plan<Pick<QueuePolicy, 'paused' | 'pause'>> {
   const before = storedPause(row)
   const paused = requested.paused ?? row?.paused === 1
-  // An older release pauses without details. Such a pause has no end, so no other pause is longer.
+  // An older version pauses without details. Such a pause has no end, so no other pause is longer.
   const keepsOldPause = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
   if (!paused || keepsOldPause) return { paused }
   const { now } = row ?? (yield* readKeyStatus(requested.queue))
@@ -121,7 +123,7 @@ export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
   yield* change('queue_resume', byQueue(expired.map(({ queue }) => queue)))
 }
 
-/** Returns a queue to the fastest claim that its policy allows, once it has no skipped jobs and no per-key state. */
+/** Returns a queue to the fastest claim that its policy allows, once it has no parked jobs and no per-key state. */
 export function* dropUnusedState(index: KeyIndex): Plan<void> {
   const { queue, limits } = index.table
   if (limits.fair === true || limits.ratePerKey !== undefined) return
@@ -135,7 +137,7 @@ export function* dropUnusedState(index: KeyIndex): Plan<void> {
   if (!hasEnqueueRate) yield* change('throttle_drop', [{ queue }])
 }
 
-/** Returns true if claims have parked (skipped and set aside) a job under a key that sorts after `after`. */
+/** Returns true if a job is parked under a key that sorts after `after`. */
 export function* isAnyParked(queue: string, after = ''): Plan<boolean> {
   return (yield* read('parked_keys', [{ queue, after, limit: 1 }])).length > 0
 }

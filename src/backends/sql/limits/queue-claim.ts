@@ -12,7 +12,7 @@ export interface Candidate {
   readonly run_at: number
   /** The size of the stored payload. */
   readonly bytes: number
-  /** The key or type label under which the job is parked. Absent if the job is not parked. */
+  /** The concurrency key or type label under which the job is parked (set aside from the ready jobs), if any. */
   readonly parked_under?: string
 }
 
@@ -29,11 +29,12 @@ export interface QueueClaim {
 
 export interface QueueClaimResult {
   readonly jobs: readonly ClaimedJob[]
+  /** True if another claim might return more jobs. */
   readonly more: boolean
   readonly throttle: Throttle | null
-  /** False if the queue has no limits and only has jobs deferred for other workers. */
+  /** False if the queue has no limits. It may still be fair, or have jobs deferred for other workers. */
   readonly isLimited: boolean
-  /** True if this claim deferred jobs for other workers. */
+  /** True if this claim deferred jobs for other workers, because its own worker has no handler for them. */
   readonly isForOthers: boolean
   /** True if the queue is fair and may have ready jobs that are not indexed by key yet. */
   readonly hasDueBacklog?: boolean

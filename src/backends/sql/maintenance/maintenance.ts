@@ -50,11 +50,12 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   yield* endPauses(queues)
   const hasMoreKeys = yield* maintainKeys(queues, limit, fence)
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
-  // A policy change that raced with a topic's registration, or release 0.1.0, may have overwritten the topic's limiter.
+  // A policy change that raced with a topic's registration, or version 0.1.0, may have overwritten the topic's limiter.
   yield* change('topic_close', byQueue(topics.map(({ queue }) => queue)))
   for (const topic of topics) yield* moveLate(topic)
   const waitingTypes = [...(yield* deferredTypes(queues)), ...(yield* typesOfWaitingHeads(topics))]
   const deferred = waitingTypes.slice(0, DEFERRED_TYPES_MAX)
+  // Only a queue with a policy row or a topic can have jobs of unhandled types, so the time is not needed otherwise.
   const now = (queues[0] ?? topics[0])?.now
   const { types } = request
   const unknownTypeIds = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
@@ -79,7 +80,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   return yield* withDeadParents(reply, [...deadlinedIds, ...unknownTypeIds])
 }
 
-/** Lists the types that have deferred jobs. Only queues that are marked `limited` can have any. */
+/** Lists the types whose jobs a claim has deferred for lack of a handler. Only `limited` queues can have any. */
 function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
   const deferred: QueueType[] = []
   for (const { queue, limited } of queues) {

@@ -23,7 +23,7 @@ export class Trim {
     this.#remainingRanges.clear()
   }
 
-  /** Deletes the oldest surplus jobs of each queue and state, up to `limit` in total. */
+  /** Deletes the oldest surplus jobs of each queue and state, up to `limit` in total. Returns their number. */
   *run(counts: RetentionCounts, limit: number): Plan<number> {
     let trimmed = 0
     for (const { queue } of yield* read<{ queue: string }>('archive_queues', [{}])) {

@@ -50,6 +50,7 @@ function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
   const rows = SERIES_BUCKETS.flatMap(({ everyMs, retentionMs }) =>
     sums.map(({ queue, type, numbers }, index) => ({
       every_ms: everyMs,
+      // A row with `keep_ms` deletes the expired buckets of its resolution, so one such row is enough.
       keep_ms: index === 0 ? retentionMs : null,
       queue,
       type,

@@ -74,6 +74,7 @@ const scheduleRow = (id: string, { revision, checkAt, body }: ScheduleRecord): R
   body,
 })
 
+/** Returns false if a queue rejected any of the jobs. */
 function* enqueueAll(jobs: readonly JobDefinition[]): Plan<boolean> {
   const { results } = yield* enqueue({ jobs })
   return results.every(({ outcome }) => outcome === 'created' || outcome === 'deduplicated')
@@ -109,6 +110,7 @@ export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'sch
 
 function readPage({ ids, due, after, limit }: ScheduleQuery): Plan<readonly PageRow[]> {
   if (ids !== undefined && ids.length > 0) return read('schedule_find', byId([...new Set(ids)]))
+  // An empty `ids` matches no schedule, but the query must still return the store's time and the next check.
   const maxRows = ids === undefined ? limit : 0
   return due
     ? read('schedule_due', [{ limit: maxRows }])

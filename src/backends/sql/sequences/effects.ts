@@ -1,4 +1,4 @@
-/** Writes the `CompletionEffects` of jobs, in the transaction that completes them. */
+/** Writes the effects of jobs (an entity's new state, and jobs to enqueue) in the transaction that completes them. */
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import type { CompletionEffects } from '../../protocol/index.ts'
 import { asTopicJob } from '../../rules.ts'
@@ -30,6 +30,7 @@ function* writeEntities(completions: readonly Completion[]): Plan<void> {
     const queue = queueOf(id)
     writes.set(`${queue}\n${name}\n${key}`, { queue, name, key, written_by: id, ...content })
   }
+  // A write without `content` has no header, and deletes the entity.
   const replacements = [...writes.values()].filter(({ header }) => header !== undefined)
   const deletions = [...writes.values()].filter(({ header }) => header === undefined)
   yield* change('entity_set', replacements)

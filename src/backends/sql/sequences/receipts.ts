@@ -1,4 +1,7 @@
-/** Enqueue receipts, which keep a resend from repeating a job that has finished and been deleted (see `SendOrder`). */
+/**
+ * Enqueue receipts, which keep a resend from repeating a job that has finished and been deleted. A sender numbers its
+ * jobs in order (see `SendOrder`), and a receipt stores the highest number that a queue has accepted from it.
+ */
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult, SendOrder } from '../../protocol/index.ts'
 import { findKeyHolders } from '../deduplication/stored-keys.ts'
@@ -24,6 +27,7 @@ export function* enqueueOnce(
   const newResults = (yield* enqueue(jobs.filter((_, index) => !isReceived[index]))).values()
   const lastNumbers = new Map<string, number>()
   const results = jobs.map((job, index): EnqueueResult => {
+    // A received job that no longer exists has finished. Its final state is unknown, so it is reported as completed.
     if (isReceived[index]) return existing.get(job) ?? { outcome: 'created', id: job.id, state: 'completed' }
     const result = newResults.next().value as EnqueueResult
     if (result.outcome === 'created') lastNumbers.set(job.queue, order.firstNumber + index)

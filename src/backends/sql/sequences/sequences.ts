@@ -1,10 +1,12 @@
 /**
- * Sequences on the SQL stores. `sequence-messages.ts` states the rules. A transaction that adds or finishes jobs of a
- * sequence ends by *advancing* it: if the sequence has no head, its first waiting job is released. Every job in a
- * sequence is marked `has_dependencies`, so it cannot finish in any other way.
+ * Sequences on the SQL stores. The jobs of a sequence run one at a time, in order (see `sequence-messages.ts`). Only
+ * its *head* may run, and the other jobs wait. A transaction that adds or finishes jobs of a sequence ends by
+ * *advancing* it: if the sequence has no head, its first waiting job is released. Every job in a sequence is marked
+ * `has_dependencies`, so it cannot finish in any other way.
  *
  * On PostgreSQL, advancing locks the sequences. A transaction must therefore advance all of them in one call, after
- * every statement that can wait for another lock. That prevents deadlocks, and waits for the application's transaction.
+ * every statement that can wait for another lock. It then neither deadlocks nor holds a sequence while it waits for the
+ * application's transaction.
  */
 import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'

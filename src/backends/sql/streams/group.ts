@@ -96,6 +96,7 @@ interface FastPathRow {
 function fastPathRows(changes: readonly GroupChange[]): readonly FastPathRow[] | undefined {
   const rows = new Map<number, FastPathRow>()
   for (const change of changes) {
+    // A `hold` with an epoch renews a lease. Without an epoch, it takes a new lease.
     if (change.kind !== 'ack' && (change.kind !== 'hold' || change.epoch === null)) return undefined
     const { partition, epoch } = change
     const row = rows.get(partition) ?? { partition, epoch, acked_offset: null, holder: null, lease_ms: null }

@@ -15,6 +15,7 @@ export interface PartRow {
   /** The partition's id, unique across all streams. */
   readonly partition_id: number
   readonly partition: number
+  /** `first` is the offset of the oldest retained event, and `last` is the newest offset that was assigned. */
   readonly first: number
   readonly last: number
   /** 1 if the partition has events without an offset, which were published inside a caller's transaction. */

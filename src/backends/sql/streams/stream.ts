@@ -103,7 +103,7 @@ function groupByRead(reads: readonly EventRead[], rows: readonly EventRow[]): re
   return parts
 }
 
-/** Deletes a stream whose events have been pruned. */
+/** Deletes a stream whose events have been pruned. `more` means that publish receipts remain for another call. */
 export const deleteStream = (request: Request<'stream.delete'>): Plan<Reply<'stream.delete'>> =>
   atomically(() => deleteLocked(request))
 

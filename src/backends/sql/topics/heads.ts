@@ -80,6 +80,7 @@ export function* claimHeads(
     load.add(head.bytes)
   }
   const jobs = picked.length > 0 ? yield* lease(picked, queueClaim) : []
+  // A topic parks no jobs, but a head that was skipped for `maxPerKey` throttles the claim in the same way.
   const hasParked = scanned > picked.length
   const outcome = { requested, granted: picked.length, hasReady: scanned < ready.length, hasParked }
   const more = mayClaimMore(allowance, outcome)

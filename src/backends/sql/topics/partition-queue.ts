@@ -1,6 +1,7 @@
 /**
- * Pure functions for numbering partition queues. Each partition has one such queue.
- * A repartition starts a new range of partition queues, so existing jobs do not have to move.
+ * Pure functions for numbering partition queues. A partition queue holds the jobs of one topic partition, and its first
+ * job is the *head*. Its number is `firstPartitionQueue + partition`. A repartition raises `firstPartitionQueue` by
+ * `PARTITIONS_MAX`, so existing jobs stay in the *old* partition queues and do not have to move.
  */
 import { PARTITIONS_MAX, partitionsBefore } from '../../../partitions/partition.ts'
 import type { EnqueueRateRow } from '../limits/policy-row.ts'
@@ -16,9 +17,9 @@ export interface TopicLayout {
 }
 
 /** Returns null if the queue is not a topic. */
-export function toTopicLayout(enqueueRate: EnqueueRateRow | undefined): TopicLayout | null {
-  if (enqueueRate === undefined || enqueueRate.partitions === null) return null
-  const { queue, partitions, partitions_before: before, first_partition_queue, now } = enqueueRate
+export function toTopicLayout(limiterRow: EnqueueRateRow | undefined): TopicLayout | null {
+  if (limiterRow === undefined || limiterRow.partitions === null) return null
+  const { queue, partitions, partitions_before: before, first_partition_queue, now } = limiterRow
   return { queue, partitions, before, firstPartitionQueue: first_partition_queue ?? 0, now }
 }
 
@@ -56,6 +57,7 @@ const countTo = (count: number): readonly number[] => Array.from({ length: count
 
 interface Head {
   readonly partition_queue: number
+  /** Above 0 once the job has been claimed. */
   readonly lease_epoch: number
 }
 

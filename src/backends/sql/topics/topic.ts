@@ -28,7 +28,7 @@ export function* describeTopics({ changes, backlogs }: Request<'topic.describe'>
 
 export function* listTopics(): Plan<readonly TopicLayout[]> {
   return (yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])).flatMap(
-    (enqueueRate) => toTopicLayout(enqueueRate) ?? [],
+    (limiterRow) => toTopicLayout(limiterRow) ?? [],
   )
 }
 
@@ -36,6 +36,7 @@ function* lockTopic(queue: string): Plan<TopicLayout | null> {
   return toTopicLayout((yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }]))[0])
 }
 
+/** Makes the queue a topic, unless it already is one or has unfinished jobs. */
 function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
   if ((yield* lockTopic(queue)) !== null) return
   const counts = yield* read<{ state: string; jobs: number }>('stats_count', [
@@ -43,9 +44,11 @@ function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
   ])
   if (counts.some(({ state, jobs }) => jobs > 0 && !isTerminal(readState(state, queue)))) return
   yield* change('topic_add', [{ queue, partitions }])
+  // Closes the queue to jobs that are not addressed to a topic.
   yield* change('topic_close', [{ queue }])
 }
 
+/** Changes the partition count, unless jobs from before the previous repartition remain. */
 function* repartition({ topic: queue, partitions }: TopicChange): Plan<void> {
   const topic = yield* lockTopic(queue)
   if (topic === null || topic.partitions === partitions) return
@@ -65,13 +68,13 @@ const countPartitionQueues = (queue: string): Plan<readonly PartitionQueueRow[]>
 const nonEmptyPartitionQueues = (queue: string) =>
   read<Pick<PartitionQueueRow, 'partition_queue'>>('partition_queue_list', [{ queue }])
 
-function* describe(topic: TopicLayout, isRequested: boolean): Plan<Topic> {
+function* describe(topic: TopicLayout, withBacklogs: boolean): Plan<Topic> {
   const { queue, partitions, before } = topic
-  const counts = isRequested ? yield* countPartitionQueues(queue) : []
-  const occupied = isRequested || before === null ? counts : yield* nonEmptyPartitionQueues(queue)
+  const counts = withBacklogs ? yield* countPartitionQueues(queue) : []
+  const occupied = withBacklogs || before === null ? counts : yield* nonEmptyPartitionQueues(queue)
   const isDraining = occupied.some(({ partition_queue }) => isOld(topic, partition_queue))
   const summary = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
-  if (!isRequested) return summary
+  if (!withBacklogs) return summary
   const depths = new Map(counts.map(({ partition_queue, depth }) => [partition_queue, depth]))
   const heads = yield* readHeads(queue, [...depths.keys()])
   const backlogs = heads.map((head) =>

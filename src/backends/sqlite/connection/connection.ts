@@ -22,7 +22,7 @@ export interface ConnectionOptions {
   readonly readonly?: boolean
   /** If false, the file must already exist. */
   readonly create?: boolean
-  /** The user asked to migrate the file, even if workers of an earlier release are running. */
+  /** The user asked to migrate the file, even if workers of an earlier version are running. */
   readonly isExplicitMigration?: boolean
   /** How long opening the file, and each try of a call, waits for the lock before it fails with STORE_BUSY. */
   readonly busyDeadlineMs?: number
@@ -110,8 +110,8 @@ export class Connection {
     database.pragma('trusted_schema = OFF')
     if (this.isReadonly) return
     // The two CHECK constraints on `state` protect against other writers, while Holdfast only writes constants. Each
-    // execution would build a table of the states, which is a tenth of the cost of a job. One statement for many jobs
-    // would not help: planned with the statistics of a short queue, it would scan all of a long one.
+    // check would build a table of the states, which is a tenth of the cost of a job. One statement for many jobs
+    // would share that cost, but if planned with the statistics of a short queue, it would scan all of a long one.
     database.pragma('ignore_check_constraints = ON')
     // This setting only takes effect before the first page is written.
     if (database.pragma('page_count', { simple: true }) === 0) database.pragma('auto_vacuum = INCREMENTAL')

@@ -8,12 +8,14 @@ import { isRead } from '../../sql/handlers.ts'
 import type { SqliteStore } from '../store.ts'
 import { storeError } from './errors.ts'
 
+/** A protocol message. `nowMs` is the time of an injected clock, or null to use the store thread's clock. */
 export type Call = {
   [T in MessageType]: { readonly type: T; readonly request: Request<T>; readonly nowMs: number | null }
 }[MessageType]
 
 export type CallResult = { readonly reply: Reply<MessageType> } | { readonly error: HoldfastError }
 
+/** Returns one result per call, in order. A group that only reads does not take the write lock. */
 export function runGroup(store: SqliteStore, calls: readonly Call[]): readonly CallResult[] {
   const [first] = calls
   if (first === undefined) return []

@@ -48,7 +48,10 @@ export class LongReads {
     this.store = { path: resolve(path), namespace, readonly: true }
   }
 
-  /** Must be called for every call. Returns null if the store thread should run it. */
+  /**
+   * Starts the call in the reader thread, or returns null if the store thread should run it. Every call must pass
+   * through here, so that `isWriter` is correct.
+   */
   take(call: Call): Promise<Reply<MessageType>> | null {
     this.isWriter ||= !isRead(call.type, call.request)
     const cost = estimateCost(call)

@@ -5,6 +5,7 @@ import { change, groupBy, type Plan, read } from '../../sql/plan.ts'
 import type { StreamRow } from '../../sql/streams/partition.ts'
 import { type FirstOffsets, offsetsFrom, parseFirstOffsets } from '../../sql/streams/publish-receipts.ts'
 
+/** Returns null offsets if the stream or a partition does not exist. A resend returns the original offsets. */
 export function* publish({ stream, nonce, resend, events }: Request<'stream.publish'>): Plan<Reply<'stream.publish'>> {
   const [streamRow] = yield* read<StreamRow>('stream_find', [{ stream }])
   if (streamRow === undefined || events.some(({ partition }) => partition >= streamRow.partitions))
@@ -19,7 +20,7 @@ export function* publish({ stream, nonce, resend, events }: Request<'stream.publ
   return { offsets: offsetsFrom(firstOffsets, events) }
 }
 
-/** Appends events. Their partitions must exist. */
+/** Appends events, and returns the first new offset of each partition. The partitions must exist. */
 export function* append(stream_id: number, events: readonly NewEvent[]): Plan<FirstOffsets> {
   const firstOffsets = new Map<number, number>()
   for (const [partition, batch] of groupBy(events, (event) => event.partition)) {

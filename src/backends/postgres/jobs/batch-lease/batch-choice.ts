@@ -1,5 +1,6 @@
 /**
- * Decides from a queue's last claim how its next claim runs.
+ * Decides from a queue's last claim whether its next claim may add a *batch*, one row that leases many jobs (see
+ * `token.ts`), and whether it takes the *claim lock*, which makes competing claims run one at a time.
  * - The statements that can add a batch take longer to plan and to start, so a claim uses the ordinary statements while
  *   its queues are nearly empty.
  * - A claim keeps the claim lock until its reply is sent, so it takes the lock only if it is likely to add a batch.
@@ -65,7 +66,7 @@ type LockingClaim = Claim & {
 }
 
 const LOCK_WAIT_MS_MAX = 1000
-/** The lease starts before the wait. */
+/** The lease starts before the wait for the lock, so the wait may use only a part of it. */
 const LOCK_WAIT_FRACTION_OF_LEASE = 0.25
 
 /** Decides how long a claim waits for the claim lock, which `batch_claim_lock` takes. */

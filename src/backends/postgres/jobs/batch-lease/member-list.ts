@@ -1,4 +1,7 @@
-/** Decodes the members of a new batch. A claim returns them as one text, which is cheaper than one row for each job. */
+/**
+ * Decodes the members of a new batch: the jobs that a claim has leased with a single row (see `token.ts`). The claim
+ * returns them as one text, which is cheaper than one row for each job.
+ */
 import { NULLABLE_OPTIONS, REQUIRED_OPTIONS } from '../../../sql/jobs/option-columns.ts'
 import type { ClaimRow } from '../../../sql/jobs/row.ts'
 

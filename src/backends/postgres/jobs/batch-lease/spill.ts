@@ -1,4 +1,7 @@
-/** Spills batch leases before statements that expect a lease in the job's own row. `token.ts` has the invariant. */
+/**
+ * A batch lease is one row that leases many jobs, its *members* (see `token.ts`). *Spilling* copies the lease into a
+ * member's own row, for the statements that expect it there.
+ */
 import type { Claim } from '../../../protocol/index.ts'
 import { change, type Plan, type Row, type Step } from '../../../sql/plan.ts'
 import { batchMemberOf } from './token.ts'
@@ -18,7 +21,9 @@ export function spillBefore(rows: readonly Row[], spilled: Set<unknown>): Step |
   return members.length === 0 ? null : { kind: 'change', name: 'batch_spill', rows: members }
 }
 
+/** Spills the expired batches, so that the reaper finds their jobs. */
 export const spillExpired = (): Plan<number> => change('batch_spill_expired', [{}])
 
+/** Spills a worker's batches, so that its resent claim finds the jobs that it has already leased. */
 export const spillHeldBy = ({ workerId }: Claim): Plan<number> =>
   change('batch_spill_worker', [{ worker_id: workerId }])

@@ -13,9 +13,10 @@ import { type AckAndClaimRow, readClaimResult } from './claim-result.ts'
 import type { ScannedReply } from './scan-position.ts'
 
 export function* ackAndClaim({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<ScannedReply> {
-  // The acks commit before topics are claimed, so the next job of each partition is already its head.
-  const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
-  const { claimResults: outcomes, ...acked } = yield* ackAndClaimQueues({ acks, claims: queues, resend })
+  // The acks commit before topics are claimed, so the next job of each partition is already its head. A claim that
+  // lists a topic first takes no jobs in this step, and `claimTopics` serves its ordinary queues afterwards.
+  const queueClaims = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
+  const { claimResults: outcomes, ...acked } = yield* ackAndClaimQueues({ acks, claims: queueClaims, resend })
   const claimResults: ClaimResult[] = []
   for (const [index, { hasLockTimedOut, ...queueResult }] of outcomes.entries()) {
     const claim = claims[index]
@@ -29,8 +30,8 @@ export function* ackAndClaim({ acks, claims, resend }: Request<'job.ackAndClaim'
 /** Whether the claim lists a topic first and also has ordinary queues, which are then served after the topics. */
 function isTopicFirst(claim: Claim): boolean {
   if (claim.partitions === undefined) return false
-  const [isFirst, ...laterAreTopics] = claim.queues.map((queue) => requestedPartitions(claim, queue) !== null)
-  return isFirst === true && laterAreTopics.includes(false)
+  const [firstIsTopic, ...laterAreTopics] = claim.queues.map((queue) => requestedPartitions(claim, queue) !== null)
+  return firstIsTopic === true && laterAreTopics.includes(false)
 }
 
 function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult> {
@@ -65,11 +66,12 @@ function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult>
   }
 }
 
+/** Claims in one statement, or in a locking transaction if the topic has limits or is being repartitioned. */
 function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, requested, ordinal, load } = queueClaim
   const partitions = requestedPartitions(claim, queue)
-  const ofTopic = { queue, partitions, types: typesIn(claim, queue) ?? null, bytes: load.rest.bytes ?? null }
-  const args = { ...claimArgs(claim, requested, false, ordinal), ...ofTopic }
+  const topicArgs = { queue, partitions, types: typesIn(claim, queue) ?? null, bytes: load.rest.bytes ?? null }
+  const args = { ...claimArgs(claim, requested, false, ordinal), ...topicArgs }
   const statement = yield* readClaimResult(yield* read<AckAndClaimRow>('partition_head_claim', [args]))
   if (statement.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
   for (const { payload } of statement.result.jobs) load.add(payload.length)

@@ -1,4 +1,8 @@
-/** Applies the acks of an ack-and-claim call. One statement finishes most completed jobs, and can also run the claim. */
+/**
+ * Applies the acks of an ack-and-claim call. One statement finishes most completed jobs, and can also run the claim.
+ * Other acks take the general path, `applyAcks`. A *batch* is one row that leases many jobs, its *members*. To *spill*
+ * a member is to copy that lease into the job's own row (see `batch-lease/token.ts`).
+ */
 import type { Ack, AckResult } from '../../../protocol/index.ts'
 import { type AppliedAcks, applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/ack.ts'
 import { retainedOutput } from '../../../sql/jobs/finish.ts'
@@ -17,8 +21,8 @@ export interface Acknowledged extends AppliedAcks {
 
 const isPlainCompletion = (ack: Ack): ack is Complete =>
   ack.kind === 'complete' && ack.effects === undefined && !hasProgressOrSteps(ack)
-const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
-const isMember = ({ token }: Ack): boolean => batchMemberOf(token) !== null
+const hasDistinctJobs = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
+const isBatchMember = ({ token }: Ack): boolean => batchMemberOf(token) !== null
 
 /** Whether a claim needs neither a batch nor a scan position, so that the faster `job_` statements can run it. */
 export const isPlainClaim = ({ batch_min, positions }: Row): boolean => batch_min === null && positions === null
@@ -28,8 +32,8 @@ export function* acknowledge(acks: readonly Ack[], claimArgs: Row | null): Plan<
   // The statement locks the jobs in this order, and reports them by their position.
   const completes = inClaimOrder(acks.filter(isPlainCompletion))
   // Without a claim, the statement only helps members of batches, which the general path would have to spill.
-  const usesStatement = claimArgs === null ? completes.some(isMember) : completes.length > 0
-  if (!usesStatement || !isDistinct(acks))
+  const usesStatement = claimArgs === null ? completes.some(isBatchMember) : completes.length > 0
+  if (!usesStatement || !hasDistinctJobs(acks))
     return { ...(yield* applyAcks(acks)), claimRows: null, hasReleasedAfterClaim: false }
   const otherAcks = acks.filter((ack) => !isPlainCompletion(ack))
   const others = yield* applyAcks(otherAcks)
@@ -58,7 +62,7 @@ function withoutIndexes<T>(items: readonly T[], indexes: readonly number[]): rea
 
 function complete(completes: readonly Complete[], claimArgs: Row | null): Plan<readonly AckAndClaimRow[]> {
   const rows = completes.map(completionRow)
-  if (claimArgs !== null && isPlainClaim(claimArgs) && !completes.some(isMember))
+  if (claimArgs !== null && isPlainClaim(claimArgs) && !completes.some(isBatchMember))
     return read<AckAndClaimRow>('job_ack_and_claim', rows, claimArgs)
   const step = batchCompletion(rows, claimArgs)
   return read<AckAndClaimRow>(step.name, step.rows, step.args)

@@ -71,7 +71,10 @@ function typesArg(types: Claim['types'], queueTypes: Claim['queueTypes']): reado
   return [...types, ...queueTypes.map(({ queue, type }) => `${queue}\n${type}`)]
 }
 
-/** `ordinal` is the position within the claim of the first job that this statement claims. */
+/**
+ * Returns the parameters of the claim statements. `isForced` claims even if due or expired jobs remain. `ordinal` is
+ * the position within the claim of the first job that this statement claims.
+ */
 export function claimArgs(claim: BatchingClaim & PositionedClaim, limit: number, isForced: boolean, ordinal = 0): Row {
   const { queues, workerId, nonce, leaseMs, types, queueTypes, bytes, batchMin, lockWaitMs, positions } = claim
   return {

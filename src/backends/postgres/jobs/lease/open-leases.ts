@@ -49,7 +49,7 @@ export interface Leases {
 
 const threads = new SharedByPool<LeaseThread | null>()
 
-/** `ns` is the namespace's number. Returns null if a thread cannot be used. */
+/** Returns null if a thread cannot be used. `ns` is the namespace's id, and `isPooled` means a transaction pooler. */
 export function openLeases(
   location: PostgresLocation,
   { ns, isPooled }: { readonly ns: number; readonly isPooled: boolean },

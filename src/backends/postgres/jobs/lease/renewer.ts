@@ -17,6 +17,7 @@ export interface PostgresPlace {
   readonly target: Target
   /** The TLS settings of the application's pool, or null to use those of `target`. */
   readonly tls: DriverTls | null
+  /** Whether connections go through a transaction pooler. */
   readonly isPooled: boolean
   readonly schema: string
 }

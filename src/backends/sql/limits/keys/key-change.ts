@@ -7,8 +7,8 @@ import type { QueueRow } from '../policy-row.ts'
 import { KEYS_PER_BATCH, KeyIndex, pluckKeys, readKeyStatus } from './key-index.ts'
 
 /**
- * Runs `plan` under the lock on the queue's policy. If claims do not serve the queue by key yet, a second transaction
- * switches the queue over first.
+ * Runs `plan` under the lock on the queue's policy. Claims read `key_state` only if the policy has `by_key` set. If it
+ * does not, a second transaction sets it with `queue_rescan`, and then runs `plan`.
  */
 function* withKeyedQueue<T>(queue: string, fence: Fence, plan: (row: QueueRow) => Plan<T>): Plan<T> {
   for (let isFenced = false; ; isFenced = true) {
@@ -40,7 +40,7 @@ export function* changeKeys({ queue, changes }: Request<'key.change'>, fence: Fe
   })
 }
 
-/** Returns true if some queue has more work than one call does. */
+/** Removes expired key state and indexes one batch of keys per queue. Returns true if some queue has more work. */
 export function* maintainKeys(queues: readonly QueueRow[], limit: number, fence: Fence): Plan<boolean> {
   const keyedQueues = new Set(queues.filter(({ by_key }) => by_key === 1).map(({ queue }) => queue))
   // An enqueue that saw a fair queue can commit after the queue has become an ordinary one again.

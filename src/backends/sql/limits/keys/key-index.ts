@@ -26,8 +26,11 @@ const JOBS_PER_KEY = 4
 export interface KeyStatus {
   readonly has_ready: number
   readonly has_hints: number
+  /** 1 if jobs are parked because a worker had no handler for their type. */
   readonly has_deferred: number
+  /** When the next paused or rate-limited key may be served. */
   readonly wake_at: number | null
+  /** Until when any key has a pause or a limit of its own. */
   readonly limited_until: number | null
   readonly now: number
 }
@@ -51,7 +54,10 @@ export const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.f
 
 export const pluckKeys = (rows: readonly { readonly key: string }[]): string[] => rows.map(({ key }) => key)
 
-/** Returns the first keys after `after` that have parked jobs or state. `withSettings` ignores other state. */
+/**
+ * Returns the first keys after `after` that have parked jobs or a row in `key_state`. With `withSettings`, such a row
+ * counts only if it has an override or a pause.
+ */
 export function* keysAfter(queue: string, after: string, limit: number, { withSettings = false } = {}): Plan<string[]> {
   const page = { queue, after, limit, with_settings: Number(withSettings) }
   const parked = yield* read<{ key: string }>('parked_keys', [page])

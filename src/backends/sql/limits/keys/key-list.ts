@@ -1,6 +1,7 @@
 /**
  * Lists a queue's concurrency keys with their usage, for `hf.keys`. It takes no lock, so the figures may be a moment
- * apart.
+ * apart. A key's waiting jobs are in three places: among the queue's ready jobs, parked (set aside) under the key, or
+ * parked under a *label*, which names a job type that a worker had no handler for (see `deferred-types.ts`).
  */
 import { invalidArgument } from '../../../../core/errors.ts'
 import { KEY_WAITING_MAX, type KeyUsage, type Reply, type Request } from '../../../protocol/index.ts'
@@ -23,6 +24,7 @@ import { byBytes, keysAfter, pluckKeys, readKeyStatus } from './key-index.ts'
 const UNINDEXED_JOBS_MAX = 2_000
 const CURSOR_PREFIX = 'k.'
 
+/** Returns exactly the requested `keys`, even idle ones. If `keys` is null, returns a page of the keys in use. */
 export function* listKeys(request: Request<'key.list'>): Plan<Reply<'key.list'>> {
   if (request.onlyPaused === true) return yield* listPausedKeys(request)
   const { queue, keys, limit, cursor } = request
@@ -63,6 +65,7 @@ export function* listKeys(request: Request<'key.list'>): Plan<Reply<'key.list'>>
   }
 }
 
+/** Pages through the keys that have an override or a pause, so a page can be empty and still have a cursor. */
 function* listPausedKeys({ queue, limit, cursor }: Request<'key.list'>): Plan<Reply<'key.list'>> {
   const query = { queue, after: parseCursor(cursor), limit: limit + 1, with_settings: 1 }
   const configured = pluckKeys(yield* read('key_page', [query]))
@@ -122,9 +125,9 @@ function* readUnindexedJobs(
     'parked_first',
     types.map((type) => ({ queue, key: typeLabel(type), limit })),
   )
-  const hasLongLabel = [...groupBy(deferred, ({ type }) => type).values()].some(({ length }) => length >= limit)
+  const isAnyTypeTruncated = [...groupBy(deferred, ({ type }) => type).values()].some(({ length }) => length >= limit)
   return {
     unindexedJobs: groupBy([...ready, ...deferred], ({ key }) => key),
-    isPartial: ready.length > UNINDEXED_JOBS_MAX || hasLongLabel,
+    isPartial: ready.length > UNINDEXED_JOBS_MAX || isAnyTypeTruncated,
   }
 }
