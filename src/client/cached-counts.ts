@@ -12,13 +12,10 @@ import { JOB_STATES } from '../core/job.ts'
 const QUICK_LIMIT = 1_000
 /** The count that a store reports when it stopped at `QUICK_LIMIT`. */
 const CAPPED = QUICK_LIMIT + 1
-/**
- * A count is cached only if it was slow and covered many jobs. With high network latency, even small counts are slow.
- */
+/** A full count is reused only if it reaches both limits. With high network latency, even small counts are slow. */
 const SLOW = { ms: 20, jobs: 20_000 } as const
 /** A full count is refreshed when its age is this many times its duration. */
 const REFRESH_FACTOR = 20
-/** Maximum age of a cached count. */
 const MAX_AGE_MS = 45_000
 /** A caller that sets a higher limit wants current counts, so the cache is bypassed. */
 const POLLED_MAX = 1_000_000
@@ -26,6 +23,7 @@ const POLLED_MAX = 1_000_000
 type Queues = readonly QueueStats[]
 type Count = (atMost: number) => Promise<Queues>
 
+/** Returns a function that counts the jobs of all queues. The store may stop each count at `atMost + 1`. */
 export function polledCounts(
   backend: Pick<BackendActor, 'ask'>,
   clock: Pick<Clock, 'monotonic'>,

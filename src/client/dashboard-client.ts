@@ -1,4 +1,4 @@
-/** Adapts a client to the interface that the dashboard server uses. */
+/** Builds the `DataSource` through which the dashboard reads a store, and adds `dashboard()` to the client. */
 
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { childrenAfter, readStates } from '../actors/kernel/store-reads.ts'
@@ -23,7 +23,7 @@ import { toRecord } from './jobs/job-record.ts'
 import { replayOnce } from './jobs/replay-once.ts'
 import type { ResumeContext } from './subjobs/replay-progress.ts'
 
-/** No job emits this many values, so a query from here returns no chunks. */
+/** No job emits this many values, so a query from here returns the length of the live output without its content. */
 const BEYOND_LAST_VALUE = 2 ** 31 - 1
 /** Each read is short, so that a large group does not delay the claims and acks of workers. */
 const STATES_PER_READ = 1_000
@@ -63,7 +63,7 @@ export const dataSourceOf = (
     if (positions.length === 0) return []
     const reads = positions.map((position) => ({ ...position, limit: 1 }))
     const { pages } = await backend.ask('stream.read', { reads })
-    return pages.map((part) => part?.events[0]?.at ?? null)
+    return pages.map((page) => page?.events[0]?.at ?? null)
   },
   series: (request) => backend.ask('store.series', request),
 })
@@ -74,7 +74,7 @@ async function readLinkedJobs(ids: readonly JobId[], backend: BackendActor): Pro
     const parentIds = originOf(job.metadata)?.parents ?? []
     jobs.set(job.id, { ...toRecord(job), parentIds, hookJob: null, children: job.children ?? { count: 0, ids: [] } })
   }
-  // Only the triggers of a job show its late hooks. They are read in batches, because most failed jobs have no hook.
+  // Hooks that were attached after the enqueue are listed only among a job's triggers, which need a second read.
   const failedIds = [...jobs.values()].filter(({ state }) => hookNameFor(state) !== null).map(({ id }) => id)
   for await (const job of eachJob(failedIds, backend, { childrenAfter: BEFORE_HOOK_TRIGGERS })) {
     const linked = jobs.get(job.id)

@@ -1,4 +1,4 @@
-/** `migrate()` upgrades a store's schema to this release as a separate deployment step, or returns the SQL for it. */
+/** `migrate()` upgrades a store's schema to this version as a separate deployment step, or returns the SQL for it. */
 import { migrateStore, planStore } from '../backends/migrate.ts'
 import { systemClock } from '../core/clock.ts'
 import { invalidArgument } from '../core/errors.ts'

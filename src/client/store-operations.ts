@@ -164,6 +164,7 @@ async function stats(context: StoreOperationsContext, queue?: string): Promise<S
 /** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
 async function maintain(context: StoreOperationsContext): Promise<Maintained> {
   const { onFinished, workers, dependencyResolver, fireSchedules, lateHooks } = context
+  // If the event loop has stalled, renew the leases of this client first, so that they are not recovered below.
   await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
   // If this client has a worker, it emits the events for jobs that finish here, as it does for its own maintenance.
   const unattended: LocalWorker['unattended'] = workers().find(({ fatal }) => fatal === null)?.unattended ?? {

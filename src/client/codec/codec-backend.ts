@@ -40,7 +40,9 @@ export function withCodec(backend: Backend, codec: Codec, warn: Warn): Backend {
   }
 }
 
-/** Warns once per job type, because a whole backlog is plain when an application starts to use a codec. */
+/**
+ * Warns of claimed inputs that are not encoded. It warns once per job type, as a whole backlog may predate the codec.
+ */
 function plainInputCheck(warn: Warn): (reply: Reply<'job.ackAndClaim'>) => void {
   const warnedTypes = new Set<string>()
   return ({ claimResults }) => {

@@ -111,7 +111,10 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
   if (changes.metadata !== undefined) warnOfRemovedMetadata(toRecord(job), changes.metadata ?? {}, context)
 }
 
-/** A key that the enqueue has overridden does not depend on the input. */
+/**
+ * Throws if the new input belongs to another sequence. If the old input does not yield the stored key either, the
+ * enqueue overrode the key, and any input is accepted.
+ */
 function requireSameSequence(job: StoredJob, replacement: Payload, target: JobContract): void {
   const sequence = job.sequence ?? null
   const keyOf = (input: Payload): string | null => resolveSequence(target, decodeValue(input), undefined)

@@ -26,24 +26,25 @@ const entryError = (index: number, problem: string): HoldfastError =>
 
 export function toStages(entries: readonly GraphEntry[]): Stages {
   const names = namesOf(entries)
-  const jobs = entries.map(({ job }, index) => withIds(job, index, names))
+  const jobs = entries.map(({ job }, index) => withParentIds(job, index, names))
   const indexes = new Map(jobs.map(({ id }, index) => [id, index]))
   const children = new Map<JobId, JobId[]>()
   for (const { id, after } of jobs)
     for (const parent of after?.parents ?? []) if (indexes.has(parent)) childrenOf(children, parent).push(id)
   const stages: JobDefinition[][] = []
-  const stageAfter = new Map<string, number>()
+  // The earliest stage for the children of a job (by job id), and for the next job of a topic key (by that key).
+  const minStageAfter = new Map<string, number>()
   for (const index of parentsFirst(jobs, indexes, entries)) {
     const job = jobs[index] as JobDefinition
     const childIds = children.get(job.id)
     const key = job.keyHash === undefined ? null : `${job.queue} ${job.keyHash}`
-    let stage = key === null ? 0 : (stageAfter.get(key) ?? 0)
-    for (const parent of job.after?.parents ?? []) stage = Math.max(stage, stageAfter.get(parent) ?? 0)
-    const after =
+    let stage = key === null ? 0 : (minStageAfter.get(key) ?? 0)
+    for (const parent of job.after?.parents ?? []) stage = Math.max(stage, minStageAfter.get(parent) ?? 0)
+    const childStage =
       childIds !== undefined && (job.idempotencyKey !== null || job.deduplication !== undefined) ? stage + 1 : stage
-    if (after > 0) stageAfter.set(job.id, after)
+    if (childStage > 0) minStageAfter.set(job.id, childStage)
     // Jobs of one key in a topic run in the order in which they are stored.
-    if (key !== null) stageAfter.set(key, stage)
+    if (key !== null) minStageAfter.set(key, stage)
     const stored = stages[stage] ?? []
     stages[stage] = stored
     stored.push(childIds === undefined ? job : extended(job, { children: job.children?.concat(childIds) ?? childIds }))
@@ -69,7 +70,7 @@ function namesOf(entries: readonly GraphEntry[]): ReadonlyMap<string, JobId> {
   return names
 }
 
-function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, JobId>): JobDefinition {
+function withParentIds(job: JobDefinition, index: number, names: ReadonlyMap<string, JobId>): JobDefinition {
   if (job.after === undefined) return job
   const parents = job.after.parents.map((parent) => {
     const id = names.get(parent) ?? parent
@@ -79,7 +80,7 @@ function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, J
   return { ...job, after: { ...job.after, parents: [...new Set(parents)] } }
 }
 
-/** Sorts the entries topologically. An entry moves only if it is in a sequence, or an earlier entry depends on it. */
+/** Returns the indexes, parents first. An entry moves only if it is in a sequence or an earlier entry depends on it. */
 function parentsFirst(
   jobs: readonly JobDefinition[],
   indexes: ReadonlyMap<JobId, number>,

@@ -29,6 +29,10 @@ const UNTRACKED_BYTES = 64 * 1024
 const ADVICE =
   'Read the outputs one at a time with hf.result(id), using the ids in (await hf.get(ctx.jobId)).parents, or raise --max-old-space-size'
 
+/**
+ * Returns one entry per parent, in the order of `after`. A failed parent gets the output of its completed replay. A job
+ * that waited for replays (`awaitsReplays`) gets the whole replay in place of that parent.
+ */
 export async function parentsOf(
   reader: ParentsReader,
   backend: BackendActor,
@@ -46,6 +50,7 @@ export async function parentsOf(
     const dependencies = [...parents.values()].flatMap(({ id, state }) =>
       state === 'completed' ? [] : [{ parent: id, child: reader.id }],
     )
+    // Registering a dependency is idempotent, and its reply names the completed replay of a failed parent.
     const statuses = await createDependencies(dependencies, backend)
     const replayIds = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.resolvedBy]))
     const replays = await decoder.read(
@@ -132,7 +137,7 @@ function newReservation(attempt: ParentsReader['attempt']): Reservation {
   return reservation
 }
 
-/** A new call replaces the earlier results of the same attempt. */
+/** Frees the reservations of finished attempts, and those of the earlier calls of the `current` attempt. */
 function releaseUnused(current: ParentsReader['attempt']): void {
   for (const each of reservations) {
     const attempt = each.attempt.deref()

@@ -54,7 +54,7 @@ export async function registerWithParents(
   const missing = dependencies.flatMap(({ parent }, index) => ((statuses[index] ?? null) === null ? [parent] : []))
   if (missing.length > 0) throw parentNotFound([...new Set(missing)], namespace)
   const statusOf = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index] ?? null]))
-  return jobs.map((job) => withOpenParents(job, statusOf))
+  return jobs.map((job) => withoutSatisfiedParents(job, statusOf))
 }
 
 /** Stores the dependencies and returns the status of each parent, or null for a parent that does not exist. */
@@ -68,7 +68,7 @@ export async function createDependencies(
   return statuses
 }
 
-function withOpenParents(job: JobDefinition, statusOf: ReadonlyMap<JobId, ParentStatus | null>): JobDefinition {
+function withoutSatisfiedParents(job: JobDefinition, statusOf: ReadonlyMap<JobId, ParentStatus | null>): JobDefinition {
   const { after, ...others } = job
   if (after === undefined) return job
   const parents = after.parents.filter((parent) => !isSatisfied(statusOf.get(parent), after.onFailure))

@@ -28,7 +28,7 @@ export async function* eachJob(
   }
 }
 
-/** Yields the jobs that exist, each with the ids of all its triggers. */
+/** Yields the jobs that exist, each with the ids of all its triggers: follow-up tasks that are stored as children. */
 export async function* eachWithTriggers(
   ids: readonly JobId[],
   backend: BackendActor,

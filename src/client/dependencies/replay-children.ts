@@ -1,7 +1,7 @@
 /**
  * `replay({ children: true })`: replays a job and the descendants that were cancelled because it failed.
  *
- * Two rules make a join run once, however many of its parents are replayed and in whatever order:
+ * A *join* is a job with several parents. Two rules make it run once, whichever parents are replayed, in any order:
  *
  * 1. The id of a descendant's replay is derived from the descendant. Every caller computes the same id, and the store
  *    accepts only the first job with that id. If that replay fails too, the next id is derived from the failed replay.
@@ -49,8 +49,8 @@ export async function replayWithChildren(
   const existing = state === null ? undefined : ({ outcome: 'deduplicated', id: replay.id, state } as const)
   // Children of a failed replay would be cancelled at once. They are replayed together with that replay.
   if (isFailed(state)) return existing
-  // If the job continues its source, so do its descendants. They may have received signals while they were waiting.
-  const continued = async (jobs: readonly JobDefinition[]): Promise<readonly JobDefinition[]> => {
+  // If the job resumes from checkpoints, so do its descendants. They may have received signals while waiting.
+  const withSteps = async (jobs: readonly JobDefinition[]): Promise<readonly JobDefinition[]> => {
     if (replay.steps === undefined) return jobs
     const all: JobDefinition[] = []
     for (const job of jobs)
@@ -58,7 +58,7 @@ export async function replayWithChildren(
     return all
   }
   const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> => {
-    const placed = await continued(await placeReplays(jobs, context))
+    const placed = await withSteps(await placeReplays(jobs, context))
     return storeJobs(await retainParents(placed, context.backend, allowMissingParents), context, replay.id)
   }
   let plan = new ReplayPlan(source, replay, context)
@@ -109,7 +109,7 @@ class ReplayPlan {
     this.#sizeGuard = new BatchSizeGuard(context.definition.payloadBytesMax)
   }
 
-  /** Returns the replay of the source first. */
+  /** Returns the replay of the source, followed by the replays of descendants that are not stored yet. */
   async build(): Promise<readonly JobDefinition[]> {
     const source = this.#source
     if (isFailed(source.state)) this.#failed.set(source.id, source.replayOf)
@@ -170,12 +170,12 @@ class ReplayPlan {
       this.#context.backend,
     )
     // Version 0.2.0 gave these replays random ids, so they are found only through their parents.
-    const randomIds = new Map(generation.map(({ definition }) => [this.#failed.get(sourceOf(definition)), definition]))
+    const bySourceId = new Map(generation.map(({ definition }) => [this.#failed.get(sourceOf(definition)), definition]))
     const failed: JobId[] = []
     for (const { definition, children } of generation) {
       const id = sourceOf(definition)
       const state = states.get(definition.id) ?? null
-      const newer = state === null ? randomIds.get(id) : undefined
+      const newer = state === null ? bySourceId.get(id) : undefined
       this.#next.set(id, newer === undefined ? definition.id : sourceOf(newer))
       this.#children.set(id, children)
       this.#dependencies.push(...parentIdsOf(definition).map((parent) => ({ parent, child: id })))
@@ -229,6 +229,7 @@ class ReplayPlan {
     )
   }
 
+  /** Makes a replay wait for the replays of its parents, or for the failed parents themselves (rule 2 above). */
   #withParents(job: JobDefinition, resolvedBy: ReadonlyMap<JobId, JobId>): JobDefinition {
     const before = parentIdsOf(job)
     const isUnresolved = (id: JobId): boolean => this.#failed.has(id) && !resolvedBy.has(id)

@@ -48,7 +48,7 @@ export class ReplayDeadlocks {
     const holder = 'holder' in needs ? needs.holder : null
     const needed = 'holder' in needs ? [needs.holder] : needs.parents
     const family = this.#withDescendants([replay])
-    // A deduplicated replay is not stored. If it is the root, its descendants are not stored either.
+    // A deduplicated replay is not stored. If it is the root, which has no `after`, neither are its descendants.
     const movable = holder === null ? family : replay.after === undefined ? [] : family.slice(1)
     const familyIds = new Set(family.map(({ id }) => id))
     const waitersOf = async (jobs: readonly JobDefinition[]): Promise<readonly Placement[]> =>

@@ -38,18 +38,19 @@ export async function retainParents(
   const dependencies = requiredParents.map(({ parent, child }) => ({ parent, child }))
   const statuses = await createDependencies(dependencies, backend)
   // The output of a failed parent is that of its completed replay.
-  const holders = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.resolvedBy ?? parent]))
-  const holderOf = (parent: JobId): JobId => holders.get(parent) ?? parent
+  const outputIds = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.resolvedBy ?? parent]))
+  const outputJobOf = (parent: JobId): JobId => outputIds.get(parent) ?? parent
   await createDependencies(
     dependencies.flatMap(({ parent, child }) =>
-      holderOf(parent) === parent ? [] : [{ parent: holderOf(parent), child }],
+      outputJobOf(parent) === parent ? [] : [{ parent: outputJobOf(parent), child }],
     ),
     backend,
   )
+  // A missing output counts as expired only if the job completed and `keepResult` limited the life of its output.
   const readable = new Set<JobId>()
-  for await (const { id, state, output, keepResultMs } of eachJob([...new Set(holders.values())], backend))
+  for await (const { id, state, output, keepResultMs } of eachJob([...new Set(outputIds.values())], backend))
     if (state !== 'completed' || output !== null || keepResultMs === null) readable.add(id)
-  rejectIf((parent) => !readable.has(holderOf(parent)))
+  rejectIf((parent) => !readable.has(outputJobOf(parent)))
   return allowMissing ? replays.map((job) => allowingMissing(job, (parent) => states.get(parent) === null)) : replays
 }
 

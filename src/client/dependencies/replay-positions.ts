@@ -1,7 +1,7 @@
 /**
  * A replay in a topic takes the position of its source. That is safe while it waits for the replays of its parents,
- * because they keep the order of the original graph. If another job holds the key of a parent, the replay waits for that
- * job instead. That job can be further back in the partition, so the replay and its descendants go to the end.
+ * because they keep the order of the original graph. If another job holds a parent's unique key, the replay waits for
+ * that job instead. It can be further back in the partition, so the replay and its descendants go to the end.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
@@ -12,6 +12,7 @@ import type { ParentsContext } from './parents.ts'
 import { eachJob, readJobs } from './relatives.ts'
 import { type Job, ReplayDeadlocks } from './replay-deadlocks.ts'
 
+/** Adjusts positions while a graph is stored in stages. Call `apply` before each stage, and `record` after it. */
 export class ReplayPositions {
   readonly #graph: readonly JobDefinition[]
   /** The replays whose children cannot take the positions of their sources. */
@@ -67,6 +68,7 @@ export async function placeReplays(
     const hasChildren = parentIds.has(replay.id) || (replay.children?.length ?? 0) > 0
     const holder = hasChildren ? await keyHolderOf(replay, context.backend) : undefined
     if (holder !== undefined) {
+      // Only checks for a deadlock. `ReplayPositions` moves the jobs once the store has deduplicated the replay.
       if (canBeBlocked(holder, replay)) await deadlocks.jobsToMove(replay, { holder })
       if (!standsIn(holder, replay)) await deadlocks.warnOfWaiter(replay, holder.id, context.warn)
       // Only the root has no parents. If the root is deduplicated, none of its descendants is stored.
@@ -91,7 +93,7 @@ export async function warnOfDroppedReplay(
     await new ReplayDeadlocks([replay], context).warnOfWaiter(replay, holderId, context.warn)
 }
 
-/** Another replay of the same job frees the waiters too, provided that it can start. */
+/** True if `holder` is a replay of the same job and can start. It then releases the jobs that wait for `replay`. */
 const standsIn = (holder: StoredJob, replay: JobDefinition): boolean =>
   holder.replayOf === replay.replayOf && !canBeBlocked(holder, replay)
 

@@ -1,4 +1,4 @@
-/** Turns the messages of entities into ordinary jobs. */
+/** Turns a message to an entity into an ordinary job. Each entity has a sequence, so its messages run in order. */
 import { createHash } from 'node:crypto'
 import { decodeValue } from '../../backends/codec.ts'
 import { invalidArgument } from '../../core/errors.ts'
@@ -11,6 +11,7 @@ import { sequenceOf } from '../../entities/header.ts'
 import { type DefinitionContext, ENQUEUE_OPTIONS, type EnqueueTarget, prepareJob } from '../jobs/enqueue.ts'
 
 const FIXED_DESTINATION = 'the entity decides where its messages go'
+/** The enqueue options that a message cannot have, each with the reason for its error message. */
 const REJECTED_OPTIONS = {
   queue: FIXED_DESTINATION,
   sequence: FIXED_DESTINATION,
@@ -28,6 +29,7 @@ const REJECTED_OPTIONS = {
  */
 export type SendOptions = Omit<EnqueueOptions, keyof typeof REJECTED_OPTIONS>
 
+/** Returns a definition whose jobs carry `address` and join the sequence of that entity. */
 export const addressed = (job: JobContract, address: EntityMessage): JobContract & EnqueueTarget => ({
   ...job,
   sequence: () => sequenceOf(job.type, address.key),
@@ -48,7 +50,7 @@ export function parseSendOptions(options: SendOptions, sequence: string): Enqueu
       throw invalidArgument(option, `is not an option of a message, because ${Reflect.get(REJECTED_OPTIONS, option)}`)
   const { idempotencyKey = null } = options
   if (idempotencyKey === null) return options
-  // One event often concerns several entities. With a key per queue, only the first of them would receive it.
+  // A store scopes idempotency keys to the queue. Adding the sequence lets one event reach several entities.
   const scoped = JSON.stringify([sequence, parseText(idempotencyKey, 'idempotencyKey', LIMITS.idempotencyKeyChars)])
   const fits = scoped.length <= LIMITS.idempotencyKeyChars
   return { ...options, idempotencyKey: fits ? scoped : createHash('sha256').update(scoped).digest('hex') }

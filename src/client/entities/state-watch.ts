@@ -82,6 +82,7 @@ class Watch implements StateWatch, Subscriber {
     if (previous !== undefined && previous?.writtenBy === record?.writtenBy) return
     this.#latest = record
     this.#recordCount += 1
+    // The store omits the state from its reply until another job has written the record.
     this.query = { ...this.address, ...(record && { unlessWrittenBy: record.writtenBy }) }
     this.backoffMs = BACKOFF_FIRST_MS
     this.poller.resetHintBackoff(this.id)

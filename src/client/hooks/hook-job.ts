@@ -15,8 +15,8 @@ export interface HookJobContext {
 }
 
 /**
- * How long the store remembers a hook job, even a deleted one. This covers concurrent resolvers, and a process that dies
- * after it has enqueued the hook job but before it has recorded that.
+ * How long the store deduplicates a hook job, even a deleted one. This covers processes that enqueue it concurrently,
+ * and a process that dies after it has enqueued the hook job but before it has recorded that.
  */
 const DEDUPLICATION_MS = 86_400_000
 

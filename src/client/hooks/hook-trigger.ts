@@ -26,7 +26,10 @@ import { buildHookJob, type HookJobContext } from './hook-job.ts'
 
 export interface HookTriggerContext extends HookJobContext {
   readonly backend: BackendActor
-  /** Unpins the jobs that have no more than `triggerCount` children and triggers. */
+  /**
+   * Lets retention delete the jobs that have at most `triggerCount` children and triggers. The count is 1 for
+   * `HOOK_TRIGGER` alone, and 2 with `HOOK_ENQUEUED_MARKER`.
+   */
   readonly unpin: (ids: readonly JobId[], triggerCount: number) => void
   /** Cancels the attached sub-jobs of a job at every depth. Returns true if all of them have stopped. */
   readonly stopSubJobs: (id: JobId) => Promise<boolean>
@@ -42,6 +45,7 @@ export class HookTrigger implements TriggerHandler {
     this.#context = context
   }
 
+  /** Returns the triggers that must run again later. The `parent` of a trigger is the finished job. */
   async fire(triggers: readonly FiredTrigger[]): Promise<readonly FiredTrigger[]> {
     const [completed, failed] = [new Set<JobId>(), new Set<JobId>()]
     for (const { parent, state } of triggers) (state === 'completed' ? completed : failed).add(parent)
@@ -82,7 +86,7 @@ export class HookTrigger implements TriggerHandler {
   /** Returns false if a sub-job still runs, the queue rejected the hook job, or the input cannot be decoded here. */
   async #enqueue(source: StoredJob, hook: DueHook): Promise<boolean> {
     const { backend, warn } = this.#context
-    // The triggers of a caller sort before the listed page, so only the count includes them.
+    // A job that invoked sub-jobs has `caller` triggers. They sort before the listed page, so only the count has them.
     const mayBeCaller = (source.children?.count ?? 0) > (source.children?.ids.length ?? 0)
     // @guard hook-waits-for-sub-jobs
     if (mayBeCaller && !(await this.#context.stopSubJobs(source.id))) return false

@@ -48,7 +48,7 @@ const RETRY_MS = 5_000
 /** A starting worker searches this many failed jobs of each queue for missed hooks, and ignores older failures. */
 const MISSED = { limit: 100, timeLimitMs: 200, withinMs: 86_400_000, loggedIds: 10 } as const
 
-/** The store may recover from the other errors, so the caller must try again. */
+/** True if the store would refuse the same call again. After any other error, the caller must retry. */
 const isRefusal = ({ code, retryable }: HoldfastError): boolean => !retryable && code !== 'CLOSED'
 
 const hasHooks: DefinitionFilter = ({ hooks }) => hooks !== undefined
@@ -57,6 +57,7 @@ const isAny: DefinitionFilter = () => true
 
 export class LateHooks implements TriggerHandler {
   readonly #context: LateHooksContext
+  /** Stores each late trigger together with `HOOK_TRIGGER`, and returns one job status per pair. */
   readonly #register = batched(async (lateTriggers: readonly Dependency[]) => {
     const dependencies = lateTriggers.flatMap((late) => [{ parent: late.parent, child: HOOK_TRIGGER }, late])
     const { parents } = await this.#context.backend.ask('dependency.create', { dependencies })
@@ -70,10 +71,12 @@ export class LateHooks implements TriggerHandler {
   /** A failed job stays pinned until its retention expires, because only its triggers record that it had hooks. */
   fire(triggers: readonly FiredTrigger[]): Promise<readonly FiredTrigger[]> {
     const completed = triggers.filter(({ state }) => state === 'completed').map(({ parent }) => parent)
+    // A completed job needs neither of its two triggers: the late one and `HOOK_TRIGGER`.
     this.#context.unpin(completed, 2)
     return this.#context.hooks.fire(triggers.filter(({ state }) => state !== 'completed'))
   }
 
+  /** Returns null if the job lacks no hook. Otherwise attaches the hooks and resolves to whether the job may start. */
   beforeStart(job: ClaimedJob, hooks: HookTargets): Promise<boolean> | null {
     const child = lateHookTrigger(job, hooks)
     if (child === null) return null
@@ -91,6 +94,7 @@ export class LateHooks implements TriggerHandler {
     await this.#forEachBatch(ids, hasHooks, (jobs) => this.#attachTo(jobs.filter(({ job }) => !isTerminal(job.state))))
   }
 
+  /** Attaches hooks where an expired lease may finish the job. Returns the counts with the definitions' limits. */
   async beforeExpiry(leases: readonly ExpiredLease[]): Promise<ReadonlyMap<JobId, AttemptCounts>> {
     const fatal = new Map(
       leases.filter((lease) => lease.cancelRequested || isLastChance(lease)).map((lease) => [lease.id, lease]),

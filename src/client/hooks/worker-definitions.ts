@@ -12,6 +12,7 @@ import type { JobId } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 
+/** A worker as its heartbeat describes it. `moreQueues` counts the queues that did not fit in `queues`. */
 export type Publisher = Pick<Heartbeat, 'queues' | 'definitions'> & { readonly moreQueues?: number }
 
 export type DefinitionFilter = (definition: PublishedDefinition) => boolean
@@ -56,7 +57,7 @@ export class WorkerDefinitions {
     return ids.filter((id) => workers.some((worker) => mayServe(worker, queueOf(id))))
   }
 
-  /** Yields, in batches, those of the covered jobs that exist and have a published definition. */
+  /** Yields batches of the jobs that pass `filterCovered`, exist and have a published definition. */
   async *read(ids: readonly JobId[], matches: DefinitionFilter): AsyncGenerator<readonly DefinedJob[]> {
     for (const batch of batchesOf(await this.filterCovered(ids, matches), BATCH_SIZE)) {
       const workers = await this.#publishers()

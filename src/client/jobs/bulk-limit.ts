@@ -28,6 +28,7 @@ export class BatchSizeGuard {
     this.take(payload)
   }
 
+  /** Counts one entry. Throws PAYLOAD_TOO_LARGE if the entries no longer fit. */
   take(payload: Payload): void {
     this.payloadBytes += payload.length
     this.overheadBytes += ENTRY_BYTES

@@ -10,7 +10,7 @@ import { withLane } from '../../core/lane-aliases.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 
-/** Longer than a call is retried by default. */
+/** A completed job that is retained this long outlives the default retries of its enqueue, so a resend finds it. */
 const SAFE_RETENTION_MS = 60_000
 
 export type AcceptedResult = Exclude<EnqueueResult, { readonly outcome: 'refused' | 'misplaced' }>

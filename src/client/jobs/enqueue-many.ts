@@ -36,6 +36,7 @@ export async function enqueueMany(
   if (requests.length > LIMITS.enqueueBatch * 100)
     throw invalidArgument('requests', `at most ${LIMITS.enqueueBatch * 100} entries at once`)
   const { definitions, targetsWithSchema } = prepareAll(requests, context)
+  // Concurrent enqueues for the same sequence must reach the store in the order in which they were called.
   const { earlier, release } = context.callOrder.reserve(definitions)
   try {
     await validateInputs(targetsWithSchema, definitions)
@@ -144,7 +145,8 @@ async function storeGraph(
     stageStart += length
     const jobs = await withExistingParents(positions.apply(stage), results, context)
     for (const [id, result] of await storeStage(jobs, results, debounced, context)) results.set(id, result)
-    // Unless a parent waits for parents of its own, it may have finished before its children were stored.
+    // A parent may have finished before its children were stored, unless it waits for parents of its own. A job in a
+    // sequence can be `waiting` without having parents.
     const mayHaveFinished = (parent: JobId): boolean =>
       sequenced.has(parent) || resultState(results.get(parent)) !== 'waiting'
     const storedSeparately = jobs.filter(({ id }) => !isStoredWithParents(results.get(id)))

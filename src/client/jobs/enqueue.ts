@@ -212,7 +212,10 @@ function withSequence(job: JobDefinition, sequence: string, { entityMessage: ent
 export const parsePriority = (value: unknown): number =>
   parseInteger(value, 'priority', -LIMITS.priority - 1, LIMITS.priority)
 
-/** A stored default value looks like a setting that the producer did not know, so an explicit one needs a record. */
+/**
+ * Records the options that the enqueue explicitly set to their default. A worker could not otherwise tell them from
+ * settings of its job definition that the producer did not know.
+ */
 function withOverrides(job: JobDefinition, target: EnqueueTarget, options: EnqueueOptions): JobDefinition {
   const overrides: Override[] = []
   if (options.timeout !== undefined && job.timeoutMs === null) overrides.push('timeout')

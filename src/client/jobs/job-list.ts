@@ -31,7 +31,10 @@ const OPTIONS = new Set([
   ...['queue', 'state', 'type', 'order', 'limit', 'cursor'],
   ...['key', 'sequence', 'partition', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
-/** Minimum store page size when filtering. Enqueue times of neighbouring jobs can be slightly out of order. */
+/**
+ * Minimum store page size when filtering. Enqueue times can be slightly out of order, so a small page that is beyond
+ * the time range could end the search too early.
+ */
 const PAGE_MIN = 100
 
 /** Marks the cursors of oldest-first pages. With the other order, a store would silently return the wrong jobs. */
@@ -56,9 +59,9 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
   const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(withCurrentNames(options))
   const deadline = clock.monotonic() + withinMs
   const readPage = (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
-    const budget =
+    const timeLimit =
       withinMs === Number.POSITIVE_INFINITY ? {} : { timeLimitMs: Math.max(1, deadline - clock.monotonic()) }
-    return backend.ask('job.list', { ...query, ...budget, limit: pageSize, cursor })
+    return backend.ask('job.list', { ...query, ...timeLimit, limit: pageSize, cursor })
   }
   const isMatch = filter ?? (() => true)
   // Without a filter, the first store page that has any jobs is the result.
@@ -150,7 +153,6 @@ function buildFilter(
   return rules.length === 0 ? null : (job) => rules.every((rule) => rule(job))
 }
 
-/** Returns null unless the value is a string, number or boolean. */
 const toText = (value: unknown): string | null =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : null
 

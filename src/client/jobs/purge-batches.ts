@@ -9,6 +9,7 @@ import type { Engine } from '../../worker/engine.ts'
 
 type Context = Pick<Engine, 'backend' | 'clock'>
 type Selection = Pick<Request<'queue.purge'>, 'queue' | 'states' | 'olderThanMs'>
+/** `hookIds` lists the unfinished hook jobs (`onDead`, `onCancelled`) that the batch has spared. */
 type PurgedBatch = Omit<Reply<'queue.purge'>, 'cursor'> & { readonly hookIds?: readonly JobId[] }
 
 /** Jobs per store call. Each call blocks other clients for a few milliseconds. */
@@ -24,7 +25,7 @@ export async function* purgeBatches(selection: Selection, context: Context): Asy
   const unfinished = { ...selection, states: states.filter((state) => !isTerminal(state)) }
   if (unfinished.states.length > 0) {
     const startedAt = context.clock.monotonic()
-    // The scan does not cover jobs that were enqueued after it began.
+    // The scan misses jobs that are enqueued after it began, so jobs below this age are checked and deleted by id.
     const scannedAgeMs = (): number => Math.ceil(context.clock.monotonic() - startedAt) + IN_FLIGHT_MS
     const hasHooks = await hasHookJobs(queue, context)
     if (!hasHooks) yield* deleteInBulk(unfinished, context, scannedAgeMs)

@@ -58,7 +58,10 @@ export async function removeJob(id: JobId, context: Context & { readonly results
   await warnIfUnfinished(reply, context)
 }
 
-/** Runs the triggers for which the store has kept these finished jobs, and tries again to remove the jobs. */
+/**
+ * A store answers `pending` for a finished job whose triggers (follow-up tasks, such as a failure hook) still need its
+ * record. Runs those triggers, and tries again to remove the jobs.
+ */
 async function removeAfterTriggers(ids: readonly JobId[], context: Context): Promise<readonly RemoveOutcome[]> {
   const { backend, dependencyResolver } = context
   const fired: FiredTrigger[] = []
@@ -68,7 +71,10 @@ async function removeAfterTriggers(ids: readonly JobId[], context: Context): Pro
   return (await backend.ask('job.remove', { ids })).outcomes
 }
 
-/** A store reports the triggers of an unfinished job that it has deleted, as if the job had been cancelled. */
+/**
+ * Warns if an unfinished job was deleted that had hooks, or was a sub-job with sub-jobs of its own. The store lists
+ * such a job in `finishedParents`, as if it had been cancelled.
+ */
 async function warnIfUnfinished(
   { finishedParents = [] }: WithFinishedParents,
   { backend, warn }: Context,

@@ -20,7 +20,7 @@ export interface ReplayContext extends Pick<EnqueueManyContext, 'backend'> {
   readonly definition: Pick<EnqueueManyContext['definition'], 'ulid' | 'payloadBytesMax'>
 }
 
-/** The replay inherits the children of its source, so that its output is retained for those that wait for the source. */
+/** Returns the replay without storing it. It inherits the source's children, so its output is retained for them. */
 export async function buildReplay(
   source: StoredJob,
   options: ReplayOptions,
@@ -48,7 +48,7 @@ export function replayed(
       'queue',
       `the state of this message's entity is in the queue '${source.queue}'. Omit the option`,
     )
-  // In another queue the replay is an ordinary job, so a different topic rejects it.
+  // Only a replay in the same topic keeps the source's partition and position. A different topic rejects the replay.
   const { keyHash, position } = queue === source.queue ? source : {}
   const { deduplication } = source
   const isDeadlinePast = source.deadlineAt !== null && source.deadlineAt <= clock.now()

@@ -94,7 +94,7 @@ class EventWriter {
   readonly #watch: Watch
   readonly #verified: Promise<void>
   readonly #lastEventId: string | null
-  /** The signal of a `Request` stops following its connection once the request is garbage-collected. */
+  /** The whole request is kept, because its signal stops following the connection once it is garbage-collected. */
   readonly #request: WatchRequest
   readonly #timers: Timers
   #attempt: number | null = null

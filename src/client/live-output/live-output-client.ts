@@ -77,6 +77,7 @@ async function readPage(reader: OutputReader, id: JobId, options: LiveOutputOpti
   const entries: OutputEntry[] = []
   for (const stored of page.chunks) {
     const chunk = parseChunk(stored)
+    // A chunk without values marks a suspension of the job, and still takes one position.
     if (chunk.lines.length === 0) position = chunk.end
     while (position < chunk.end && entries.length < limit) entries.push(entryAfter(position++, chunk))
     if (position < chunk.end) break
@@ -84,7 +85,7 @@ async function readPage(reader: OutputReader, id: JobId, options: LiveOutputOpti
   return { entries, more: position < page.last, isFinished: isTerminal(page.state) }
 }
 
-/** Releases the jobs that `output-pin.ts` has pinned, once their grace period is over. */
+/** Keeps a job that `output-pin.ts` has pinned for a grace period, so that viewers can read the end of its output. */
 export const outputTrigger: TriggerHandler = {
   fire: async () => [],
   retain: async (triggers) => triggers.filter(({ finishedAgoMs }) => finishedAgoMs < PIN_GRACE_MS),

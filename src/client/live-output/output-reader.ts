@@ -10,7 +10,7 @@ import { notFound } from '../results/result-outcome.ts'
 import { type Waiter, WatchedJob } from './watched-job.ts'
 
 const POLL_FIRST_MS = 100
-/** Each query can return a page of 1 MB. */
+/** `queriesMax` bounds the size of a reply, because each query can return a page of 1 MB. */
 const POLL_LIMITS: PollLimits = {
   callGapMs: 2,
   retryDelayMs: 250,

@@ -55,6 +55,7 @@ export class Watch implements OutputWatch {
   readonly #reader: OutputReader
   readonly #followed: Followed
   readonly #signal: AbortSignal | undefined
+  /** The number of the last value that this viewer has, or 0 at the start. */
   #position: number
   #chunk: ParsedChunk | null = null
   /** Null until the first `next()`, so that a watch that is never iterated holds nothing. */
@@ -113,7 +114,7 @@ export class Watch implements OutputWatch {
     return this
   }
 
-  /** Returns null if the cache had the answer. */
+  /** Loads what follows `#position`. Returns null if it was cached, and otherwise a promise for the read. */
   #fetchNext(): Promise<void> | null {
     const job = this.#job ?? this.#join()
     const cached = job.find(this.#position)
@@ -149,6 +150,7 @@ export class Watch implements OutputWatch {
     })
   }
 
+  /** Applies the job's final state or the next chunk. A chunk without values marks a suspension, and is skipped. */
   #accept(next: ParsedChunk | WatchEnd): void {
     if (typeof next === 'string') {
       this.state = next

@@ -110,7 +110,7 @@ export class WatchedJob implements Subscriber {
     }
   }
 
-  /** The job existed, and has been deleted. */
+  /** Handles the deletion of the job. A viewer ends normally only if it has received every known value. */
   onRemoved(): void {
     for (const waiter of this.waiters) {
       if (!this.reaches(waiter.position + 1)) waiter.resolve('removed')

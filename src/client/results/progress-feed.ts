@@ -34,6 +34,7 @@ export interface ProgressFeed<Value = unknown> extends AsyncIterableIterator<Val
   [Symbol.asyncIterator](): ProgressFeed<Value>
 }
 
+/** The job to follow. If it is missing, `wasSeen` means that it was deleted, and `mayAppear` that it is uncommitted. */
 export type Followed = Omit<Wait, 'timeoutMs'>
 
 class Feed extends PolledIterator implements ProgressFeed {

@@ -52,7 +52,7 @@ export class ResultHints {
     this.queues.delete(queue)
   }
 
-  /** An awaited job has finished, so the backoff is reset. */
+  /** Call this when a poll has found a change in the job. */
   resetBackoff(id: JobId): void {
     const hints = this.queues.get(queueOf(id))
     if (hints !== undefined) hints.gapMs = GAP_MIN_MS

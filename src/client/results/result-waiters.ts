@@ -20,10 +20,7 @@ const POLL_LIMITS: PollLimits = {
 }
 /** Maximum number of jobs per read that includes outputs, which can be large. */
 const FETCH_BATCH_MAX = 50
-/**
- * States in which a timeout error includes the job's last failure. Queued jobs can be numerous, so they are not read
- * for it.
- */
+/** In these states, a timeout error includes the job's last failure. That extra read is too costly for queued jobs. */
 const MAY_HAVE_FAILED: ReadonlySet<JobState> = new Set(['running', 'retry_wait'])
 /** Time limit for the final poll after a waiter's timeout has passed. */
 const LAST_POLL_MS = 1_000

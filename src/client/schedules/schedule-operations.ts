@@ -115,7 +115,10 @@ export class ScheduleOperations {
     return scheduled
   }
 
-  /** Jobs from before overlap was forbidden, or from a removed schedule with this id, also have to finish before the next tick. */
+  /**
+   * Adds the unfinished jobs that the next tick must wait for, but that `progress` does not list: jobs from before
+   * overlap was forbidden, or from a removed schedule with this id.
+   */
   async #withUntrackedJobs(id: string, current: ScheduleWithRevision | null, schedule: Schedule): Promise<Schedule> {
     const { plan, progress } = schedule
     if (plan.overlap === 'allow' || (current !== null && current.schedule.plan.overlap !== 'allow')) return schedule
@@ -123,7 +126,7 @@ export class ScheduleOperations {
     return { plan, progress: { ...progress, running } }
   }
 
-  /** An ambiguous expression that an earlier release stored for this schedule stays valid, so that an upgraded application still starts. */
+  /** Accepts an ambiguous expression that an older Holdfast version stored, so that an upgraded application starts. */
   async #parseCron(id: string, value: unknown): Promise<string> {
     const warn = (message: string): void =>
       this.#context.logger.warn({ code: 'SCHEDULE_CRON_AMBIGUOUS', schedule_id: id }, message)
@@ -160,7 +163,6 @@ export class ScheduleOperations {
     return template
   }
 
-  /** Lists all schedules, ordered by id. */
   async list(options: ScheduleListOptions = {}): Promise<readonly ScheduleInfo[]> {
     refuseUnknown(options, LIST_OPTIONS, 'options')
     const count = options.next === undefined ? 1 : parseInteger(options.next, 'next', 0, UPCOMING_TICKS_MAX)
@@ -223,7 +225,7 @@ export class ScheduleOperations {
     // A direct enqueue gives the reason why the queue rejected the job.
     const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [manualJob] })).results : []
     requireAccepted(results)
-    // The job is stored, so a failed read must not fail the call.
+    // Only a job in a sequence can start as `waiting`. The job is stored, so a failed read must not fail the call.
     const stored =
       manualJob.sequence === undefined
         ? null

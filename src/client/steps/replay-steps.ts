@@ -20,6 +20,7 @@ import { warnOfStaleResults } from './replay-warnings.ts'
 /** How many names an error lists. */
 const NAMES_MAX = 20
 
+/** Without `resume` or `fromStep`, both fields are absent. Otherwise both are set, even if they are empty. */
 export async function inheritedSteps(
   source: JobId,
   options: ReplayOptions,

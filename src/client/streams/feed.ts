@@ -8,7 +8,7 @@ const PARTITIONS = 8
 const DEFAULT_AGE_MS = 86_400_000
 const DEFAULT_MAX_EVENTS = 1_000_000
 
-/** After this resolves, the new settings apply to every job. */
+/** Stores the settings of the feed. A null setting keeps its stored value. `max` is divided among the partitions. */
 export async function switchFeed(
   backend: BackendActor,
   { isOn, changes, retentionMs, max }: ParsedFeed,

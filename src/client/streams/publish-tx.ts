@@ -50,12 +50,12 @@ function withPartitionHashes({ log, events }: Prepared): readonly TransactionalE
 function publishSync(backend: BackendActor, caller: SynchronousTransaction, prepared: Prepared): Positions {
   const store = transactionalStore(backend, caller)
   const events = withPartitionHashes(prepared)
-  const [event] = events
-  if (event === undefined) return []
+  const [firstEvent] = events
+  if (firstEvent === undefined) return []
   try {
     const positions = runSteps(store.publish(events), caller.execute)
-    if (positions === null) throw noStream(event.stream)
-    store.published?.(event, null)
+    if (positions === null) throw noStream(firstEvent.stream)
+    store.published?.(firstEvent, null)
     return positions
   } catch (error) {
     throw toHoldfastError(store, error)
@@ -69,8 +69,8 @@ async function publishAsync(
 ): Promise<Positions> {
   const store = transactionalStore(backend, caller)
   const events = withPartitionHashes(prepared)
-  const [event] = events
-  if (event === undefined) return []
+  const [firstEvent] = events
+  if (firstEvent === undefined) return []
   try {
     const probing = caller.probe()
     if (probing !== null) await probing
@@ -81,8 +81,8 @@ async function publishAsync(
       await prepared.log.reopen()
       positions = await awaitSteps(store.publish(events), caller.execute)
     }
-    if (positions === null) throw noStream(event.stream)
-    store.published?.(event, caller.onEnd ?? null)
+    if (positions === null) throw noStream(firstEvent.stream)
+    store.published?.(firstEvent, caller.onEnd ?? null)
     await warnIfOutsideTransaction(caller, warn)
     return positions
   } catch (error) {
@@ -90,7 +90,7 @@ async function publishAsync(
   }
 }
 
-/** Creating the stream would block on the caller's transaction, or would not be visible in it. */
+/** The error for a publish that returned null. Creating the stream would block on the transaction or be invisible. */
 const noStream = (stream: string): HoldfastError =>
   new HoldfastError(
     'INVALID_STATE',

@@ -33,9 +33,7 @@ import type { StartWorker } from '../worker-starter.ts'
 import type { StreamLog } from './stream-log.ts'
 import { StreamLoop } from './stream-loop.ts'
 
-/**
- * The job is enqueued first and dead-lettered second. If the process dies in between, the job runs after this delay.
- */
+/** A dead letter is enqueued with this delay and then failed. If the process dies in between, the job runs. */
 const FALLBACK_DELAY_MS = 60_000
 /** Allowance for the fields of an event other than its value. */
 const ENVELOPE_BYTES = 8_192
@@ -144,9 +142,7 @@ export class StreamConsumers {
   }
 }
 
-/**
- * Returns the job definition for a group's dead letters. Throws INVALID_ARGUMENT if the combined names are too long.
- */
+/** Returns the job definition for a group's dead letters. Throws INVALID_ARGUMENT if the names are too long. */
 function deadEventDefinition(stream: string, group: string, settings: ConsumeSettings): JobContract {
   // Each dead letter would produce a new feed event for the same consumer, which could loop forever.
   if (stream === FEED)

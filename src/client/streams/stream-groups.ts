@@ -55,7 +55,6 @@ export class StreamGroups {
   readonly #log: StreamLog
   readonly #backend: BackendActor
   readonly #warn: Warn
-  /** Caches the groups that are known to exist. */
   readonly #knownGroups = new Set<string>()
 
   constructor(log: StreamLog, { backend, warn }: StreamContext) {

@@ -102,7 +102,10 @@ export class StreamLog {
     return streams[0]
   }
 
-  /** The store accepts an event for any partition that exists, so only this comparison reveals an outdated count. */
+  /**
+   * Warns and returns true if the partition count has changed since the last publish. The store accepts an event for
+   * any partition that exists, so only this comparison reveals an outdated count.
+   */
   #warnIfRecreated(partitions: number): boolean {
     const previous = this.#publishedCount
     if (previous === null || previous === partitions) return false

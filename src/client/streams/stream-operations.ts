@@ -1,4 +1,4 @@
-/** Client operations on streams: opening, listing and publishing. */
+/** Client operations on streams: opening, listing, publishing, reading, pruning and deleting. */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readHolder } from '../../actors/streams/lease.ts'
@@ -199,8 +199,8 @@ async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions =
       `the stream ${log.name} has ${partitionCount} partitions. Pass a partition, or use readNext with a group`,
     )
   const partitionNumber = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, partitionCount - 1)
-  const [part] = await groups.read([{ partition: partitionNumber, ...bounds }])
-  return (part?.events ?? []).map((event) => toStreamEvent(event, log.name, decodeForDisplay))
+  const [page] = await groups.read([{ partition: partitionNumber, ...bounds }])
+  return (page?.events ?? []).map((event) => toStreamEvent(event, log.name, decodeForDisplay))
 }
 
 async function prune(log: StreamLog, options: PruneOptions = {}): Promise<PruneResult> {

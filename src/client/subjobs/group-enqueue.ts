@@ -1,4 +1,7 @@
-/** Builds and stores the sub-jobs of one call. Any run of the caller may repeat this, because their ids are fixed. */
+/**
+ * Builds and stores the sub-jobs of one `ctx.invoke` or `ctx.invokeMany` call. Any run of the calling job may repeat
+ * this, because their ids are fixed. `PreparedSubJobs` documents the methods.
+ */
 
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
@@ -65,6 +68,7 @@ export class GroupEnqueue implements PreparedSubJobs {
     // `parseInvokeArguments` has rejected the unavailable options, except for those that are turned off.
     const options = Object.entries(entries[0]?.options ?? {}).filter(([name]) => isAvailable(name))
     refuseUnknown(Object.fromEntries(options), VALID_OPTIONS[method], 'options')
+    // `#build` assigns the ids later.
     const definition = { ...addMiddleware(context.definition, request.workerMiddleware), ulid: () => '' }
     const sizeGuard = new BatchSizeGuard(definition.payloadBytesMax)
     this.#entries = entries.map((entry, index) => {
@@ -137,6 +141,7 @@ export class GroupEnqueue implements PreparedSubJobs {
   #build({ group, inherited, progress }: StoredCall): readonly JobDefinition[] {
     const inheritedIndexes = new Set(inherited.map(([index]) => index))
     const trigger = groupTrigger('subjob', group)
+    // Jobs beyond the concurrency limit wait for this placeholder parent, until `GroupStore.start` releases them.
     const after = { parents: [trigger], onFailure: 'run' } as const
     const saved = decodeProgress(progress)
     return this.#entries
@@ -152,7 +157,7 @@ export class GroupEnqueue implements PreparedSubJobs {
       }))
   }
 
-  /** Saves sending the inputs again, and saves the queue's enqueue rate limit for the missing jobs. */
+  /** Drops the jobs that are stored, so that they are not sent again and do not use up the enqueue rate limit. */
   async #withoutStored(jobs: readonly JobDefinition[]): Promise<readonly JobDefinition[]> {
     const states = await readStates(
       jobs.map(({ id }) => id),

@@ -1,4 +1,4 @@
-/** Reads the outputs and failures of sub-jobs, for the end checkpoint of their call and for a replay of their caller. */
+/** Reads the outputs and failures of the sub-jobs of one `invoke` or `invokeMany` call, for its caller or a replay. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { CallOutcome } from '../../actors/steps/sub-job-service.ts'
 import { decodeValue, encodeValue, sizeOf } from '../../backends/codec.ts'
@@ -36,6 +36,10 @@ async function* readOutputs(
   }
 }
 
+/**
+ * Returns the encoded results in input order, or the failure of the call. `failedId` is a sub-job that is already known
+ * to fail the call. With the option `settle` (`isSettled`), failures become results, as in `Promise.allSettled`.
+ */
 export async function readOutcome(
   call: StoredCall,
   method: InvokeMethod,

@@ -23,6 +23,7 @@ const PAGE = { first: 16, max: 500 } as const
 export class GroupScan {
   /** The first sub-job that was seen to be dead-lettered, cancelled or removed. */
   failedId: JobId | null = null
+  /** True once the job that invoked the group has been signalled to resume. */
   isSignalled = false
   /** The last id that existed when the group's unfinished jobs were cancelled. */
   cancelledThrough: JobId | null = null
@@ -74,14 +75,14 @@ export class GroupScan {
     return startable
   }
 
-  /** Other processes run the triggers of some jobs. Stops at the first page that has a job that is still unfinished. */
+  /** Drops the jobs that finished in other processes. Stops at the first page that still has an unfinished job. */
   async #recheck(statesFor: (ids: readonly JobId[]) => States | Promise<States>): Promise<void> {
-    for (let isConfirmed = false; !isConfirmed && this.#unfinished.size > 0; ) {
+    for (let foundUnfinished = false; !foundUnfinished && this.#unfinished.size > 0; ) {
       const ids = this.#nextToRecheck()
       const states = await statesFor(ids)
       for (const id of ids) {
         this.#unfinished.delete(id)
-        if (this.#track(id, states.get(id) ?? null)) isConfirmed = true
+        if (this.#track(id, states.get(id) ?? null)) foundUnfinished = true
       }
     }
   }

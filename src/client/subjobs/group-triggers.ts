@@ -92,6 +92,7 @@ export class GroupTriggers {
     return scan
   }
 
+  /** Returns false if the caller could not be signalled, so that the triggers run again. */
   async #onSubJobsFinished(group: Group, triggers: readonly FiredTrigger[]): Promise<boolean> {
     const scan = this.#cachedScan(group)
     const ids = triggers.map(({ parent }) => parent)
@@ -103,6 +104,7 @@ export class GroupTriggers {
     return hasFinished(callerState) || !mustResumeCaller(group, scan)
   }
 
+  /** Handles the periodic check of sub-jobs that wait for the concurrency limit, in case their start was lost. */
   async #onPoll(group: Group, waits: readonly Dependency[]): Promise<boolean> {
     const scan = this.#cachedScan(group)
     // A job that is still waiting was not cancelled.
@@ -126,7 +128,7 @@ export class GroupTriggers {
     return true
   }
 
-  /** Returns the state of the caller. */
+  /** Starts or cancels sub-jobs and resumes the caller, as their states require. Returns the state of the caller. */
   async #advance(group: Group, scan: GroupScan, finishedIds: readonly JobId[]): Promise<JobState | null> {
     const store = this.#store
     const known = await store.states([group.caller, ...scan.onFinished(finishedIds)])

@@ -38,6 +38,7 @@ export async function rejectInvokeCycle(call: OrderedCall, backend: BackendActor
       return false
     }
     blocksOtherJobs ||= job.partition !== null || job.sequence !== undefined
+    // A sub-job has a trigger among its children, whose id names its caller. The topmost job has none.
     const trigger = job.children?.ids.find((child) => child.startsWith(SUB_JOB_TRIGGER_PREFIX))
     if (trigger === undefined) return blocksOtherJobs
     const group = parseGroupTrigger(trigger)

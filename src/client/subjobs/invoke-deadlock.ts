@@ -33,6 +33,7 @@ export async function warnOfInvokeDeadlock(group: Group, backend: BackendActor, 
     // After a repartition, the new partitions wait for all old ones.
     return backlogs.filter((each) => each.isOld || each.partition === partition).map(({ head }) => head.id)
   }
+  // A breadth-first search over the jobs that the call waits for. Reaching the caller means that there is a cycle.
   const awaited = new Set(subJobIds(group))
   for (let visited = 0; !awaited.has(group.caller); ) {
     if (visited === awaited.size) return

@@ -19,7 +19,7 @@ export interface ResumeContext extends ResultsContext {
   readonly warn: Warn
 }
 
-/** A call without a result, and what else its caller has stored about it. */
+/** An `invoke` call without a result. `isEnqueued` is true if a checkpoint confirms that all sub-jobs were stored. */
 export interface OpenCall extends StoredCall {
   readonly isEnqueued: boolean
 }
@@ -29,7 +29,7 @@ export interface CallProgress {
   readonly unfinished: readonly SavedSubJob[]
 }
 
-/** Long enough for a reaper to cancel the sub-jobs, and for their handlers' default grace period. */
+/** The wait for sub-jobs to stop. It lets a reaper cancel them, and covers their handlers' default grace period. */
 const STOP_WAIT = { polls: 50, intervalMs: 200 } as const
 /** The limit on the copied progress of one caller, as a multiple of the maximum payload size. */
 const PAYLOADS_MAX = 16
@@ -60,9 +60,9 @@ export class ProgressReader {
         { code: 'SUB_JOB_DELETED', job_id: call.group.caller, step: call.name, count: missing.length },
         `${missing.length} sub-job(s) of the step '${call.name}' were deleted, so the replay repeats their work. Keep the sub-jobs of a failed job until you have replayed it`,
       )
-    // The caller is itself a replay, and may have failed before it enqueued the sub-jobs that it had progress for.
-    const unused = decodeProgress(call.progress)
-    const unfinished = missing.flatMap((id) => this.#count(call, unused.get(indexes.get(id) ?? -1) ?? []))
+    // A caller that is itself a replay may have failed before it enqueued the sub-jobs that it had progress for.
+    const earlier = decodeProgress(call.progress)
+    const unfinished = missing.flatMap((id) => this.#count(call, earlier.get(indexes.get(id) ?? -1) ?? []))
     const stored = [...indexes.keys()].filter((id) => states.get(id) !== null)
     for await (const job of eachJob(await this.#withProgress(stored), backend)) {
       const inherited = await this.#inherit(job.id)

@@ -1,7 +1,6 @@
 /**
  * Client operations on topics: registering, validating jobs, listing, repartitioning and unblocking a partition. The
- * head of a partition is its oldest unfinished job, and the other jobs wait for it. The protocol calls the backlog of a
- * partition a `line`.
+ * head of a partition is its oldest unfinished job, and the other jobs wait for it.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { countOf, membersOf } from '../../actors/topics/partition-assignment.ts'
@@ -55,6 +54,7 @@ export class TopicOperations {
     return this.#context.topics
   }
 
+  /** Applies `changes` and returns all topics. Those in `backlogsOf` include their backlogs, and null selects all. */
   async #describe(changes: readonly TopicChange[], backlogsOf: readonly string[] | null): Promise<readonly Topic[]> {
     const { backend } = this.#context
     const { topics } = await backend.ask('topic.describe', { changes, backlogs: backlogsOf })

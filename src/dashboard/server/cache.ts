@@ -105,7 +105,7 @@ export class DashboardCache {
     return this.#source.now() - at
   }
 
-  /** When the first worker of each release started, oldest release first. */
+  /** The application's versions (the `release` option) with the start of their first worker, oldest first. */
   get releases(): readonly { readonly name: string; readonly at: number }[] {
     return [...this.#releases].map(([name, at]) => ({ name, at })).sort((a, b) => a.at - b.at)
   }

@@ -1,6 +1,6 @@
 /**
- * The interface through which the dashboard and metrics read and change a store. It is declared here and implemented by
- * the client, so that the dashboard does not import the client.
+ * The interface through which the dashboard reads and changes a store. It is declared here and implemented by the
+ * client, so that the dashboard does not import the client.
  */
 import type { Capabilities } from '../../backends/capabilities.ts'
 import type {

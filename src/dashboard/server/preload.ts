@@ -7,6 +7,7 @@ import { toApiParams } from './jobs/job-query.ts'
 export const JOB_PAGE_SIZE = 50
 export const CHART_HOURS = [1, 6, 24, 168]
 
+/** `watched` tells the server that the list is polled, so that its viewers can share one query. */
 export function jobsApiPath(query: URLSearchParams): string {
   const params = toApiParams(query)
   params.set('limit', String(JOB_PAGE_SIZE))

@@ -1,6 +1,4 @@
-/**
- * Builds the dashboard's HTTP responses: JSON bodies, errors with a matching status, and the common security headers.
- */
+/** Builds the dashboard's HTTP responses: JSON bodies, errors with a matching status, and security headers. */
 
 import { type ErrorCategory, type ErrorCode, HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { withLaneKeys } from '../../core/lane-aliases.ts'

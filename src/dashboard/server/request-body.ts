@@ -17,6 +17,7 @@ export const RAW_BODY_FIX = "mount the dashboard before the body parser, or keep
 /** The estimated size of the parsed bodies of all requests in progress. */
 let heapBytesInUse = 0
 
+/** True if the application's body parser consumed the body, and a framework adapter serialized it again. */
 export const wasParsedBefore = ({ headers }: Request): boolean => headers.get(BODY_FORM_HEADER) === 'parsed'
 
 /** Calls `use` with the parsed body, which counts against the process's memory limit until the call has settled. */

@@ -140,7 +140,7 @@ export class DashboardServer {
     return value instanceof Response ? value : jsonResponse(value)
   }
 
-  /** A fraction that the parser has rounded looks like any other number. */
+  /** Warns once. The request cannot be rejected, because a rounded fraction looks like any other number. */
   #warnOfBodyParser(): void {
     if (this.#hasWarnedOfBodyParser) return
     this.#hasWarnedOfBodyParser = true

@@ -1,6 +1,6 @@
 /**
- * Caches the first page of each job list for all of its viewers. An entry is dropped when it expires or when this
- * process handles a write.
+ * Caches query results, such as the first page of a job list, for all viewers. An entry is dropped when it expires or
+ * when this process handles a dashboard write other than an enqueue.
  */
 import type { DataSource } from './data-source.ts'
 

@@ -19,9 +19,7 @@ const PAGE_SIZE = 200
  * same machine.
  */
 const FIRST_PAGE = { size: 50, pauseMs: 200 } as const
-/**
- * One burst lasts at least this long and reads at least this many pages, which covers all dead letters of most stores.
- */
+/** A burst reads until it has reached both limits or the last dead letter. One burst is enough for most stores. */
 const BURST_MS = 500
 const BURST_PAGES = 12
 /** How long a request waits for the first page of a scan. */
@@ -52,6 +50,7 @@ class CauseScanner {
     this.#source = source
   }
 
+  /** Returns the current counts and keeps the scan running. `isOver` is true if they come from a complete pass. */
   async read(): Promise<{ readonly counter: CauseCounter; readonly isOver: boolean }> {
     const now = performance.now()
     this.#activeUntil = now + KEEP_SCANNING_MS
@@ -60,8 +59,8 @@ class CauseScanner {
       this.#scanLoop = null
       this.#firstPage = null
     })
-    // A failure of the first page reaches the caller through `#firstPage`. After a later failure, the next request restarts
-    // the scan.
+    // A failure of the first page reaches the caller through `#firstPage`. After a later failure, the next request
+    // restarts the scan.
     this.#scanLoop.catch(() => {})
     await Promise.race([this.#firstPage, sleep(FIRST_PAGE_WAIT_MS)])
     return { counter: this.#published, isOver: this.#isComplete }

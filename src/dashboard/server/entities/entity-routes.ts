@@ -73,6 +73,7 @@ async function listKeys(ctx: RouteContext): Promise<EntityKeys> {
     nowMs: source.now(),
     entities,
     cursor: isCutShort || visible.length > limit ? (entities.at(-1)?.key ?? null) : null,
+    // A search does not report the keys that it skipped, because that would confirm a guessed prefix.
     hasHiddenKeys: isCutShort || (!isSearch && scanned > visible.length),
   }
 }

@@ -39,6 +39,7 @@ export class GraphBuilder {
   /** The key of the node that shows each job: its own node, or else its group. */
   readonly #keys = new Map<JobId, string>()
   readonly #pending: { readonly job: LinkedJob; readonly isUpstream: boolean }[] = []
+  /** How many more group members this graph may read the state of. */
   #countable = COUNTED_MAX
 
   constructor(reader: Reader) {
@@ -51,6 +52,7 @@ export class GraphBuilder {
     // The loop also visits the entries that it appends.
     for (const { job, isUpstream } of this.#pending) {
       const groups = isUpstream ? upstreamGroups(job) : await downstreamGroups(this.#reader, job)
+      // A job with sub-jobs runs several times, so its duration is measured from its enqueue.
       if (!isUpstream && groups.some(({ kind }) => kind === 'invoke'))
         this.#update(job.id, { startedAt: job.createdAt })
       for (const group of groups) {

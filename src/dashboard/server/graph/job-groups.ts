@@ -10,7 +10,7 @@ import { sharedPage } from '../shared-pages.ts'
 export const COUNTED_MAX = 12_000
 /** Viewers share the states of larger groups for a few seconds. */
 const UNSHARED_MAX = 1_000
-/** If a job has made more calls, all but the latest ones form one group. */
+/** If a job has made more `invoke` or `invokeMany` calls than this, all but the `LATEST_CALLS` form one group. */
 const CALLS_MAX = 6
 const LATEST_CALLS = 3
 

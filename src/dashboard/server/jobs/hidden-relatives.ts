@@ -60,7 +60,7 @@ function restrictExplanation(explanation: Explanation, hidden: ReadonlySet<JobId
   }
 }
 
-/** The keys of a sub-job are redacted only on its own page. */
+/** True if a blocker names a hidden queue or has a key. A sub-job's keys cannot be redacted on its caller's page. */
 function isPrivate(blocker: Blocker, access: Access): boolean {
   if (blocker.kind !== 'sub_jobs') return 'concurrencyKey' in blocker || 'key' in blocker || 'sequence' in blocker
   return !canView(access, blocker.queue) || blocker.blockers.some((each) => isPrivate(each, access))

@@ -114,7 +114,7 @@ export async function showLogs(ctx: RouteContext): Promise<JobLogs> {
   }
 }
 
-/** Lists one page of steps, without their values. */
+/** Lists one page of steps, without their values. Without `from`, it returns the last page. */
 export async function showSteps(ctx: RouteContext): Promise<JobSteps> {
   const { source, query, redact } = ctx
   const limit = intParam(query, 'limit', { min: 1, max: 1_000, fallback: 50 })

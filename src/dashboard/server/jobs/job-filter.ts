@@ -41,7 +41,7 @@ function parseState(word: string): JobState {
 const parsePartition = (text: string): number =>
   parseInteger(/^\d+$/.test(text) ? Number(text) : text, 'partition', 0, PARTITIONS_MAX - 1)
 
-/** Returns null if the parameter is missing. */
+/** Accepts epoch milliseconds, or a duration before now such as `1h`. Returns null if the parameter is missing. */
 function parseTimeParam(query: URLSearchParams, name: 'since' | 'until', nowMs: number): number | null {
   const text = query.get(name)
   if (text === null || text === '') return null

@@ -51,9 +51,7 @@ export async function listJobs(ctx: RouteContext): Promise<Jobs> {
   return { nowMs, filter, ...page, jobs: page.jobs.map((job) => toJobRow(redactRecord(job, redact))), total }
 }
 
-/**
- * True if the filter uses only state, queue and type. Redaction does not affect these, so viewers can share the result.
- */
+/** True if the filter uses only state, queue and type. These are never redacted, so viewers can share the result. */
 const isShareable = ({ states: _states, queue: _queue, type: _type, ...otherFilters }: JobFilter): boolean =>
   Object.keys(otherFilters).length === 0
 

@@ -15,7 +15,10 @@ const PARENT_FAILURE_CODES = new Set(['PARENT_FAILED', 'PARENT_LOST'])
 /** The states of a run that ends in a sleep or in a wait for a signal. */
 const SUSPENSION_STATES = ['queued', 'running', 'scheduled'] as const
 
-/** In the last parameter, `count` is the number of suspensions, and `isLast` is true if the latest run ended in one. */
+/**
+ * Returns each transition with the number of times that the job took it. In the last parameter, `count` is the number
+ * of suspensions, and `isLast` is true if the latest run ended in one.
+ */
 export function transitionsOf(
   job: JobFields,
   attempts: readonly AttemptRecord[],
@@ -34,6 +37,7 @@ export function transitionsOf(
   }
   if (isLast) states.push(...SUSPENSION_STATES)
   const lastState = states.at(-1)
+  // A delayed job that was due when it finished is shown as having passed through `queued`.
   const wasDue = job.finishedAt !== null && job.runAt <= job.finishedAt
   if (isTerminal(job.state) && wasDue && (lastState === 'scheduled' || lastState === 'retry_wait'))
     states.push('queued')

@@ -151,6 +151,7 @@ export class OperationRun {
     const { mark, signal, checkpoint } = run
     const { overMs, askedAt } = this.#input
     const processedCount = checkpoint.done + checkpoint.skipped + checkpoint.failed
+    // Spreads the starts of the replays evenly over `overMs`, beginning at the time of the request.
     const startTime = (index: number): number =>
       askedAt + (overMs * (processedCount + index)) / Math.max(1, checkpoint.total ?? BATCH_SIZE)
     const runAt = overMs === 0 ? undefined : (index: number) => Math.round(startTime(index))

@@ -36,10 +36,7 @@ const OPERATION_JOB = defineJob<OperationInput>('holdfast.operation', {
 const LEASE_MS = 5_000
 const REAP_MS = 1_000
 const CONCURRENCY = 2
-/**
- * How long the request waits for the count of matching jobs. If counting takes longer, the operation counts them
- * itself.
- */
+/** How long the request waits for the count of matching jobs. After that, the operation counts them itself. */
 const COUNT_TIMEOUT_MS = 1_000
 
 const workers = new WeakMap<DataSource, Promise<unknown>>()

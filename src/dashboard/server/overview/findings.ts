@@ -168,8 +168,8 @@ const concurrencyLimitText = ({ policy: { maxInFlight }, counts }: QueueRow): st
   maxInFlight !== null && counts.running.count >= maxInFlight ? `, at its concurrency limit of ${maxInFlight}` : ''
 
 /**
- * Reports job types that ran within the last hour but that no live worker handles now. The usual cause is a release
- * that lacks the handler.
+ * Reports job types that ran within the last hour but that no live worker handles now. The usual cause is a
+ * deployment that lacks the handler.
  */
 function missingHandlerFindings({ queue, ready }: QueueRow, inputs: FindingInputs): readonly WeightedFinding[] {
   const { workers, minutes } = inputs

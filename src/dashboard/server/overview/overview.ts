@@ -1,4 +1,4 @@
-/** `GET overview`: findings, metrics and charts. */
+/** `GET overview`: metrics, charts and findings, which are the problems that need an operator's attention. */
 import { invalidArgument } from '../../../core/errors.ts'
 import { outcomeIn, quantileIn, SERIES_OUTCOMES } from '../../../core/series.ts'
 import type { Overview } from '../../api.ts'
@@ -120,6 +120,7 @@ const slowestTypes = (minutes: Parameters<typeof sumByType>[0]): Overview['slowe
   sumByType(minutes)
     .flatMap(({ type, queue, numbers }) => {
       const p95Ms = quantileIn(numbers, 'run', 0.95)
+      // The first counters are the attempts by outcome. The rest are histograms.
       const count = numbers.slice(0, SERIES_OUTCOMES.length).reduce((sum, each) => sum + each, 0)
       return p95Ms === null ? [] : [{ type, queue, p95Ms, count }]
     })

@@ -38,6 +38,7 @@ export class ReadyHistory {
     for (const { everyMs, maxSamples, samplesByTime } of this.#histories) {
       const intervalStart = Math.floor(at / everyMs) * everyMs
       const previous = samplesByTime.get(intervalStart)
+      // A capped count is charted as the cap, unless this interval already has a higher, exact count.
       const depths = [...ready].map(
         ([queue, depth]) =>
           [queue, Number.isFinite(depth) ? depth : Math.max(COUNT_MAX, previous?.get(queue) ?? 0)] as const,

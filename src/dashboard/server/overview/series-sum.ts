@@ -84,7 +84,6 @@ export function buildCharts(input: ChartInput, now: number): { readonly ended: C
 export const finishedSeries = (input: ChartInput): (number | null)[] =>
   sumPerInterval(input).map((sum) => (sum === null ? null : finishedCount(sum)))
 
-/** Splits the buckets by queue. */
 export function byQueue(buckets: readonly SeriesBucket[]): ReadonlyMap<string, readonly SeriesBucket[]> {
   const queues = new Map<string, { at: number; points: SeriesPoint[] }[]>()
   for (const { at, points } of buckets) {

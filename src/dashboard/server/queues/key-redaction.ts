@@ -18,6 +18,7 @@ export const readStoredTypes = (source: DataSource, queue: string): Promise<read
     return jobs.map(({ type }) => type)
   })
 
+/** Returns a function that gives the text to display for a key of this queue. */
 export async function keyRedactor(
   { source, redact }: RouteContext,
   queue: string,
@@ -46,7 +47,7 @@ export function redactorFor(
   }
 }
 
-/** The reason for a pause often names the key. */
+/** Replaces the key, also in the reason for its pause, which often names it. */
 export function redactKeyUsage<Usage extends KeyUsage>(usage: Usage, redactedKey: string): Usage {
   const { key, pause } = usage
   const reason = pause?.reason?.replaceAll(key, () => redactedKey) ?? null

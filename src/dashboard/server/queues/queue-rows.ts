@@ -28,7 +28,7 @@ export interface Snapshot {
 
 /** Throughput is averaged over this window. */
 export const THROUGHPUT_WINDOW_MS = 300_000
-/** Three heartbeat intervals, because slot usage is only as recent as the last heartbeat. */
+/** A queue counts as crowded out after this wait. It is three heartbeats, because they report the slot usage. */
 const STARVED_MS = 15_000
 const LAST_HOUR = { everyMs: 300_000, spanMs: 3_600_000 } as const
 
@@ -93,9 +93,7 @@ function toQueueRow(stats: CountedQueue, snapshot: Snapshot, buckets: readonly S
   }
 }
 
-/**
- * Estimates the time to drain from the rate at which the backlog shrinks, or from throughput until that rate is known.
- */
+/** Estimates the milliseconds to drain from the rate at which the backlog shrinks, or else from the throughput. */
 function timeToDrain({ count, isMore }: Count, growth: number | null, perSecond: number | null): number | null {
   if (count === 0) return 0
   const drainRate = growth === null ? perSecond : -growth

@@ -8,9 +8,7 @@ import { canView } from '../jobs/job-access.ts'
 import { SharedQuery } from '../shared-query.ts'
 
 const EVERY_MS = 5_000
-/**
- * The time lag is fetched only for this many groups with the highest lag, because it requires reading a whole event.
- */
+/** Only this many groups, highest lag first, get the publish time of their next event. Each needs an event read. */
 const TIME_LAG_GROUPS_MAX = 20
 
 type StreamRows = Streams['streams']
