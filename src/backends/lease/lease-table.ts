@@ -149,6 +149,7 @@ export class LeasePage {
 
   /** Lease thread only. Records that a request sent at `sentAt` renewed the lease. */
   recordRenewal({ slot, generation }: TableLease, sentAt: number): void {
+    // Generation 0 marks the time as invalid while it is being written.
     Atomics.store(this.renewedGenerations, slot, 0)
     this.renewalTimes[slot] = sentAt
     Atomics.store(this.renewedGenerations, slot, generation)

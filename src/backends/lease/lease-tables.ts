@@ -1,5 +1,6 @@
 /**
- * Registers the lease tables of a store's workers with the lease thread, and remembers them for a replacement thread.
+ * Registers lease tables (the shared memory in which each worker lists its leases) with the lease thread. It also
+ * remembers them, so that a restarted thread can take them over.
  */
 import type { LeaseTracking } from '../backend.ts'
 import type { LeaseTerms } from './lease-policy.ts'
@@ -26,6 +27,7 @@ export class LeaseTables {
     return [...this.tables.values()].map((table) => ({ ...table, pages: [...table.pages] }))
   }
 
+  /** Registers an empty table, and returns the handle through which its worker adds pages or removes the table. */
   open(terms: LeaseTerms, scope = 0): LeaseTracking {
     const { post, isReady } = this.options
     this.lastId += 1

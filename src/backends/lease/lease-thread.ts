@@ -56,6 +56,7 @@ export class LeaseThread {
     })
   }
 
+  /** Registers a worker's lease table, and starts the thread if necessary. */
   keep(terms: LeaseTerms, scope?: number): LeaseTracking {
     const tracking = this.tables.open(terms, scope)
     this.start()

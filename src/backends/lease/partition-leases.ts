@@ -17,5 +17,6 @@ export const toLeaseRef = ({ partition, holder, epoch }: PartitionLease): LeaseR
 /** The renewal names the epoch, so it cannot take back a partition that was released or taken over. */
 export function toRenewal({ id: holder, token }: LeaseRef, leaseMs: number): GroupChange {
   const [partition = 0, epoch = 0] = token.split(' ').map(Number)
+  // `from` is required, but has no effect: a renewal never creates the group.
   return { kind: 'hold', partition, holder, leaseMs, epoch, from: 'start' }
 }

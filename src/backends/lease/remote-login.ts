@@ -23,6 +23,7 @@ export class RemoteLogin {
     })
     this.requestLogin()
     const { lastLogin } = this
+    // The first read has no credentials to fall back on, so it keeps waiting.
     if (lastLogin === null) return reply
     const timeoutError = (): Error => new Error('the main loop is blocked')
     return withDeadline(reply, REPLY_TIMEOUT_MS, this.timers, timeoutError).catch(() => lastLogin)

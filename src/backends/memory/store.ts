@@ -198,6 +198,7 @@ export class MemoryStore {
       const { deduplication } = definition
       const duplicate = deduplication === undefined ? null : this.jobKeys.merge(definition, deduplication, resend, now)
       if (duplicate !== null) return duplicate
+      // The store has seen this job before but no longer has it, so the job is reported as completed.
       if (order && this.sequences.hasReceived(queue.name, order.sender, order.firstNumber + index))
         return { outcome: 'created' as const, id: definition.id, state: 'completed' as const }
       const retryAfterMs = queue.limiter?.admit(now) ?? 0
@@ -288,12 +289,14 @@ export class MemoryStore {
 
   private claim(claim: Claim, now: number, resend: boolean): ClaimResult {
     const rows = resend ? this.findResentClaim(claim) : []
+    // A resent claim that finds its jobs returns only those.
     const limit = rows.length > 0 ? rows.length : claim.limit
     const load = new ByteLimit(claim.bytes)
     const deadlined: JobId[] = []
     let dueAt = Number.POSITIVE_INFINITY
     const throttled: Throttle[] = []
     const limited: string[] = []
+    // Without per-queue types, the queue name is irrelevant and one set serves all queues.
     const commonTypes = claim.queueTypes === undefined ? typeSetIn(claim, '') : null
     let more = false
     for (const name of claim.queues) {

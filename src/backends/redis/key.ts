@@ -61,7 +61,7 @@ const SHARED_WITH_TOPIC: readonly string[] = [
 
 /**
  * The keys of one queue, by role. The key list of each script is cached. A topic has separate keys under the same hash
- * tag, so a release without topic support sees an empty queue.
+ * tag, so a Holdfast version without topic support sees an empty queue.
  */
 export class QueueKeys {
   private readonly prefix: string

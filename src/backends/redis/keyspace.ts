@@ -15,7 +15,7 @@ import { optionalText } from './reply.ts'
 export type KeyspaceStep = (servers: RedisServers, namespace: string) => Promise<void>
 
 const STEPS: readonly KeyspaceStep[] = []
-/** The keyspace version of this release. */
+/** The keyspace version that this code reads and writes. */
 export const KEYSPACE_VERSION = STEPS.length + 1
 const LOCK_MS = 30_000
 const LOCK_POLL_MS = 100
@@ -27,7 +27,7 @@ export interface KeyspaceOptions {
   readonly steps?: readonly KeyspaceStep[]
 }
 
-/** Creates or migrates the keyspace. Rejects with STORE_SCHEMA_TOO_NEW if a newer release has already migrated it. */
+/** Creates or migrates the keyspace. Rejects with STORE_SCHEMA_TOO_NEW if a newer Holdfast has migrated it. */
 export async function openKeyspace(servers: RedisServers, options: KeyspaceOptions): Promise<void> {
   const { namespace, steps = STEPS } = options
   const current = steps.length + 1
@@ -38,6 +38,7 @@ export async function openKeyspace(servers: RedisServers, options: KeyspaceOptio
   for (;;) {
     const version = Number(optionalText(await servers.command('GET', key, [key])) ?? current)
     if (version === current) return
+    // The negated comparison also rejects a version that is not a number.
     if (!(version < current)) throw tooNew(version, current)
     await migrateOnce(servers, { ...options, version, steps })
   }

@@ -33,6 +33,7 @@ export class ByteLimit {
   /** Estimates how many of the `requested` jobs still fit, from the average payload size so far. */
   next(requested: number): number {
     if (this.remainingBytes === Number.POSITIVE_INFINITY) return requested
+    // Adding 1 to the average avoids a division by zero when all payloads are empty.
     const estimate =
       this.count === 0 ? FIRST_BATCH_JOBS : Math.floor(this.remainingBytes / (this.totalBytes / this.count + 1))
     return Math.max(1, Math.min(requested, estimate))

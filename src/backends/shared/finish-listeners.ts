@@ -1,6 +1,7 @@
 /**
- * Tracks this process's listeners for finished jobs, and determines the queues in which a message may have finished
- * jobs.
+ * Tracks this process's listeners for finished jobs, stream events and live output, and determines which of them a
+ * message concerns. A listener is registered under a queue's name, or under a "hint": a name that stands for a stream
+ * (`streamHint`) or for the live output of a job (`outputHint`).
  */
 
 import { FEED, type MessageType, outputHint, type Request, streamHint } from '../protocol/index.ts'

@@ -1,7 +1,10 @@
 /**
- * Finds the queues whose waiting workers should be woken after a message: queues in which a finished attempt freed
- * capacity under a limit, and topics whose partitions a worker gave up. Other queues need no hint. Polling covers a
- * lost hint.
+ * Decides which queues' idle workers to wake when a store call may have unblocked jobs that were already queued:
+ *
+ * - An attempt ended in a queue with limits, so another job may now fit under the limit.
+ * - A worker left a partition of a topic (a queue with ordered partitions), so another worker may take it over.
+ *
+ * A wake-up is only a hint. A worker that misses one finds the job on its next poll.
  */
 import type { JobId } from '../../core/job.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
@@ -12,6 +15,10 @@ const NONE: ReadonlySet<string> = new Set()
 const queuesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> =>
   jobs.length === 0 ? NONE : new Set(jobs.map(({ id }) => queueOf(id)))
 
+/**
+ * Returns the queues in which the call may have ended an attempt or given up partitions. The result includes queues
+ * without limits, which the caller may filter out.
+ */
 export function freedQueues<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): ReadonlySet<string> {
   switch (type) {
     case 'job.ackAndClaim':
@@ -21,6 +28,7 @@ export function freedQueues<T extends MessageType>(type: T, request: Request<T>,
     case 'job.cancel': {
       const { ids, force } = request as Request<'job.cancel'>
       const { outcomes } = reply as Reply<'job.cancel'>
+      // Only a forced cancellation ends a running attempt. Otherwise the attempt ends later, with its ack.
       return force ? new Set(ids.filter((_, index) => outcomes[index] === 'cancelled').map(queueOf)) : NONE
     }
     case 'worker.heartbeat':
@@ -30,16 +38,18 @@ export function freedQueues<T extends MessageType>(type: T, request: Request<T>,
   }
 }
 
-/** Returns the queues of topic workers that have stopped competing for partitions. */
+/** Returns all queues of the workers whose heartbeat says that they have stopped claiming from their topics. */
 export function queuesLeftBy({ workers }: Request<'worker.heartbeat'>): ReadonlySet<string> {
+  // An empty `topics` means that the worker has stopped claiming. A worker without topics omits the field.
   const stopped = workers.filter(({ topics }) => topics?.length === 0)
   return stopped.length === 0 ? NONE : new Set(stopped.flatMap(({ queues }) => queues))
 }
 
 /**
- * Returns the shared topics in which a call acknowledged more jobs than it claimed. The next job of a partition may
- * then belong to another worker or need another worker's handler, so idle workers are woken. A call without acks wakes
- * no worker, which prevents workers from waking each other forever over a job that none of them can run.
+ * Returns the shared topics (those that other workers also claim from) in which a call acknowledged more jobs than it
+ * claimed. An ack can unblock the next job of its partition. If the caller did not claim that job, it may be meant for
+ * another worker. A call without acks returns no topics, so that workers cannot wake each other forever over a job that
+ * none of them can run.
  */
 export function topicsToHandOver(
   { acks, claims }: Request<'job.ackAndClaim'>,
@@ -53,13 +63,16 @@ export function topicsToHandOver(
   return [...sharedTopicNames].filter((topic) => countIn(topic, acks) > countIn(topic, claimed))
 }
 
-/** Tracks the queues that this process's claims found to have limits. */
+/**
+ * Chooses the queues to wake for the SQL backends. It learns from claim replies which queues have limits, so that an
+ * ack in a queue without limits costs no wake-up.
+ */
 export class LimitedQueues {
   private readonly queues = new Set<string>()
 
-  /** Updates the set from a claim's reply, then returns the queues whose waiting workers should be woken. */
+  /** Returns the queues whose idle workers should be woken after this call. */
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
-    // Forced cancellations and reaped leases are rare and produce no other hint, so they always wake workers.
+    // Forced cancellations, expired leases and stopping topic workers are rare, so their queues are not filtered.
     if (type !== 'job.ackAndClaim') return [...freedQueues(type, request, reply)]
     this.track(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     const topics = topicsToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
@@ -67,9 +80,11 @@ export class LimitedQueues {
     return [...topics, ...[...freedQueues(type, request, reply)].filter((queue) => this.queues.has(queue))]
   }
 
+  /** Records which of the claimed queues have limits now. A result omits `limited` if none of them has any. */
   private track({ claims }: Request<'job.ackAndClaim'>, { claimResults }: Reply<'job.ackAndClaim'>): void {
     claims.forEach(({ queues }, index) => {
       const limited = claimResults[index]?.limited
+      // The common case: no queue to add, and none to remove.
       if (limited === undefined && this.queues.size === 0) return
       for (const queue of queues) {
         if (limited?.includes(queue) === true) this.queues.add(queue)

@@ -1,12 +1,13 @@
 /**
- * Pure functions that apply changes to a consumer group's positions. Used by the stores that run this logic in
- * TypeScript.
+ * Pure functions that apply changes to a consumer group, for the memory and SQL backends. A group has one position in
+ * each partition of its stream: the last acknowledged offset, and the lease of the consumer that reads the partition.
  */
 import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, StreamPartition } from '../protocol/index.ts'
 import { nextEpoch } from '../rules.ts'
 
 export interface StoredPosition {
   readonly offset: number
+  /** The fencing token of the lease. It increases with each new holder and each seek. */
   readonly epoch: number
   readonly holder: string | null
   /** When the lease expires, on the store's clock. */
@@ -111,6 +112,7 @@ function changePosition(
   }
 }
 
+/** A null `epoch` asks for a new lease. Any other value renews the lease that has this epoch. */
 function leasePartition(
   position: StoredPosition,
   { holder, leaseMs, epoch }: GroupChange & { readonly kind: 'hold' },
@@ -123,6 +125,7 @@ function leasePartition(
   return { ...position, holder, until: now + leaseMs, epoch: leaseEpoch }
 }
 
+/** Converts a stored position for a reply, in which an expired lease has no holder. */
 export function positionOf(position: StoredPosition, now: number): GroupPosition {
   const { offset, epoch, holder, until, crashRecord } = position
   const leased = isLeased(position, now)

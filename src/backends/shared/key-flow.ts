@@ -64,6 +64,9 @@ export function blockedUntil({ rate, pause, bucket }: KeyLimits, now: number): n
   return until > now ? until : null
 }
 
+/**
+ * Returns why the key cannot start a job now, if anything blocks it. `blockedForMs` is null if no end time is known.
+ */
 export function keyBlockerOf(
   { maxInFlight, rate, pause, bucket }: KeyLimits,
   running: number,

@@ -47,7 +47,7 @@ export function bucketUnder(before: RateLimit | null, after: RateLimit | null, b
   return isSame ? bucket : FULL_BUCKET
 }
 
-/** Applies a partial change to the limits. */
+/** Returns the limits after a change, in which null removes a limit and an absent field leaves it unchanged. */
 export function applyLimitChange(limits: QueueLimits, change: Partial<QueueLimits>): QueueLimits {
   const { ratePerKey = limits.ratePerKey ?? null, fair = limits.fair ?? false } = change
   return {
@@ -66,6 +66,7 @@ export const NO_LIMITS: QueueLimits = { maxInFlight: null, rate: null, maxPerKey
 export const limitsClaims = ({ maxInFlight, rate, maxPerKey, ratePerKey = null }: QueueLimits): boolean =>
   maxInFlight !== null || rate !== null || maxPerKey !== null || ratePerKey !== null
 
+/** True if the queue has any limit, on claims or on enqueues, or is fair. */
 export const isLimited = (limits: QueueLimits): boolean =>
   limitsClaims(limits) || limits.enqueueRate !== null || limits.fair === true
 
@@ -97,6 +98,7 @@ export interface ClaimOutcome {
 export function throttleOf({ slots, tokens }: Allowance, outcome: ClaimOutcome): ThrottleReason | null {
   const { requested, granted, hasReady, hasParked } = outcome
   if (granted >= requested || !(hasReady || hasParked)) return null
+  // The queue's own limits had room left, so only the limits of concurrency keys can have held jobs back.
   if (granted < Math.min(slots, tokens)) return hasReady ? null : 'KEY_LIMIT_EXCEEDED'
   return slots <= tokens ? 'IN_FLIGHT_EXCEEDED' : 'RATE_EXCEEDED'
 }

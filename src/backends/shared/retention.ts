@@ -3,7 +3,7 @@
 import type { AttemptRecord } from '../../core/job.ts'
 import type { DeadRetention, RetentionCounts, StateCounts } from '../protocol/index.ts'
 
-/** Returns the retention period for the queue's dead-lettered jobs. */
+/** Returns the retention period for the queue's dead-lettered jobs. Null means forever. */
 export function deadRetentionIn(
   { deadRetentionMs, deadRetentionMsByQueue }: DeadRetention,
   queue: string,
@@ -29,7 +29,7 @@ export const NEWEST_ATTEMPTS = 50
 
 /**
  * Returns the finished attempts to show, in order. `prunedCount` is the number of attempts after the first ones that are
- * no longer stored. Workers of an older release store every attempt, so `history` may exceed the limits.
+ * no longer stored. Workers of an older version store every attempt, so `history` may exceed the limits.
  */
 export function trimHistory(history: readonly AttemptRecord[], prunedCount = 0): readonly AttemptRecord[] {
   const surplus = Math.max(0, history.length - FIRST_ATTEMPTS - NEWEST_ATTEMPTS)

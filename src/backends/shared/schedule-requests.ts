@@ -28,6 +28,7 @@ export function batchesOf(changes: readonly ScheduleChange[]): readonly (readonl
   return batches
 }
 
+/** A schedule without a next check time is never due. */
 const checkAtOf = ({ checkAt }: StoredSchedule): number => checkAt ?? Number.POSITIVE_INFINITY
 
 /** Filters, sorts and limits the schedules as the query specifies. */

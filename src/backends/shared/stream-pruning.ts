@@ -1,6 +1,6 @@
 /**
  * Computes how many events one prune call removes from each partition, and how many of those each consumer group
- * misses. Used by the stores that run this logic in TypeScript.
+ * misses.
  */
 import { FEED, type Reply, type StreamPartition, type StreamPrune, type StreamRetention } from '../protocol/index.ts'
 
@@ -31,6 +31,7 @@ export class PruneCounter {
   take({ partition, first, end, firstYoung, groups }: PrunedPart): number {
     const { through, events, force, limit } = this.request
     const acknowledgedByAll = force ? end : Math.min(end, ...groups.map(({ offset }) => offset))
+    // An event has expired if any of the three rules selects it: by offset, by count or by age.
     const lastExpired = Math.max(through?.[partition] ?? 0, events === null ? 0 : end - events, firstYoung - 1)
     const prunable = Math.max(0, Math.min(acknowledgedByAll, lastExpired) + 1 - first)
     const count = Math.min(prunable, limit - this.removed)

@@ -1,7 +1,7 @@
-/** Serializes a worker's heartbeat for storage. Unreadable records, such as those of a newer release, are skipped. */
+/** Serializes a worker's heartbeat for storage. Unreadable records, such as those of a newer version, are skipped. */
 import type { Heartbeat, StoredWorker } from '../protocol/index.ts'
 
-/** The stored names of two fields, which every release reads. */
+/** Queues used to be called lanes. The stored fields keep those names, so that older versions can read them. */
 const STORED_NAME = { queues: 'lanes', moreQueues: 'moreLanes' } as const
 
 export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {

@@ -10,7 +10,7 @@ import type { Payload } from '../../core/job.ts'
 import type { Codec } from '../../core/values/codec.ts'
 import { FORMAT_MARKER } from './kind.ts'
 
-/** A format version that releases without codecs do not know, so they ask for an upgrade. */
+/** Holdfast versions without codec support do not know this format version, so they ask for an upgrade. */
 const ENVELOPE_VERSION = 2
 const TEXT = 0
 const BINARY = 1
@@ -18,7 +18,7 @@ const BINARY = 1
 /** The codec's error message for each payload that it has failed to decode. */
 const decodeErrors = new WeakMap<Uint8Array, string>()
 
-/** Above the backend, a payload is still wrapped only if this process cannot decode it. */
+/** True if the payload is in an envelope. After `unwrapPayload`, that means that this process cannot decode it. */
 export const isWrapped = (payload: Payload | null): boolean =>
   typeof payload !== 'string' && payload?.[0] === FORMAT_MARKER && payload[1] === ENVELOPE_VERSION
 
@@ -78,6 +78,7 @@ function withPrefix(prefix: readonly number[], bytes: Uint8Array): Uint8Array {
 
 function requireBytes(result: unknown, method: keyof Codec): Uint8Array {
   if (types.isUint8Array(result)) return result
+  // The promise of an async codec is discarded, and must not cause an unhandled rejection.
   if (types.isPromise(result)) result.catch(() => undefined)
   throw new TypeError(`${method}() must return a Uint8Array synchronously`)
 }

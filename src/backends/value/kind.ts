@@ -11,7 +11,7 @@ export const FORMAT_MARKER = 0xc1
 /** Version 2 is taken by `envelope.ts`. */
 export const FORMAT_VERSION = 1
 
-/** The types that every release can read. */
+/** The types that every version of Holdfast can read. */
 export const KIND = { undefined: 1, date: 2, bigint: 3, bytes: 4, buffer: 5, number: 6, utf16: 7 } as const
 export const LAST_UNMARKED_KIND = 7
 
@@ -44,6 +44,7 @@ export interface Extension {
 
 export const UNDEFINED: Extension = { kind: KIND.undefined, data: '' }
 
+/** The built-in getter for a typed array's class name. It works across realms, and returns undefined for a DataView. */
 const typedArrayName = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Uint8Array.prototype), Symbol.toStringTag)
   ?.get as (this: unknown) => string | undefined
 

@@ -132,9 +132,10 @@ export class Reader {
     return text
   }
 
-  private checkContainer(depth: number, parts: number): void {
+  /** Each item takes at least one byte, so a count above the remaining bytes cannot be valid. */
+  private checkContainer(depth: number, itemCount: number): void {
     if (depth >= VALUE_DEPTH_MAX) corrupt('the value exceeds the nesting limit')
-    if (parts > this.bytes.length - this.offset) corrupt('the value is truncated')
+    if (itemCount > this.bytes.length - this.offset) corrupt('the value is truncated')
   }
 
   private readArray(length: number, depth: number): unknown[] {

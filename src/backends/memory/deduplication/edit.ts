@@ -18,6 +18,7 @@ export function edit(store: StoreAccess, { id, runAt, delayMs, ...fields }: JobE
   return { outcome: 'edited', state: row.state }
 }
 
+/** A suspension resets the attempt count and adds nothing to the history, so it needs its own check. */
 function hasStarted({ state, view }: JobRow): boolean {
   const wasSuspended = (view.steps?.awaits ?? null) !== null
   return state === 'running' || isTerminal(state) || view.history !== null || wasSuspended

@@ -17,7 +17,10 @@ type Debounce = Extract<Deduplication, { readonly kind: 'debounce' }>
 interface KeyHolders {
   owner: JobRow
   followUp: JobRow | null
-  /** The greatest applied job id of each sender, least recent sender first. */
+  /**
+   * The greatest job id that was applied for each enqueuing client, least recent client first. A resent enqueue with an
+   * id up to this one is ignored, so that it cannot overwrite a newer payload.
+   */
   readonly senders: Map<string, JobId>
 }
 

@@ -1,6 +1,6 @@
 /**
- * Schedules repeated checks of jobs with exponential backoff: children that poll their parents, and expired parents
- * that wait for their children.
+ * Schedules repeated checks of jobs with exponential backoff. A waiting child polls whether its parents have finished.
+ * A parent whose retention has ended is checked until its children no longer need it.
  */
 import type { JobId } from '../../../core/job.ts'
 import { POLL_BACKOFF } from '../../protocol/index.ts'

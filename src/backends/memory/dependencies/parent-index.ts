@@ -1,6 +1,7 @@
 /**
  * Indexes the children of each parent in the memory store, and tracks which of them have been notified. An entry
- * protects its parent from retention, and outlives a removed parent until all children have been notified.
+ * protects its parent from retention, and outlives a removed parent until all children have been notified. A child can
+ * also be a trigger: an action, such as enqueuing a failure hook, that runs when the parent finishes.
  */
 import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../../core/job.ts'
 import { isTrigger, needsRecord } from '../../../core/trigger.ts'
@@ -130,6 +131,10 @@ export class ParentIndex {
     return this.pendingParents.size > 0 || this.expiring.isDue(now)
   }
 
+  /**
+   * Applies the caller's progress: the children that it has notified, and the parents whose children have all finished
+   * (`forget`). Returns the parents that still have children to notify, and those that retention is waiting to remove.
+   */
   due(
     { notified, forget, finishedChildren, limit }: Request<'dependency.due'>,
     now: number,
@@ -138,6 +143,7 @@ export class ParentIndex {
     for (const [index, parent] of forget.entries()) {
       const entry = this.entries.get(parent)
       const count = entry === undefined ? 0 : entry.pending.size + entry.notified.size
+      // A higher count means that a child was added after the caller checked, and it still needs the parent.
       if (count <= (finishedChildren?.[index] ?? count)) this.drop(parent)
     }
     const expiring = this.expiring.take(now, limit).map((parent) => ({

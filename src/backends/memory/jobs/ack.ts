@@ -46,7 +46,8 @@ export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
   }
   const { kind } = ack
   if (ack.update !== undefined) applyUpdate(row, ack.update, now)
-  // This includes a requeue that a reaper decided on before the cancellation was requested.
+  // After a cancellation request, an ack that would let the job run again cancels it instead. That includes a requeue
+  // that a reaper decided on before the request.
   if (row.run.cancelRequested && kind !== 'complete' && kind !== 'dead' && kind !== 'cancel') {
     const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
     finish(row, { ...ack, kind: 'cancel', failure }, now)
@@ -62,6 +63,7 @@ export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
 
 type AckOfKind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
 
+/** Returns a job to its queue without using an attempt. With `delayMs`, no signal wakes the job early. */
 function release(row: JobRow, ack: AckOfKind<'release'>, now: number): void {
   if (ack.started) recordAttempt(row, now, { outcome: 'released', durationMs: ack.durationMs, failure: null })
   row.move(ack.delayMs === undefined ? 'release' : 'wait', now)

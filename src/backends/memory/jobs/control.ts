@@ -100,6 +100,7 @@ export function promote(store: StoreAccess, { ids }: Request<'job.promote'>, now
     if (row === undefined) return 'not_found' as const
     if (row.state !== 'scheduled' && row.state !== 'retry_wait') return 'invalid_state' as const
     const { steps } = row.run
+    // A suspended job also needs its wait ended, or it would suspend again as soon as it runs.
     if (row.state === 'scheduled' && steps !== null && steps.awaits !== null) steps.wake(now)
     makeDue(store, row, now)
     return 'promoted' as const

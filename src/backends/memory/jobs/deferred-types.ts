@@ -82,7 +82,10 @@ export class DeferredTypes {
     return this.queues.get(type)?.rows() ?? []
   }
 
-  /** Records that no live worker handles the type, and returns whether that has been so for too long. */
+  /**
+   * Records that no live worker handles the type, and returns whether that has lasted for `deadAfterMs`. The period
+   * restarts after a long gap between reports, because a worker may have handled the type in the meantime.
+   */
   reportUnhandled(type: string, { maxReportGapMs, deadAfterMs }: TypeReport, now: number): boolean {
     const previous = this.unhandled.get(type)
     const since = previous === undefined || now - previous.reportedAt > maxReportGapMs ? now : previous.since

@@ -61,6 +61,7 @@ export class Queue {
   }
 
   private addReady(row: JobRow): void {
+    // A topic keeps its jobs in its partitions instead.
     if (this.topic !== null) return
     if (this.limiter?.isFair === true) this.limiter.index.add(row)
     else this.ready.push(row)
@@ -133,6 +134,7 @@ export class Queue {
   /** Returns whether the queue would accept all of these jobs that are addressed to it. */
   hasCapacityFor(jobs: readonly JobDefinition[], now: number): boolean {
     const queueJobs = jobs.filter(({ queue }) => queue === this.name)
+    // A topic accepts only jobs with an ordering key, and a plain queue only jobs without one.
     if (queueJobs.some(({ keyHash }) => (keyHash !== undefined) !== (this.topic !== null))) return false
     return queueJobs.length <= (this.limiter?.capacityAt(now) ?? queueJobs.length)
   }

@@ -55,7 +55,7 @@ class RunData {
   steps: CheckpointStore | null = null
   /** The number of attempts that were dropped from the history. */
   leftOut = 0
-  /** The job that a debounced follow-up was created behind. */
+  /** For a debounced job, the earlier job with the same key that had to finish first. */
   followUpOf: JobId | null = null
 
   constructor({ maxAttempts, retry }: JobDefinition) {
@@ -74,13 +74,13 @@ function flatten(text: Payload): void {
 }
 const ANYTHING = /^/
 
-/** A mutable job record, referenced by the store's map and by its queue's orders. */
+/** A mutable job record, referenced by the store's map and by its queue's heaps. */
 export class JobRow implements Member {
   readonly createdAt: number
   state: JobState
   updatedAt: number
   runAt: number
-  /** Incremented on every state change, which invalidates the row's earlier entries in the queue's orders. */
+  /** Incremented on every state change, which invalidates the row's earlier entries in the queue's heaps. */
   version = 0
   /**
    * The row's version when a claim last set it aside, because its concurrency key was blocked (parked) or the worker
@@ -155,7 +155,7 @@ export class JobRow implements Member {
     this.run.followUpOf = followUpOf
   }
 
-  /** Changes a row that has not started. This invalidates its entries in the queue's orders. */
+  /** Changes a row that has not started. This invalidates its entries in the queue's heaps. */
   redefine(definition: JobDefinition, runAt: number, now: number): void {
     this.page?.count(this, -1)
     this.definition = definition

@@ -62,7 +62,6 @@ export function readStates(
   }
 }
 
-/** Converts a row to a claimed job. */
 export function toClaimedJob(row: JobRow, now: number): ClaimedJob {
   const { definition, run } = row
   return {
@@ -177,7 +176,10 @@ export function toExpiredLease({ definition, run }: JobRow, now: number): Expire
   }
 }
 
-/** Counts the ready jobs ahead of this one, up to `limit`. Returns null if it is not ready, or is ordered by a key. */
+/**
+ * Counts the ready jobs ahead of this one, up to `limit`. Returns null if the job has no fixed position: it is not
+ * queued, has a concurrency key, was set aside by a claim, or is in a topic or a fair queue.
+ */
 export function queuePositionOf(
   row: JobRow | undefined,
   queues: ReadonlyMap<string, Queue>,

@@ -2,6 +2,8 @@
  * Indexes ready jobs by concurrency key. A fair queue keeps all its ready jobs here. Any other queue parks only the
  * jobs that a claim skipped because their key was blocked.
  *
+ * In a fair queue, keys take turns to start jobs. A lower turn number goes first.
+ *
  * The jobs of one key and type form a group. Each type has a heap of the groups that may start a job, ordered by their
  * turn in a fair queue and by their first job otherwise. A blocked group leaves its heap until `unblock`, so a claim
  * visits neither blocked keys nor keys that have only jobs of other types.
@@ -45,7 +47,7 @@ class Group {
 
 class TypeGroups {
   heap = new Heap<Rank>([], byRank)
-  /** Includes groups that were unblocked or removed since. They are dropped when they reach the end. */
+  /** A stack of blocked groups. `hasBlocked` pops those that have since been unblocked or removed. */
   blocked: Group[] = []
   size = 0
   /** True once a claim has skipped these jobs because its worker had no handler for them. */

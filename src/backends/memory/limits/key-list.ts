@@ -1,4 +1,4 @@
-/** Answers `key.list` in the memory store. Keys are listed in ascending order. */
+/** Lists the concurrency keys of a queue in the memory store, in ascending order, with their usage and settings. */
 import { invalidArgument } from '../../../core/errors.ts'
 import { KEY_WAITING_MAX, type KeyQuery, type KeyUsage, type Reply } from '../../protocol/index.ts'
 import { NO_LIMITS } from '../../shared/limits.ts'
@@ -48,6 +48,7 @@ export function listKeys(queue: Queue | undefined, query: KeyQuery, { running, n
   return { keys: page.map(usageOf), cursor, isPartial }
 }
 
+/** Pages through the keys that have settings and returns the paused ones, so a page may be short or empty. */
 function listPausedKeys(queue: Queue | undefined, query: KeyQuery, state: StoreState): Reply<'key.list'> {
   const { keys: limits } = queue?.limiter ?? new Limiter(NO_LIMITS)
   const { page, cursor } = pageOf(limits.configuredKeys(state.now), query)
@@ -63,6 +64,7 @@ function pageOf(keys: Iterable<string>, { cursor, limit }: KeyQuery) {
   return { page, cursor: remaining.length > page.length ? `${CURSOR_PREFIX}${page.at(-1)}` : null }
 }
 
+/** Returns the key after which the page starts. `NO_KEY` is empty, so it sorts before every real key. */
 function parseCursor(cursor: string | null): string {
   if (cursor === null) return NO_KEY
   if (cursor.startsWith(CURSOR_PREFIX)) return cursor.slice(CURSOR_PREFIX.length)

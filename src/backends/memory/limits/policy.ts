@@ -1,4 +1,4 @@
-/** Sets and reads queue policies in the memory store. */
+/** Sets and reads the policy of a queue (its pause and limits) in the memory store. */
 
 import type { PolicyChange, QueuePolicy, QueueUsage, Reply } from '../../protocol/index.ts'
 import { activePause, keyRateOf, pauseAfter } from '../../shared/key-flow.ts'
@@ -21,6 +21,7 @@ export function policyOf(queue: Queue, now: number): QueuePolicy[] {
   return [{ queue: queue.name, paused: true, pause, ...limits }]
 }
 
+/** Returns whether the queue, and each of these concurrency keys, is paused or has a rate limit. */
 export function restrictionsOf(
   queue: Queue | undefined,
   keys: readonly string[],
@@ -36,6 +37,7 @@ export function restrictionsOf(
   }
 }
 
+/** Returns how much of its limits a queue uses. `parked` includes jobs that claims skipped for lack of a handler. */
 export function usageOf(
   name: string,
   queue: Queue | undefined,

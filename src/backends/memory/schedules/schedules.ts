@@ -27,6 +27,7 @@ export class Schedules {
     enqueue: (jobs: readonly JobDefinition[]) => boolean,
   ): ScheduleOutcome {
     const revision = this.records.get(id)?.revision ?? null
+    // The schedule is already in the requested state, as after a resend, so the jobs are not enqueued again.
     if (revision === (newRecord?.revision ?? null)) return 'applied'
     // @guard memory-schedule-checks-revision
     if (revision !== expectedRevision) return 'conflict'

@@ -1,4 +1,4 @@
-/** The entity records of the memory store. */
+/** The entities of the memory store. An entity is keyed state that jobs write. Its kind is its queue and name. */
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EntityKind, EntityWrite, Reply, Request, StoredEntity } from '../../protocol/index.ts'
 
@@ -12,6 +12,7 @@ const compareBytes = (left: string, right: string): number => Buffer.compare(Buf
 export class Entities {
   private readonly recordsByKind = new Map<string, KindRecords>()
 
+  /** Stores the state that a completed job wrote. A null `content` deletes the entity. */
   write({ id, queue }: JobDefinition, { name, key, content }: EntityWrite, now: number): void {
     const kind = kindId({ queue, name })
     const records = this.recordsByKind.get(kind) ?? { queue, name, byKey: new Map() }
@@ -21,6 +22,7 @@ export class Entities {
     else this.recordsByKind.set(kind, records)
   }
 
+  /** The state is left empty if the job `unlessWrittenBy` wrote it, because the caller then has it already. */
   get({ queries }: Request<'entity.get'>, nowMs: number): Reply<'entity.get'> {
     const entities = queries.map((query) => {
       const entity = this.recordsByKind.get(kindId(query))?.byKey.get(query.key) ?? null

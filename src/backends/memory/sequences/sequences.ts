@@ -1,4 +1,8 @@
-/** The sequences and enqueue receipts of the memory store. `sequence-messages.ts` states the rules. */
+/**
+ * The sequences and enqueue receipts of the memory store. A sequence runs the jobs with one key one at a time, in
+ * order. A sender numbers its jobs, and its receipt holds the last number that a queue accepted, which identifies a
+ * resend even after the job was removed. `sequence-messages.ts` states the rules.
+ */
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
 import type { StoreAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'
@@ -7,7 +11,7 @@ interface Sequence {
   head: JobRow
   /** The jobs behind the head, in order. */
   readonly waiting: Set<JobRow>
-  /** A new iterator would have to skip the deleted entries at the front of the set again for every job. */
+  /** Yields the next job of `waiting`. It is reused, because a new iterator would rescan the set's deleted entries. */
   readonly cursor: Iterator<JobRow, undefined>
 }
 

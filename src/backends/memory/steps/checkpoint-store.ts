@@ -1,6 +1,6 @@
 /**
- * The checkpoints and signals of one job in the memory store. It is created on first use and removed with the job's run
- * data.
+ * The checkpoints (stored step results) and unread signals of one job in the memory store. The store is created on
+ * first use and removed with the job.
  */
 import type { JobId } from '../../../core/job.ts'
 import {
@@ -26,6 +26,9 @@ export class CheckpointStore {
   signals: StoredSignal[] = []
   private readonly signalKeys = new Set<string>()
 
+  /**
+   * Appends checkpoints, and removes the signals that they consumed. A resent checkpoint is recognized by its number.
+   */
   store(entries: readonly Checkpoint[], at: number): void {
     for (const { number, head, value, takes: consumedSignal } of entries) {
       if (number <= (this.steps.at(-1)?.number ?? 0)) continue

@@ -146,13 +146,13 @@ export class TopicPartitions {
     return [...this.oldPartitions.filter(isRequested), ...this.currentPartitions.filter(isRequested).filter(isOpen)]
   }
 
-  describe(now: number, isRequested: boolean): Topic {
+  describe(now: number, withBacklogs: boolean): Topic {
     const { topic, isDraining } = this
     const counts = {
       partitions: this.currentPartitions.length,
       partitionsBefore: isDraining ? this.oldPartitions.length : null,
     }
-    if (!isRequested) return { topic, ...counts }
+    if (!withBacklogs) return { topic, ...counts }
     const backlogs = [...this.oldPartitions, ...this.currentPartitions].flatMap((partitionQueue) =>
       describeBacklog(partitionQueue, this.oldPartitions.includes(partitionQueue), now),
     )

@@ -6,6 +6,10 @@ import type { StoreAccess } from '../jobs/control.ts'
 import type { Queue } from '../jobs/queue.ts'
 import { TopicPartitions } from './topic.ts'
 
+/**
+ * Applies the changes, then returns all topics. A queue with unfinished jobs cannot become a topic, because those jobs
+ * have no partition. `backlogs` selects the topics whose partitions are listed too, and null selects all.
+ */
 export function describeTopics(
   store: StoreAccess,
   { changes, backlogs: detailedTopics }: Request<'topic.describe'>,

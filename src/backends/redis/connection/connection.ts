@@ -189,8 +189,8 @@ export class Connection {
 }
 
 /**
- * An old server rejects HELLO but still reports its version. A server at maxclients also replies `ERR`, but nothing
- * after.
+ * True for a permanent `ERR` reply, such as that of an old server to HELLO. A server at maxclients also replies `ERR`,
+ * but that error is retryable.
  */
 function isUnknownCommand(error: unknown): boolean {
   return replyWordOf(error) === 'ERR' && isFinal(error)
@@ -229,6 +229,7 @@ function driverOptions(options: RedisOptions, timeoutMs: number): RedisOptions &
     disableClientInfo: true,
     protocol: 2,
     replyMapping: 'legacy',
+    // One unreachable Sentinel must leave time to try the others.
     connectTimeout: isSentinel ? timeoutMs / 4 : timeoutMs,
     // Destroy the socket immediately instead of waiting for the server to close it.
     disconnectTimeout: 0,

@@ -35,10 +35,7 @@ function newAttempt(): Attempt {
 }
 
 export interface ConnectionEvents {
-  /**
-   * Called after each handshake, before any command is sent. `hasServerChanged` is true if the server changed since the last
-   * one.
-   */
+  /** Called after each handshake, before any command is sent. `hasServerChanged` reports a restart or failover. */
   onReady?(report: ServerReport, hasServerChanged: boolean): void
   onLost?(): void
   /** Receives the messages of a subscribed channel. */

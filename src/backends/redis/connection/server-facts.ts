@@ -29,6 +29,7 @@ export function readReport(info: RedisReply, appendFsync: RedisReply): ServerRep
     compatibleVersion: text('redis_version'),
     runId: text('run_id'),
     replicationId: text('master_replid'),
+    // `master_replid2` is the previous replication id, or all zeros if there is none.
     ...(/[^0]/.test(text('master_replid2')) && { isPromoted: true }),
     // Services behind a proxy may omit the role. If such a server is a replica, it rejects writes anyway.
     isPrimary: text('role') === 'master' || text('role') === '',

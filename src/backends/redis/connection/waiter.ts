@@ -1,6 +1,6 @@
 /**
  * Runs the store's single blocking pop on a dedicated connection, which is opened on first use and then maintained. If
- * the server does not reply in time, the socket is dropped. An interrupted pop rejects, and the caller backs off.
+ * the server does not reply in time, the socket is dropped. A failed pop rejects, and the caller backs off.
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import { closed, replyWordOf } from './errors.ts'
@@ -33,6 +33,7 @@ export class Waiter {
     return this.isBlocked && this.connection?.isReady === true
   }
 
+  /** Returns null if the pop timed out, or if the server interrupted it with UNBLOCKED. */
   async pop(lists: readonly string[], timeoutMs: number): Promise<Popped | null> {
     if (this.isBusy) throw new HoldfastError('INTERNAL', 'a blocking pop is already in flight')
     this.isBusy = true

@@ -38,6 +38,7 @@ export function targetOf(location: RedisLocation, endpoint?: Endpoint): Target {
   }
   const { host, port } = endpoint ?? endpoints[0] ?? { host: 'localhost', port: 6379 }
   const server = driver.path ?? addressOf({ host, port })
+  // `name` applies only to Sentinel, and `ClusterNodes` has already applied `natMap` to the address of a node.
   const { name: _, natMap: __, ...options } = driver
   return { login, database, server, driver: () => ({ ...options, ...withServerName(options.tls, host), host, port }) }
 }

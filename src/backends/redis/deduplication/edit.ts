@@ -23,6 +23,7 @@ export async function edit(
 ): Promise<Reply<'job.edit'>> {
   const parsedId = localId(id)
   if (parsedId === null) return { outcome: 'not_found' }
+  // An empty argument leaves its field unchanged.
   const args = [
     parsedId.local,
     payload === undefined ? '' : valueArgument(payload),

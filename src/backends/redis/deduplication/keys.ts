@@ -6,19 +6,24 @@ import type { Reply, Request } from '../../protocol/index.ts'
 import { listOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 
-/** The field of a key in the `dedupe` hash. A job type contains no line feed, so two keys never share a field. */
+/**
+ * The field of a key in the `dedupe` hash. Unique and debounced jobs share their keys, and throttles have their own. A
+ * job type contains no line feed, so the parts are unambiguous.
+ */
 const dedupeField = (kind: Deduplication['kind'], type: string, key: string): string =>
   `${kind === 'throttle' ? RuleKind.THROTTLE : RuleKind.UNIQUE}\n${type}\n${key}`
 
+/** Encodes `<kind><period or wait> <max wait> <sender>`. Only a debounce has the last two, but their spaces remain. */
 function packRuleSettings(rule: Deduplication, mayBeResent: boolean): string {
   if (rule.kind === 'debounce')
     return `${mayBeResent ? RuleKind.DEBOUNCE_RESEND : RuleKind.DEBOUNCE}${rule.waitMs} ${rule.maxWaitMs ?? ''} ${rule.sender}`
   return rule.kind === 'throttle' ? `${RuleKind.THROTTLE}${rule.forMs}  ` : `${RuleKind.UNIQUE}0  `
 }
 
-/** Adds the deduplication rule to a job's spec, in the form that `unique_rules.lua` decodes. */
+/** Prepends the deduplication rule to a job's spec (its encoded enqueue options), as `unique_rules.lua` expects. */
 export function packRule(type: string, rule: Deduplication, mayBeResent: boolean, spec = ''): string {
   const field = dedupeField(rule.kind, type, rule.key)
+  // The common case has a short form.
   if (rule.kind === 'unique' && spec === '') return field
   return `#${packRuleSettings(rule, mayBeResent)} ${Buffer.byteLength(field)} ${field} ${spec}`
 }

@@ -46,6 +46,7 @@ export async function createDependencies(
       const isUnknown = (reply: RedisReply): boolean => listOf(reply).map(textOf).includes(StateCode.NOT_FOUND)
       const replies = listOf(await session.runOnJobs('dependency_create', queue, args, isUnknown)).map(textOf)
       chunk.forEach(({ index }, position) => {
+        // The parent's state letter, followed by the id of the replay that resolved its failure, if any.
         const code = replies[position] ?? ''
         const state = meaningOf(STATES, code[0])
         const replay = code.length > 1 && { resolvedBy: `${queue}/${code.slice(1)}` }
@@ -127,6 +128,7 @@ export const hasParents = ({ after }: JobDefinition): boolean => after !== undef
 export const hasDependencies = (job: JobDefinition): boolean =>
   job.replayOf !== null || job.children !== undefined || job.after !== undefined
 
+/** Joins ids with spaces, and omits the queue prefix from the ids that belong to `queue`. */
 const withinQueue = (ids: readonly JobId[], queue: string): string =>
   ids.map((id) => (id.startsWith(queue) && id[queue.length] === '/' ? id.slice(queue.length + 1) : id)).join(' ')
 
@@ -140,6 +142,7 @@ export function dependencyArguments(jobs: readonly JobDefinition[]): readonly Re
     const replayed = source?.queue === queue ? source.local : ''
     const parents = after?.parents ?? []
     if (replayed === '' && parents.length + children.length === 0) return
+    // A job with one child and no parents has a short form.
     if (after === undefined && replayed === '' && children.length === 1) {
       args.push(`${index + 1}|${withinQueue(children, queue)}`)
       return

@@ -1,4 +1,7 @@
-/** Tracks the queues in which this process has seen dependencies, and buffers finished parents until the next reply. */
+/**
+ * Scripts that finish jobs have a variant that also handles dependencies and writes the job event feed. This file
+ * tracks which queues need that variant, and buffers the finished parents that it reports until the next reply.
+ */
 
 import type { TerminalState } from '../../../core/job.ts'
 import { VariantNeed } from '../../../lua/key-map/codes.ts'
@@ -34,6 +37,7 @@ export class DependencyQueues {
   /** Called when a script has written feed events in a queue. */
   onFeedWritten: (queue: string) => void = () => {}
 
+  /** True if the queue is known to have dependencies. A queue that only writes the feed does not count. */
   has(queue: string): boolean {
     return this.queues.get(queue) === 'dependencies'
   }

@@ -32,7 +32,7 @@ async function dueQueues(session: RedisSession, queues: readonly string[]): Prom
   return (await Promise.all(parts)).flat()
 }
 
-/** Checks the queues from the registry's last listing. */
+/** Returns whether any queue in the registry's last listing has dependency work that is due. */
 export const isAnyDependencyDue = async (
   session: RedisSession,
   { dependencyQueues }: QueueRegistry,
@@ -43,7 +43,7 @@ export async function dependenciesDue(
   { session, registry }: DependencyContext,
   { notified, forget, finishedChildren, limit }: Request<'dependency.due'>,
 ): Promise<Reply<'dependency.due'>> {
-  // A job is often confirmed and forgotten in the same call. Forgetting comes first, because it makes the rest cheaper.
+  // A parent is often in both `forget` and `notified`. Removing its children first leaves fewer to mark as notified.
   await unregisterChildren(session, forget, finishedChildren)
   await markNotified(session, notified)
   if (limit === 0) return { pendingParents: [], polls: [], expiring: [] }
@@ -88,9 +88,10 @@ async function markNotified(session: RedisSession, notified: Request<'dependency
   await Promise.all(calls)
 }
 
-/** Must match the limit in `dependency_forget.lua`. */
+/** Must match `DEPENDENCIES_MAX` in `dependency_forget.lua`. A call that removes this many may have left more. */
 const FORGET_MAX = 1000
 
+/** Lets retention remove these parents. A parent with more children than its count has a new child, and is skipped. */
 async function unregisterChildren(
   session: RedisSession,
   parents: readonly JobId[],

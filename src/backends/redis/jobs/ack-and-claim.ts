@@ -77,6 +77,7 @@ export class AckAndClaimCall {
     for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.detectTopic(queue)
     const [firstClaim] = claims
     const isSingleClaim = firstClaim !== undefined && claims.length === 1 && !resend
+    // A claim can share the acks' script call, unless it must first look for a lost reply or filter by job type.
     const claimWithAcks =
       isSingleClaim && !this.listener.mixedQueues.isMixed(firstClaim, firstClaim.queues[0] ?? '') ? firstClaim : null
     const claimedWithAcks = await this.applyAcks(claimWithAcks)
@@ -179,6 +180,7 @@ export class AckAndClaimCall {
     sections.order.forEach((index, position) => {
       this.ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
     })
+    // The tenth value of the reply lists the signals that completed jobs never read.
     for (const [position, name] of listOf(listOf(reply)[9] ?? []).map(listOf)) {
       const index = sections.order[numberOf(position)] ?? -1
       const id = this.request.acks[index]?.id ?? ''

@@ -1,6 +1,6 @@
 /**
- * Decodes the reply of a claim script into leased jobs. The reply omits the tokens: the script and this file build the
- * same token from the same parts.
+ * Decodes the replies of claim scripts into leased jobs, and combines the results of one claim across its queues. A
+ * reply omits the fencing tokens: the script and this file build the same token from the same parts.
  */
 
 import type { JobId } from '../../../core/job.ts'
@@ -82,7 +82,7 @@ export function readClaimReply(reply: readonly RedisReply[], claimant: Claimant)
   const corruptJobs: { local: string; token: string }[] = []
   ids.forEach((id, index) => {
     const previous = optionalText(previousRuns?.[index])
-    // A job that has moved before its first claim has only its run time here.
+    // `previous` is a run record, or only a run time for a job that was moved before its first claim.
     const runAt = previous ? Number(previous) : null
     const run = previous && Number.isNaN(runAt) ? parseRun(previous) : null
     const token = leaseToken(nextEpochUs(run?.leaseEpoch ?? 0, nowUs), workerId, nonce, ordinal + index)
@@ -161,6 +161,7 @@ export class ClaimState {
   ) {
     this.jobs = [...leased]
     this.load = new ByteLimit(claim.bytes)
+    // `leased` has the jobs that a resent claim received the first time. If there are any, it claims no more.
     this.limit = leased.length > 0 ? leased.length : claim.limit
   }
 

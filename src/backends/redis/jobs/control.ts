@@ -155,6 +155,7 @@ export async function maintain(
 const repairTopic = async (session: RedisSession, topic: string): Promise<boolean> =>
   numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
 
+/** Removes up to `limit` finished jobs that exceed the retention counts, and returns how many it removed. */
 async function trim(session: RedisSession, queue: string, counts: StateCounts | null, limit: number): Promise<number> {
   if (counts === null || limit <= 0) return 0
   const { completed, cancelled, dlq } = counts
@@ -207,7 +208,7 @@ const REMOVE_OUTCOMES: Readonly<Record<string, RemoveOutcome>> = {
 const lettersOf = (states: readonly JobState[]): string =>
   states.map((state) => WAITING_STATE_LETTERS[state] ?? '').join('')
 
-/** Is called for a queue in which jobs were removed. `hasReleased` is true if that released a follow-up. */
+/** Called after jobs were removed from a queue. `hasReleased` is true if that unblocked a waiting job. */
 type OnRemoved = (queue: string, hasReleased: boolean) => void
 
 /** Calls `onRemoved` for each queue, because a client may be waiting for one of the removed jobs. */

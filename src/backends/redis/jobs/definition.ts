@@ -123,25 +123,25 @@ function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
 export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
   const plain = unpackPlain(bytes)
   if (plain !== null) return plain
-  const first = bytes.indexOf(NEWLINE)
-  const second = bytes.indexOf(NEWLINE, first + 1)
-  const third = bytes.indexOf(NEWLINE, second + 1)
-  if (first === -1 || second === -1 || third === -1) throw corruptRecordError('definition')
-  const header = bytes.toString('latin1', 0, first)
+  const headerEnd = bytes.indexOf(NEWLINE)
+  const typeEnd = bytes.indexOf(NEWLINE, headerEnd + 1)
+  const optionsEnd = bytes.indexOf(NEWLINE, typeEnd + 1)
+  if (headerEnd === -1 || typeEnd === -1 || optionsEnd === -1) throw corruptRecordError('definition')
+  const header = bytes.toString('latin1', 0, headerEnd)
   const createdAt = Number.parseInt(header, 10)
   if (Number.isNaN(createdAt)) throw corruptRecordError('definition')
-  const json = third - second > 1 ? bytes.toString('utf8', second + 1, third) : ''
+  const json = optionsEnd - typeEnd > 1 ? bytes.toString('utf8', typeEnd + 1, optionsEnd) : ''
   const options = json === '' ? NO_OPTIONS : parseJson<Options>(json, 'definition')
   // The last two fields are almost always empty, and then the split can be skipped.
   const [, , , deadline, runAt] = header.endsWith('  ') ? [] : header.split(' ')
   return {
     runAt: optional(runAt) ?? createdAt,
     deadlineAt: optional(deadline),
-    type: bytes.toString('utf8', first + 1, second),
+    type: bytes.toString('utf8', headerEnd + 1, typeEnd),
     maxAttempts: options.maxAttempts ?? JOB_FIELDS.maxAttempts.redis.default,
     maxCrashes: options.maxCrashes ?? JOB_FIELDS.maxCrashes.redis.default,
     options,
-    payload: payloadOf(bytes, third + 1),
+    payload: payloadOf(bytes, optionsEnd + 1),
   }
 }
 

@@ -25,7 +25,10 @@ export interface EnqueueContext {
   readonly queues: QueueListener
 }
 
-/** The state of an existing job may still have to be read: the job itself (null), or the owner of its key (`unread`). */
+/**
+ * An enqueue result, or a placeholder until the state of an existing job has been read. Null means that the job's own
+ * id already exists. `unread` means that the job `id` already holds its key.
+ */
 type PendingResult = EnqueueResult | { readonly outcome: 'unread'; readonly id: JobId } | null
 
 /** A `SendOrder` with a number for each job of the request, because the numbers of an outbox have gaps. */

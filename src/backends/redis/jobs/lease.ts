@@ -141,6 +141,7 @@ export interface ProbeResult {
 export async function probe(session: RedisSession, queues: readonly string[]): Promise<ProbeResult> {
   const probes: QueueProbe[] = []
   let version = ''
+  // Even without queues, one call is needed to read the registry version.
   const chunks = queues.length === 0 ? [[]] : chunksOf(queues, QUEUES_PER_PROBE)
   for (const chunk of chunks) {
     const keys = chunk.flatMap((queue) => keysToProbe(session.keys(queue), session.scripts.queue_probe.repeatedKeys))

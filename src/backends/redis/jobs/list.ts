@@ -64,9 +64,7 @@ async function readPicked(
   )
 }
 
-/**
- * After a round that scanned few jobs the next one reaches further back in time, and after many it reaches less far.
- */
+/** The scan counts below which the next round widens its time range, and above which it narrows the range. */
 const FEW_SCANNED = 2_000
 const MANY_SCANNED = 10_000
 const JOBS_PER_QUEUE_MIN = 10
@@ -111,6 +109,8 @@ class ScanMerger {
     const unfinished = this.scans.filter((scan) => !isExhausted(scan))
     const creationTimes = unfinished.map(nextCreatedAt).sort((a, b) => b - a)
     const [newest = 0, oldestNeeded = 0] = [creationTimes[0], creationTimes[count - 1]]
+    // Jobs older than the next job of the `count`-th queue are not needed, unless the filter rejects newer ones. An
+    // infinite time belongs to a queue that has not been read yet, so no bound is known.
     const since =
       newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - oldestNeeded + 1) * this.rangeFactor)
     const activeScans = unfinished.filter((scan) => scan.matches.length === 0 && scan.createdBy >= since)

@@ -61,7 +61,7 @@ export async function releaseJobs(session: RedisSession, queue: string, jobs: re
   }
 }
 
-/** The claim that discovers a mixed queue takes rate limit tokens for jobs that the worker then releases. */
+/** Refunds the rate limit tokens that a claim took for jobs that its worker has no handler for. */
 export async function refundTokens(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
   const locals = jobs.map(({ id }) => id.slice(queue.length + 1))
   await session.run('key_refund', queue, locals)

@@ -1,4 +1,4 @@
-/** Reads jobs and their attempts, and decodes the reply of `job_read.lua`. Reads never write. */
+/** Reads jobs, and their attempts, outputs and queue positions. Nothing here writes to Redis. */
 
 import type { AttemptRecord, JobId, JobState, Payload } from '../../../core/job.ts'
 import { ReadDetail, StateCode } from '../../../lua/key-map/codes.ts'
@@ -42,7 +42,10 @@ function stateOf(run: Run | null, waitingState: string, dueAt: number | null): J
 const partitionOf = (placement: string | null): number | null =>
   placement === null ? null : Number.parseInt(placement.slice(1, 3), 16)
 
-/** A started job that was moved to the front has its position after its run time (see `Placement` in the key map). */
+/**
+ * A placement is `<partition 3><position 14><sequence 14><run time 13>`, 44 characters in all. If a started job was
+ * moved to the front of its partition, its original position follows those.
+ */
 const positionOf = (placement: string): number =>
   Number(placement.length > 44 ? placement.slice(44, 58) : placement.slice(3, 17))
 
@@ -119,7 +122,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
   }
 }
 
-/** `laterAttemptCount` counts the attempts after the first ten. Older releases store attempts out of order. */
+/** `laterAttemptCount` counts the attempts after the first ten. Older versions store attempts out of order. */
 function decodePastAttempts(history: string, laterAttemptCount: number): readonly AttemptRecord[] {
   if (history === '') return []
   const attempts = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)

@@ -25,6 +25,7 @@ async function recountIfTopic(session: RedisSession, stats: QueueStats): Promise
 }
 
 const QUEUES_PER_CALL = 100
+/** Must match the reply of `queue_stats.lua`, which `decodeStats` reads. */
 const VALUES_PER_QUEUE = 14
 
 async function countJobs(session: RedisSession, queues: readonly string[]): Promise<readonly QueueStats[]> {
@@ -62,6 +63,7 @@ function decodeStats(queue: string, reply: readonly RedisReply[]): QueueStats {
     paused: numberOf(paused) === 1,
     counts: {
       waiting: numberOf(waiting),
+      // Redis stores `waiting` jobs in the scheduled set too.
       scheduled: Math.max(0, numberOf(scheduled) - numberOf(waiting)),
       queued: numberOf(queued),
       running: numberOf(running),

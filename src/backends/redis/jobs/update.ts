@@ -60,6 +60,7 @@ export function updateArguments(
   return args
 }
 
+/** Encodes `<lines>+<steps>+<chunks>`, leaving out the step and chunk counts that are zero. */
 function countsArgument(lines: number, steps: number, chunks: number): RedisArgument {
   if (chunks > 0) return `${lines}+${steps === 0 ? '' : steps}+${chunks}`
   return steps === 0 ? lines : `${lines}+${steps}`

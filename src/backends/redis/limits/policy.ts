@@ -33,7 +33,8 @@ export async function policy(
     await session.run('queue_policy', change.queue, changeArguments(change))
     const affectsKeys = change.fair !== undefined || change.ratePerKey !== undefined
     if (affectsKeys && (await maintainKeys(session, change.queue))) isIndexing = true
-    // Workers must learn when a timed pause ends, because it may replace a longer one.
+    // Wake workers unless the change only pauses the queue for longer. A timed pause may replace a longer one, so
+    // workers must learn when it ends.
     const { paused, pause } = change
     if (paused !== true || (pause?.forMs !== undefined && pause.onlyIfLonger !== true)) onReady(change.queue)
   }
@@ -79,7 +80,7 @@ async function readPolicy(session: RedisSession, queue: string): Promise<QueuePo
   return policy.paused || settings.some((each) => each !== null) ? policy : null
 }
 
-/** Returns no details if an older release, which stores only a flag, paused the queue. */
+/** Returns no details if an older version, which stores only a flag, paused the queue. */
 async function readPause(
   session: RedisSession,
   meta: string,

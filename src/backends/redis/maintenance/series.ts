@@ -14,6 +14,7 @@ export async function addSeries(session: RedisSession, points: readonly SeriesPo
   const args = points.flatMap(({ queue, type, numbers }) => [queue, type, numbers.join(' ')])
   const added = SERIES_BUCKETS.map(({ everyMs, retentionMs }) => {
     const keys = [seriesNamesKey(namespace), seriesKey(namespace, everyMs, nowMs - (nowMs % everyMs))]
+    // The extra `everyMs` retains the bucket for the full period after its interval has ended.
     return servers.run(scripts.series_add, keys, [retentionMs + everyMs, ...args])
   })
   await Promise.all(added)

@@ -14,7 +14,7 @@ export interface DeferredTypes {
   readonly dead: readonly JobId[]
 }
 
-/** Processes one queue. `maxDeadLetters` is the number of jobs that this call may still dead-letter. */
+/** Returns the types of the queue's deferred jobs, and the ids of up to `maxDeadLetters` jobs that it dead-lettered. */
 export async function maintainTypes(
   session: RedisSession,
   queue: string,
@@ -24,6 +24,7 @@ export async function maintainTypes(
   const { known = [], unknown = [], maxReportGapMs = Number.MAX_SAFE_INTEGER, deadAfterMs = 0 } = request.types ?? {}
   const typesIn = (queueTypes: readonly QueueType[]): readonly string[] =>
     queueTypes.filter((entry) => entry.queue === queue).map(({ type }) => type)
+  // The script takes pairs of a type and the failure to record. An empty failure means that a worker handles the type.
   const handledTypes = typesIn(known).flatMap((type) => [type, ''])
   const limit = Math.min(maxDeadLetters, BATCH.deadLetters)
   const namedArgs = [limit, deadRetentionIn(request, queue) ?? '', DEFERRED_TYPES_MAX, maxReportGapMs, deadAfterMs]

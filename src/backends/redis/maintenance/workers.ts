@@ -7,7 +7,9 @@ import { addSeries } from './series.ts'
 
 const HEARTBEATS_PER_CALL = 50
 
-/** Sends the heartbeats of a process's workers in batches. */
+/**
+ * Stores heartbeats. The reply includes the time until the next schedule check, which saves workers a separate poll.
+ */
 export async function heartbeat(
   session: RedisSession,
   { workers, stoppedWorkerIds, forgetAfterMs, series }: Request<'worker.heartbeat'>,

@@ -65,23 +65,24 @@ export class Wake implements QueueListener {
     this.wakeSignal = wakeSignalKey(options.session.namespace, nonce(options.random))
   }
 
-  /** In a Cluster, wake lists and queues are in different slots, so the enqueue script cannot push a token. */
+  /**
+   * Returns null for a topic, which needs a broadcast, and if a local worker is idle, which needs no token. Also
+   * returns null in a Cluster, where the enqueue script cannot reach the slot of the wake list.
+   */
   listFor(queue: string): string | null {
     const { namespace, servers } = this.options.session
     if (this.options.session.isTopic(queue)) return null
     return servers.facts().isCluster || this.idleIn(queue).length > 0 ? null : wakeKey(namespace, queue)
   }
 
-  /** Only one specific worker can claim a job in a topic, and it is unknown here, so all are woken. */
+  /** Wakes one worker, preferably a local one. For a topic it broadcasts, because the partition's owner is unknown. */
   ready(queue: string): void {
     const isWoken = this.wakeLocal(queue)
     if (this.options.session.isTopic(queue)) void this.broadcast(queue)
     else if (!isWoken) this.push(queue)
   }
 
-  /**
-   * Deferred, because a worker that has just acknowledged a job becomes idle only at the end of this event loop tick.
-   */
+  /** Wakes a local worker after this event loop tick, by when a worker that has just acknowledged a job is idle. */
   soon(queue: string): void {
     this.options.timers.defer(() => this.wakeLocal(queue))
   }

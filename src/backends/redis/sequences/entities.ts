@@ -59,6 +59,7 @@ export async function getEntities(
 ): Promise<Reply<'entity.get'>> {
   const entities: (StoredEntity | null)[] = queries.map(() => null)
   let nowMs: number | undefined
+  // `groupByQueue` expects job ids, which start with the queue and a slash.
   const calls = groupByQueue(queries, ({ queue }) => `${queue}/`).map(async ({ queue, items }) => {
     for (let readCount = 0; readCount < items.length; ) {
       const batch = items.slice(readCount, readCount + BATCH.claimJobs)

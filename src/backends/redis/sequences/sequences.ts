@@ -1,4 +1,7 @@
-/** Reads and maintains sequences. `advance_sequences.lua` explains how they are stored. */
+/**
+ * Reads and maintains sequences, which run the jobs with one key one at a time, in order. `advance_sequences.lua`
+ * explains how they are stored.
+ */
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
 import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { BATCH, localId, type RedisSession } from '../session.ts'
@@ -15,7 +18,10 @@ export async function readSequence(session: RedisSession, query: SequenceQuery):
   }
 }
 
-/** Repairs one page of sequences, and deletes old receipts. Returns whether there may be more to do. */
+/**
+ * Repairs one page of sequences, and deletes old receipts (the records that identify a resent enqueue). Calls `onReady`
+ * if that unblocked a job. Returns whether there may be more to do.
+ */
 export async function maintainSequences(
   session: RedisSession,
   queue: string,

@@ -36,6 +36,7 @@ export async function steps(session: RedisSession, { queries }: Request<'job.ste
       })
       // Cluster nodes have different clocks. Use the earliest, so that no wait is considered over too soon.
       nowMs = Math.min(nowMs || Number.POSITIVE_INFINITY, numberOf(now))
+      // The script stops when its reply is full, so it may have read only part of the batch.
       readCount += pages.length
     }
   })
@@ -119,6 +120,9 @@ const signalArguments = ({ key, name, value }: Omit<NewSignal, 'id'>): readonly 
   valueArgument(value),
 ]
 
+/**
+ * Returns the outcome of a signal to a finished job, which depends on its replays and on whether it has seen the key.
+ */
 async function signalFinished(
   session: RedisSession,
   queue: string,

@@ -32,7 +32,10 @@ export interface StreamRecord {
 
 const numberOrNull = (word = '-'): number | null => (word === '-' ? null : Number(word))
 
-/** Parses the format that `stream_create` and `stream_join` write. */
+/**
+ * Parses the format that `stream_create` and `stream_join` write: the line `<partitions> <ageMs> <events> <joins>`,
+ * where `-` means no limit, and then the line `<join> <from> <group>` for each group.
+ */
 function parseRecord(text: string): StreamRecord {
   const [head = '', ...lines] = text.split('\n').slice(0, -1)
   const [partitions, ageMs, events, joins] = head.split(' ')

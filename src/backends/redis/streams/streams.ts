@@ -104,6 +104,7 @@ export class Streams {
     }
     let reply = await send(false)
     if (reply.length === 0) {
+      // The partition is either new or deleted. Check that the stream still exists, so that the write cannot revive it.
       const record = await this.records.read(stream)
       if (record === null || partition >= record.partitions) return null
       reply = await send(true)

@@ -46,6 +46,7 @@ async function register({ session, registry }: TopicContext, { topic, partitions
     )
     const keyPairs = MOVED_KEY_ROLES.flatMap((role) => [plainKeys.key(role), topicKeys.key(role)])
     await servers.run(scripts.topic_register, [...queueKeys, topicKeys.key(Key.meta), ...keyPairs], [partitions])
+    // The script leaves a queue unchanged if it has unfinished jobs.
     if (!(await session.detectTopic(topic))) return
   }
   await registry.registerTopic(topic)
@@ -56,11 +57,11 @@ async function repartition({ session }: TopicContext, { topic, partitions }: Top
 }
 
 /** Returns null if the topic's keys were deleted manually. */
-async function describeTopic(session: RedisSession, topic: string, isRequested: boolean): Promise<Topic | null> {
-  const reply = listOf(await session.run('topic_describe', topic, [isRequested ? 1 : 0]))
+async function describeTopic(session: RedisSession, topic: string, withBacklogs: boolean): Promise<Topic | null> {
+  const reply = listOf(await session.run('topic_describe', topic, [withBacklogs ? 1 : 0]))
   if (reply.length === 0) return null
   const counts = { partitions: numberOf(reply[0]), partitionsBefore: optionalNumber(reply[1]) }
-  return isRequested ? { topic, ...counts, backlogs: await readBacklogs(session, topic, reply) } : { topic, ...counts }
+  return withBacklogs ? { topic, ...counts, backlogs: await readBacklogs(session, topic, reply) } : { topic, ...counts }
 }
 
 /** Adds the state of each partition's first job to the reply of `topic_describe`. */
