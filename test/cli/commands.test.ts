@@ -306,7 +306,12 @@ describe('commands', () => {
     expect(await json('purge', 'default', '--state', 'Queued', '--older-than', '1h', ...separate)).toMatchObject({
       removed: 0,
     })
-    for (const wrong of [[], ['--state', 'running'], ['--state', 'queued', '--older-than', '30']])
+    for (const wrong of [
+      [],
+      ['--state', 'running'],
+      ['--state', 'queued', '--older-than', '30'],
+      ['--state', 'queued', '--older-than', '1.5'],
+    ])
       expect(await holdfast('purge', 'default', ...wrong, ...separate)).toMatchObject({ code: 2, stdout: '' })
     expect(await json('purge', 'default', '--state', 'queued', ...separate)).toEqual({
       queue: 'default',

@@ -1,7 +1,16 @@
 /** Commands that change or delete jobs: `cancel`, `replay`, `retry`, `signal`, `remove`, `purge`. */
 
 import { type Command, withJob, withStore } from '../command.ts'
-import { defined, durationFlag, instantFlag, nameFlag, statesFlag, textFlag, UsageError } from '../input/arguments.ts'
+import {
+  BARE_NUMBER,
+  defined,
+  durationFlag,
+  instantFlag,
+  nameFlag,
+  statesFlag,
+  textFlag,
+  UsageError,
+} from '../input/arguments.ts'
 import { findQueue, warnOfCaseTypo } from '../input/find-queue.ts'
 import { readJson, replacementInput, requireUtf8Arguments } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
@@ -162,7 +171,7 @@ export const purgeCommand: Command = {
     const state = statesFlag(flags, 'state')
     if (state === undefined) throw new UsageError('--state is required, for example --state completed,dlq')
     // Other flags read a bare number as milliseconds. Here that mistake would delete every job.
-    if (/^\s*\d+\s*$/.test(textFlag(flags, 'older-than') ?? ''))
+    if (BARE_NUMBER.test(textFlag(flags, 'older-than')?.trim() ?? ''))
       throw new UsageError('--older-than: expected a unit, such as 30d or 12h')
     const olderThan = durationFlag(flags, 'older-than') ?? 0
     const result = await withStore(context, async (store) => {

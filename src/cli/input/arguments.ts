@@ -173,7 +173,7 @@ export function requireFlag(flags: FlagValues, requiredFlag: string, names: read
     throw new UsageError(`--${dependentFlag} requires --${requiredFlag}`)
 }
 
-const BARE_NUMBER = /^\d+(\.\d+)?$/
+export const BARE_NUMBER = /^\d+(\.\d+)?$/
 
 export function durationFlag(flags: FlagValues, name: string): number | undefined {
   const text = textFlag(flags, name)

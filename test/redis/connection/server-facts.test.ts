@@ -132,6 +132,14 @@ describe('settings', () => {
     expect(check(fields, 'redis://h?allowEviction=true')).toEqual(['EVICTION_POLICY'])
   })
 
+  test('are rejected if any node can evict jobs, also behind a node that evicts only keys with a TTL', () => {
+    const nodes = ['volatile-lru', 'allkeys-lru'].map((maxmemory_policy) =>
+      report({ maxmemory: '1000', cluster_enabled: '1', maxmemory_policy }),
+    )
+    expect(() => checkSettings(nodes, parseRedisUrl('redis+cluster://h'), () => {})).toThrow('allkeys-lru')
+    expect(weakest(nodes, 0).maxmemoryPolicy).toBe('allkeys-lru')
+  })
+
   test('cause a warning if they evict only keys with a TTL', () => {
     expect(check({ maxmemory: '1000', maxmemory_policy: 'volatile-lru' })).toEqual(['EVICTION_POLICY'])
   })

@@ -71,14 +71,19 @@ export function checkVersion({ compatibleVersion }: ServerReport, server: string
 
 const FSYNC_STRENGTH: readonly ServerFacts['appendFsync'][] = ['unknown', 'no', 'everysec', 'always']
 
+/** Holdfast sets no expiry on jobs, so `volatile-*` policies never evict them. `allkeys-*` policies do. */
+export const evictsJobs = ({ maxmemoryPolicy }: Pick<ServerFacts, 'maxmemoryPolicy'>): boolean =>
+  maxmemoryPolicy.startsWith('allkeys-')
+
 /** Merges the facts of all nodes, taking the weakest guarantee for each. */
 export function weakest(reports: readonly ServerReport[], waitReplicas: number): ServerFacts {
   const nodes = reports.map(({ facts }) => facts)
   const host = nodes[0]?.host
+  const evicting = nodes.find(evictsJobs) ?? nodes.find((node) => node.maxmemoryPolicy !== 'noeviction')
   return {
     version: nodes.map(({ version }) => version).sort(compareVersions)[0] ?? '',
     isCluster: nodes.length > 0 && nodes.every(({ isCluster }) => isCluster),
-    maxmemoryPolicy: nodes.find((node) => node.maxmemoryPolicy !== 'noeviction')?.maxmemoryPolicy ?? 'noeviction',
+    maxmemoryPolicy: evicting?.maxmemoryPolicy ?? 'noeviction',
     isAofEnabled: nodes.length > 0 && nodes.every(({ isAofEnabled }) => isAofEnabled),
     appendFsync: FSYNC_STRENGTH.find((setting) => nodes.some((node) => node.appendFsync === setting)) ?? 'unknown',
     ...(host !== undefined && nodes.every((node) => node.host === host) && { host }),

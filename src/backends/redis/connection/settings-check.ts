@@ -7,7 +7,7 @@
 import type { Warn } from '../../../core/telemetry.ts'
 import { unsupported } from '../../shared/connection-errors.ts'
 import { addressOf, type RedisLocation } from './location.ts'
-import { isSameServer, type ServerReport } from './server-facts.ts'
+import { evictsJobs, isSameServer, type ServerReport } from './server-facts.ts'
 
 interface Problem {
   readonly code: 'EVICTION_POLICY' | 'NO_PERSISTENCE'
@@ -88,10 +88,12 @@ export function checkTopology(reports: readonly ServerReport[], { topology }: Re
   throw unsupported('TOPOLOGY', message, server)
 }
 
-/** Holdfast sets no expiry on jobs, so `volatile-*` policies never evict them. `allkeys-*` policies do. */
 function findProblems(reports: readonly ServerReport[], location: RedisLocation, server: string): readonly Problem[] {
   const problems: Problem[] = []
-  const evicting = reports.find(({ facts, maxmemory }) => maxmemory > 0 && facts.maxmemoryPolicy !== 'noeviction')
+  const evictingNodes = reports.filter(
+    ({ facts, maxmemory }) => maxmemory > 0 && facts.maxmemoryPolicy !== 'noeviction',
+  )
+  const evicting = evictingNodes.find(({ facts }) => evictsJobs(facts)) ?? evictingNodes[0]
   if (evicting !== undefined) {
     const { maxmemoryPolicy: policy, host } = evicting.facts
     const code = 'EVICTION_POLICY'
@@ -99,7 +101,7 @@ function findProblems(reports: readonly ServerReport[], location: RedisLocation,
       code,
       fields: { code, server, policy },
       message: `Redis at ${server} evicts keys when it is full (maxmemory-policy ${policy}); set 'maxmemory-policy noeviction'${host === undefined ? '' : ' in its parameter group'}`,
-      isRefused: policy.startsWith('allkeys-') && !location.allowEviction,
+      isRefused: evictsJobs(evicting.facts) && !location.allowEviction,
     })
   }
   const unsynced = reports.find(
