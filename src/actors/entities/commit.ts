@@ -1,4 +1,9 @@
-/** Computes what the completion of an entity's job must store. It does no I/O. */
+/**
+ * Computes what the completion of an entity's job must store: the entity's record and any new jobs. It does no I/O.
+ *
+ * A timer takes two jobs. A delayed job waits for the due time. Its completion enqueues the timer's message, behind the
+ * entity's other messages. The record lists the current timers, and both jobs do nothing if their timer is not listed.
+ */
 import type { ClaimedJob, CompletionEffects } from '../../backends/protocol/index.ts'
 import type { EntityMessage, JobDefinition, JobId, Payload } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
@@ -44,34 +49,37 @@ export class CommitBuilder {
     this.#timers = [...this.#earlierTimers]
   }
 
+  /** The application's handler has succeeded with these changes. */
   afterHandler({ state, clearedTimers, timers, sends }: EntityChanges): Commit {
     const { version, idleMs } = this.loaded.entity
     this.#timers = this.#timers.filter(({ name }) => clearedTimers !== 'all' && !clearedTimers.includes(name))
     for (const send of sends) this.#jobs.push(this.prepare(send, false))
     const dueAt = ({ due }: NewTimer): number => ('until' in due ? due.until : this.now + due.spanMs)
-    // A store may enqueue the jobs in several steps, and a timer can wait only for earlier timers that exist.
+    // `EntityCall` makes a due timer wait for the jobs of earlier timers, so those jobs must be stored first.
     for (const timer of timers.toSorted((left, right) => dueAt(left) - dueAt(right)))
       this.#addTimer(timer.name, dueAt(timer), timer)
     if (this.#timers.filter(({ name }) => name !== IDLE_TIMER).length > LIMITS.entityTimers) throw tooManyTimers()
     if (idleMs !== null && state !== NO_STATE) this.#checkIdleBy(this.now + idleMs)
-    return this.#write(state, { version, activeAt: this.now })
+    return this.#buildCommit(state, { version, activeAt: this.now })
   }
 
+  /** Deletes the record, and with it the state and all timers. */
   deletion(): Commit {
     this.#timers = []
-    return this.#write(NO_STATE, this.loaded.header)
+    return this.#buildCommit(NO_STATE, this.loaded.header)
   }
 
   /** Deletes the entity if it was idle at `dueAt`. Otherwise checks again at the earliest time at which it can be. */
   afterIdleTimer(dueAt: number): Commit {
     const { entity, header, state } = this.loaded
     if (entity.idleMs !== null) {
+      // An entity with a pending timer is not idle. The timers are sorted, so the last one is due last.
       const idleAt = Math.max(header.activeAt, this.#timers.at(-1)?.dueAt ?? 0) + entity.idleMs
       // `retryNow` can run the timer early, which must not delete an entity that is still in use.
       if (idleAt <= Math.min(dueAt, this.now)) return this.deletion()
       this.#checkIdleBy(idleAt)
     }
-    return this.#write(state, header)
+    return this.#buildCommit(state, header)
   }
 
   /** The job of a due timer only adds the timer's message to the sequence. */
@@ -79,6 +87,7 @@ export class CommitBuilder {
     const { entity, job, address } = this.loaded
     const outgoing = outgoingMessage(entity, address.key, address.message, job.payload)
     const message = this.prepare(this.#toOwnQueue({ ...outgoing, address, metadata: ownMetadata(job.metadata) }), true)
+    // Given the context of the handler that set the timer, the tracer starts a new trace that links to it.
     const trace = originOf(job.metadata)?.trace
     const jobs =
       trace === undefined
@@ -95,7 +104,7 @@ export class CommitBuilder {
     this.#addTimer(IDLE_TIMER, time, outgoingMessage(this.loaded.entity, this.loaded.address.key, IDLE_TIMER, ''))
   }
 
-  /** A timer's job is outside the sequence and runs none of the application's code, so it has no hooks and few limits. */
+  /** The delayed job runs no application code, so it has no hooks, and crashes of its worker must not dead-letter it. */
   #addTimer(name: string, dueAt: number, { job: { hooks: _hooks, ...job }, ...message }: OutgoingMessage): void {
     const { sequence: _sequence, ...prepared } = this.prepare(
       this.#toOwnQueue({ ...message, job }),
@@ -118,7 +127,7 @@ export class CommitBuilder {
     return { ...message, job: { ...message.job, queue: this.loaded.job.queue } }
   }
 
-  #write(state: Payload, { version, activeAt }: Omit<EntityHeader, 'timers'>): Commit {
+  #buildCommit(state: Payload, { version, activeAt }: Omit<EntityHeader, 'timers'>): Commit {
     const timers = this.#timers.sort((left, right) => left.dueAt - right.dueAt)
     const header: EntityHeader = { version, timers, activeAt }
     const content = state === NO_STATE && timers.length === 0 ? null : { header: JSON.stringify(header), state }

@@ -77,7 +77,7 @@ local function purge_waiting()
 end
 
 -- Purges the finished jobs in `set`. Also returns the old jobs that must stay because of a pending trigger: their
--- failure hook has not been enqueued yet, or the job that called them has not been resumed.
+-- failure hook has not been enqueued yet, or their sub-jobs have not been stopped.
 local function purge_finished(set)
   local ids, sequence_of = read_page(set)
   if #ids == 0 then return 0, END_OF_SCAN end

@@ -30,7 +30,7 @@ for index = 1, #ARGV - args_read do
   elseif definition and RunRecord.is_running(run_record or '') then
     codes[index] = RemoveCode.RUNNING
   elseif definition and RunRecord.is_finished(run_record or '') and has_pending_trigger(id) then
-    -- The record is still needed to enqueue the job's failure hook, or to resume the job that called it.
+    -- The record is still needed to enqueue the job's failure hook, or to stop its sub-jobs.
     codes[index] = RemoveCode.TRIGGER_PENDING
   else
     codes[index] = definition and RemoveCode.REMOVED or RemoveCode.NOT_FOUND

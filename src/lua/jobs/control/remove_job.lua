@@ -6,7 +6,7 @@ local function waiting_state(id, header)
   return state_of_member(delayed_member(id, header))
 end
 
--- A trigger is an action that follows a job's finish: enqueueing its failure hook, or resuming the job that called it.
+-- A trigger is an action that follows a job's finish: enqueueing its failure hook, or stopping its sub-jobs.
 -- It is stored like a child of the job, and needs the job's record until it has run.
 local function has_pending_trigger(id)
 --@if dependencies
