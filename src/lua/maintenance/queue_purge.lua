@@ -13,7 +13,7 @@
 --!   removed              the number of jobs removed
 --!   next_after           the `after` of the next batch, or empty at the end
 --!   has_released         1 if a job that waited for a deduplication key can now run
---!   pending_trigger_ids  the finished jobs that were skipped, because a hook or a waiting caller needs them
+--!   pending_trigger_ids  the finished jobs that were skipped, because a pending trigger needs them
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/control/remove_job lib/check_keys jobs/claim/remove_claimed lib/permissions
 
