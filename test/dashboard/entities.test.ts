@@ -85,7 +85,7 @@ test('rejects a message type that no live worker handles, unless it is forced', 
   for (const invalid of [{ type: '$delete', force: true }, { key: '' }, { key: 'k'.repeat(257) }, { value: 1 }])
     expect((await send(invalid)).status).toBe(400)
   await inline.stop()
-  const threaded = await startWorker(inThread(cart, new URL('../support/handlers/noop.mjs', import.meta.url)))
+  const threaded = await startWorker(inThread(cart, new URL('../support/handlers/cart.mjs', import.meta.url)))
   expect((await send({})).error.message).toContain('List them in its messages option')
   await threaded.stop()
   expect((await send({})).error.message).toContain('Start a worker')
