@@ -16,6 +16,8 @@ export const BOUNDS = {
     'The bottleneck is the same as in redis/enqueue-bulk. Bee-Queue uses twice as much server CPU as Holdfast, but only 1.5 times as much Node CPU.',
   'redis/enqueue-unique':
     "Node's main thread and the Redis server use about the same CPU time per call, and they share two cores. A short `--quick` run reaches only about 2.6 times BullMQ's throughput, because Holdfast is still speeding up from one run to the next.",
+  'redis/sequence':
+    'The Redis server is the bottleneck. Releasing the next job of a key changes three sorted sets, and an entity message also reads and writes its record. A plain job that is deleted at once needs none of that. Sequenced jobs reach 37 to 54 % of its throughput, depending on the run.',
   'redis/fair':
     'The Redis server is the bottleneck, and a job costs it 2.5 times as much as in a plain queue. With 1,000 keys, every job of a claim has a different key. Each job therefore needs its own lookup, and must be removed from two sorted sets. A plain claim reads and trims one list for all its jobs.',
   'redis/latency':
