@@ -66,7 +66,7 @@ export const ERROR_CODES = {
     'Thrown by `result()`: the job was cancelled. Also the abort reason when cancellation is requested.',
   ),
   RESULT_NOT_KEPT: rule('caller', false, 'Thrown by `result()`: the job or its result was not retained.'),
-  RESULT_TIMEOUT: rule('unavailable', true, 'Thrown by `result()`: the job did not finish within the timeout.'),
+  RESULT_TIMEOUT: rule('unavailable', true, 'The timeout of `result()` or `actor.waitFor()` has passed.'),
   LEASE_LOST: rule('lost', false, 'The attempt lost its lease, so the store rejects its writes.'),
   BAD_STEP: rule('caller', false, 'A handler uses a step incorrectly. `details.reason` identifies the mistake.'),
   BAD_EMIT: rule(

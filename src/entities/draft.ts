@@ -13,7 +13,14 @@ import {
 } from '../definitions/entity.ts'
 import { checkInput } from '../definitions/input-validation.ts'
 import { runEnqueueHooks } from '../definitions/middleware.ts'
-import { type EntityChanges, type Exchange, type NewTimer, type OutgoingMessage, outgoingMessage } from './exchange.ts'
+import {
+  type EntityChanges,
+  type Exchange,
+  type NewTask,
+  type NewTimer,
+  type OutgoingMessage,
+  outgoingMessage,
+} from './exchange.ts'
 import { checkState, encodeState, NO_STATE } from './state.ts'
 
 /** The sends and timers of one message can total this many times the payload limit. */
@@ -27,6 +34,8 @@ export class EntityDraft {
   #clearedTimers: string[] | 'all' = []
   #timers: readonly NewTimer[] = []
   readonly #sends: OutgoingMessage[] = []
+  readonly #tasks: NewTask[] = []
+  readonly #cancelledTasks: string[] = []
   /** The checks of asynchronous message schemas. */
   readonly #checks: Promise<void>[] = []
 
@@ -74,6 +83,14 @@ export class EntityDraft {
     this.#timers = this.#timers.filter((timer) => timer.name !== name)
   }
 
+  startTask(name: string, resultType: string, input: unknown): void {
+    this.#tasks.push({ ...this.#prepare(this.entity, this.exchange.delivery.key, resultType, input), name })
+  }
+
+  cancelTask(name: string): void {
+    this.#cancelledTasks.push(name)
+  }
+
   send(entity: unknown, key: unknown, type: unknown, message: unknown): void {
     const limit = LIMITS.entitySends
     if (this.#sends.length >= limit) {
@@ -114,6 +131,8 @@ export class EntityDraft {
       clearedTimers: this.#clearedTimers,
       timers: this.#timers,
       sends: this.#sends,
+      tasks: this.#tasks,
+      cancelledTasks: this.#cancelledTasks,
     }
   }
 

@@ -1,10 +1,11 @@
 /** The plain data that passes between a worker and an entity's handler, which may run in another thread or process. */
-import type { EntityMessage, Payload } from '../core/job.ts'
+import type { EntityMessage, Failure, Payload } from '../core/job.ts'
 import { type AnyEntity, concurrencyKeyOf } from '../definitions/entity.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import type { JobContract } from '../definitions/job-definition.ts'
 import type { Middleware } from '../definitions/middleware.ts'
 import type { WaitEnd } from '../steps/options.ts'
+import type { MachineSummary } from './machine-state.ts'
 
 /** What a handler needs in addition to the message and the job's context. */
 export interface Delivery {
@@ -13,6 +14,12 @@ export interface Delivery {
   readonly state: Payload
   readonly stateVersion: number
   readonly payloadBytesMax: number
+  /** The current time on the store's clock, in epoch milliseconds. */
+  readonly now: number
+  /** When the message was sent, in epoch milliseconds. */
+  readonly sentAt: number
+  /** Set if the job is this task instead of a message. The handler returns the task's value, and changes nothing. */
+  readonly task?: string
 }
 
 /** A message that a handler has sent, or has set a timer for. */
@@ -30,6 +37,17 @@ export interface NewTimer extends OutgoingMessage {
   readonly due: WaitEnd
 }
 
+/**
+ * A job that runs beside the entity's messages. Unless the entity cancels it, its end sends the entity one message with
+ * the type in `address` and a `TaskResult`. Machines run their promises as tasks.
+ */
+export interface NewTask extends OutgoingMessage {
+  readonly name: string
+}
+
+/** `failure` means that the job of the task was dead-lettered, or that an operator has cancelled it. */
+export type TaskResult = { readonly task: string } & ({ readonly value: unknown } | { readonly failure: Failure })
+
 /** What a successful handler has changed. */
 export interface EntityChanges {
   readonly state: Payload
@@ -37,6 +55,10 @@ export interface EntityChanges {
   readonly clearedTimers: readonly string[] | 'all'
   readonly timers: readonly NewTimer[]
   readonly sends: readonly OutgoingMessage[]
+  readonly tasks: readonly NewTask[]
+  readonly cancelledTasks: readonly string[]
+  /** Set by a machine. */
+  readonly machine?: MachineSummary
 }
 
 /** `mismatch` says why this definition cannot handle the entity. The message then waits for another deployment. */

@@ -1,5 +1,6 @@
 /** The header of an entity's record: everything except the state. It is stored as JSON, and is never encrypted. */
 import type { JobId } from '../core/job.ts'
+import type { MachineSummary } from './machine-state.ts'
 
 /** The message that `ref.delete()` sends. The application's message types cannot start with `$`. */
 export const DELETE_MESSAGE = '$delete'
@@ -24,6 +25,10 @@ export interface EntityHeader {
   readonly timers: readonly StoredTimer[]
   /** When a handler last completed, in epoch milliseconds on the store's clock. */
   readonly activeAt: number
+  /** The tasks whose result has not been handled yet, with their jobs. Absent if there are none. */
+  readonly tasks?: readonly { readonly name: string; readonly id: JobId }[]
+  /** Set if the entity is a machine. */
+  readonly machine?: MachineSummary
 }
 
 export const parseHeader = (text: string): EntityHeader => JSON.parse(text) as EntityHeader

@@ -61,6 +61,8 @@ export async function messageAsJob(
     state: given.state === undefined ? NO_STATE : encodeState(given.state, payloadBytesMax),
     stateVersion: parseInteger(given.version ?? entity.version, 'version', 1, Number.MAX_SAFE_INTEGER),
     payloadBytesMax,
+    now: Date.now(),
+    sentAt: Date.now(),
   }
   if (delivery.state !== NO_STATE) await loadState(entity, delivery.state, delivery.stateVersion)
   let exchange: Exchange
@@ -80,7 +82,7 @@ const contentOf = ({ address, payload }: OutgoingMessage): { type: string; messa
   message: decodeValue(payload),
 })
 
-function decodeChanges(changes: EntityChanges): Pick<EntityRehearsal, keyof EntityChanges> {
+function decodeChanges(changes: EntityChanges): Pick<EntityRehearsal, keyof EntityChanges & keyof EntityRehearsal> {
   const { state, timers, clearedTimers, sends } = changes
   const staysCleared = (name: string): boolean => !timers.some((timer) => timer.name === name)
   return {

@@ -50,7 +50,7 @@ export class CommitBuilder {
   }
 
   /** The application's handler has succeeded with these changes. */
-  afterHandler({ state, clearedTimers, timers, sends }: EntityChanges): Commit {
+  afterHandler({ state, clearedTimers, timers, sends, machine }: EntityChanges): Commit {
     const { version, idleMs } = this.loaded.entity
     this.#timers = this.#timers.filter(({ name }) => clearedTimers !== 'all' && !clearedTimers.includes(name))
     for (const send of sends) this.#jobs.push(this.prepare(send, false))
@@ -60,7 +60,7 @@ export class CommitBuilder {
       this.#addTimer(timer.name, dueAt(timer), timer)
     if (this.#timers.filter(({ name }) => name !== IDLE_TIMER).length > LIMITS.entityTimers) throw tooManyTimers()
     if (idleMs !== null && state !== NO_STATE) this.#checkIdleBy(this.now + idleMs)
-    return this.#buildCommit(state, { version, activeAt: this.now })
+    return this.#buildCommit(state, { version, activeAt: this.now, ...(machine && { machine }) })
   }
 
   /** Deletes the record, and with it the state and all timers. */
@@ -127,9 +127,9 @@ export class CommitBuilder {
     return { ...message, job: { ...message.job, queue: this.loaded.job.queue } }
   }
 
-  #buildCommit(state: Payload, { version, activeAt }: Omit<EntityHeader, 'timers'>): Commit {
+  #buildCommit(state: Payload, fields: Omit<EntityHeader, 'timers'>): Commit {
     const timers = this.#timers.sort((left, right) => left.dueAt - right.dueAt)
-    const header: EntityHeader = { version, timers, activeAt }
+    const header: EntityHeader = { ...fields, timers }
     const content = state === NO_STATE && timers.length === 0 ? null : { header: JSON.stringify(header), state }
     const { entity, address } = this.loaded
     return {

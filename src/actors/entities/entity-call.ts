@@ -106,8 +106,17 @@ export class EntityCall extends HandlerCall {
 
   get #delivery(): Delivery {
     const { address, header, state } = this.#loaded
-    const { payloadBytesMax } = this.owner.env
-    return { key: address.key, type: address.message, state, stateVersion: header.version, payloadBytesMax }
+    const { payloadBytesMax, entities } = this.owner.env
+    const [now, sentAt] = [entities.storeTime, readUlidTime(this.owner.job.id)]
+    return {
+      key: address.key,
+      type: address.message,
+      state,
+      stateVersion: header.version,
+      payloadBytesMax,
+      now,
+      sentAt,
+    }
   }
 
   override get isSentEncoded(): boolean {
@@ -173,7 +182,8 @@ export class EntityCall extends HandlerCall {
   /** A worker adds a due timer to the sequence. During an outage or a backlog, a later message can get there first. */
   #warnOfOvertakenTimer({ obsoleteTimers }: Commit): void {
     const { job, address, header } = this.#loaded
-    if (address.timer !== undefined) return
+    // A machine fires its overdue timers itself, before the message.
+    if (address.timer !== undefined || header.machine !== undefined) return
     const sentAt = readUlidTime(job.id)
     const overtaken = header.timers.find(
       ({ id, name, dueAt }) =>

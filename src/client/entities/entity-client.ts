@@ -134,7 +134,7 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
 }
 
 /** Reports an error as `enqueueTx` does: it is thrown inside a synchronous transaction, and is a rejection otherwise. */
-const failInTransaction = (backend: BackendActor, transaction: unknown, error: unknown): Promise<never> =>
+export const failInTransaction = (backend: BackendActor, transaction: unknown, error: unknown): Promise<never> =>
   throughTransaction<never>(backend, transaction, {
     writeSync: () => {
       throw error

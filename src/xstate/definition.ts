@@ -1,0 +1,69 @@
+/** `defineMachine`: an entity definition whose state is the snapshot of an XState machine. */
+import type { AnyStateMachine, ContextFrom, EventFromLogic } from 'xstate'
+import { invalidArgument } from '../core/errors.ts'
+import { refuseUnknown, show } from '../core/options/config.ts'
+import { defineEntity, type EntityDefinition, type EntityOptions, parseFunction } from '../definitions/entity.ts'
+import type { StoredSnapshot } from '../entities/machine-state.ts'
+import { isMachine } from './structure.ts'
+import type { ErrorClass } from './values.ts'
+
+/** Options of `defineMachine()`. The options that it shares with `defineEntity()` apply to each event. */
+export interface MachineOptions<Context = unknown>
+  extends Omit<EntityOptions, 'initial' | 'state' | 'messages' | 'migrate'> {
+  /**
+   * Converts a stored snapshot that has an earlier version, or that does not fit the machine. The timers and
+   * invocations of a renamed state continue. It may be called several times, so it must have no side effects.
+   */
+  migrate?(
+    snapshot: StoredSnapshot<Context>,
+    fromVersion: number,
+  ): StoredSnapshot<Context> | Promise<StoredSnapshot<Context>>
+  /** The error classes that the machine tests with `instanceof`. Other errors are restored as a plain `Error`. */
+  readonly errors?: readonly ErrorClass[]
+}
+
+/** A machine definition, as returned by `defineMachine()`. It is also an entity definition, whose messages are events. */
+export interface MachineDefinition<Machine extends AnyStateMachine = AnyStateMachine>
+  extends EntityDefinition<unknown, { [Event in EventFromLogic<Machine> as Event['type']]: Omit<Event, 'type'> }> {
+  /** The XState machine. */
+  readonly machine: Machine
+  /** The `migrate` option, or null. */
+  readonly migrateSnapshot: NonNullable<MachineOptions['migrate']> | null
+  /** The `errors` option. */
+  readonly errors: readonly ErrorClass[]
+}
+
+const MACHINE_OPTIONS = new Set([
+  ...['queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease', 'onDead', 'onCancelled'],
+  ...['version', 'migrate', 'errors', 'idle', 'concurrencyKey'],
+])
+
+/** Defines a durable machine, with one instance per key. Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT. */
+export function defineMachine<Machine extends AnyStateMachine>(
+  name: string,
+  machine: Machine,
+  options?: MachineOptions<ContextFrom<NoInfer<Machine>>>,
+): MachineDefinition<Machine>
+export function defineMachine(name: string, machine: unknown, options: MachineOptions = {}): MachineDefinition {
+  if (!isMachine(machine))
+    throw invalidArgument('machine', `expected a machine from createMachine() of XState 5; got ${show(machine)}`)
+  refuseUnknown(options, MACHINE_OPTIONS, `defineMachine('${name}')`)
+  const { migrate, errors = [], ...entityOptions } = options
+  if (!Array.isArray(errors) || !errors.every((each) => typeof each === 'function'))
+    throw invalidArgument('errors', `expected an array of error classes; got ${show(errors)}`)
+  return Object.freeze({
+    // The state records its own version, and `fitState` converts it.
+    ...defineEntity<unknown, never>(name, { ...entityOptions, initial: () => null, migrate: (state) => state }),
+    machine,
+    migrateSnapshot: migrate === undefined ? null : parseFunction(migrate, 'migrate', '(snapshot) => snapshot'),
+    errors: [...errors],
+  })
+}
+
+export const isMachineDefinition = (value: unknown): value is MachineDefinition =>
+  isMachine(Object(value).machine) && 'migrateSnapshot' in Object(value)
+
+export function requireMachineDefinition(value: unknown): MachineDefinition {
+  if (isMachineDefinition(value)) return value
+  throw invalidArgument('definition', `expected a machine definition from defineMachine(); got ${show(value)}`)
+}

@@ -1,0 +1,253 @@
+/** `durableActor`: sends events to one instance of a machine and reads its snapshots, from any process. */
+import {
+  type AnyEventObject,
+  type AnyMachineSnapshot,
+  type AnyStateMachine,
+  type EmittedFrom,
+  type EventFromLogic,
+  type InputFrom,
+  type Observer,
+  type SnapshotFrom,
+  toObserver,
+} from 'xstate'
+import type { Holdfast } from '../client/client.ts'
+import { clientInternals } from '../client/client-internals.ts'
+import { type EntityRef, failInTransaction } from '../client/entities/entity-client.ts'
+import type { SendOptions } from '../client/entities/message-job.ts'
+import type { JobHandle } from '../client/jobs/job-handle.ts'
+import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
+import { toFailure } from '../core/failure.ts'
+import { refuseUnknown, show } from '../core/options/config.ts'
+import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type EntityKey, parseFunction } from '../definitions/entity.ts'
+import { MACHINE_MESSAGES, type MachineState } from '../entities/machine-state.ts'
+import type { Transaction } from '../transactions/caller-transaction.ts'
+import type { Engine } from '../worker/engine.ts'
+import { ActorTree } from './actor-tree.ts'
+import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
+import type { EventResult } from './handler.ts'
+import { readInstance } from './snapshot.ts'
+import { type DurableSubscription, EmittedCursor, follow, type StateListener } from './subscription.ts'
+
+/** Options of `actor.waitFor()`. */
+export interface SnapshotWaitOptions {
+  /** How long to wait. Default: no limit. */
+  readonly timeout?: Duration
+  /** Stops the wait, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal
+}
+
+type StartArguments<Input> = undefined extends Input
+  ? [input?: Input, options?: SendOptions]
+  : [input: Input, options?: SendOptions]
+
+/** One instance of a machine, as returned by `durableActor()`. The instance need not exist yet. */
+export interface DurableActor<Machine extends AnyStateMachine = AnyStateMachine> {
+  /** The key of the instance. */
+  readonly key: string
+  /** Starts the instance with the machine's input. A second start does nothing. Resolves when the request is stored. */
+  start(...args: StartArguments<InputFrom<Machine>>): Promise<JobHandle<EventResult>>
+  /** Starts the instance inside your own database transaction, like `hf.enqueueTx()`. */
+  startTx(transaction: Transaction, ...args: StartArguments<InputFrom<Machine>>): Promise<JobHandle<EventResult>>
+  /** Resolves when the event is stored. The job's `result()` resolves when the machine has handled it. */
+  send(event: EventFromLogic<Machine>, options?: SendOptions): Promise<JobHandle<EventResult>>
+  /** Sends an event inside your own database transaction, like `hf.enqueueTx()`. */
+  sendTx(
+    transaction: Transaction,
+    event: EventFromLogic<Machine>,
+    options?: SendOptions,
+  ): Promise<JobHandle<EventResult>>
+  /** Returns the stored snapshot, or undefined until a worker has started the instance. Rejects with ENTITY_MISMATCH. */
+  getSnapshot(): Promise<SnapshotFrom<Machine> | undefined>
+  /**
+   * Returns the current or a later snapshot that satisfies `predicate`. Rejects with RESULT_TIMEOUT, or with
+   * INVALID_STATE if the instance finishes, fails or is deleted first.
+   */
+  waitFor(
+    predicate: (snapshot: SnapshotFrom<Machine>) => boolean,
+    options?: SnapshotWaitOptions,
+  ): Promise<SnapshotFrom<Machine>>
+  /** Reports the current snapshot and the newer ones, until the instance ends. It can skip a short-lived snapshot. */
+  subscribe(
+    observer: Observer<SnapshotFrom<Machine>> | ((snapshot: SnapshotFrom<Machine>) => void),
+  ): DurableSubscription
+  /**
+   * Calls `listener` for each event of this type that the machine emits from now on, in order. `'*'` matches all types.
+   * Missed events and errors of the listener go to `onError`, or else to the log.
+   */
+  on<Type extends EmittedFrom<Machine>['type'] | '*'>(
+    type: Type,
+    listener: (event: EmittedFrom<Machine> & (Type extends '*' ? unknown : { type: Type })) => unknown,
+    onError?: (error: unknown) => void,
+  ): DurableSubscription
+  /** Deletes the instance after its earlier events, and cancels its timers and invocations. No exit action runs. */
+  delete(): Promise<JobHandle<void>>
+}
+
+/** Returns a reference to the instance with this key, without calling the store. */
+export function durableActor<Machine extends AnyStateMachine>(
+  hf: Holdfast,
+  definition: MachineDefinition<Machine>,
+  key: EntityKey,
+): DurableActor<Machine> {
+  const { engine } = clientInternals(hf)
+  const parsed = requireMachineDefinition(definition)
+  return new ActorClient(engine, parsed, hf.entity(parsed, key) as Ref) as unknown as DurableActor<Machine>
+}
+
+type Ref = EntityRef<unknown, Record<string, unknown>, Record<string, EventResult>>
+type Message = readonly [type: string, value: unknown]
+type Sent = Promise<JobHandle<EventResult>>
+
+const WAIT_OPTIONS = new Set(['timeout', 'signal'])
+
+/** Splits an event into the type and the value of its message. */
+export function parseEvent(event: unknown): Message {
+  const { type, ...fields } = Object(event)
+  if (typeof type !== 'string' || type === '*')
+    throw invalidArgument('event', `expected an object with a type, such as { type: 'APPROVE' }; got ${show(event)}`)
+  // An event from a request body must not be able to fake a timeout or the result of a promise.
+  if (type.startsWith('xstate.') && type !== 'xstate.route')
+    throw invalidArgument('event', `types that start with 'xstate.' are reserved; got ${show(type)}`)
+  return [type, fields]
+}
+
+class ActorClient {
+  readonly key: string
+  readonly #engine: Engine
+  readonly #definition: MachineDefinition
+  readonly #ref: Ref
+  /** A send waits for the first read of earlier subscriptions, so that they cannot miss its effects. */
+  #subscribing: Promise<unknown> | null = null
+
+  constructor(engine: Engine, definition: MachineDefinition, ref: Ref) {
+    this.key = ref.key
+    this.#engine = engine
+    this.#definition = definition
+    this.#ref = ref
+  }
+
+  readonly start = (input: unknown, options?: SendOptions): Sent => this.#send([MACHINE_MESSAGES.start, input], options)
+  readonly send = async (event: unknown, options?: SendOptions): Sent => this.#send(parseEvent(event), options)
+  readonly startTx = (transaction: Transaction, input: unknown, options?: SendOptions): Sent =>
+    this.#sendTx(transaction, () => [MACHINE_MESSAGES.start, input], options)
+  readonly sendTx = (transaction: Transaction, event: unknown, options?: SendOptions): Sent =>
+    this.#sendTx(transaction, () => parseEvent(event), options)
+
+  async delete(): Promise<JobHandle<void>> {
+    if (this.#subscribing !== null) await this.#subscribing
+    return this.#ref.delete()
+  }
+
+  async getSnapshot(): Promise<AnyMachineSnapshot | undefined> {
+    const state = (await this.#ref.state()) as MachineState | undefined
+    return state && this.#snapshotOf(state)
+  }
+
+  subscribe(given: Observer<AnyMachineSnapshot> | ((snapshot: AnyMachineSnapshot) => void)): DurableSubscription {
+    const { next, complete, error = this.#logError } = toObserver(given)
+    let hasExisted = false
+    const subscription = this.#follow(async (state, isActive) => {
+      hasExisted ||= state !== undefined
+      const snapshot = state && (await this.#snapshotOf(state))
+      if (snapshot !== undefined && isActive()) await next?.(snapshot)
+      if (!hasExisted || snapshot?.status === 'active' || !isActive()) return
+      if (snapshot?.status === 'error')
+        throw this.#ended(`failed: ${toFailure(snapshot.error).message}`, snapshot.error)
+      complete?.()
+      subscription.unsubscribe()
+    }, error)
+    return subscription
+  }
+
+  on(type: string, listener: (event: AnyEventObject) => unknown, onError = this.#logError): DurableSubscription {
+    parseFunction(listener, 'listener', '(event) => {}')
+    const cursor = new EmittedCursor(onError)
+    const { values } = new ActorTree(this.#definition, this.key)
+    return this.#follow(async (state, isActive) => {
+      for (const { event } of cursor.advance(state))
+        try {
+          if (isActive() && (type === '*' || type === event.type)) await listener(values.restore(event))
+        } catch (error) {
+          onError(error)
+        }
+    }, onError)
+  }
+
+  async waitFor(
+    predicate: (snapshot: AnyMachineSnapshot) => boolean,
+    options: SnapshotWaitOptions = {},
+  ): Promise<AnyMachineSnapshot> {
+    parseFunction(predicate, 'predicate', "(snapshot) => snapshot.matches('done')")
+    refuseUnknown(options, WAIT_OPTIONS, 'options')
+    const { timeout = Number.POSITIVE_INFINITY, signal } = options
+    const timeoutMs = timeout === Number.POSITIVE_INFINITY ? null : parseDuration(timeout, 'timeout')
+    signal?.throwIfAborted()
+    const { timers } = this.#engine
+    const cleanups: (() => void)[] = []
+    let position = 'no worker has started it'
+    return new Promise<AnyMachineSnapshot>((resolve, reject) => {
+      const next = (snapshot: AnyMachineSnapshot): void => {
+        position = `its last state is ${JSON.stringify(snapshot.value)}`
+        if (predicate(snapshot)) resolve(snapshot)
+      }
+      const complete = (): void => reject(this.#ended(`finished or was deleted before it matched; ${position}`))
+      const onAbort = (): void => reject(signal?.reason)
+      signal?.addEventListener('abort', onAbort)
+      cleanups.push(this.subscribe({ next, complete, error: reject }).unsubscribe, () =>
+        signal?.removeEventListener('abort', onAbort),
+      )
+      if (timeoutMs === null) return
+      const onTimeout = (): void =>
+        reject(new HoldfastError('RESULT_TIMEOUT', `${this.#name} did not match within ${timeoutMs} ms; ${position}`))
+      const timer = timers.set(onTimeout, timeoutMs)
+      cleanups.push(() => timers.clear(timer))
+    }).finally(() => {
+      for (const cleanup of cleanups) cleanup()
+    })
+  }
+
+  get #name(): string {
+    return `the instance ${show(this.key)} of the machine '${this.#definition.name}'`
+  }
+
+  #ended(problem: string, cause?: unknown): HoldfastError {
+    return new HoldfastError('INVALID_STATE', `${this.#name} ${problem}`, { details: { key: this.key }, cause })
+  }
+
+  readonly #logError = (error: unknown): void => {
+    if (isHoldfastError(error) && error.code === 'CLOSED') return
+    const { code, message } = toFailure(error)
+    this.#engine.warn({ code, err: message }, `a subscription to ${this.#name} had an error`)
+  }
+
+  async #snapshotOf(state: MachineState): Promise<AnyMachineSnapshot> {
+    return (await readInstance(this.#definition, this.key, state)).root.getSnapshot()
+  }
+
+  #follow(listener: StateListener, onError: (error: unknown) => void): DurableSubscription {
+    const subscription = follow(this.#ref.watch(), listener, onError)
+    this.#subscribing = Promise.all([this.#subscribing, subscription.ready]).then(() => undefined)
+    return subscription
+  }
+
+  #mark([type, value]: Message): Message {
+    return [type, new ActorTree(this.#definition, this.key).values.mark(value)]
+  }
+
+  async #send(message: Message, options: SendOptions | undefined): Sent {
+    const marked = this.#mark(message)
+    if (this.#subscribing !== null) await this.#subscribing
+    return this.#ref.send(...marked, options)
+  }
+
+  #sendTx(transaction: Transaction, parse: () => Message, options: SendOptions | undefined): Sent {
+    let marked: Message
+    try {
+      marked = this.#mark(parse())
+    } catch (error) {
+      return failInTransaction(this.#engine.backend, transaction, error)
+    }
+    return this.#ref.sendTx(transaction, ...marked, options)
+  }
+}

@@ -1,0 +1,167 @@
+/** `handleMachine`: runs the messages and tasks of a machine's entity, and turns each new state into entity changes. */
+import type { AnyStateMachine } from 'xstate'
+import { decodeValue } from '../backends/codec.ts'
+import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
+import { show } from '../core/options/config.ts'
+import { isPlainObject } from '../core/values/type-checks.ts'
+import type { InlineHandler } from '../definitions/handler.ts'
+import type { JobContext } from '../definitions/job-context.ts'
+import { asPermanent } from '../entities/context.ts'
+import { EntityDraft } from '../entities/draft.ts'
+import type { Delivery, EntityChanges, Exchange, RunMessage, TaskResult } from '../entities/exchange.ts'
+import {
+  type ActorStatus,
+  MACHINE_MESSAGES,
+  type MachineState,
+  type StoredStateValue,
+} from '../entities/machine-state.ts'
+import { NO_STATE } from '../entities/state.ts'
+import { ActorTree } from './actor-tree.ts'
+import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
+import { type PromiseOutcome, type RelayedEvent, runInvocation } from './invocation.ts'
+import { fitState } from './migration.ts'
+import { MachineRunner } from './runner.ts'
+import { requireDurableActors } from './structure.ts'
+
+/** The result of the job of an event. */
+export interface EventResult {
+  /** False if the machine had no transition for the event, or if the instance was already started. */
+  readonly isHandled: boolean
+  /** The state value after the event. */
+  readonly value: StoredStateValue
+  /** The status of the instance after the event. */
+  readonly status: ActorStatus
+}
+
+/**
+ * Creates the handler of a machine definition. `implementations` is passed to `machine.provide()`, so that only workers
+ * need to import the actions and actors. Throws UNSUPPORTED for a callback or observable actor.
+ */
+export function handleMachine<Machine extends AnyStateMachine>(
+  definition: MachineDefinition<Machine>,
+  implementations?: Parameters<Machine['provide']>[0],
+): InlineHandler<unknown> {
+  const given = requireMachineDefinition(definition)
+  const entity = implementations === undefined ? given : { ...given, machine: given.machine.provide(implementations) }
+  requireDurableActors(entity.machine)
+  const eventTypes: readonly string[] = entity.machine.events
+  return {
+    kind: 'inline',
+    contract: entity.job,
+    entity,
+    messageTypes: [MACHINE_MESSAGES.start, ...eventTypes.filter((type) => !type.startsWith('xstate.'))],
+    run: new MachineHandler(entity).run as InlineHandler<unknown>['run'],
+  }
+}
+
+class MachineHandler {
+  readonly #reportedClasses = new Set<string>()
+
+  constructor(private readonly definition: MachineDefinition) {}
+
+  readonly run: RunMessage = async (message, context, exchange) => {
+    const { state, task } = exchange.delivery
+    const stored = state === NO_STATE ? null : (decodeValue(state) as MachineState)
+    try {
+      if (task === undefined) return await this.#runMessage(stored, message, context, exchange)
+      return stored === null ? null : await this.#runTask(stored, context, exchange.delivery)
+    } catch (error) {
+      if (!isHoldfastError(error) || context.signal.aborted) throw error
+      if (error.code !== 'ENTITY_MISMATCH')
+        throw error.category === 'caller' || error.code === 'INVALID_STATE' ? asPermanent(error) : error
+      exchange.outcome = { mismatch: error.message }
+      return undefined
+    }
+  }
+
+  async #runMessage(
+    stored: MachineState | null,
+    message: unknown,
+    context: JobContext<unknown>,
+    exchange: Exchange,
+  ): Promise<EventResult> {
+    const { definition } = this
+    const { delivery } = exchange
+    const runner = new MachineRunner(definition, delivery, context)
+    let isHandled = true
+    if (stored !== null) {
+      runner.resume(await fitState(definition, stored))
+      isHandled = deliver(runner, delivery, message)
+    } else if (delivery.type === MACHINE_MESSAGES.start) runner.start(message)
+    else throw notStarted(definition, delivery)
+    await runner.awaitActions()
+    const state = runner.toState()
+    this.#warnOfLostClasses(runner.tree, context)
+    exchange.outcome = await toChanges(new EntityDraft(definition, exchange, state), stored, state)
+    return { isHandled, value: state.snapshot.value, status: state.snapshot.status }
+  }
+
+  /** Returns null if a deployment has removed the invocation. The runner ignores the result of a missing actor. */
+  async #runTask(
+    stored: MachineState,
+    context: JobContext<unknown>,
+    delivery: Delivery,
+  ): Promise<PromiseOutcome | null> {
+    const { definition } = this
+    const tree = new ActorTree(definition, delivery.key)
+    tree.restore((await fitState(definition, stored)).state)
+    const invocation = stored.invocations.find(({ name }) => name === delivery.task)
+    const actor = invocation && tree.find(invocation.actor)
+    if (actor?.getSnapshot().status !== 'active') return null
+    const outcome = await runInvocation(actor, { definition, tree, context, startedBy: stored.startedBy })
+    this.#warnOfLostClasses(tree, context)
+    return outcome
+  }
+
+  #warnOfLostClasses({ values }: ActorTree, { log }: JobContext<unknown>): void {
+    for (const name of values.lostClasses) {
+      if (this.#reportedClasses.has(name)) continue
+      this.#reportedClasses.add(name)
+      log.warn(
+        { code: 'CLASS_NOT_RESTORED' },
+        `the machine '${this.definition.name}' stores an instance of ${name}, which loses its class and fails instanceof. Use plain data, or list an error class in the errors option`,
+      )
+    }
+  }
+}
+
+/** Returns false if the machine has ignored an event or a second start. */
+function deliver(runner: MachineRunner, { type, sentAt, now }: Delivery, message: unknown): boolean {
+  if (type === MACHINE_MESSAGES.timer) {
+    runner.timers.fireThrough(message)
+    return true
+  }
+  runner.timers.fireBefore(Math.min(sentAt, now))
+  if (type === MACHINE_MESSAGES.start) return false
+  if (type === MACHINE_MESSAGES.result) runner.settle(message as TaskResult)
+  else if (type === MACHINE_MESSAGES.relay) runner.relay(message as RelayedEvent)
+  else return runner.send({ ...parseEventFields(message ?? {}), type })
+  return true
+}
+
+function parseEventFields(message: unknown): object {
+  if (typeof message === 'object' && message !== null && isPlainObject(message)) return message
+  throw invalidArgument('message', `expected an object with the fields of the event; got ${show(message)}`)
+}
+
+function notStarted({ name }: MachineDefinition, { key, type }: Delivery): HoldfastError {
+  const problem = `the machine '${name}' has no instance ${show(key)} for the event ${show(type)}. Call start(), and replay this job`
+  return new HoldfastError('INVALID_STATE', problem, { details: { entity: name, key } })
+}
+
+function missingFrom<Item extends { readonly name: string }>(others: readonly Item[], items: readonly Item[]): Item[] {
+  const names = new Set(others.map(({ name }) => name))
+  return items.filter(({ name }) => !names.has(name))
+}
+
+async function toChanges(draft: EntityDraft, before: MachineState | null, after: MachineState): Promise<EntityChanges> {
+  const { timers = [], invocations = [] } = before ?? {}
+  for (const { name } of missingFrom(after.timers, timers)) draft.clearTimer(name)
+  for (const { name, dueAt } of missingFrom(timers, after.timers))
+    draft.setTimer(name, { until: dueAt }, MACHINE_MESSAGES.timer, name)
+  for (const { name } of missingFrom(after.invocations, invocations)) draft.cancelTask(name)
+  for (const { name, src } of missingFrom(invocations, after.invocations))
+    draft.startTask(name, MACHINE_MESSAGES.result, { src })
+  const machine = { status: after.snapshot.status, states: after.machines[0]?.states ?? [] }
+  return { ...(await draft.finish()), machine }
+}

@@ -1,0 +1,95 @@
+/** Reads the structure of a machine: its states, its actors, and the timers and invocations that a state declares. */
+import type { AnyActorLogic, AnyStateMachine, AnyStateNode } from 'xstate'
+import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import type { Declaration } from '../entities/machine-state.ts'
+import { isPromiseLogic, spawnedBy } from './internals.ts'
+
+/** `reducer` is a logic without a running part, such as `fromTransition`. */
+export type LogicKind = 'machine' | 'promise' | 'reducer' | 'unsupported'
+
+function memoize<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const values = new WeakMap<Key, Value>()
+  return (key) => {
+    if (!values.has(key)) values.set(key, compute(key))
+    return values.get(key) as Value
+  }
+}
+
+/** `instanceof` would reject a machine from another copy of XState. */
+export const isMachine = (logic: unknown): logic is AnyStateMachine =>
+  typeof logic === 'object' && logic !== null && 'root' in logic && 'implementations' in logic
+
+export const kindOf = memoize((logic: AnyActorLogic): LogicKind => {
+  if (isMachine(logic)) return 'machine'
+  if (logic.start === undefined) return 'reducer'
+  return isPromiseLogic(logic) ? 'promise' : 'unsupported'
+})
+
+const withDescendants = (node: AnyStateNode): readonly AnyStateNode[] => [
+  node,
+  ...Object.values(node.states).flatMap(withDescendants),
+]
+
+/** Returns all states by id, in document order. */
+export const statesOf = memoize(
+  (machine: AnyStateMachine): ReadonlyMap<string, AnyStateNode> =>
+    new Map(withDescendants(machine.root).map((node) => [node.id, node])),
+)
+
+/** True if the name was generated from the position of an inline logic, and so changes when its state is renamed. */
+export const isGeneratedName = (src: string): boolean => src.startsWith('xstate.')
+
+type NamedLogic = readonly [name: string, logic: AnyActorLogic | undefined]
+
+function actorsUsedBy(machine: AnyStateMachine, node: AnyStateNode): readonly NamedLogic[] {
+  const { actors, actions: namedActions } = machine.implementations
+  const named = (src: AnyActorLogic | string, generatedName: string): NamedLogic =>
+    typeof src === 'string' ? [src, actors[src] as AnyActorLogic | undefined] : [generatedName, src]
+  const transitions = [...node.transitions.values(), node.always ?? []].flat()
+  const spawned = [...node.entry, ...node.exit, ...transitions.flatMap(({ actions }) => actions)]
+    .map((action) => (typeof action === 'function' ? action : namedActions[Object(action).type ?? action]))
+    .flatMap((action) => spawnedBy(action) ?? [])
+  const invoked: readonly { src: AnyActorLogic | string }[] = [node.config.invoke ?? []].flat()
+  return [
+    ...invoked.map(({ src }, index) => named(src, String(node.invoke[index]?.src))),
+    ...spawned.map((src, index) => named(src, `xstate.spawn.${index}.${node.id}`)),
+  ]
+}
+
+/** Returns every logic that the machine names or contains. A value is undefined if its name has no implementation. */
+export const actorsOf = memoize(
+  (machine: AnyStateMachine): ReadonlyMap<string, AnyActorLogic | undefined> =>
+    new Map([
+      ...(Object.entries(machine.implementations.actors) as NamedLogic[]),
+      ...[...statesOf(machine).values()].flatMap((node) => actorsUsedBy(machine, node)),
+    ]),
+)
+
+export function unsupportedActor(name: string): HoldfastError {
+  const problem = `the actor '${name}' is a callback or observable actor (fromCallback, fromObservable, fromEventObservable) or has its own start function, so it cannot be stored. Use fromPromise, fromJob or after, or send its events with actor.send()`
+  return new HoldfastError('UNSUPPORTED', problem, { details: { actor: name } })
+}
+
+/** Throws unless every actor of the machine and of its child machines can run durably. */
+export function requireDurableActors(root: AnyStateMachine): void {
+  const machines = new Set([root])
+  for (const machine of machines)
+    for (const [name, logic] of actorsOf(machine)) {
+      if (typeof logic?.transition !== 'function')
+        throw invalidArgument('actors', `the machine '${machine.id}' has no logic for '${name}'. Add it to setup()`)
+      if (kindOf(logic) === 'unsupported') throw unsupportedActor(name)
+      if (isMachine(logic)) machines.add(logic)
+    }
+}
+
+/** Several guarded transitions can share one delay, and then share its timer. */
+export const aftersOf = memoize((node: AnyStateNode): readonly Declaration[] =>
+  [...new Map(node.after.map(({ eventType, delay }) => [eventType, String(delay)]))].map(([id, subject]) => ({
+    id,
+    state: node.id,
+    subject,
+  })),
+)
+
+export const invokesOf = (node: AnyStateNode): readonly Declaration[] =>
+  node.invoke.map(({ id, src }) => ({ id, state: node.id, subject: String(src) }))
