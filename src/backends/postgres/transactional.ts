@@ -191,9 +191,11 @@ export async function markOf(db: Database, schema: string, ns: number): Promise<
  * wrong database.
  */
 function castToText(text: string, namespace: string): string {
-  return text.replaceAll(/\$\d+(?=(::uuid)?)/g, (parameter, markCast) =>
-    parameter === '$1' && markCast === undefined ? namespace : `${parameter}::text`,
-  )
+  return text.replaceAll(/\$\d+(?=(::[\w[\]]+)?)/g, (parameter, cast) => {
+    if (parameter === '$1' && cast !== '::uuid') return namespace
+    // The server parses the statement on every call, so a redundant cast costs time.
+    return cast === '::text' ? parameter : `${parameter}::text`
+  })
 }
 
 const asJson = (text: string): string => `SELECT row_to_json(answer)::text AS answer FROM (\n${text}\n) AS answer`
