@@ -93,22 +93,27 @@ export function createUlidFactory(clock: Clock, random: Random): () => string {
   const text = Buffer.alloc(TIME_CHARS + RANDOM_CHARS)
   let lastMs = -1
 
+  const setDigit = (index: number, digit: number): void => {
+    digits[index] = digit
+    text[TIME_CHARS + index] = CROCKFORD[digit] ?? 0
+  }
+
   const refill = (timeMs: number): void => {
     lastMs = timeMs
     writeTime(text, timeMs)
     const bytes = random.bytes(RANDOM_CHARS)
     // A first digit below 16 leaves 2^79 increments before the random part can overflow.
-    for (let index = 0; index < RANDOM_CHARS; index += 1) digits[index] = (bytes[index] ?? 0) & (index === 0 ? 15 : 31)
+    for (let index = 0; index < RANDOM_CHARS; index += 1) setDigit(index, (bytes[index] ?? 0) & (index === 0 ? 15 : 31))
   }
 
   const increment = (): void => {
     for (let index = RANDOM_CHARS - 1; index >= 0; index -= 1) {
       const digit = digits[index] ?? 0
       if (digit < 31) {
-        digits[index] = digit + 1
+        setDigit(index, digit + 1)
         return
       }
-      digits[index] = 0
+      setDigit(index, 0)
     }
   }
 
@@ -116,7 +121,6 @@ export function createUlidFactory(clock: Clock, random: Random): () => string {
     const timeMs = Math.max(0, Math.floor(clock.now()))
     if (timeMs > lastMs) refill(timeMs)
     else increment()
-    for (let index = 0; index < RANDOM_CHARS; index += 1) text[TIME_CHARS + index] = CROCKFORD[digits[index] ?? 0] ?? 0
     return text.toString('latin1')
   }
 }

@@ -14,7 +14,7 @@ import { dependencyArguments, hasDependencies, hasParents, STATES } from '../dep
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, localId, type QueueGroup, type RedisSession } from '../session.ts'
+import { BATCH, chunksOf, localId, type QueueGroup, type RedisSession } from '../session.ts'
 import { packDefinition, packSpec } from './definition.ts'
 
 export interface EnqueueContext {
@@ -71,14 +71,8 @@ export async function enqueueMany(
   { jobs, resend = true }: Request<'job.enqueue'>,
   numbering: Numbering | null = null,
 ): Promise<Reply<'job.enqueue'>> {
-  for (const { id, queue } of jobs) {
-    if (localId(id)?.queue !== queue)
-      throw new HoldfastError('INTERNAL', `the id ${id} does not belong to queue ${queue}`, {
-        details: { outcome: 'refused' },
-      })
-  }
   const results: PendingResult[] = jobs.map(() => null)
-  const calls = groupByQueue(jobs, ({ id }) => id).flatMap(({ queue, items }) => {
+  const calls = groupJobs(jobs).flatMap(({ queue, items }) => {
     const writer = new QueueWriter(context, queue, results, numbering)
     const topicJobs = items.filter(({ item }) => item.keyHash !== undefined)
     const queueJobs = topicJobs.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
@@ -92,6 +86,23 @@ export async function enqueueMany(
   })
   await awaitAll(calls)
   return { results: results.every(isFinal) ? results : await withExistingJobs(context, results, jobs) }
+}
+
+/** Groups the jobs by queue. Throws INTERNAL if the id of a job names a different queue. */
+function groupJobs(jobs: readonly JobDefinition[]): readonly QueueGroup<JobDefinition>[] {
+  const groups = new Map<string, Items>()
+  jobs.forEach((item, index) => {
+    const name = localId(item.id)
+    if (name === null || name.queue !== item.queue)
+      throw new HoldfastError('INTERNAL', `the id ${item.id} does not belong to queue ${item.queue}`, {
+        details: { outcome: 'refused' },
+      })
+    const entry = { item, local: name.local, index }
+    const items = groups.get(item.queue)
+    if (items === undefined) groups.set(item.queue, [entry])
+    else items.push(entry)
+  })
+  return Array.from(groups, ([queue, items]) => ({ queue, items }))
 }
 
 /** Stores the jobs of one queue, and fills in their part of the request's `results`. */
