@@ -60,6 +60,7 @@ import { parentsOf } from './dependencies/parent-outputs.ts'
 import { type EntityClient, entityCalls } from './entities/entity-client.ts'
 import { prepareMessage } from './entities/message-job.ts'
 import { StateWatches } from './entities/state-watch.ts'
+import { TaskTrigger } from './entities/task-trigger.ts'
 import { HookTrigger } from './hooks/hook-trigger.ts'
 import { LateHooks } from './hooks/late-hooks.ts'
 import { WorkerDefinitions } from './hooks/worker-definitions.ts'
@@ -331,7 +332,13 @@ function createServices(platform: Platform) {
   const subJobs = createSubJobs({ ...shared, notify: (parents) => dependencyResolver.notify(parents) })
   const dependencyResolver: DependencyResolver = new DependencyResolver({
     ...shared,
-    triggers: { ...subJobs.triggers, hook: hooks, late: lateHooks, output: outputTrigger },
+    triggers: {
+      ...subJobs.triggers,
+      hook: hooks,
+      late: lateHooks,
+      output: outputTrigger,
+      task: new TaskTrigger(shared),
+    },
     onFinished: reportChildFinished(runtimes, shared.onFinished),
   })
   const jobs = new JobOperations({ ...shared, ...waiters, dependencyResolver, subJobTree: subJobs.tree })

@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto'
 import type { HookName, JobDefinition, JobId, JobRecord, JobState } from './job.ts'
 import { DEFAULTS } from './options/config.ts'
-import { type HookSettings, isTimerJob, originOf } from './origin.ts'
+import { type HookSettings, isAuxiliaryJob, originOf } from './origin.ts'
 import { ulidOf } from './random.ts'
 import type { Warn } from './telemetry.ts'
 import { triggerId } from './trigger.ts'
@@ -52,7 +52,7 @@ export const hookTargets = (hooks: HookTargets, names = HOOK_NAMES): HookTargets
 export function lateHookTrigger(job: HookedJob, hooks: HookTargets): string | null {
   const names = HOOK_NAMES.filter((name) => hooks[name] !== undefined && findHook(job, name) === undefined)
   // The hooks of an entity apply only to its messages.
-  if (names.length === 0 || isTimerJob(job)) return null
+  if (names.length === 0 || isAuxiliaryJob(job)) return null
   return LATE_PREFIX + Buffer.from(JSON.stringify(hookTargets(hooks, names))).toString('base64url')
 }
 

@@ -373,12 +373,14 @@ export interface JobDetail extends JobRecord {
 export interface EntityMessage {
   /** The key of the entity. */
   readonly key: string
-  /** The message type. Holdfast's own types are `$delete` and `$idle`. */
+  /** The message type. Holdfast's own types are `$delete`, `$idle` and `$cancel`. */
   readonly message: string
   /** The version of the sender's entity definition. */
   readonly version: number
   /** Set on the delayed job of a timer, which is not in a sequence, and on the message that this job sends. */
   readonly timer?: { readonly name: string; readonly id: JobId }
+  /** Set on the job that runs a machine's promise, which is not in a sequence, and on the message with its result. */
+  readonly task?: { readonly name: string; readonly id: JobId }
 }
 
 /** The name of a failure hook. */

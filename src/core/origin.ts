@@ -78,9 +78,9 @@ export const withOrigin = (metadata: Metadata | null, origin: JobOrigin): Metada
 export const originOf = (metadata: Metadata | null): JobOrigin | null =>
   metadata !== null && Object.hasOwn(metadata, ORIGIN_KEY) ? (metadata[ORIGIN_KEY] as JobOrigin) : null
 
-/** True for the delayed job of an entity's timer, and false for the message that this job sends. */
-export const isTimerJob = (job: { readonly metadata: Metadata | null; readonly sequence?: string }): boolean =>
-  job.sequence === undefined && originOf(job.metadata)?.entity?.timer !== undefined
+/** True for an entity's jobs that are not messages: timers, tasks and the cancellations of tasks. */
+export const isAuxiliaryJob = (job: { readonly metadata: Metadata | null; readonly sequence?: string }): boolean =>
+  job.sequence === undefined && originOf(job.metadata)?.entity !== undefined
 
 /** Returns the metadata for a replay of a job. */
 export function replayMetadata(metadata: Metadata | null, replayedAt: number): Metadata | null {

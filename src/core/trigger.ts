@@ -10,8 +10,9 @@
  * - `subjob`: is registered on a sub-job. It starts the next sub-jobs and resumes the caller.
  * - `caller`: is registered on a caller, once per call. It cancels the call's unfinished sub-jobs.
  * - `output`: retains the job until its viewers have read the end of its live output.
+ * - `task`: sends an entity the failure of its task.
  */
-export type TriggerKind = 'hook' | 'late' | 'subjob' | 'caller' | 'output'
+export type TriggerKind = 'hook' | 'late' | 'subjob' | 'caller' | 'output' | 'task'
 
 /** Queue names cannot contain this character. It also sorts after them, so triggers are listed after all children. */
 export const TRIGGER_PREFIX = '~'

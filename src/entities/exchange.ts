@@ -16,7 +16,7 @@ export interface Delivery {
   readonly payloadBytesMax: number
   /** The current time on the store's clock, in epoch milliseconds. */
   readonly now: number
-  /** When the message was sent, in epoch milliseconds. */
+  /** When the message was sent, in epoch milliseconds. It is on the store's clock if a machine has an overdue timer. */
   readonly sentAt: number
   /** Set if the job is this task instead of a message. The handler returns the task's value, and changes nothing. */
   readonly task?: string

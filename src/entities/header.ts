@@ -6,6 +6,14 @@ import type { MachineSummary } from './machine-state.ts'
 export const DELETE_MESSAGE = '$delete'
 /** The name and the message type of the timer that applies the `idle` option. */
 export const IDLE_TIMER = '$idle'
+/** The type of the job that cancels the jobs of tasks. Its input lists their ids. */
+export const CANCEL_TASKS = '$cancel'
+
+export interface StoredTask {
+  readonly name: string
+  /** The job that runs the task. */
+  readonly id: JobId
+}
 
 /** A timer whose message has not completed yet. */
 export interface StoredTimer {
@@ -26,7 +34,7 @@ export interface EntityHeader {
   /** When a handler last completed, in epoch milliseconds on the store's clock. */
   readonly activeAt: number
   /** The tasks whose result has not been handled yet, with their jobs. Absent if there are none. */
-  readonly tasks?: readonly { readonly name: string; readonly id: JobId }[]
+  readonly tasks?: readonly StoredTask[]
   /** Set if the entity is a machine. */
   readonly machine?: MachineSummary
 }

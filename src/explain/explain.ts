@@ -438,6 +438,8 @@ function notDueText(
   if (blockers.some(({ kind }) => kind === 'entity_mismatch')) return 'postponed'
   if (entity?.timer !== undefined && sequence === undefined && wasReleased(attempts))
     return 'waiting for an earlier timer'
+  if (entity?.task !== undefined && sequence === undefined && wasReleased(attempts))
+    return 'postponed, because the promise snoozed or its worker had no free slot for a promise'
   // The history records a snooze and an unreadable value in the same way.
   const mayLackKey = blockers.some(({ kind }) => kind === 'missing_key')
   if (wasReleased(attempts)) return `${mayLackKey ? 'postponed' : 'snoozed by its handler'}, without using an attempt`

@@ -22,7 +22,7 @@ import type {
 import { queueOf } from '../backends/shared/retention.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
 import { FAILURE_CLASSES, isTerminal, type JobId, type JobState } from '../core/job.ts'
-import { isTimerJob, originOf } from '../core/origin.ts'
+import { isAuxiliaryJob, originOf } from '../core/origin.ts'
 import { readUlidTime } from '../core/random.ts'
 import { bucketsIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
 import {
@@ -172,7 +172,8 @@ function countLiveOutput(metrics: ProcessSeries, id: JobId, chunks: readonly Out
 
 function countEffects(metrics: ProcessSeries, job: ClaimedJob, { entity, jobs }: CompletionEffects): void {
   for (const { queue, type } of jobs) metrics.holdfast_jobs_enqueued_total.at(queue, type, 'created').value += 1
-  if (isTimerJob(job)) metrics.holdfast_entity_timers_fired_total.at(job.queue, job.type).value += 1
+  if (isAuxiliaryJob(job) && originOf(job.metadata)?.entity?.timer !== undefined)
+    metrics.holdfast_entity_timers_fired_total.at(job.queue, job.type).value += 1
   else metrics.holdfast_entity_state_bytes_total.at(job.queue, job.type).value += sizeOf(entity?.content?.state ?? '')
 }
 

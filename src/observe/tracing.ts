@@ -293,6 +293,7 @@ function entityAttributes({ type, metadata }: Pick<ClaimedJob, 'type' | 'metadat
     'holdfast.entity.key': entity.key,
     'holdfast.entity.message': entity.message,
     ...(entity.timer && { 'holdfast.entity.timer': entity.timer.name }),
+    ...(entity.task && { 'holdfast.entity.task': entity.task.name }),
   }
 }
 

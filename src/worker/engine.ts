@@ -106,6 +106,8 @@ export interface Engine extends ActorServices {
   readonly parents: AttemptEnvironment['parents']
   /** Called after the store has confirmed that a job finished. */
   readonly onFinished: (id: JobId) => void
+  /** Aborts the attempt of a cancelled job, if a worker of this client runs it. */
+  readonly cancelRunning: (id: JobId) => void
 }
 
 /** The engine of one worker. Application code runs in the async context in which the worker was created. */
@@ -128,10 +130,14 @@ export function bindMiddleware(
   }
 }
 
-export function createEntityService(engine: Engine, settings: WorkerSettings): EntityService {
+export function createEntityService(
+  engine: Engine,
+  settings: WorkerSettings,
+  concurrency: () => number,
+): EntityService {
   const { prepareMessage, spans } = engine
   const middleware = withHook([...engine.middleware, ...settings.middleware], 'enqueue')
-  return new EntityService(engine, engine.stateWatches, (message, isInternal) => {
+  return new EntityService({ ...engine, concurrency }, engine.stateWatches, (message, isInternal) => {
     const prepared = prepareMessage(message, isInternal ? [] : middleware)
     return isInternal ? prepared : traced(spans, [prepared], ([job = prepared]) => job)
   })

@@ -186,7 +186,7 @@ export class Runtime {
       steps,
       attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
       warnOnce,
-      entities: createEntityService(this.engine, settings),
+      entities: createEntityService(this.engine, settings, () => this.dispatcher.concurrency),
       deduplication: new DeduplicationCheck(backend, clock, warnOnce),
       unreadSignals: new UnreadSignals(steps, meter, warn),
       unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),

@@ -16,6 +16,7 @@ import {
   type StoredStateValue,
 } from '../entities/machine-state.ts'
 import { NO_STATE } from '../entities/state.ts'
+import { toStorable } from '../entities/task.ts'
 import { ActorTree } from './actor-tree.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import { type PromiseOutcome, type RelayedEvent, runInvocation } from './invocation.ts'
@@ -64,7 +65,9 @@ class MachineHandler {
     const stored = state === NO_STATE ? null : (decodeValue(state) as MachineState)
     try {
       if (task === undefined) return await this.#runMessage(stored, message, context, exchange)
-      return stored === null ? null : await this.#runTask(stored, context, exchange.delivery)
+      return stored === null
+        ? null
+        : toStorable(await this.#runTask(stored, context, exchange.delivery), exchange.delivery)
     } catch (error) {
       if (!isHoldfastError(error) || context.signal.aborted) throw error
       if (error.code !== 'ENTITY_MISMATCH')

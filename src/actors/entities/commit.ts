@@ -3,16 +3,33 @@
  *
  * A timer takes two jobs. A delayed job waits for the due time. Its completion enqueues the timer's message, behind the
  * entity's other messages. The record lists the current timers, and both jobs do nothing if their timer is not listed.
+ *
+ * A task takes two jobs in the same way. The first runs the handler outside the sequence, and the second has its result.
  */
+import { encodeValue } from '../../backends/codec.ts'
 import type { ClaimedJob, CompletionEffects } from '../../backends/protocol/index.ts'
+import { HoldfastError } from '../../core/errors.ts'
 import type { EntityMessage, JobDefinition, JobId, Payload } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
 import { originOf, ownMetadata, withOrigin } from '../../core/origin.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
 import { tooManyTimers } from '../../entities/draft.ts'
-import { type EntityChanges, type NewTimer, type OutgoingMessage, outgoingMessage } from '../../entities/exchange.ts'
-import { type EntityHeader, IDLE_TIMER, type StoredTimer } from '../../entities/header.ts'
+import {
+  type EntityChanges,
+  type NewTask,
+  type NewTimer,
+  type OutgoingMessage,
+  outgoingMessage,
+} from '../../entities/exchange.ts'
+import {
+  CANCEL_TASKS,
+  type EntityHeader,
+  IDLE_TIMER,
+  type StoredTask,
+  type StoredTimer,
+} from '../../entities/header.ts'
 import { NO_STATE } from '../../entities/state.ts'
+import { taskTrigger } from '../../entities/task.ts'
 import { type SpanSwitch, traced } from '../kernel/spans.ts'
 
 /** Builds the job of a message. Messages that the application did not send itself skip its enqueue middleware. */
@@ -33,12 +50,16 @@ export interface LoadedMessage {
   readonly state: Payload
 }
 
+/** For jobs that run no application code. Crashes of their worker must not dead-letter them. */
+const UNLIMITED_ATTEMPTS = { maxAttempts: LIMITS.attempts, maxAttemptsFixed: true, maxCrashes: LIMITS.attempts }
+
 /** One instance builds one commit. `now` is on the store's clock. */
 export class CommitBuilder {
   readonly #jobs: JobDefinition[] = []
   /** The stored timers, except the one whose message this is. */
   readonly #earlierTimers: readonly StoredTimer[]
   #timers: StoredTimer[]
+  #tasks: StoredTask[]
 
   constructor(
     private readonly loaded: LoadedMessage,
@@ -47,10 +68,11 @@ export class CommitBuilder {
   ) {
     this.#earlierTimers = loaded.header.timers.filter(({ id }) => id !== loaded.address.timer?.id)
     this.#timers = [...this.#earlierTimers]
+    this.#tasks = loaded.header.tasks?.filter(({ id }) => id !== loaded.address.task?.id) ?? []
   }
 
   /** The application's handler has succeeded with these changes. */
-  afterHandler({ state, clearedTimers, timers, sends, machine }: EntityChanges): Commit {
+  afterHandler({ state, clearedTimers, timers, sends, tasks, cancelledTasks, machine }: EntityChanges): Commit {
     const { version, idleMs } = this.loaded.entity
     this.#timers = this.#timers.filter(({ name }) => clearedTimers !== 'all' && !clearedTimers.includes(name))
     for (const send of sends) this.#jobs.push(this.prepare(send, false))
@@ -59,13 +81,17 @@ export class CommitBuilder {
     for (const timer of timers.toSorted((left, right) => dueAt(left) - dueAt(right)))
       this.#addTimer(timer.name, dueAt(timer), timer)
     if (this.#timers.filter(({ name }) => name !== IDLE_TIMER).length > LIMITS.entityTimers) throw tooManyTimers()
+    this.#cancelTasks(this.#tasks.filter(({ name }) => cancelledTasks.includes(name)))
+    if (this.#tasks.length + tasks.length > LIMITS.entityTasks) throw tooManyTasks()
+    for (const task of tasks) this.#addTask(task)
     if (idleMs !== null && state !== NO_STATE) this.#checkIdleBy(this.now + idleMs)
     return this.#buildCommit(state, { version, activeAt: this.now, ...(machine && { machine }) })
   }
 
-  /** Deletes the record, and with it the state and all timers. */
+  /** Deletes the record, and with it the state, the timers and the tasks. */
   deletion(): Commit {
     this.#timers = []
+    this.#cancelTasks(this.#tasks)
     return this.#buildCommit(NO_STATE, this.loaded.header)
   }
 
@@ -73,8 +99,9 @@ export class CommitBuilder {
   afterIdleTimer(dueAt: number): Commit {
     const { entity, header, state } = this.loaded
     if (entity.idleMs !== null) {
-      // An entity with a pending timer is not idle. The timers are sorted, so the last one is due last.
-      const idleAt = Math.max(header.activeAt, this.#timers.at(-1)?.dueAt ?? 0) + entity.idleMs
+      const activeAt = this.#tasks.length > 0 ? this.now : header.activeAt
+      // An entity with a task or a pending timer is not idle. The timers are sorted, so the last one is due last.
+      const idleAt = Math.max(activeAt, this.#timers.at(-1)?.dueAt ?? 0) + entity.idleMs
       // `retryNow` can run the timer early, which must not delete an entity that is still in use.
       if (idleAt <= Math.min(dueAt, this.now)) return this.deletion()
       this.#checkIdleBy(idleAt)
@@ -84,9 +111,8 @@ export class CommitBuilder {
 
   /** The job of a due timer only adds the timer's message to the sequence. */
   dueTimer(spans: SpanSwitch): Commit {
-    const { entity, job, address } = this.loaded
-    const outgoing = outgoingMessage(entity, address.key, address.message, job.payload)
-    const message = this.prepare(this.#toOwnQueue({ ...outgoing, address, metadata: ownMetadata(job.metadata) }), true)
+    const { job } = this.loaded
+    const message = this.#followingMessage(job.payload)
     // Given the context of the handler that set the timer, the tracer starts a new trace that links to it.
     const trace = originOf(job.metadata)?.trace
     const jobs =
@@ -94,6 +120,51 @@ export class CommitBuilder {
         ? [message]
         : traced(spans, [{ ...message, metadata: withOrigin(message.metadata, { trace }) }], (linked) => linked)
     return { effects: { entity: null, jobs }, obsoleteTimers: [] }
+  }
+
+  /** The job of a task adds its result to the sequence, in the same trace. */
+  finishedTask(value: unknown): Commit {
+    const { job, address } = this.loaded
+    const result = encodeValue({ task: address.task?.name, value }, 'result', Number.POSITIVE_INFINITY)
+    const message = this.#followingMessage(result)
+    const trace = originOf(job.metadata)?.trace
+    const inTrace = {
+      ...message,
+      traceId: job.traceId,
+      metadata: withOrigin(message.metadata, { ...(trace && { trace }) }),
+    }
+    return { effects: { entity: null, jobs: [asTaskJob(inTrace, address)] }, obsoleteTimers: [] }
+  }
+
+  /** Builds the message that the job of a timer or task sends. It has the address and the metadata of that job. */
+  #followingMessage(payload: Payload): JobDefinition {
+    const { entity, job, address } = this.loaded
+    const outgoing = outgoingMessage(entity, address.key, address.message, payload)
+    return this.prepare(this.#toOwnQueue({ ...outgoing, address, metadata: ownMetadata(job.metadata) }), true)
+  }
+
+  #addTask({ name, ...message }: NewTask): void {
+    const job = this.#auxiliaryJob(message, false)
+    const task = { name, id: job.id }
+    this.#tasks.push(task)
+    this.#jobs.push(asTaskJob(job, { ...message.address, task }))
+  }
+
+  /** A job does the cancelling, so that a crash cannot lose it. No backlog or limit per key may delay that job. */
+  #cancelTasks(tasks: readonly StoredTask[]): void {
+    if (tasks.length === 0) return
+    this.#tasks = this.#tasks.filter((task) => !tasks.includes(task))
+    const { entity, address } = this.loaded
+    const job = this.#auxiliaryJob(outgoingMessage(entity, address.key, CANCEL_TASKS, ''), true)
+    const ids = tasks.map(({ id }) => id)
+    const payload = encodeValue(ids, 'tasks')
+    this.#jobs.push({ ...job, ...UNLIMITED_ATTEMPTS, payload, concurrencyKey: null, priority: LIMITS.priority })
+  }
+
+  /** Builds a job outside the sequence. The hooks of an entity apply only to its messages. */
+  #auxiliaryJob({ job: { hooks: _hooks, ...job }, ...message }: OutgoingMessage, isInternal: boolean): JobDefinition {
+    const { sequence: _sequence, ...prepared } = this.prepare(this.#toOwnQueue({ ...message, job }), isInternal)
+    return prepared
   }
 
   /** An earlier check can stay, so that most messages of a busy entity need no new timer. */
@@ -104,20 +175,14 @@ export class CommitBuilder {
     this.#addTimer(IDLE_TIMER, time, outgoingMessage(this.loaded.entity, this.loaded.address.key, IDLE_TIMER, ''))
   }
 
-  /** The delayed job runs no application code, so it has no hooks, and crashes of its worker must not dead-letter it. */
-  #addTimer(name: string, dueAt: number, { job: { hooks: _hooks, ...job }, ...message }: OutgoingMessage): void {
-    const { sequence: _sequence, ...prepared } = this.prepare(
-      this.#toOwnQueue({ ...message, job }),
-      name === IDLE_TIMER,
-    )
+  #addTimer(name: string, dueAt: number, message: OutgoingMessage): void {
+    const prepared = this.#auxiliaryJob(message, name === IDLE_TIMER)
     const { id } = prepared
     this.#timers.push({ name, id, dueAt, message: message.address.message })
     this.#jobs.push({
       ...prepared,
       runAt: dueAt > this.now ? dueAt : null,
-      maxAttempts: LIMITS.attempts,
-      maxAttemptsFixed: true,
-      maxCrashes: LIMITS.attempts,
+      ...UNLIMITED_ATTEMPTS,
       metadata: withOrigin(prepared.metadata, { entity: { ...message.address, timer: { name, id } } }),
     })
   }
@@ -129,7 +194,7 @@ export class CommitBuilder {
 
   #buildCommit(state: Payload, fields: Omit<EntityHeader, 'timers'>): Commit {
     const timers = this.#timers.sort((left, right) => left.dueAt - right.dueAt)
-    const header: EntityHeader = { ...fields, timers }
+    const header: EntityHeader = { ...fields, timers, ...(this.#tasks.length > 0 && { tasks: this.#tasks }) }
     const content = state === NO_STATE && timers.length === 0 ? null : { header: JSON.stringify(header), state }
     const { entity, address } = this.loaded
     return {
@@ -137,4 +202,17 @@ export class CommitBuilder {
       obsoleteTimers: this.#earlierTimers.filter((timer) => !timers.includes(timer)).map(({ id }) => id),
     }
   }
+}
+
+/** Gives the job of a task, or of its result, the address and the trigger that reports its failure. */
+const asTaskJob = (job: JobDefinition, address: EntityMessage): JobDefinition => ({
+  ...job,
+  metadata: withOrigin(job.metadata, { entity: address }),
+  children: [...(job.children ?? []), taskTrigger({ name: job.type, address })],
+})
+
+function tooManyTasks(): HoldfastError {
+  const limit = LIMITS.entityTasks
+  const problem = `invoke: one instance can run at most ${limit} promises at a time. Start fewer actors, or use one job that calls ctx.invokeMany`
+  return new HoldfastError('INVALID_ARGUMENT', problem, { details: { field: 'invoke', limit } })
 }

@@ -1,14 +1,16 @@
 /**
- * The handler call for a job of an entity. It reads the entity's record first, and attaches the changes to the ack. The
- * job is the head of its sequence, so nothing else can write the record while the job holds its lease.
+ * The handler call for a job of an entity. It reads the entity's record first, and attaches the changes to the ack. A
+ * message is the head of its sequence, so nothing else can write the record while the job holds its lease.
  */
+import { decodeValue } from '../../backends/codec.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { InContext } from '../../core/async-context.ts'
-import type { Failure, Payload } from '../../core/job.ts'
+import type { EntityMessage, Failure, JobId, Payload } from '../../core/job.ts'
 import { readUlidTime } from '../../core/random.ts'
 import { fromCloneable } from '../../core/values/structured-clone.ts'
 import { type AnyEntity, schemaOf } from '../../definitions/entity.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
+import { retentionOf } from '../../definitions/retention.ts'
 import { asPermanent } from '../../entities/context.ts'
 import type {
   Delivery,
@@ -18,7 +20,14 @@ import type {
   ModuleOutput,
   RunMessage,
 } from '../../entities/exchange.ts'
-import { DELETE_MESSAGE, type EntityHeader, IDLE_TIMER, parseHeader, type StoredTimer } from '../../entities/header.ts'
+import {
+  CANCEL_TASKS,
+  DELETE_MESSAGE,
+  type EntityHeader,
+  IDLE_TIMER,
+  parseHeader,
+  type StoredTimer,
+} from '../../entities/header.ts'
 import { NO_STATE, newerVersionError } from '../../entities/state.ts'
 import { postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
@@ -35,10 +44,14 @@ const EARLIER_TIMER_MS = 10
 /** Allows for the time that a due timer needs to join the sequence, and for the clock of a message's sender. */
 const OVERTAKE_TOLERANCE_MS = 1_000
 
+const mayRunOutsideSequence = ({ message, timer, task }: EntityMessage): boolean =>
+  timer !== undefined || task !== undefined || message === CANCEL_TASKS
+
 export class EntityCall extends HandlerCall {
   readonly #entity: AnyEntity
   /** Set before the handler is called. */
   #loaded!: LoadedMessage
+  #sentAt = 0
   #result: Commit | { readonly mismatch: string } | null = null
 
   constructor(owner: CallOwner, handler: Handler<unknown>, entity: AnyEntity) {
@@ -49,12 +62,44 @@ export class EntityCall extends HandlerCall {
   override start(): void {
     const { owner } = this
     const { recordRead: read = null } = owner
-    if (read !== null && (owner.job.sequence !== undefined || read.address.timer !== undefined))
-      this.#load(read).catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
+    if (read !== null && (owner.job.sequence !== undefined || mayRunOutsideSequence(read.address)))
+      this.#route(read).catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
     else {
       const message = `'${owner.job.type}' is an entity, but this job is not in an entity's sequence. Send messages with hf.entity(entity, key).send(), to a queue that is not a topic`
       owner.fail({ code: 'BAD_PAYLOAD', message })
     }
+  }
+
+  #route(read: RecordRead): Promise<void> {
+    if (read.address.message === CANCEL_TASKS) return this.#cancelTasks()
+    return this.#taskName === undefined ? this.#load(read) : this.#startTask(read)
+  }
+
+  /** Undefined unless the job runs a task. */
+  get #taskName(): string | undefined {
+    const { job, recordRead } = this.owner
+    return job.sequence === undefined ? recordRead?.address.task?.name : undefined
+  }
+
+  async #cancelTasks(): Promise<void> {
+    const { env, job } = this.owner
+    await env.entities.cancelTasks(decodeValue(job.payload) as JobId[], retentionOf(env.retention, job).cancelledMs)
+    this.owner.complete('')
+  }
+
+  async #startTask(read: RecordRead): Promise<void> {
+    const { owner } = this
+    const { entities, warnOnce } = owner.env
+    if (read.address.task?.id !== owner.job.id)
+      return this.#skip('the job of a task cannot be replayed. Its machine has received its result or its failure')
+    if (entities.taskSlots.isShared)
+      warnOnce(
+        { code: 'TASK_BLOCKS_EVENTS', type: owner.job.type },
+        'this worker has one slot, so it handles no event or timer while a promise runs. Set concurrency to at least 2',
+      )
+    if (!(await entities.taskSlots.acquire(owner))) return this.#snooze(entities.nextDelay())
+    // Messages run beside a task, so the record may have changed since the claim.
+    await this.#load(entities.read(owner.job) ?? read)
   }
 
   async #load({ address, records, index }: RecordRead): Promise<void> {
@@ -62,20 +107,33 @@ export class EntityCall extends HandlerCall {
     const { job } = owner
     const entity = this.#entity
     const record = (await records)[index] ?? null
+    const header = record === null ? NEW_ENTITY : parseHeader(record.header)
+    this.#sentAt = header.machine === undefined ? readUlidTime(job.id) : await this.#readSentAt(header, address)
     const renewal = owner.renewIfStalled()
     if (renewal !== null) await renewal
     if (owner.isOver) return
-    const header = record === null ? NEW_ENTITY : parseHeader(record.header)
     this.#loaded = { entity, job, address, header, state: record?.state ?? NO_STATE }
     const timer = header.timers.find(({ id }) => id === address.timer?.id)
     // @guard entity-skips-replaced-timer
-    if (address.timer !== undefined && timer === undefined) this.#skipObsoleteTimer()
+    if (address.timer !== undefined && timer === undefined)
+      this.#skip('this timer was replaced, cleared or already handled')
     else if (timer !== undefined && job.sequence === undefined) await this.#joinSequence(timer)
+    else if (address.task !== undefined && !header.tasks?.some(({ id }) => id === address.task?.id))
+      this.#skip('this task was cancelled or already has a result')
     else this.#deliver(timer)
   }
 
-  #skipObsoleteTimer(): void {
-    this.#log('info', {}, 'no handler ran, because this timer was replaced, cleared or already handled')
+  /** A machine fires the timers that were due before a message. The sender's clock must not decide which those are. */
+  async #readSentAt({ timers: [earliest] }: EntityHeader, { timer }: EntityMessage): Promise<number> {
+    const { env, job } = this.owner
+    const now = env.entities.storeTime
+    const isOverdue = earliest !== undefined && earliest.dueAt < now
+    const storedAt = isOverdue && timer === undefined ? await env.entities.createdAt(job.id) : null
+    return storedAt ?? Math.min(now, readUlidTime(job.id))
+  }
+
+  #skip(reason: string): void {
+    this.#log('info', {}, `no handler ran, because ${reason}`)
     this.owner.complete('')
   }
 
@@ -107,15 +165,16 @@ export class EntityCall extends HandlerCall {
   get #delivery(): Delivery {
     const { address, header, state } = this.#loaded
     const { payloadBytesMax, entities } = this.owner.env
-    const [now, sentAt] = [entities.storeTime, readUlidTime(this.owner.job.id)]
+    const task = this.#taskName
     return {
       key: address.key,
       type: address.message,
       state,
       stateVersion: header.version,
       payloadBytesMax,
-      now,
-      sentAt,
+      now: entities.storeTime,
+      sentAt: this.#sentAt,
+      ...(task !== undefined && { task }),
     }
   }
 
@@ -131,7 +190,7 @@ export class EntityCall extends HandlerCall {
     return async (message, context) => {
       const exchange: Exchange = { delivery: this.#delivery, middleware: [], outcome: null }
       const reply = await (run as RunMessage)(message, context, exchange)
-      this.#accept(exchange.outcome)
+      this.#accept(exchange.outcome, reply)
       return reply
     }
   }
@@ -146,19 +205,21 @@ export class EntityCall extends HandlerCall {
     const finished = await super.startInPool(handler, input, inHooks)
     if (finished.kind !== 'succeeded') return finished
     const { reply, outcome } = finished.output as ModuleOutput
-    const accept = (): void => this.#accept(fromCloneable(outcome) as MessageOutcome)
+    const output = fromCloneable(reply)
+    const accept = (): void => this.#accept(fromCloneable(outcome) as MessageOutcome, output)
     try {
       ;(inHooks ?? env.inContext)(() => (env.spans.on === null ? accept() : env.spans.on.within(job, accept)))
     } catch (error) {
       return { kind: 'failed', failure: failureOf(error, env.clock) }
     }
-    return { ...finished, output: fromCloneable(reply) }
+    return { ...finished, output }
   }
 
   /** Call it in the handler's async context, from which enqueue middleware and tracing take their values. */
-  #accept(outcome: MessageOutcome | null): void {
+  #accept(outcome: MessageOutcome | null, reply: unknown): void {
     try {
-      this.#result = outcome === null || 'mismatch' in outcome ? outcome : this.#builder.afterHandler(outcome)
+      if (outcome === null && this.#taskName !== undefined) this.#result = this.#builder.finishedTask(reply)
+      else this.#result = outcome === null || 'mismatch' in outcome ? outcome : this.#builder.afterHandler(outcome)
     } catch (error) {
       throw asPermanent(error)
     }
@@ -181,13 +242,12 @@ export class EntityCall extends HandlerCall {
 
   /** A worker adds a due timer to the sequence. During an outage or a backlog, a later message can get there first. */
   #warnOfOvertakenTimer({ obsoleteTimers }: Commit): void {
-    const { job, address, header } = this.#loaded
+    const { address, header } = this.#loaded
     // A machine fires its overdue timers itself, before the message.
     if (address.timer !== undefined || header.machine !== undefined) return
-    const sentAt = readUlidTime(job.id)
     const overtaken = header.timers.find(
       ({ id, name, dueAt }) =>
-        dueAt + OVERTAKE_TOLERANCE_MS < sentAt && name !== IDLE_TIMER && obsoleteTimers.includes(id),
+        dueAt + OVERTAKE_TOLERANCE_MS < this.#sentAt && name !== IDLE_TIMER && obsoleteTimers.includes(id),
     )
     if (overtaken === undefined) return
     this.#warn(

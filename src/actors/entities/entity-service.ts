@@ -3,13 +3,16 @@ import type { ClaimedJob, CompletionEffects, EntityAddress, StoredEntity } from 
 import type { HoldfastError } from '../../core/errors.ts'
 import { type EntityMessage, isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { batched } from '../kernel/merger.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { Commit, PrepareMessage } from './commit.ts'
+import { TaskSlots } from './task-slots.ts'
 
 /** A state can be as large as a payload. */
 const READ_BATCH_SIZE = 100
+const CANCEL_BATCH_SIZE = 100
 
 const POSTPONE_MIN_MS = 1_000
 const POSTPONE_MAX_MS = 60_000
@@ -25,7 +28,13 @@ export interface WriteObserver {
   expectWrite(address: EntityAddress): readonly RecordListener[]
 }
 
-type Services = ActorServices & { readonly meter: MeterSwitch }
+interface Services extends ActorServices {
+  readonly meter: MeterSwitch
+  /** Returns the worker's current number of slots. */
+  readonly concurrency: () => number
+  readonly cancelRunning: (id: JobId) => void
+  readonly onFinished: (id: JobId) => void
+}
 
 interface PendingCommit extends Pick<Commit, 'obsoleteTimers'> {
   readonly listeners: readonly RecordListener[]
@@ -46,6 +55,7 @@ export interface RecordRead extends Pick<ReadBatch, 'records'> {
 }
 
 export class EntityService {
+  readonly taskSlots: TaskSlots
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
@@ -60,6 +70,7 @@ export class EntityService {
     readonly prepare: PrepareMessage,
   ) {
     this.#services = services
+    this.taskSlots = new TaskSlots(services, services.concurrency)
   }
 
   async #readRecords(queries: readonly EntityAddress[]): Promise<Records> {
@@ -127,9 +138,28 @@ export class EntityService {
     return (await this.#readStates(ids)).filter((state) => state !== null && !isTerminal(state)).length
   }
 
+  /** Returns when a job was enqueued on the store's clock, or null if the job no longer exists. */
+  async createdAt(id: JobId): Promise<number | null> {
+    return (await this.#services.backend.ask('job.get', { ids: [id] })).jobs[0]?.createdAt ?? null
+  }
+
+  async cancelTasks(taskIds: readonly JobId[], retentionMs: number | null): Promise<void> {
+    const { backend, cancelRunning, onFinished } = this.#services
+    for (const ids of batchesOf(taskIds, CANCEL_BATCH_SIZE)) {
+      const { outcomes } = await backend.ask('job.cancel', { ids, force: false, retentionMs })
+      for (const [index, id] of ids.entries())
+        if (outcomes[index] === 'requested') cancelRunning(id)
+        else onFinished(id)
+    }
+  }
+
   /** Returns how long to postpone a message that this worker cannot handle, in milliseconds. */
   nextPostponement(job: ClaimedJob): number {
     this.#services.meter.on?.messagePostponed?.(job)
+    return this.nextDelay()
+  }
+
+  nextDelay(): number {
     const now = this.#services.clock.monotonic()
     const spaced = Math.max(now + POSTPONE_MIN_MS, this.#lastPostponedTo + POSTPONE_SPACING_MS)
     this.#lastPostponedTo = Math.min(now + POSTPONE_MAX_MS, spaced)

@@ -61,11 +61,16 @@ export const valueCell = (value: unknown): Cell => shorten(toJson(value), VALUE_
 
 const DEDUPLICATION_LABELS = { unique: 'unique key', throttle: 'unique-for key', debounce: 'debounce key' } as const
 
-function entityFields({ entity, queue, type }: JobDetail): readonly (readonly [string, Cell])[] {
+function messageField({ message, timer, task }: NonNullable<JobDetail['entity']>, isMessage: boolean): [string, Cell] {
+  if (task !== undefined) return isMessage ? ['message', `${message}, from the task ${task.name}`] : ['task', task.name]
+  return ['message', timer === undefined ? message : `${message}, from the timer ${timer.name}`]
+}
+
+function entityFields({ entity, queue, type, sequence }: JobDetail): readonly (readonly [string, Cell])[] {
   if (entity === undefined) return []
   const endOfFlags = [type, entity.key].some((word) => word.startsWith('-')) ? ' --' : ''
   return [
-    ['message', entity.timer === undefined ? entity.message : `${entity.message}, from the timer ${entity.timer.name}`],
+    messageField(entity, sequence !== undefined),
     ['entity', `holdfast entity show --queue=${queue}${endOfFlags} ${type} ${shellWord(entity.key)}`],
   ]
 }

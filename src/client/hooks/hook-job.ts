@@ -61,7 +61,7 @@ function prepareHookJob(source: StoredJob, { name, settings }: DueHook, context:
   }
 }
 
-function toHookFailure({ state, lastFailure, dlqCode }: StoredJob): Failure {
+export function toHookFailure({ state, lastFailure, dlqCode }: StoredJob): Failure {
   if (state === 'dlq') return lastFailure ?? { code: dlqCode ?? 'PERMANENT', message: 'the job was dead-lettered' }
   if (lastFailure !== null && failureClass(lastFailure.code) === 'cancelled') return lastFailure
   // The last failure belongs to an earlier attempt, and did not cause the cancellation.

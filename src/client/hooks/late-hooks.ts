@@ -26,7 +26,7 @@ import {
   lateHookTrigger,
 } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
-import { isTimerJob } from '../../core/origin.ts'
+import { isAuxiliaryJob } from '../../core/origin.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { HookTrigger } from './hook-trigger.ts'
 import {
@@ -151,7 +151,7 @@ export class LateHooks implements TriggerHandler {
     for (const listed of (await backend.ask('job.list', query)).jobs) {
       const name = hookNameFor(listed.state)
       const isExpected = name !== null && findDefinition([worker], listed)?.hooks?.[name] !== undefined
-      if (!isExpected || isTimerJob(listed) || findDueHook(listed) !== null || !isRecent(listed)) continue
+      if (!isExpected || isAuxiliaryJob(listed) || findDueHook(listed) !== null || !isRecent(listed)) continue
       const [job] = (await backend.ask('job.get', { ids: [listed.id], childrenAfter: BEFORE_HOOK_TRIGGERS })).jobs
       if (job == null || !isTerminal(job.state)) continue
       if (findDueHook(job) === null) missed.push(job.id)

@@ -25,6 +25,8 @@ export const LIMITS = {
   enqueueBatch: 10_000,
   /** The pending timers of one entity. */
   entityTimers: 1_000,
+  /** The running promises of one machine. */
+  entityTasks: 1_000,
   /** The messages that one handler of an entity sends. */
   entitySends: 1_000,
   keepCount: 1_000_000,
