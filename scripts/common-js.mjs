@@ -2,8 +2,9 @@
 // bundlers do not select it: the `exports` map gives them the ES module for `require` too, so that they load one copy.
 import { readFileSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
+import { transform } from 'esbuild'
 import { build } from 'rolldown'
-import { compressTexts } from './compress-texts.mjs'
+import { sharedData } from './shared-data.mjs'
 
 /** This dependency has no CommonJS build, so the copy includes it. */
 const INLINED = 'tinyqueue'
@@ -15,6 +16,15 @@ const INLINED = 'tinyqueue'
 const MODULE_URL =
   "require('node:url').pathToFileURL(require('node:path').join(__dirname, '../src/worker-file.js')).href"
 
+/** Keeps all names and wraps the lines, so that a stack trace and its source excerpt stay readable. */
+const removeWhitespace = {
+  name: 'remove-whitespace',
+  async generateBundle(_, bundle) {
+    for (const chunk of Object.values(bundle))
+      chunk.code = (await transform(chunk.code, { minifyWhitespace: true, lineLimit: 400, charset: 'utf8' })).code
+  },
+}
+
 /** Writes `NAME.cjs` into the folder `to` for each entry of `input`, which maps names to compiled modules. */
 export async function writeCommonJs(root, input, to) {
   const license = readFileSync(join(root, 'node_modules', INLINED, 'LICENSE'), 'utf8')
@@ -23,7 +33,7 @@ export async function writeCommonJs(root, input, to) {
     platform: 'node',
     external: (id) => !id.startsWith('.') && !isAbsolute(id) && id !== INLINED,
     transform: { define: { 'import.meta.url': MODULE_URL } },
-    plugins: [compressTexts],
+    plugins: [sharedData(join(to, '../data'), { writesFiles: false }), removeWhitespace],
     output: {
       dir: to,
       format: 'cjs',

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
 import { build } from 'rolldown'
-import { compressTexts } from './compress-texts.mjs'
+import { sharedData } from './shared-data.mjs'
 
 /**
  * Returns the group of a module, or null if it stays separate. Entry points and modules that use their own path stay
@@ -62,7 +62,8 @@ export async function link(from, to, entries) {
     platform: 'neutral',
     external: (id) => !id.startsWith('.') && !isAbsolute(id),
     preserveEntrySignatures: 'allow-extension',
-    plugins: [compressTexts, withMaps],
+    plugins: [sharedData(join(to, 'data'), { writesFiles: true }), withMaps],
+    experimental: { attachDebugInfo: 'none' },
     output: {
       dir: to,
       // The file is named after its last module and placed next to it, so an ungrouped module keeps its folder.

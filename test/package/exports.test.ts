@@ -42,3 +42,13 @@ it('runs a job on SQLite with the CommonJS copy', async () => {
     await hf.close()
   }
 })
+
+it('serves the dashboard and names functions in stack traces with the CommonJS copy', async () => {
+  const { connect, defineJob } = require('./dist/cjs/index.cjs') as typeof import('holdfast')
+  const stack = expect.stringMatching(/parseJobType .*\n +at defineJob /)
+  expect(() => defineJob('')).toThrow(expect.objectContaining({ stack }))
+  const hf = await connect('memory:')
+  const page = await hf.dashboard({ authorize: () => 'act' })(new Request('http://localhost/'))
+  await hf.close()
+  expect(await page.text()).toMatch(/main-\w+\.js/)
+})

@@ -1,0 +1,45 @@
+// A bundler plugin that moves the SQL, the Lua and the dashboard's page into dist/data/. The ES modules and the CommonJS
+// copy both import these files, so the package has them once. They are CommonJS, which every loader and bundler reads.
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, relative } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { brotliCompressSync, constants } from 'node:zlib'
+
+/** The highest quality makes the build several seconds slower. */
+const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } }
+/** Stands for the path to the folder, which is known only when a module has been assigned to an output file. */
+const FOLDER_PLACEHOLDER = 'holdfast-shared-data'
+
+/** By the name of a generated module: the data that it stores, and the code that restores its export from `data`. */
+const GENERATED = {
+  'texts.js': {
+    nameOf: (id) => basename(dirname(id)),
+    pack: ({ TEXTS }) => brotliCompressSync(JSON.stringify(TEXTS), BROTLI_OPTIONS).toString('base64'),
+    unpack: `import { brotliDecompressSync } from 'node:zlib'
+      export const TEXTS = JSON.parse(brotliDecompressSync(Buffer.from(data, 'base64')).toString())`,
+  },
+  'assets.js': { nameOf: () => 'dashboard', pack: ({ ASSETS }) => ASSETS, unpack: 'export const ASSETS = data' },
+}
+
+/** Only one of the two builds needs to write the files. */
+export const sharedData = (folder, { writesFiles }) => ({
+  name: 'shared-data',
+  async load(id) {
+    const generated = GENERATED[basename(id)]
+    if (generated === undefined) return null
+    const file = `${generated.nameOf(id)}.cjs`
+    if (writesFiles) {
+      const data = generated.pack(await import(pathToFileURL(id).href))
+      mkdirSync(folder, { recursive: true })
+      writeFileSync(join(folder, file), `exports.data = ${JSON.stringify(data)}\n`)
+    }
+    return `import { data } from '${FOLDER_PLACEHOLDER}/${file}'\n${generated.unpack}`
+  },
+  generateBundle({ dir }, bundle) {
+    for (const chunk of Object.values(bundle)) {
+      if (!chunk.code?.includes(FOLDER_PLACEHOLDER)) continue
+      const path = relative(dirname(join(dir, chunk.fileName)), folder).replaceAll('\\', '/')
+      chunk.code = chunk.code.replaceAll(FOLDER_PLACEHOLDER, path)
+    }
+  },
+})
