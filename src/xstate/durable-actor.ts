@@ -6,6 +6,7 @@ import {
   type EmittedFrom,
   type EventFromLogic,
   type InputFrom,
+  type InspectionEvent,
   type Observer,
   type SnapshotFrom,
   toObserver,
@@ -26,6 +27,7 @@ import type { Engine } from '../worker/engine.ts'
 import { ActorTree } from './actor-tree.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import type { EventResult } from './handler.ts'
+import { Inspection } from './inspect.ts'
 import { readInstance } from './snapshot.ts'
 import { type DurableSubscription, EmittedCursor, follow, type StateListener } from './subscription.ts'
 
@@ -80,6 +82,11 @@ export interface DurableActor<Machine extends AnyStateMachine = AnyStateMachine>
     listener: (event: EmittedFrom<Machine> & (Type extends '*' ? unknown : { type: Type })) => unknown,
     onError?: (error: unknown) => void,
   ): DurableSubscription
+  /**
+   * Reports the instance, its child actors and the types of their events to an XState inspector, such as
+   * `inspector.inspect` of `@statelyai/inspect`. Missed transitions and errors go to its `error`, or else to the log.
+   */
+  inspect(inspector: Observer<InspectionEvent> | ((event: InspectionEvent) => void)): DurableSubscription
   /** Deletes the instance after its earlier events, and cancels its timers and invocations. No exit action runs. */
   delete(): Promise<JobHandle<void>>
 }
@@ -172,6 +179,17 @@ class ActorClient {
           onError(error)
         }
     }, onError)
+  }
+
+  inspect(inspector: Observer<InspectionEvent> | ((event: InspectionEvent) => void)): DurableSubscription {
+    parseFunction(Object(inspector).next ?? inspector, 'inspector', 'inspector.inspect')
+    const { next, error = this.#logError } = toObserver(inspector)
+    const inspection = new Inspection((event) => next?.(event), error)
+    return this.#follow(async (state, isActive) => {
+      if (state === undefined) return inspection.clear()
+      const tree = await readInstance(this.#definition, this.key, state)
+      if (isActive()) inspection.advance(state, tree)
+    }, error)
   }
 
   async waitFor(
