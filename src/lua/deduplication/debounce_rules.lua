@@ -1,19 +1,17 @@
--- Applies `debounce` to the jobs of one enqueue. A debounced job replaces the input of the waiting job that has the
--- same deduplication key. If that job cannot be replaced, the new job becomes its follow-up, and waits for it to
--- finish. Each job is written at once, because the next job of the same call may replace it.
+-- Applies `debounce` to the jobs of one enqueue. For example, with one key and a wait of 5 s:
 --
--- - holders: the jobs that have a key, which are its owner and at most one follow-up (see key_holders.lua).
--- - field: the key's field in `Key.dedupe`.
--- - rule: the new job's debounce settings: the wait in `ms`, `max_wait`, and `sender`, the client that sent the job.
--- - spec: the new job's priority, deadline and concurrency key.
--- - dedupe_keys: this call's copy of the keys, which the enqueue saves at its end (see unique_rules.lua).
+--   0 s  enqueue A  `create`: A becomes the key's owner, and is due at 5 s.
+--   2 s  enqueue B  `merge_into_holder`: A gets B's input, and is now due at 7 s.
+--   8 s  enqueue C  `create`: A is running, so C becomes its follow-up, which is blocked until A finishes.
+--   9 s  enqueue D  `merge_into_holder`: C gets D's input.
 --
--- The enqueue calls `repair` once. Per job, it then tries `merge_into_holder`, and otherwise calls `create`.
+-- The owner and the follow-up are the key's `holders`. `dedupe_keys` (unique_rules.lua) caches them by the key's
+-- `field`. A new job has a `definition` (type, options and input), a `spec` (priority, deadline and concurrency key),
+-- and a `rule` (the wait in `ms`, `max_wait`, and the client that sent it, the `sender`).
 --@include lib/permissions streams/feed_moves jobs/read/read_states deduplication/unique_rules deduplication/follow_ups
 --@include deduplication/move_unstarted
 
--- job_enqueue.lua declares this variable, and runs this file in a block of its own, only for a batch that needs it. The
--- table exports what the enqueue needs from that block, including `read_states`.
+-- The exports of this file. `load_debounce` in job_enqueue.lua declares the variable, and returns it.
 debounce = { should_wake_worker = false, read_states = read_states }
 -- The most senders that a key remembers. It equals DEBOUNCE_SENDERS_MAX in backends/protocol/deduplication-messages.ts.
 local SENDERS_MAX = 32
@@ -45,27 +43,22 @@ function debounce.repair()
   end
 end
 
--- To recognise resent jobs, a key has an entry `<sender><last applied id> ` per sender, least recent first.
--- Returns the last applied id of this sender (or ''), and the entries of the other senders.
-local function last_applied(holders, sender)
-  local last_id, other_entries, own_entry_pattern = '', {}, '^' .. sender .. '(%S*)'
-  for entry in string.gmatch(holders.senders, '%S+ ') do
-    local id = string.match(entry, own_entry_pattern)
-    if id then
-      last_id = id
-    else
-      table.insert(other_entries, entry)
-    end
-  end
-  return last_id, other_entries
+-- To recognise resent jobs, `holders.senders` has an entry `<sender><its last applied job id> ` per sender, least
+-- recent first. Returns that id, or ''.
+local function last_applied_id(holders, sender)
+  return string.match(' ' .. holders.senders, ' ' .. sender .. '(%S*) ') or ''
 end
 
--- Stores the key's holders, with `id` as the last applied id of the rule's sender.
-local function record_applied(id, field, rule, holders)
-  local last_id, other_entries = last_applied(holders, rule.sender)
-  if #other_entries >= SENDERS_MAX then table.remove(other_entries, 1) end
-  holders.senders = table.concat(other_entries) .. rule.sender .. (last_id > id and last_id or id) .. ' '
-  dedupe_keys.set_holders(field, holders)
+-- Records that the job `id` was applied, and makes its sender the most recent one.
+local function record_applied(holders, sender, id)
+  local entries = {}
+  for entry in string.gmatch(holders.senders, '%S+ ') do
+    if string.sub(entry, 1, #sender) ~= sender then table.insert(entries, entry) end
+  end
+  if #entries >= SENDERS_MAX then table.remove(entries, 1) end
+  local previous_id = last_applied_id(holders, sender)
+  local highest_id = previous_id > id and previous_id or id
+  holders.senders = table.concat(entries) .. sender .. highest_id .. ' '
 end
 
 -- Returns whether a job in this state can start before any time that idle workers already wait for.
@@ -76,7 +69,7 @@ local function needs_wake_up(header, state, previous_state)
   return not first_due_at or tonumber(header.run_at) < first_due_at
 end
 
--- Writes a debounced job. `previous_state` is nil for a new job.
+-- Writes the job at once, because the next job of this call may replace it. `previous_state` is nil for a new job.
 local function store_debounced(id, header, spec, definition, state, previous_state)
   debounce.should_wake_worker = debounce.should_wake_worker or needs_wake_up(header, state, previous_state)
   redis.call('HSET', Key.definitions, id, format_header(header) .. definition)
@@ -97,65 +90,70 @@ local function debounced_run_at(created_at, run_at, rule)
   return math.min(now + rule.ms, created_at + rule.max_wait)
 end
 
--- Gives the job `id` the new job's input and options. Returns false if it was claimed or is corrupt.
-local function replace_unclaimed(id, spec, definition, rule)
+-- Returns a stored job, or nil if it was claimed or is corrupt. It has a `run` record only if it was changed before.
+local function read_unclaimed(id)
   local run_record = redis.call('HGET', Key.runs, id)
-  local was_claimed = run_record and not RunRecord.is_unclaimed(run_record)
   -- @guard redis-debounce-keeps-claimed-job
-  if was_claimed then return false end
-  local stored_definition = redis.call('HGET', Key.definitions, id)
-  local header = parse_header(stored_definition)
-  if not header then return false end
+  if run_record and not RunRecord.is_unclaimed(run_record) then return nil end
+  local definition = redis.call('HGET', Key.definitions, id)
+  local header = parse_header(definition)
+  if not header then return nil end
+  return { id = id, definition = definition, header = header, run = run_record and parse_run(run_record) }
+end
 
-  local previous_state = waiting_state(id, header)
-  local stored_run = run_record and parse_run(run_record)
-  -- Prefer the run record to the header, because promoting a job changes its run time only there.
-  local run_at = debounced_run_at(header.created, tonumber((stored_run or first_run(header)).run_at), rule)
-  remove_waiting(id, header, stored_run)
+-- Gives a job from `read_unclaimed` the new job's input and options, and restarts its wait.
+local function replace_job(job, spec, definition, rule)
+  local header, previous_state = job.header, waiting_state(job.id, job.header)
+  local previous_run = job.run or first_run(header)
+  local run_at = debounced_run_at(header.created, tonumber(previous_run.run_at), rule)
+  remove_waiting(job.id, header, job.run)
   header.priority, header.deadline, header.run_at = spec.priority, spec.deadline, Format.integer(run_at)
-  -- The job keeps its signals, so it also keeps the option that tells a worker to load them.
-  if Definition.has_resumed_option(stored_definition) then
+  -- The job keeps its signals, so the new JSON options must start with the one that tells a worker to load them.
+  if Definition.has_resumed_option(job.definition) then
     definition = string.gsub(definition, '\n{', '\n' .. Definition.RESUMED_OPTIONS_START .. ',', 1)
   end
-  redis.call('HSET', Key.runs, id, format_run(first_run(header)))
-  store_debounced(id, header, spec, definition, rescheduled_state(previous_state, run_at), previous_state)
-  return true
+  redis.call('HSET', Key.runs, job.id, format_run(first_run(header)))
+  store_debounced(job.id, header, spec, definition, rescheduled_state(previous_state, run_at), previous_state)
 end
 
--- Merges the new job `id` into the newest job that holds its key. Returns that job's id, or nil if `id` must be
--- created.
+-- Merges the new job `id` into the newest holder of its key. Returns that holder's id, or nil if `id` must be created.
 function debounce.merge_into_holder(id, spec, definition, field, rule)
-  local newest, holders = dedupe_keys.newest[field], dedupe_keys.holders(field)
+  local holder_id, holders = dedupe_keys.newest[field], dedupe_keys.holders(field)
   -- The ids of one sender increase, so an id up to its last applied id is a resend that must not overwrite newer input.
   -- @guard redis-debounce-ignores-resend
-  if rule.may_be_resent and last_applied(holders, rule.sender) >= id then return newest end
-  -- A follow-up is always debounced. An owner may be a unique job, whose input must not be replaced.
-  local is_debounced = holders.follow_up ~= '' or holders.kind == RuleKind.DEBOUNCE
-  if not is_debounced then return nil end
-  local is_replaced = replace_unclaimed(newest, spec, definition, rule)
-  if not is_replaced then return nil end
-  record_applied(id, field, rule, holders)
-  return newest
+  if rule.may_be_resent and id <= last_applied_id(holders, rule.sender) then return holder_id end
+  -- A `unique` job can own the same key, and its input must not be replaced.
+  if holders.follow_up == '' and holders.kind ~= RuleKind.DEBOUNCE then return nil end
+  local holder = read_unclaimed(holder_id)
+  if not holder then return nil end
+  replace_job(holder, spec, definition, rule)
+  record_applied(holders, rule.sender, id)
+  dedupe_keys.set_holders(field, holders)
+  return holder_id
 end
 
--- Creates a debounced job, and returns its `EnqueueCode`.
-function debounce.create(id, spec, definition, field, rule, sequence)
-  local holders = dedupe_keys.holders(field)
-  local state, code = FeedState.QUEUED, EnqueueCode.QUEUED
-  if holders then
-    state, code = FeedState.BLOCKED, EnqueueCode.FOLLOW_UP
-  elseif tonumber(rule.ms) > 0 then
-    state, code = FeedState.SCHEDULED, EnqueueCode.SCHEDULED
+-- Makes a new job the follow-up of its key, or the owner of a free key. Returns the job's state and `EnqueueCode`.
+local function add_holder(holders, id, wait_ms)
+  if holders.owner then
+    holders.follow_up = id
+    count_follow_ups(1)
+    return FeedState.BLOCKED, EnqueueCode.FOLLOW_UP
   end
+  holders.owner = id
+  if wait_ms > 0 then return FeedState.SCHEDULED, EnqueueCode.SCHEDULED end
+  return FeedState.QUEUED, EnqueueCode.QUEUED
+end
+
+-- Creates a debounced job, and returns its `EnqueueCode`. `sequence` is its number in the queue's order of arrival.
+function debounce.create(id, spec, definition, field, rule, sequence)
+  local holders = dedupe_keys.holders(field) or { kind = RuleKind.DEBOUNCE, follow_up = '', senders = '' }
+  local state, code = add_holder(holders, id, tonumber(rule.ms))
   local run_at = Format.integer(now + rule.ms)
   local header =
     { created = now_text, sequence = sequence, priority = spec.priority, deadline = spec.deadline, run_at = run_at }
-  store_debounced(id, header, spec, definition, state, nil)
-  if holders then
-    holders.follow_up = id
-    count_follow_ups(1)
-  end
+  store_debounced(id, header, spec, definition, state)
+  record_applied(holders, rule.sender, id)
   dedupe_keys.take(id, field, rule)
-  record_applied(id, field, rule, holders or { owner = id, kind = RuleKind.DEBOUNCE, follow_up = '', senders = '' })
+  dedupe_keys.set_holders(field, holders)
   return code
 end

@@ -49,10 +49,10 @@ local function replace_metadata(options, json)
 end
 
 -- Returns whether the job's handler has ever run. A claim alone does not count, because a worker can hand a job back
--- without running it. `job` is the parsed run record.
-local function has_started(job)
-  if job.state ~= RunState.QUEUED then return true end
-  if job.token == '' then return false end -- never claimed
+-- without running it. `run` is the parsed run record.
+local function has_started(run)
+  if run.state ~= RunState.QUEUED then return true end
+  if run.token == '' then return false end -- never claimed
   -- A handler that ran has left an attempt in the history or, if it suspended, a checkpoint or an awaited signal.
   local step_header = redis.call('HGET', Key.steps, StepField.HEADER .. id) or ''
   local has_checkpoint, awaits_signal = StepHeader.has_checkpoint(step_header), StepHeader.awaits_signal(step_header)
@@ -87,22 +87,39 @@ end
 
 local has_new_time = run_at ~= '' or delay_ms ~= ''
 
--- Takes the job out of the queue, and puts it back with its new priority and run time. Updates `header` and `job`.
--- `stored_run` is `job` if the job has a stored run record, and otherwise false.
-local function move_job(definition, header, job, stored_run)
+-- Returns the parts of the stored job, or nil if it is corrupt. A job that has never changed has no `stored_run`.
+local function parse_job(definition, run_record)
+  local job = { definition = definition, header = parse_header(definition) }
+  job.stored_run = run_record and parse_run(run_record)
+  job.type_line, job.options, job.payload_start = Definition.type_line_options_and_payload_start(definition)
+  if not job.header or not job.options or (run_record and not job.stored_run) then return nil end
+  job.run = job.stored_run or first_run(job.header)
+  return job
+end
+
+local function save_job(job)
+  job.run.updated = now_text
+  redis.call('HSET', Key.runs, id, format_run(job.run))
+  local input = payload ~= '' and payload or string.sub(job.definition, job.payload_start)
+  redis.call('HSET', Key.definitions, id, format_header(job.header) .. job.type_line .. job.options .. '\n' .. input)
+end
+
+-- Takes the job out of the queue, and puts it back with its new priority and run time.
+local function move_job(job)
+  local header, run = job.header, job.run
   local previous_state = waiting_state(id, header)
   local child_record = redis.call('HGET', Key.blocked_children, id)
-  remove_waiting(id, header, stored_run)
+  remove_waiting(id, header, job.stored_run)
 --@if not topic
-  restore_concurrency_key(definition)
+  restore_concurrency_key(job.definition)
 --@end
   if priority ~= '' then header.priority = priority end
   local waits_for_parents = edit_child_record(child_record, header.priority)
   if has_new_time and not waits_for_parents then
-    job.run_at = run_at ~= '' and run_at or Format.integer(now + delay_ms)
+    run.run_at = run_at ~= '' and run_at or Format.integer(now + delay_ms)
   end
-  header.run_at = job.run_at
-  local state = has_new_time and rescheduled_state(previous_state, tonumber(job.run_at)) or previous_state
+  header.run_at = run.run_at
+  local state = has_new_time and rescheduled_state(previous_state, tonumber(run.run_at)) or previous_state
   add_in_state(id, header, state, previous_state)
 end
 
@@ -124,18 +141,14 @@ check_permissions(Key.meta, MOVE_COMMANDS)
 
 local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
 if not definition then return EditCode.NOT_FOUND end
-local header, stored_run = parse_header(definition), run_record and parse_run(run_record)
-local type_line, options, payload_start = Definition.type_line_options_and_payload_start(definition)
-if options and metadata ~= '' then options = replace_metadata(options, metadata) end
-if not header or not options or (run_record and not stored_run) then return EditCode.CORRUPT end
-local job = stored_run or first_run(header)
-if has_started(job) then return EditCode.ALREADY_STARTED .. read_states({ id })[1] end
+local job = parse_job(definition, run_record)
+if not job then return EditCode.CORRUPT end
+if metadata ~= '' then job.options = replace_metadata(job.options, metadata) end
+if not job.options then return EditCode.CORRUPT end
+if has_started(job.run) then return EditCode.ALREADY_STARTED .. read_states({ id })[1] end
 
-local is_moved = has_new_time or (priority ~= '' and priority ~= header.priority)
-if is_moved then move_job(definition, header, job, stored_run) end
-job.updated = now_text
-redis.call('HSET', Key.runs, id, format_run(job))
-local new_payload = payload ~= '' and payload or string.sub(definition, payload_start)
-redis.call('HSET', Key.definitions, id, format_header(header) .. type_line .. options .. '\n' .. new_payload)
+local is_moved = has_new_time or (priority ~= '' and priority ~= job.header.priority)
+if is_moved then move_job(job) end
+save_job(job)
 feed_writer.write()
 return (is_moved and EditCode.MOVED or EditCode.EDITED) .. read_states({ id })[1]

@@ -17,6 +17,7 @@
 
 -- Completes and reports the parents whose only child is a trigger, and removes them from `parent_records`.
 local function complete_trigger_only_parents(ids, parent_records, is_retained)
+  if not next(parent_records) then return end
   local candidate_ids, parent_fields, ids_scored_by_now = {}, {}, {}
   for _, id in ipairs(ids) do
     -- This exact record means that the parent has no special flags, and all its children are in `Key.children`.
@@ -56,6 +57,7 @@ end
 -- Removes each parent from its child's pending parents, and marks the child as notified. Then releases the children
 -- that have no pending parent left, and returns whether there were any.
 local function satisfy_dependencies(dependencies)
+  if #dependencies == 0 then return false end
   local child_records = load_blocked_children(dependencies)
   local satisfied, notified_members = {}, {}
   for _, dependency in ipairs(dependencies) do
@@ -76,6 +78,7 @@ end
 -- Completes any kind of parent, by looking up its children in the index `Key.children`. Returns whether a child was
 -- released.
 local function complete_indexed_parents(parent_records, is_retained)
+  if not next(parent_records) then return false end
   local parents, parent_fields, to_notify, to_pin = {}, {}, {}, {}
   for id, record in pairs(parent_records) do
     local parent = parse_parent(record)
@@ -90,9 +93,7 @@ local function complete_indexed_parents(parent_records, is_retained)
   end
   batch_write('HSET', Key.parents, parent_fields)
 
-  local dependencies = find_same_queue_dependencies(parents)
-  local has_released = false
-  if #dependencies > 0 then has_released = satisfy_dependencies(dependencies) end
+  local has_released = satisfy_dependencies(find_same_queue_dependencies(parents))
 
   -- This comes after the release, so `report_finished` is true only if children remain for the client to notify.
   for id, parent in pairs(parents) do
@@ -124,11 +125,9 @@ local function after_jobs_completed(ids, parent_records, is_retained)
   batch_write('HDEL', Key.parents, childless_ids)
 
   -- The first two paths remove the parents that they complete from `unhandled_parents`.
-  if next(unhandled_parents) then complete_trigger_only_parents(ids, unhandled_parents, is_retained) end
-  local has_released_inline = false
-  if next(unhandled_parents) then has_released_inline = inline_path.complete_parents(unhandled_parents, is_retained) end
-  local has_released_indexed = false
-  if next(unhandled_parents) then has_released_indexed = complete_indexed_parents(unhandled_parents, is_retained) end
+  complete_trigger_only_parents(ids, unhandled_parents, is_retained)
+  local has_released_inline = inline_path.complete_parents(unhandled_parents, is_retained)
+  local has_released_indexed = complete_indexed_parents(unhandled_parents, is_retained)
   if has_released_inline or has_released_indexed then
     -- The claim that follows the ack skips `Key.scheduled` and `Key.ready` unless these flags are set.
     -- check_claim_keys.lua computed them before the release.

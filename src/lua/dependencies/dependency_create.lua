@@ -16,8 +16,8 @@ local FINAL_STATES = {
   [StateCode.DEAD] = ParentState.DEAD,
 }
 
--- Returns the `ChildStatus` of a new child, which says what it has been told. If the parent has finished, the caller
--- learns that from this reply, so the child counts as notified.
+-- Returns the `ChildStatus` of a new child. If the parent has finished, the caller learns that from this reply, so the
+-- child counts as notified.
 local function new_child_status(parent, final_state)
   if not final_state then return ChildStatus.UNNOTIFIED end
   return has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) and ChildStatus.NOTIFIED_OF_REPLAY or ChildStatus.NOTIFIED

@@ -104,7 +104,7 @@ local function finish_parent(id, record, state)
 end
 
 -- Runs before jobs are deleted. Retention skips a job with children, so only a user's request deletes one. If it had
--- not finished, its children are told that it was cancelled.
+-- not finished, its children are notified that it was cancelled.
 local function before_jobs_deleted(ids)
   record_deleted(ids)
   for index, record in ipairs(batch_read('HMGET', Key.parents, ids)) do

@@ -114,6 +114,7 @@ end
 -- Completes the parents whose children are all inline and still waiting, and removes them from `parent_records`, a map
 -- from id to `ParentRecord`. Returns whether a child was released.
 function inline_path.complete_parents(parent_records, is_retained)
+  if not next(parent_records) then return false end
   local child_lists = {}
   for id, record in pairs(parent_records) do
     child_lists[id] = ParentRecord.inline_children_if_new(record) -- nil unless the record is still as enqueued

@@ -14,14 +14,7 @@ local function check_counter(text)
   error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' })
 end
 
--- Checks the keys, sets the two flags above, and returns these fields of `Key.meta`:
--- - paused: true, false, or the end time of a timed pause.
--- - placeholder_count: the entries that removed jobs have left in `Key.fifo`.
--- - limits_text: the queue's `Limits`, or false.
--- - awaited_until: until when a client waits for results, or 0.
--- - has_dependencies: set if jobs have dependencies or the job event feed is enabled.
--- - has_sequences: set if the queue may have sequences (jobs that run one at a time per key), or receipts (records
---   that detect a resent enqueue).
+-- Checks the keys, and sets the two flags above. Returns the fields of `Key.meta` that most scripts need.
 local function check_claim_keys_and_read_meta()
   AssertType.sorted_set(Key.leases)
   has_ready = redis.call('ZCARD', Key.ready) > 0
@@ -45,8 +38,14 @@ local function check_claim_keys_and_read_meta()
 
   -- This repeats pause_end.lua, which is not included because every claim would pay for creating its functions.
   local pause_end = pause_record and tonumber(Pause.end_time(pause_record) or '')
-  local paused = pause_record and true
-  if pause_end then paused = pause_end > now and pause_end end -- false once a timed pause has ended
-  awaited_until = tonumber(awaited_until or 0) or 0
-  return paused, tonumber(placeholders or 0), limits_text, awaited_until, has_dependencies, has_sequences
+  local is_paused = pause_record and (not pause_end or pause_end > now)
+  return {
+    is_paused = is_paused,
+    pause_end = is_paused and pause_end, -- set only during a timed pause
+    placeholder_count = tonumber(placeholders or 0), -- the entries that removed jobs have left in `Key.fifo`
+    limits_text = limits_text, -- the queue's `Limits`, or false
+    awaited_until = tonumber(awaited_until or 0) or 0, -- until when a client waits for results
+    has_dependencies = has_dependencies, -- also set if the job event feed is enabled
+    has_sequences = has_sequences, -- jobs that run one at a time per key, or receipts that detect a resent enqueue
+  }
 end

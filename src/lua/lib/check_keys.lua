@@ -25,16 +25,14 @@ local function check_optional_keys(command, keys)
   end
 end
 
--- Checks the keys. That requires reading `Key.meta`, so it also returns the queue's pause, the number of entries that
--- removed jobs have left in `Key.fifo`, its `Limits`, and until when a client waits for results.
+-- Checks the keys. Returns the queue's settings from `Key.meta`, which the checks need too.
 local function check_keys_and_read_meta()
   AssertType.hash(Key.definitions)
   AssertType.list(Key.fifo)
   check_optional_keys('HLEN', OPTIONAL_HASHES)
   check_optional_keys('ZCARD', OPTIONAL_SETS)
-  local paused, placeholder_count, limits_text, awaited_until, has_dependencies, has_sequences =
-    check_claim_keys_and_read_meta()
-  if has_sequences then
+  local meta = check_claim_keys_and_read_meta()
+  if meta.has_sequences then
     AssertType.hash(Key.sequence_positions)
     -- Releasing the next job of a sequence needs these two commands. Sending them now checks both the key's type and
     -- the ACL permissions, so their results are not used.
@@ -43,13 +41,15 @@ local function check_keys_and_read_meta()
     dedupe_state.has_sequences = true
   end
   -- Finishing a job can release the job that waits for its deduplication key, or the next job of its sequence.
-  if dedupe_state.exists or has_sequences then check_permissions(Key.meta, MOVE_COMMANDS) end
+  if dedupe_state.exists or meta.has_sequences then check_permissions(Key.meta, MOVE_COMMANDS) end
 --@if dependencies
   -- Finishing a parent can move its children, so this variant may send any command that moves a job.
-  if has_dependencies then check_permissions(Key.meta, MOVE_COMMANDS) end
+  if meta.has_dependencies then check_permissions(Key.meta, MOVE_COMMANDS) end
 --@else
   -- This variant would finish parents without notifying their children. The client retries with the other variant.
-  if has_dependencies then error({ err = ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies' }) end
+  if meta.has_dependencies then
+    error({ err = ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies' })
+  end
 --@end
-  return paused, placeholder_count, limits_text, awaited_until
+  return meta
 end

@@ -57,20 +57,24 @@ local function change_key_settings(sequence)
   end
 end
 
--- Applies `in_flight`, `rate` and `per_key`, which share the field `Meta.LIMITS`.
+local function new_value(argument, old_value)
+  return argument == Flag.UNCHANGED and old_value or argument
+end
+
+-- Applies `in_flight`, `rate` and `per_key`, which share the field `Meta.LIMITS`. For example, `10 5 1000 5 2` allows
+-- 10 running jobs, 5 starts per 1,000 ms with a burst of 5, and 2 running jobs per key.
 local function change_claim_limits(old_text, has_parked)
   local old_in_flight, old_rate, old_per_key, suffix = Limits.settings(old_text or Limits.NONE)
-  if suffix == '' and (fair == Flag.ON or (key_rate ~= '' and key_rate ~= Flag.UNCHANGED)) then
+  local sets_key_rate = key_rate ~= '' and key_rate ~= Flag.UNCHANGED
+  if suffix == '' and (fair == Flag.ON or sets_key_rate) then
     -- Older Holdfast versions would ignore `fair` and `key_rate`. They reject this suffix, which stops their claims.
     suffix = Limits.KEYED_SUFFIX
     -- They also park jobs without listing the keys in `Key.key_order`. An empty cursor starts a rebuild of that index.
     if has_parked then redis.call('HSET', Key.meta, Meta.INDEX_CURSOR, '') end
   end
-  local new_rate = rate == Flag.UNCHANGED and old_rate or rate
-  if new_rate == '' then new_rate = Limits.NO_RATE end
+  local new_rate = rate == '' and Limits.NO_RATE or new_value(rate, old_rate)
   if new_rate ~= old_rate then redis.call('HDEL', Key.meta, Meta.START_BUCKET) end
-  local new_in_flight = in_flight == Flag.UNCHANGED and old_in_flight or in_flight
-  local new_per_key = per_key == Flag.UNCHANGED and old_per_key or per_key
+  local new_in_flight, new_per_key = new_value(in_flight, old_in_flight), new_value(per_key, old_per_key)
   local new_text = new_in_flight .. ' ' .. new_rate .. ' ' .. new_per_key .. suffix
   -- Claims look at parked jobs only while the field exists, so it stays until none is left.
   if new_text ~= Limits.NONE or (has_parked and old_text) then

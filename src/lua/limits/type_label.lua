@@ -22,11 +22,13 @@ end
 local function parse_concurrency_key(definition)
   local options = Definition.options(definition) or ''
   -- Cut off the metadata, if any, which may have a field of the same name. All user text before it is escaped.
-  options = string.sub(options, 1, (string.find(options, '"metadata":', 1, true) or 0) - 1)
-  local _, prefix_end = string.find(options, '"concurrencyKey":"', 1, true)
-  local key, position = '', (prefix_end or 0) + 1
-  -- If the field exists, copy its value up to the closing quote. Each round stops at a quote or a backslash.
-  while prefix_end do
+  local metadata_start = string.find(options, '"metadata":', 1, true)
+  if metadata_start then options = string.sub(options, 1, metadata_start - 1) end
+  local _, opening_quote = string.find(options, '"concurrencyKey":"', 1, true)
+  if not opening_quote then return nil end
+  -- Copy the value up to the closing quote. Each round stops at a quote or a backslash.
+  local key, position = '', opening_quote + 1
+  while true do
     local stop = string.find(options, '["\\]', position)
     if not stop then return nil end
     key = key .. string.sub(options, position, stop - 1)

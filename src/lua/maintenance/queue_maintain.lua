@@ -100,14 +100,14 @@ local function release_stranded_follow_ups()
   if #lost_owners > 0 then free_dedupe_keys(lost_owners) end
 end
 
-local paused, _, limits_text = check_keys_and_read_meta()
+local meta = check_keys_and_read_meta()
 -- The check above records in `dedupe_state` (free_keys.lua) which features the queue uses.
 local uses_deduplication = dedupe_state.exists
 if uses_deduplication then AssertType.sorted_set(Key.throttles) end
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 -- A timed pause stops applying at its end time, but its record remains until it is deleted here.
-local has_timed_pause_ended = not paused and parse_pause_end(redis.call('HGET', Key.meta, Meta.PAUSE))
+local has_timed_pause_ended = not meta.is_paused and parse_pause_end(redis.call('HGET', Key.meta, Meta.PAUSE))
 if has_timed_pause_ended then redis.call('HDEL', Key.meta, Meta.PAUSE) end
 local promoted_count = promote_due(Key.scheduled, PROMOTE_MAX) + promote_due(Key.retrying, PROMOTE_MAX)
 
@@ -127,7 +127,7 @@ return {
   (has_reached_limit or has_more_checkpoints or has_more_throttles) and 1 or 0,
   has_passed_deadline and 1 or 0,
   redis.call('EXISTS', Key.parked),
-  Limits.is_keyed(limits_text or '') and 1 or 0,
+  Limits.is_keyed(meta.limits_text or '') and 1 or 0,
   dedupe_state.has_released and 1 or 0,
   dedupe_state.has_sequences and 1 or 0,
 }

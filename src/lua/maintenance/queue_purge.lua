@@ -97,12 +97,12 @@ local function purge_finished(set)
   return #purged_ids, is_last_page and END_OF_SCAN or sequence_of[last_id], skipped_ids
 end
 
-local _, placeholder_count = check_keys_and_read_meta()
+local meta = check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
 local removed_count, next_after, skipped_ids
 if source == Source.FIFO then
-  removed_count, next_after = purge_fifo(placeholder_count)
+  removed_count, next_after = purge_fifo(meta.placeholder_count)
 elseif source == Source.WAITING_INDEX then
   removed_count, next_after = purge_waiting()
 else

@@ -116,10 +116,10 @@ local function dead_letter_overdue_jobs(report, ids)
   end
 end
 
-local _, _, limits_text = check_keys_and_read_meta()
+local meta = check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
 
-local find_parked_types = Limits.is_keyed(limits_text or '') and listed_parked_types or scan_parked_types
+local find_parked_types = Limits.is_keyed(meta.limits_text or '') and listed_parked_types or scan_parked_types
 local parked_types = find_parked_types(tonumber(types_max))
 
 local reports = read_reports()

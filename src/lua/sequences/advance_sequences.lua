@@ -8,6 +8,9 @@
 -- - head: the first job of a sequence, which is an ordinary job. The others are blocked: they are in `Key.scheduled`
 --   with the score `Time.NEVER`, and their definitions have their real run times.
 --
+-- Example: jobs A (number 7) and B (number 9) have a key with the digest k. Their members are `k7A` and `k9B`. The
+-- position of A is `k79B`, so completing A releases B without a search.
+--
 -- The entry points are `leave_sequences`, for jobs that finish or are deleted, and `advance_sequences`, for repairs.
 --@include lib/now lib/batch lib/job_record lib/move_hook
 
@@ -79,34 +82,40 @@ local function advance_sequences(digests_or_positions)
   return #changes.runs > 0, changes.lost_count
 end
 
--- The fast path for completed heads, which sends no command per job: it releases the next job that each
--- `SequencePosition` names. Returns the positions for which that is not possible.
-local function release_next_jobs(positions)
-  local ids, numbers, scheduled_members = {}, {}, {}
+-- Returns the id and the number of the next job that each position names. The number is false if it names none, or if
+-- it is out of date: a next job with a run record was edited or has finished.
+local function read_next_jobs(positions)
+  local ids, numbers = {}, {}
   for index = 1, #positions do
     ids[index] = SequencePosition.next_id(positions[index])
   end
   for index, run_record in ipairs(batch_read('HMGET', Key.runs, ids)) do
-    -- A next job that has a run record was edited or has finished, so the position is out of date.
-    local number = not run_record and ids[index] ~= '' and SequencePosition.next_number(positions[index])
-    if number then
-      scheduled_members[#scheduled_members + 1] = Delayed.member(number, Definition.DEFAULT_PRIORITY, ids[index])
-    end
-    numbers[index] = number -- false if the fast path does not apply
+    numbers[index] = ids[index] ~= '' and not run_record and SequencePosition.next_number(positions[index])
   end
-  if #scheduled_members == 0 then return positions end
-  -- Unblock the next jobs. If ZREM misses one, that job was deleted, and the definitions must tell which one.
-  local is_any_deleted = redis.call('ZREM', Key.scheduled, unpack(scheduled_members)) < #scheduled_members
+  return ids, numbers
+end
 
-  local runs, ready, remaining, list_length = {}, {}, {}, 0
+-- The fast path for completed heads, which sends no command per job: it releases the next job that each position
+-- names. Returns the positions for which that is not possible.
+local function release_next_jobs(positions)
+  local ids, numbers = read_next_jobs(positions)
+  local blocked = {}
+  for index, number in ipairs(numbers) do
+    if number then blocked[#blocked + 1] = Delayed.member(number, Definition.DEFAULT_PRIORITY, ids[index]) end
+  end
+  if #blocked == 0 then return positions end
+  -- Unblock the next jobs. If ZREM misses one, that job was deleted, and the definitions must tell which one.
+  local is_any_deleted = redis.call('ZREM', Key.scheduled, unpack(blocked)) < #blocked
+
+  local runs, ready, remaining, count = {}, {}, {}, 0
   for index = 1, #ids do
     local id, number = ids[index], numbers[index]
     -- Comparing the number also detects a new job that has reused the id.
     local is_deleted = is_any_deleted and Definition.sequence(redis.call('HGET', Key.definitions, id) or '') ~= number
     if number and not is_deleted then
-      list_length = list_length + 2
-      runs[list_length - 1], runs[list_length] = id, RunRecord.unclaimed(number, now_text, now_text)
-      ready[list_length - 1], ready[list_length] = Definition.DEFAULT_PRIORITY, now_text .. number .. id
+      count = count + 1
+      Pairs.set(runs, count, id, RunRecord.unclaimed(number, now_text, now_text))
+      Pairs.set(ready, count, Definition.DEFAULT_PRIORITY, now_text .. number .. id)
       if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
     else
       remaining[#remaining + 1] = positions[index]

@@ -4,7 +4,7 @@
 -- partitions, and then starts the next job of each. This file handles only that case, with a third of the usual
 -- commands. In any other case it changes nothing, and the general script runs. `next_heads` is the entry point.
 --
--- Of that script's arguments, `update_count`, `unretained_count`, `retained_groups` and `other_count` give the size of
+-- That script's arguments `update_count`, `unretained_count`, `retained_groups` and `other_count` give the size of
 -- each section of the call. `limit`, `worker`, `nonce`, `ordinal` and `lease_ms` describe the claim.
 --@include jobs/claim/read_definitions jobs/lease/lease_token
 

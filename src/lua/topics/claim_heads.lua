@@ -107,29 +107,34 @@ local function update_heads(picked)
   if #deleted_ids > 0 then delete_jobs(deleted_ids) end
 end
 
+-- If heads remain, tells the worker either to claim again, or which limit has stopped it.
+local function report_remaining_heads(picked, limits, allowance, result)
+  if not (picked.has_unseen_heads or picked.is_blocked_by_key) then return end
+  local is_queue_limit_reached = #result.ids >= allowance.total
+  if #result.ids >= allowance.requested then
+    if not is_queue_limit_reached then result.flags = ClaimFlag.HAS_MORE end
+  elseif is_queue_limit_reached then
+    result.throttle = queue_throttle(limits, allowance)
+  elseif picked.has_unseen_heads then
+    result.flags = ClaimFlag.HAS_MORE
+  else
+    result.throttle = ThrottleCode.KEY
+  end
+  if result.throttle then count_throttled(ThrottleText.code(result.throttle), 1) end
+end
+
 -- Leases heads within the queue's limits, and fills in `result`.
 local function claim_heads(request, limits, result)
   local heads, should_wake_others = read_heads(request)
   local allowance = read_allowance(limits, request.max_jobs, #completed_leases)
   local picked = pick_heads(heads, allowance.max_jobs, request.types, limits.per_key)
-  -- `lease_jobs` removes `ready_ids` from the index of waiting jobs, and calls `update_parked` among its writes.
+  -- `lease_jobs` removes `ready_ids` from the index of waiting jobs, and calls `update_indexes` among its writes.
   picked.ready_ids, picked.runs = picked.ids, batch_read('HMGET', Key.runs, picked.ids)
-  if #picked.ids + #picked.unhandled > 0 then picked.update_parked = update_heads end
+  if #picked.ids + #picked.unhandled > 0 then picked.update_indexes = update_heads end
   local placeholder_count = 0 -- only `Key.fifo` has placeholders, and a topic does not use it
   result.ids, result.definitions, result.previous_runs, result.retry_settings = lease_jobs(picked, placeholder_count)
-  local count = #result.ids
-  use_tokens(limits, count)
-
-  -- If heads remain, tell the worker either to claim again, or which limit has stopped it.
-  local is_satisfied = count >= request.max_jobs
-  if picked.has_unseen_heads or picked.is_blocked_by_key then
-    if count < allowance.total and (picked.has_unseen_heads or is_satisfied) then
-      result.flags = ClaimFlag.HAS_MORE
-    elseif not is_satisfied then
-      result.throttle = count < allowance.total and ThrottleCode.KEY or queue_throttle(limits, allowance)
-      count_throttled(ThrottleText.code(result.throttle), 1)
-    end
-  end
+  use_tokens(limits, #result.ids)
+  report_remaining_heads(picked, limits, allowance, result)
   if should_wake_others then result.flags = result.flags .. ClaimFlag.JOB_UNBLOCKED end
 end
 
@@ -153,18 +158,18 @@ local function promote_due_heads()
   fill_heads()
 end
 
--- Returns the reply that job_ack_and_claim.lua describes. `paused` is a boolean, or the end time of a timed pause.
+-- Returns the reply that job_ack_and_claim.lua describes. `meta` has the queue's pause and limits.
 -- `has_secondary_sets` (check_claim_keys.lua) is a shared hint: while it is false, helpers do not read the sets of
 -- deadlines and delayed jobs. It is narrowed below to the sets that the next helper reads.
-local function claim_and_reply(ack_codes, paused, _placeholder_count, limits_text)
-  local request = parse_request(limit)
+local function claim_and_reply(ack_codes, meta)
+  local request, limits_text = parse_request(limit), meta.limits_text
   advance_partitions(completed_leases)
   -- A call that only acks promotes no due jobs, so that each job stays where its ack put it.
-  if not request.is_ack_only and request.max_jobs ~= 0 and not paused then promote_due_heads() end
+  if not request.is_ack_only and request.max_jobs ~= 0 and not meta.is_paused then promote_due_heads() end
 
   local result = { flags = '', ids = {}, definitions = {}, previous_runs = {}, retry_settings = {} }
-  local deadline = has_secondary_sets and first_score(Key.deadlines)
-  if paused then
+  local deadline = has_secondary_sets and SortedSet.lowest_score(Key.deadlines)
+  if meta.is_paused then
     result.flags = ClaimFlag.PAUSED
   elseif request.is_ack_only then
     result.flags = next(partitions_with_new_head) and ClaimFlag.JOB_UNBLOCKED or ''
@@ -178,8 +183,8 @@ local function claim_and_reply(ack_codes, paused, _placeholder_count, limits_tex
   end
 
   has_secondary_sets = is_any_delayed() -- lets `next_due` skip its commands if no job is delayed
-  -- The end of a timed pause, or without a pause the next due time. An open-ended pause has neither.
-  local wake_at = paused ~= true and (paused or next_due())
+  local wake_at = meta.pause_end
+  if not meta.is_paused then wake_at = next_due() end
   return {
     ack_codes, Format.integer(now_us), result.flags, wake_at and Format.integer(wake_at) or '',
     result.ids, result.definitions, result.previous_runs, result.retry_settings, result.throttle,

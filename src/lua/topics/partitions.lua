@@ -40,6 +40,7 @@ end
 
 -- Returns whether `predicate` accepts any old partition that can have the same ordering keys as a current partition.
 -- A key's partition is its hash modulo the count, so the two numbers are equal modulo any common divisor of the counts.
+-- For example, after a change from 4 to 6 partitions, the new partition 5 overlaps the old partitions 1 and 3.
 local function any_overlapping_partition(partition, current, old, predicate)
   local step = greatest_common_divisor(old.partition_count, current.partition_count)
   local number = tonumber(Partition.hex_number(partition), 16)

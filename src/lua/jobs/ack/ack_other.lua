@@ -126,6 +126,16 @@ function APPLY.cancel(ack, run)
   run.state = RunState.CANCELLED
 end
 
+-- Returns the kind of ack to apply and its `AckCode`. A requested cancellation or a corrupt job overrides `ack.kind`.
+local function resolve_kind(ack, run, header)
+  local would_run_again = ack.kind ~= 'dead' and ack.kind ~= 'cancel'
+  -- @guard redis-ack-honours-cancellation
+  if run.state == RunState.CANCELLING and would_run_again then return 'cancel', AckCode.CANCELLED end
+  if header or ack.kind == 'cancel' then return ack.kind, AckCode.APPLIED end
+  ack.code = 'STORE_CORRUPT'
+  return 'dead', AckCode.APPLIED
+end
+
 -- Applies an ack, and returns its `AckCode`. The reaper sets `ack.is_reaped` when it acks for a worker that is gone.
 -- Such an ack applies only if the lease has expired, and revokes the token.
 local function ack_other(ack)
@@ -143,20 +153,9 @@ local function ack_other(ack)
   if not definition then return AckCode.GONE end
   -- @guard redis-reap-checks-expiry
   if ack.is_reaped and tonumber(redis.call('ZSCORE', Key.leases, ack.id) or 0) > now then return AckCode.LEASE_LOST end
-  local run = parse_run(run_record)
-  local header = parse_header(definition)
-  local kind = ack.kind
-  local result = AckCode.APPLIED
+  local run, header = parse_run(run_record), parse_header(definition)
   if not run then return AckCode.LEASE_LOST end
-  local would_run_again = kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait'
-  -- @guard redis-ack-honours-cancellation
-  if run.state == RunState.CANCELLING and would_run_again then
-    kind, result = 'cancel', AckCode.CANCELLED
-  end
-  -- A job with a corrupt definition cannot be queued again.
-  if not header and kind ~= 'cancel' then
-    kind, ack.code = 'dead', 'STORE_CORRUPT'
-  end
+  local kind, result = resolve_kind(ack, run, header)
 
   -- @guard redis-failure-removes-lease
   redis.call('ZREM', Key.leases, ack.id)

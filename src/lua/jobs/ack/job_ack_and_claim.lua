@@ -80,8 +80,8 @@ if #ARGV < effects_offset or (#ARGV - effects_offset) % ArgCount.EFFECT ~= 0 the
 end
 local other_acks = read_other_acks(completions_end, effects_offset)
 
--- Check the queue. `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
-local paused, placeholder_count, limits_text, awaited_until = check_keys_and_read_meta()
+-- Check the queue.
+local meta = check_keys_and_read_meta()
 --@if dependencies
 -- This variant serves queues with dependencies, and also queues that only write the job event feed. A client that knows
 -- only of the feed still sends unretained completions, which carry no output. A parent must store its output for its
@@ -97,25 +97,22 @@ if #ARGV > effects_offset then
 --@include entities/completion_effects
   apply_effects = prepare_effects(effects_offset + 1)
 end
-if limits_text then check_limits(limits_text) end
-do
-  -- Each permission check takes time, so a plain FIFO queue checks only the commands that it needs.
-  local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
-  local write_commands = is_plain_fifo and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' } or MOVE_COMMANDS
-  check_permissions(Key.meta, write_commands)
-end
+if meta.limits_text then check_limits(meta.limits_text) end
+-- Each permission check takes time, so completions in a plain FIFO queue check only the commands that they need.
+local is_plain_fifo = not (has_secondary_sets or has_ready or meta.placeholder_count > 0 or meta.limits_text)
+check_permissions(Key.meta, is_plain_fifo and #other_acks == 0 and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' } or MOVE_COMMANDS)
 
 -- Write. Unread signals are collected after the updates, which consume signals, and before the acks, which delete them.
 if #updates > 0 then apply_updates(updates) end
 local unread_signals = has_steps and find_unread_signals()
 local ack_codes = apply_acks(other_acks)
 if apply_effects then apply_effects(ack_results) end
-local reply = claim_and_reply(ack_codes, paused, placeholder_count, limits_text)
+local reply = claim_and_reply(ack_codes, meta)
 -- Remove the old leases only after adding the new ones: Redis rebuilds an emptied sorted set in a slower encoding.
 batch_write('ZREM', Key.leases, completed_leases)
 
 -- Add the consequences of the acks to the reply.
-if awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
+if meta.awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
 if dedupe_state.needs_wake_up then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
 if unread_signals and #unread_signals > 0 then
   -- Redis cuts a reply off at its first nil, so fill the gap before the signals.

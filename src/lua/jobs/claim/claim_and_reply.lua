@@ -1,65 +1,65 @@
 -- Claims jobs for job_claim and job_ack_and_claim, except in topics. It first promotes the delayed jobs that are
 -- due, which makes them runnable, and then leases as many jobs as the script's `limit` argument asks for.
 --
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`. `has_ready` and
--- `has_secondary_sets` (check_claim_keys.lua) are false if those sets are empty, and `completed_leases` (ack.lua) lists
--- the jobs that this call has completed.
+-- One call promotes at most PROMOTE_MAX (ready_order.lua) jobs per set. The due jobs that remain are the due backlog.
+-- Any of them may be next in order, so a claim normally leases nothing while there is one.
+--
+-- check_claim_keys.lua provides `meta`, the queue's settings, and the hints `has_ready` and `has_secondary_sets`, which
+-- are false if those sets are empty.
 --@include lib/check_claim_keys jobs/claim/lease_jobs limits/limited_claim
 
--- The job types that the claim covers, as a set that job_claim fills. nil means all types.
-local types = nil
--- One call promotes at most PROMOTE_MAX (ready_order.lua) jobs per set. The due jobs that remain are the due backlog.
--- Any of them may be next in order, so a claim leases nothing while there is one. The client can override that with a
--- suffix on `limit`, which is removed here.
-local has_due_backlog = false
-local waits_for_due_backlog = string.sub(limit, -1) ~= ClaimLimit.IGNORE_DUE_BACKLOG
-if not waits_for_due_backlog then limit = string.sub(limit, 1, -2) end
-
+-- Returns whether a due backlog remains.
 local function promote_due_jobs()
   local due_at = next_due()
-  if not due_at or due_at > now then return end
+  if not due_at or due_at > now then return false end
   check_permissions(Key.meta, MOVE_COMMANDS)
   local promoted_count = promote_due(Key.scheduled, PROMOTE_MAX) + promote_due(Key.retrying, PROMOTE_MAX)
   has_ready = true
   -- @guard redis-claim-promotes-all-due-jobs-first
-  if promoted_count >= PROMOTE_MAX then has_due_backlog = (next_due() or math.huge) <= now end
+  if promoted_count >= PROMOTE_MAX then return (next_due() or math.huge) <= now end
+  return false
 end
 
--- Leases jobs into `result`, unless passed deadlines or the due backlog must be handled first. `claim_within_limits` is
--- the function that picks jobs if limits or `types` apply. If it is nil, the first jobs in line are leased.
-local function claim_jobs(result, claim_within_limits, placeholder_count)
-  local deadline = has_secondary_sets and first_score(Key.deadlines)
+-- Leases jobs into `result`. `claim_within_limits` picks them if limits or `types` apply, and is otherwise nil.
+local function claim_jobs(result, meta, types, claim_within_limits)
+  -- `limit` is a count with an optional suffix. A count of 0 leases nothing, but still promotes due jobs.
+  local waits_for_due_backlog = string.sub(limit, -1) ~= ClaimLimit.IGNORE_DUE_BACKLOG
+  local count_text = waits_for_due_backlog and limit or string.sub(limit, 1, -2)
+  if count_text == ClaimLimit.NO_CLAIM then return end -- the call only acks
+  if promote_due_jobs() then result.has_due_backlog = true end
+
+  local deadline = has_secondary_sets and SortedSet.lowest_score(Key.deadlines)
   if deadline and deadline <= now then
     -- The client dead-letters the expired jobs, and claims again.
     result.flags = ClaimFlag.DEADLINE_PASSED
-  elseif has_due_backlog and waits_for_due_backlog then
+  elseif result.has_due_backlog and waits_for_due_backlog then
     result.has_more = true
   elseif claim_within_limits then
-    local request = { count = tonumber(limit), types = types, completed_ids = completed_leases }
-    request.placeholder_count, request.waits_for_due_backlog = placeholder_count, waits_for_due_backlog
-    claim_within_limits(request, result)
-  elseif limit ~= '0' then
-    local claimable = read_claimable(tonumber(limit), placeholder_count)
-    result.ids, result.definitions, result.runs, result.retry_settings = lease_jobs(claimable, placeholder_count)
+    claim_within_limits({
+      count = tonumber(count_text),
+      types = types,
+      completed_ids = completed_leases, -- the jobs that this call has completed (ack.lua)
+      placeholder_count = meta.placeholder_count,
+      waits_for_due_backlog = waits_for_due_backlog,
+    }, result)
+  elseif count_text ~= '0' then
+    local claimable = read_claimable(tonumber(count_text), meta.placeholder_count)
+    result.ids, result.definitions, result.runs, result.retry_settings = lease_jobs(claimable, meta.placeholder_count)
   end
 end
 
--- Claims, and builds the reply that job_ack_and_claim.lua describes. `paused` is true, false, or the end of the pause.
-local function claim_and_reply(ack_codes, paused, placeholder_count, limits_text)
-  if paused then
-    local pause_end = paused ~= true and Format.integer(paused) or ''
+-- Claims, and builds the reply that job_ack_and_claim.lua describes. `types` is a set of job types, or nil for all.
+local function claim_and_reply(ack_codes, meta, types)
+  if meta.is_paused then
+    local pause_end = meta.pause_end and Format.integer(meta.pause_end) or ''
     return { ack_codes, Format.integer(now_us), ClaimFlag.PAUSED, pause_end, {}, {}, {}, {} } -- no jobs
   end
   local claim_within_limits, is_limited = nil, false
-  if limits_text or types then
-    claim_within_limits, is_limited = prepare_limited_claim(limits_text)
+  if meta.limits_text or types then
+    claim_within_limits, is_limited = prepare_limited_claim(meta.limits_text)
   end
   local result = { flags = '', throttle = '', ids = {}, definitions = {}, runs = {}, retry_settings = {} }
-  -- NO_CLAIM marks a call that only acks. A limit of 0 also leases nothing, but still promotes due jobs.
-  if limit ~= ClaimLimit.NO_CLAIM then
-    promote_due_jobs()
-    claim_jobs(result, claim_within_limits, placeholder_count)
-  end
+  claim_jobs(result, meta, types, claim_within_limits)
   if not claim_within_limits then
     result.has_more = redis.call('EXISTS', Key.fifo, Key.ready) > 0
   elseif result.has_more == nil then
@@ -70,8 +70,7 @@ local function claim_and_reply(ack_codes, paused, placeholder_count, limits_text
   local flags = result.flags
   if is_limited then flags = flags .. ClaimFlag.LIMITED end
   if result.has_more then flags = flags .. ClaimFlag.HAS_MORE end
-  -- A fair queue reports a backlog of its own: due jobs that it has not yet indexed by concurrency key.
-  if has_due_backlog or result.has_due_backlog then flags = flags .. ClaimFlag.DUE_BACKLOG end
+  if result.has_due_backlog then flags = flags .. ClaimFlag.DUE_BACKLOG end
   local due_at = next_due()
   return {
     ack_codes,

@@ -16,20 +16,19 @@
 
 -- claim_and_reply.lua expects the ids of the jobs that this call has completed. This script completes none.
 local completed_leases = {}
--- Defines `claim_and_reply`, and `types`: the set of job types to claim, which stays nil to claim all types.
 --@include jobs/claim/claim_and_reply
-if #ARGV > args_read then types = {} end
+
+local types = #ARGV > args_read and {} or nil -- the set of job types to claim, or nil for all
 for arg_index = args_read + 1, #ARGV do
   types[ARGV[arg_index]] = true
 end
 
--- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`.
-local paused, placeholder_count, limits_text, _, may_have_feed = check_claim_keys_and_read_meta()
+local meta = check_claim_keys_and_read_meta()
 -- Enabling the job event feed also sets `Meta.HAS_DEPENDENCIES`, so a queue without that field skips the feed's code.
 -- The empty first argument is the reply's `ack_codes`.
-if not may_have_feed then return claim_and_reply('', paused, placeholder_count, limits_text) end
+if not meta.has_dependencies then return claim_and_reply('', meta, types) end
 -- Defines `feed_writer`, and makes the claim buffer its events there if the feed records every state change.
 --@include streams/feed_moves
-local reply = claim_and_reply('', paused, placeholder_count, limits_text)
+local reply = claim_and_reply('', meta, types)
 feed_writer.write()
 return reply

@@ -6,7 +6,7 @@
 --   was moved before its first run, such as when it was promoted by hand or unblocked.
 -- - ready_ids: the jobs that do not come from `Key.fifo`.
 -- - taken, placeholders_taken: the entries to remove from the queue (see remove_claimed.lua).
--- - update_parked: an optional function that updates the claim's own indexes, such as that of the jobs it skipped.
+-- - update_indexes: an optional function that updates the claim's own indexes, such as that of the jobs it skipped.
 --
 -- `placeholder_count` is the number of entries that removed jobs have left in `Key.fifo`. `has_ready` and
 -- `has_secondary_sets` (check_claim_keys.lua) are false if those sets are empty. `move_feed` (move_hook.lua) is set if
@@ -71,7 +71,8 @@ local function prepare_leases(claimable)
     previous_records = {}, -- for the reply: the job's run record, its run time if it was only moved, or empty
     runs = {}, -- pairs of id and new run record, for `Key.runs`
     members = {}, -- pairs of expiry and id, for `Key.leases`
-    has_run = false, -- whether any job has run before. `has_moved` is added if any job was only moved
+    has_run = false, -- whether any job has run before
+    has_moved = false, -- whether any job was moved before its first run
   }
   local first_epoch, expires_at = Format.integer(now_us), Format.integer(now + lease_ms)
   local claim_name = ':' .. worker .. ':' .. nonce .. '.' -- the middle of each token
@@ -81,23 +82,24 @@ local function prepare_leases(claimable)
   for index = 1, #claimable.definitions do
     local id, entry, definition = claimable.ids[index], claimable.entries[index], claimable.definitions[index]
     if definition then
-      local previous_record = claimable.runs[index]
-      -- A record without attempts has nothing to carry over, so it needs no parsing.
-      local was_only_moved = previous_record and RunRecord.has_no_attempts(previous_record)
-      local previous_run = previous_record and not was_only_moved and parse_run(previous_record)
-      local epoch, counts = first_epoch, RunRecord.FIRST_ATTEMPT_COUNTS
-      if previous_run then
-        epoch, counts = next_attempt(previous_run)
-        leases.has_run = true
-      end
-      -- Building the record directly is faster than `format_run`.
       local sequence, run_at = sub(entry, Entry.SEQUENCE_START, Entry.SEQUENCE_END), sub(entry, 1, Entry.RUN_AT_END)
+      local epoch, counts, previous_record = first_epoch, RunRecord.FIRST_ATTEMPT_COUNTS, claimable.runs[index]
+      if not previous_record then -- a new job
+        previous_record = ''
+      elseif RunRecord.has_no_attempts(previous_record) then -- a job that was only moved
+        previous_record, leases.has_moved = run_at, true
+      else -- a job that has run before, unless its record is corrupt
+        local previous_run = parse_run(previous_record)
+        if previous_run then
+          epoch, counts = next_attempt(previous_run)
+          leases.has_run = true
+        end
+      end
+      -- `<state><token>|<attempts>|<crashes>|<sequence>|<started>,<updated>,<run at>`. `format_run` would be slower.
       local run_record = RunState.RUNNING .. epoch .. claim_name .. format('%d', next_ordinal) .. counts .. sequence
         .. started_and_updated .. run_at
       count, next_ordinal = count + 1, next_ordinal + 1
-      leases.ids[count], leases.definitions[count] = id, definition
-      leases.previous_records[count] = was_only_moved and run_at or previous_record or ''
-      if was_only_moved then leases.has_moved = true end
+      leases.ids[count], leases.definitions[count], leases.previous_records[count] = id, definition, previous_record
       Pairs.set(leases.runs, count, id, run_record)
       Pairs.set(leases.members, count, expires_at, id)
     end
@@ -110,7 +112,7 @@ end
 local function lease_jobs(claimable, placeholder_count)
   -- Buffered state changes are read from the run records, so turn them into events before those are overwritten.
   if move_feed then move_feed.flush_moves() end
-  local has_other_writes = placeholder_count > 0 or claimable.update_parked
+  local has_other_writes = placeholder_count > 0 or claimable.update_indexes
   if #claimable.definitions == 0 and not has_other_writes then return {}, {}, {}, {} end
   local leases = prepare_leases(claimable)
   local ids = leases.ids
@@ -122,7 +124,7 @@ local function lease_jobs(claimable, placeholder_count)
 
   batch_write('HSET', Key.runs, leases.runs)
   remove_claimed(claimable.taken, claimable.placeholders_taken, placeholder_count)
-  if claimable.update_parked then claimable.update_parked(claimable) end
+  if claimable.update_indexes then claimable.update_indexes(claimable) end
   local skipped_count = #claimable.definitions - #ids
   if skipped_count > 0 then redis.call('HINCRBY', Key.meta, Meta.ORPHAN_COUNT, skipped_count) end
   batch_write('ZREM', Key.waiting_index, claimable.ready_ids)

@@ -10,14 +10,10 @@
 local PROMOTE_MAX = 250
 local PLACEHOLDERS_SKIPPED_MAX = 1000
 
-local function first_score(set)
-  return SortedSet.lowest_score(set)
-end
-
 -- Returns when the next scheduled job or retry is due, or nil.
 local function next_due()
   if not has_secondary_sets then return nil end
-  local scheduled_at, retry_at = first_score(Key.scheduled), first_score(Key.retrying)
+  local scheduled_at, retry_at = SortedSet.lowest_score(Key.scheduled), SortedSet.lowest_score(Key.retrying)
   if scheduled_at and retry_at then return math.min(scheduled_at, retry_at) end
   return scheduled_at or retry_at
 end

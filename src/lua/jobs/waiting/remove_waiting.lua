@@ -20,33 +20,39 @@ end
 -- The number of interpolated probes before the search falls back to bisection.
 local INTERPOLATED_PROBES_MAX = 8
 
+-- Estimates the index of a sequence (a job's number in arrival order) from two probes. For example, if index 0 has
+-- sequence 100 and index 50 has sequence 200, then sequence 140 is probably at index 20.
+local function interpolate(previous, probe, target_sequence)
+  local entries_per_sequence = (probe.index - previous.index) / (probe.sequence - previous.sequence)
+  return probe.index + (target_sequence - probe.sequence) * entries_per_sequence
+end
+
 -- Returns the index of an entry in the sorted list `Key.fifo`, if it is there. Each probe makes Redis walk the list, so
--- this is an interpolation search: it probes both ends, and then estimates the index from the last two probes. Their
--- sequences (the jobs' numbers in arrival order) grow about evenly, so the third probe usually hits the entry.
+-- this probes both ends, and then interpolates. Sequences grow about evenly, so the third probe usually hits the entry.
 local function index_in_fifo(entry)
   local sort_key, target_sequence = Entry.without_id(entry), tonumber(Entry.sequence(entry)) or 0
   local low, high = 0, redis.call('LLEN', Key.fifo) - 1
-  local index, probes, previous_index, previous_sequence = 0, 0, 0, 0
+  local guess, probes = low, {}
   while low <= high do
-    local probed_entry = redis.call('LINDEX', Key.fifo, index)
-    -- An entry with the same sort key but without the id is what an earlier removal has left.
-    if Entry.without_id(probed_entry) == sort_key then return probed_entry == entry and index end
-    if Entry.without_id(probed_entry) < sort_key then
+    local index = math.max(low, math.min(high, math.floor(guess + 0.5)))
+    local found = redis.call('LINDEX', Key.fifo, index)
+    if found == entry then return index end
+    if Entry.without_id(found) == sort_key then return nil end -- the job was removed before
+    if Entry.without_id(found) < sort_key then
       low = index + 1
     else
       high = index - 1
     end
-    local sequence = tonumber(string.match(Entry.sequence(probed_entry), '^%d+$') or 0)
-    local guess = (low + high) / 2
-    probes = probes + 1
-    if probes == 1 then
+    local previous = probes[#probes]
+    local probe = { index = index, sequence = tonumber(string.match(Entry.sequence(found), '^%d+$') or 0) }
+    table.insert(probes, probe)
+    if not previous then
       guess = high
-    elseif probes <= INTERPOLATED_PROBES_MAX and sequence ~= previous_sequence then
-      local entries_per_sequence = (index - previous_index) / (sequence - previous_sequence)
-      guess = index + (target_sequence - sequence) * entries_per_sequence
+    elseif #probes <= INTERPOLATED_PROBES_MAX and probe.sequence ~= previous.sequence then
+      guess = interpolate(previous, probe, target_sequence)
+    else
+      guess = (low + high) / 2
     end
-    previous_index, previous_sequence = index, sequence
-    index = math.max(low, math.min(high, math.floor(guess + 0.5)))
   end
 end
 

@@ -2,6 +2,9 @@
 -- jobs in `Key.parked`. The keys take turns, in an order called the rotation, which `Key.key_order` stores. A key whose
 -- turn has ended goes to the end. If the claim is full in the middle of a turn, the key continues in the next claim.
 --
+-- Example: key a has weight 2, and keys b and c have weight 1. A claim for five jobs takes them from a, a, b, c, a. The
+-- turn of a is then half used, so the next claim takes a, b, c.
+--
 -- `pick_fair` is the entry point. It fills a `pick`, the jobs that the claim will lease (see key_pick.lua).
 -- A `visit` is a key that this claim has reached: its `key_member` in the rotation, its `state` (limits and weight), a
 -- `cursor` over its jobs, and its new place in the rotation (`turn`) once a turn has ended.
@@ -17,7 +20,8 @@ local function serve_turn(rotation, pick, visit)
   -- A turn starts `weight` jobs. `turn_starts` counts those that earlier claims have started in this turn.
   local weight, start_count, unhandled_count = state.weight or 1, state.turn_starts or 0, 0
   -- Read as many jobs as the key is likely to start in this claim, and one more to see whether any remain.
-  while peek(cursor, math.min(weight * rotation.expected_rounds, pick.max_jobs) + 1) do
+  local read_count = math.min(weight * rotation.expected_rounds, pick.max_jobs) + 1
+  while peek(cursor, read_count) do
     if not has_room(pick) then
       state.turn_starts = start_count > 0 and start_count or nil
       return

@@ -1,7 +1,13 @@
 -- Reports the usage of concurrency keys: either the given keys, or one page of all keys in the order of their digests.
--- A key's waiting jobs can be in three places: at the front of the queue, in the key's own group in `Key.parked`, or in
--- a group for a job type that some worker had no handler for (a label). Groups sort by their digest (SHA-1).
--- In a fair queue a label also names a key, and its digest joins the first half (short digest) of the SHA-1 of each.
+-- A key's waiting jobs can be in four places. The last three are groups in `Key.parked`, the jobs that claims have set
+-- aside. Groups sort by a digest (SHA-1), whose first half is the short digest. A label is the group of a job type that
+-- some worker had no handler for.
+--
+--   place                    digest                          counted by
+--   the front of the queue                                   `count_unparked`
+--   the key's own group      of the key                      `count_parked`
+--   a label                  of the type                     `count_parked_by_type`
+--   a label in a fair queue  short, of the type and the key  `count_parked`
 --
 --! keys: meta definitions fifo ready leases concurrency_keys parked key_state key_settings
 --! args:
@@ -21,16 +27,15 @@
 local FRONT_JOBS_MAX = 1000 -- jobs examined at the front of the queue
 local DIRECT_COUNT_MAX = 16 -- larger groups are counted by bisection
 local GROUPS_MAX, DEFINITIONS_MAX, BYTES_MAX = 100, 200, 524288 -- bounds of `count_parked_by_type`
-local policy, usage_by_key, candidates = read_key_policy(), {}, {}
+local policy, usage_by_key = read_key_policy(), {}
 local labels = parse_labels(policy.labels_text)
 limit = tonumber(limit)
 
--- Returns the counters of a key. A new key after the cursor becomes a candidate for the page.
-local function usage_for_key(key)
+-- Returns the counters of a key, and creates them on first use. `first_page` chooses among the keys that have counters.
+local function track_key(key)
   if not usage_by_key[key] then
     local digest = redis.sha1hex(key)
     usage_by_key[key] = { key = key, digest = digest, short_digest = Digest.short(digest), waiting = 0, running = 0 }
-    if key ~= '' and usage_by_key[key].short_digest > cursor then candidates[#candidates + 1] = usage_by_key[key] end
   end
   return usage_by_key[key]
 end
@@ -44,7 +49,7 @@ end
 -- Counts the jobs at the front of `Key.fifo` and `Key.ready`. Returns whether jobs with a key may lie beyond.
 local function count_unparked()
   for _, job in ipairs((read_runnable(FRONT_JOBS_MAX))) do
-    if job.key ~= '' then add_waiting(usage_for_key(job.key), 1, job.order) end
+    if job.key ~= '' then add_waiting(track_key(job.key), 1, job.order) end
   end
   if redis.call('ZCARD', Key.ready) > FRONT_JOBS_MAX then return true end
   local next_entry = redis.call('LINDEX', Key.fifo, FRONT_JOBS_MAX)
@@ -67,7 +72,7 @@ local function count_parked_by_type()
         local definition = redis.call('HGET', Key.definitions, Parked.id(member)) or ''
         local key = parse_concurrency_key(definition)
         definitions_left, bytes = definitions_left - 1, bytes + #definition
-        if key then add_waiting(usage_for_key(key), 1, Parked.order(member)) end
+        if key then add_waiting(track_key(key), 1, Parked.order(member)) end
       end
       counted[group] = true
     end
@@ -85,7 +90,7 @@ local function add_parked_keys(prefix, key_of)
     if not member then break end
     local key = key_of(parked_under(member))
     if key and key ~= '' then
-      usage_for_key(key) -- makes it a candidate
+      track_key(key)
       count = count + 1
     end
     -- Skip the other jobs of this group.
@@ -110,13 +115,17 @@ local function add_candidates(counted_labels)
   -- Keys with an override or a pause.
   local range_start = cursor == '' and '-' or '(' .. cursor .. SortsAfter.HEX
   for _, member in ipairs(redis.call('ZRANGEBYLEX', Key.key_settings, range_start, '+', 'LIMIT', 0, limit + 1)) do
-    usage_for_key(KeyMember.key(member)) -- makes it a candidate
+    track_key(KeyMember.key(member))
   end
   return has_unknown_keys
 end
 
--- Returns the first `limit` candidates, and the cursor of the next page.
+-- Returns the first `limit` tracked keys after the cursor, and the cursor of the next page.
 local function first_page()
+  local candidates = {}
+  for key, usage in pairs(usage_by_key) do
+    if key ~= '' and usage.short_digest > cursor then table.insert(candidates, usage) end
+  end
   table.sort(candidates, function(a, b)
     return a.short_digest < b.short_digest
   end)
@@ -150,20 +159,21 @@ local function count_parked(usage, digest)
   add_waiting(usage, count, Parked.order(members[1]))
 end
 
+-- Returns the `BlockerCode` of a key that cannot start a job (or ''), and when that ends, if known.
+local function find_blocker(state, running_count)
+  if state.paused_until then return BlockerCode.PAUSED, state.paused_until end
+  if state.max and running_count >= state.max then return BlockerCode.MAX_IN_FLIGHT end
+  local next_token_at = blocked_until(state)
+  return next_token_at and BlockerCode.RATE or '', next_token_at
+end
+
 -- Adds the key's parked jobs to `usage`, and returns the key's row. A value that does not apply is empty.
 local function build_row(usage, state)
   count_parked(usage, usage.digest)
   for _, label in ipairs(labels) do
     count_parked(usage, label_prefix(label.type) .. usage.short_digest)
   end
-  local blocker, unblocks_at = '', nil
-  if state.paused_until then
-    blocker, unblocks_at = BlockerCode.PAUSED, state.paused_until
-  elseif state.max and usage.running >= state.max then
-    blocker = BlockerCode.MAX_IN_FLIGHT
-  elseif blocked_until(state) then
-    blocker, unblocks_at = BlockerCode.RATE, blocked_until(state)
-  end
+  local blocker, unblocks_at = find_blocker(state, usage.running)
   return {
     usage.key,
     math.min(usage.waiting, tonumber(waiting_max)),
@@ -179,7 +189,7 @@ end
 
 local counted_labels, is_partial = count_parked_by_type(), count_unparked()
 for key, count in pairs(count_running_by_key({})) do
-  usage_for_key(key).running = count
+  track_key(key).running = count
 end
 
 local keys, next_cursor = { unpack(ARGV, args_read + 1) }, ''
@@ -191,7 +201,7 @@ end
 
 local rows = {}
 for _, state in ipairs(read_keys(policy, keys)) do
-  local usage = usage_for_key(state.key)
+  local usage = track_key(state.key)
   -- A key may be requested twice, but its parked jobs must be added only once.
   usage.row = usage.row or build_row(usage, state)
   -- A key whose pause has ended stays in `Key.key_settings` until maintenance removes it.

@@ -6,9 +6,9 @@
 -- - a `time_score`, from `KeyOrder.BLOCKED`, while its pause or rate limit blocks it.
 --@include limits/keys/key_order limits/keys/key_state limits/parked_member limits/throttle_counters
 
--- The epoch counts the changes of the rate limit per key. Each epoch has its own range of scores for the times in
--- `Key.key_order` and `Key.key_expiry`. After a change, every stored time is outside the current range and counts as
--- due, without being rewritten. The ranges repeat after this many epochs, which keeps scores exact (below 2^53).
+-- A new rate limit per key must make all stored times due, without rewriting them. Each change therefore starts a new
+-- epoch, which has its own range of scores. If times ended at 99, epoch 1 would store the time 70 as 170. In epoch 2,
+-- the time 5 is 205, so 170 is due. The ranges repeat after this many epochs, which keeps scores exact (below 2^53).
 local EPOCHS = 500
 
 local function time_score(policy, time)
@@ -34,22 +34,28 @@ local function format_key(policy, state)
   return format_override(state) .. ' ' .. (state.turn_starts or '') .. ' ' .. bucket .. ' ' .. pause
 end
 
--- Stores the keys' states, and deletes those that have expired. A state without an override (the key's own limits or
--- weight) expires when its pause has ended and its token bucket is full, because it then equals the default.
+-- Returns when a state equals the default again: its pause has ended, and its token bucket is full. That never happens
+-- with an override, which is the key's own limit or weight.
+local function state_expiry(state)
+  if has_override(state) then return Time.FOREVER end
+  local refill_ms = state.debt > 0 and state.rate and math.ceil(state.debt / state.rate.limit) or 0
+  return math.max(state.paused_until or 0, now + refill_ms)
+end
+
+-- Stores the keys' states, and deletes those that have expired.
 local function save_keys(policy, states)
   local records, expiries, idle, without_expiry = {}, {}, {}, {}
   for _, state in ipairs(states) do
-    local refill_ms = state.debt > 0 and state.rate and math.ceil(state.debt / state.rate.limit) or 0
-    local expires_at = has_override(state) and Time.FOREVER or math.max(state.paused_until or 0, now + refill_ms)
+    local expires_at = state_expiry(state)
     if expires_at <= now then
       idle[#idle + 1] = state.key
+      without_expiry[#without_expiry + 1] = state.key
+    elseif expires_at >= Time.FOREVER then
+      add_pair(records, state.key, format_key(policy, state))
+      without_expiry[#without_expiry + 1] = state.key
     else
       add_pair(records, state.key, format_key(policy, state))
-    end
-    if expires_at > now and expires_at < Time.FOREVER then
       add_pair(expiries, time_score(policy, expires_at), state.key)
-    else
-      without_expiry[#without_expiry + 1] = state.key
     end
   end
   batch_write('HSET', Key.key_state, records)

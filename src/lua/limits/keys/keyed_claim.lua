@@ -15,6 +15,8 @@ local OTHER_TYPES_MAX = 100 -- types to check on behalf of other workers
 
 -- Updates the index. Returns whether more remains to be indexed, and whether that includes jobs that have become due.
 local function update_index(policy, request)
+  -- A claim for no jobs can leave the work to key_maintain.lua, but that script serves only `is_keyed` queues.
+  if request.count <= 0 and policy.is_keyed then return false, false end
   local has_more_keys = index_keys(policy, INDEX_MAX)
   if not policy.is_fair or redis.call('EXISTS', Key.fifo, Key.ready) == 0 then return has_more_keys, false end
   index_runnable(INDEX_MAX, request.placeholder_count)
@@ -24,34 +26,35 @@ local function update_index(policy, request)
   return has_more_keys or redis.call('EXISTS', Key.fifo) == 1, false
 end
 
+-- Chooses jobs without writing anything. `lease_jobs` calls `update_indexes` on the pick that the claim finally uses.
+local function try_pick(policy, request, max_jobs, scan_size)
+  local pick = new_pick(request, max_jobs)
+  local fill_pick = policy.is_fair and pick_fair or pick_ordered
+  local write_key_order = fill_pick(policy, pick, scan_size)
+  function pick.update_indexes()
+    write_pick(policy, pick)
+    write_key_order()
+  end
+  return pick
+end
+
 -- Picks as many jobs as fit into one reply, in the form that `lease_jobs` takes.
 local function pick_jobs(policy, request, allowance)
-  -- Writes nothing, so it can be repeated. `lease_jobs` calls `update_parked` on the final pick.
-  local function try_pick(max_jobs, scan_size)
-    local pick = new_pick(request, max_jobs)
-    local write_key_order = (policy.is_fair and pick_fair or pick_ordered)(policy, pick, scan_size)
-    function pick.update_parked()
-      write_pick(policy, pick)
-      write_key_order()
-    end
-    return pick
-  end
-
   -- A short scan usually fills the claim. Each running job can account for one key that is skipped.
   local max_jobs, running = allowance.max_jobs, allowance.running
   local long_scan = max_jobs + SKIPPED_MAX + running
   local scan_size = max_jobs + 1 + (policy.per_key and running or 0)
   -- Any job in line may have a type that the worker must skip, so start with the long scan.
   if request.types and not policy.is_fair then scan_size = long_scan end
-  local pick = try_pick(max_jobs, scan_size)
+  local pick = try_pick(policy, request, max_jobs, scan_size)
   if pick.needs_longer_scan and scan_size < long_scan then
     scan_size = long_scan
-    pick = try_pick(max_jobs, scan_size)
+    pick = try_pick(policy, request, max_jobs, scan_size)
   end
   local definitions = read_definitions(pick.ids)
   if #definitions < pick.count then
     -- The reply has reached its size limit, so pick only the jobs that fit.
-    pick = try_pick(#definitions, scan_size)
+    pick = try_pick(policy, request, #definitions, scan_size)
     pick.is_truncated = true
   end
   pick.definitions = definitions
@@ -61,6 +64,7 @@ end
 
 -- Picks and leases jobs, and adds them to `result`. Returns whether jobs that could start may have been left unread.
 local function start_jobs(policy, request, allowance, result)
+  if allowance.max_jobs <= 0 then return false end
   -- In a fair queue, jobs that waited for this worker's handlers must first be restored to their keys.
   local has_restored = false
   if policy.is_fair and policy.labels_text ~= '' then
@@ -81,6 +85,7 @@ end
 
 -- Removes the types without parked jobs from the index. Returns whether any of `types` still has parked jobs.
 local function prune_types(policy, types)
+  if policy.labels_text == '' then return false end
   local lines, has_jobs = {}, false
   for index, label in ipairs(parse_labels(policy.labels_text)) do
     local is_handled = handles(types, label.type)
@@ -119,46 +124,42 @@ local function has_waiting_jobs()
   return redis.call('EXISTS', Key.fifo, Key.ready) > 0 or redis.call('EXISTS', Key.parked, Key.key_order) == 2
 end
 
--- Fills `result` with the leased jobs, whether another claim could get more, and otherwise which limit prevents that.
-local function claim_with_limits(limits, policy, request, result)
-  check_permissions(Key.meta, MOVE_COMMANDS)
-
-  -- Indexing continues while the limits allow no start, so that every key has its turn when they allow one again.
-  local is_rebuild_postponed, may_have_more = rebuild_if_outdated(policy), false
-  -- A claim for no jobs can leave the index to key_maintain.lua, but that script serves only `is_keyed` queues.
-  if request.count > 0 or not policy.is_keyed then
-    may_have_more, result.has_due_backlog = update_index(policy, request)
-  end
-  -- Tells `pick_ordered` that a key may have parked jobs although the index does not list it.
-  policy.may_lack_heads = may_have_more or is_rebuild_postponed
-  -- Due jobs that are not indexed yet would miss their turns, so ask the worker to claim again.
-  result.has_more = result.has_due_backlog and request.waits_for_due_backlog or false
-  if result.has_more then return end
-
-  local allowance = read_allowance(limits, request.count, #request.completed_ids)
-  if allowance.max_jobs > 0 then
-    local has_unread_jobs = start_jobs(policy, request, allowance, result)
-    may_have_more = has_unread_jobs or may_have_more
-  end
-  if policy.labels_text ~= '' then
-    local has_parked_jobs = prune_types(policy, request.types)
-    may_have_more = has_parked_jobs or may_have_more
-  end
-  use_tokens(limits, #result.ids)
-
-  if #result.ids >= request.count then
-    -- The worker got all the jobs that it asked for.
-    result.has_more = #result.ids < allowance.total and (may_have_more or has_waiting_jobs())
-  elseif #result.ids >= allowance.total then
-    -- A limit of the whole queue stopped the claim.
+-- Sets `result.has_more` if the worker should claim again, or `result.throttle` if a limit prevents that.
+local function report_stop_reason(limits, policy, allowance, may_have_more, result)
+  local is_queue_limit_reached = #result.ids >= allowance.total
+  if #result.ids >= allowance.requested then
+    result.has_more = not is_queue_limit_reached and (may_have_more or has_waiting_jobs())
+  elseif is_queue_limit_reached then
     if may_have_more or has_waiting_jobs() then result.throttle = queue_throttle(limits, allowance) end
   elseif may_have_more then
-    -- The claim stopped at a bound on its work.
-    result.has_more = true
+    result.has_more = true -- the claim stopped at a bound on its work
   else
     result.throttle = key_throttle(policy)
   end
   if result.throttle ~= '' then count_throttled(ThrottleText.code(result.throttle), 1) end
+end
+
+-- Fills `result` with the leased jobs, and with the reason why there are no more.
+local function claim_with_limits(limits, policy, request, result)
+  check_permissions(Key.meta, MOVE_COMMANDS)
+
+  -- Step 1: update the index, even if no job may start, so that every key has its turn when the limits allow one.
+  local is_rebuild_postponed = rebuild_if_outdated(policy)
+  local is_index_behind, has_due_backlog = update_index(policy, request)
+  policy.may_lack_heads = is_index_behind or is_rebuild_postponed -- the index may miss keys that have parked jobs
+  if has_due_backlog then result.has_due_backlog = true end
+  -- Due jobs that are not indexed yet would miss their turns, so ask the worker to claim again.
+  result.has_more = has_due_backlog and request.waits_for_due_backlog
+  if result.has_more then return end
+
+  -- Step 2: lease jobs.
+  local allowance = read_allowance(limits, request.count, #request.completed_ids)
+  local has_unread_jobs = start_jobs(policy, request, allowance, result)
+  local has_jobs_of_own_types = prune_types(policy, request.types)
+  use_tokens(limits, #result.ids)
+
+  -- Step 3: tell the worker what to do next.
+  report_stop_reason(limits, policy, allowance, is_index_behind or has_unread_jobs or has_jobs_of_own_types, result)
   if policy.labels_text ~= '' then result.flags = ClaimFlag.HAS_PARKED_TYPES .. result.flags end
 
   if not is_rebuild_postponed then mark_indexed(policy) end

@@ -1,43 +1,47 @@
--- Picks jobs in the order of the queue, and parks (sets aside) those that cannot start. It merges three sorted sources,
--- and always visits the earliest:
--- - the window: the jobs at the front of the queue, which no claim has looked at yet.
--- - the heads: the members of `Key.key_order`, each of which stands for the first parked job of one concurrency key.
--- - the open groups: the parked jobs of the keys whose head was reached, and of the types that the worker handles.
+-- Picks jobs in the order of the queue, and parks (sets aside) those whose concurrency key cannot start a job.
+-- `pick_ordered`, at the end, merges three sorted sources into a `pick`, the jobs to lease (see key_pick.lua):
+-- - the window: the jobs at the front of the queue, which no claim has examined yet.
+-- - the heads: one entry of `Key.key_order` per key with parked jobs, which sorts like the first of those jobs.
+-- - the open groups: cursors over the parked jobs of one key, or of one job type that waited for this worker.
 --
--- An `order` is a string that sorts jobs in claim order. An open group has a `cursor` over its jobs, the `order` of the
--- next one, and either `is_type` or the `state` (limits) of its key.
--- `pick_ordered` is the entry point. It fills a `pick`, the jobs that the claim will lease (see key_pick.lua).
+-- Example, with one running job allowed per key: jobs a1 and a2 are parked under key a, and the window has b3 and b4.
+-- The head of a sorts first, and opens its group. Taking a1 fills key a, so the group closes. Then b3 is taken, and b4
+-- is parked. The new heads are a2 and b4.
+--
+-- An `order` is a string that sorts jobs in claim order. A `state` has the limits of one key (see key_state.lua).
 --@include limits/keys/key_pick
 
 -- Bounds the groups that one claim opens for job types.
 local TYPE_GROUPS_MAX = 250
 
--- Reads the first jobs of `Key.ready` and `Key.fifo`. The latter also has placeholders, which removed jobs leave
--- behind. `fifo_taken[n]` counts its entries up to job n (nil means n), and `all_taken.fifo` those in the whole window.
+-- Reads the first jobs of the queue's two lists of runnable jobs, `Key.ready` and `Key.fifo`. The latter also has
+-- placeholders, which removed jobs leave behind.
 local function read_window(scan_size, placeholder_count)
-  local entries, ready_scores, fifo_taken, all_taken = first_waiting(scan_size, placeholder_count)
+  local entries, ready_scores, fifo_entries_up_to, entry_counts = first_waiting(scan_size, placeholder_count)
   local jobs, default_rank = {}, priority_rank(0)
   for index, entry in ipairs(entries) do
     local rank = ready_scores[index] and priority_rank(ready_scores[index]) or default_rank
     jobs[index] = { order = rank .. entry, key = '', is_from_fifo = not ready_scores[index] }
   end
   read_job_keys(jobs)
-  local has_more = #jobs < redis.call('LLEN', Key.fifo) - placeholder_count + redis.call('ZCARD', Key.ready)
-  return { jobs = jobs, has_more = has_more, fifo_taken = fifo_taken, all_taken = all_taken }
+  fifo_entries_up_to[#jobs] = entry_counts.fifo -- includes the placeholders after the last job
+  local runnable_count = redis.call('LLEN', Key.fifo) - placeholder_count + redis.call('ZCARD', Key.ready)
+  return { jobs = jobs, visited = 0, has_more = #jobs < runnable_count, fifo_entries_up_to = fifo_entries_up_to }
 end
 
--- Tells `lease_jobs` to remove the first `count` jobs of the window, and the placeholders between them.
-local function consume_window(pick, window, count)
+-- Tells `lease_jobs` to remove the visited jobs from the two lists, with the placeholders between them.
+local function consume_window(pick, window)
   local fifo_jobs = 0
-  for index = 1, count do
+  for index = 1, window.visited do
     if window.jobs[index].is_from_fifo then fifo_jobs = fifo_jobs + 1 end
   end
-  local fifo_entries = (count == #window.jobs and window.all_taken.fifo) or window.fifo_taken[count] or count
-  pick.taken, pick.placeholders_taken = { ready = count - fifo_jobs, fifo = fifo_entries }, fifo_entries - fifo_jobs
+  local fifo_entries = window.fifo_entries_up_to[window.visited] or window.visited -- unset if they are equal
+  pick.taken = { ready = window.visited - fifo_jobs, fifo = fifo_entries }
+  pick.placeholders_taken = fifo_entries - fifo_jobs
 end
 
-local function new_merge(policy, pick, window, heads)
-  local keys = {}
+local function new_merge(policy, pick, scan_size)
+  local window, heads, keys = read_window(scan_size, pick.request.placeholder_count), read_heads(scan_size), {}
   for index, head in ipairs(heads) do
     keys[index] = KeyOrder.head_key(head)
   end
@@ -47,8 +51,10 @@ local function new_merge(policy, pick, window, heads)
   return {
     pick = pick,
     get_state = load_keys(policy, keys),
-    open_groups = {}, -- sorted so that the group with the earliest job is last
-    moved_keys = {}, -- the states of the keys that need a new head
+    window = window,
+    heads = { members = heads, visited = 0, has_more = #heads >= scan_size },
+    open_groups = {}, -- sorted by the `order` of their next job, with the earliest last
+    keys_needing_head = {},
     old_heads = {}, -- to remove from `Key.key_order`
   }
 end
@@ -84,9 +90,9 @@ end
 
 -- Records that the key's first parked job may change. A head that `visit_head` has left in place must then go too.
 local function mark_for_new_head(merge, state)
-  if state.is_moved then return end
-  state.is_moved, state.digest = true, redis.sha1hex(state.key)
-  table.insert(merge.moved_keys, state)
+  if state.needs_head then return end
+  state.needs_head, state.digest = true, redis.sha1hex(state.key)
+  table.insert(merge.keys_needing_head, state)
   if state.kept_head then table.insert(merge.old_heads, state.kept_head) end
 end
 
@@ -101,8 +107,9 @@ end
 
 -- Opens the head's key, unless only its concurrency limit holds it back.
 local function visit_head(merge, head)
+  merge.heads.visited = merge.heads.visited + 1
   local state = merge.get_state(KeyOrder.head_key(head))
-  local is_untouched = not (state.is_moved or state.kept_head)
+  local is_untouched = not (state.needs_head or state.kept_head)
   if is_untouched and is_full(merge.pick, state) and not blocked_until(state) then
     -- Nothing announces a free slot, so the head stays for the next claim to check.
     state.kept_head = head
@@ -122,53 +129,60 @@ local function take_or_park(merge, job)
   skip(pick, pick.blocked, job)
 end
 
--- Visits the earliest job of the open groups, and puts its group back if it can supply another.
-local function visit_first_group(merge)
-  local pick, group = merge.pick, table.remove(merge.open_groups)
+local function visit_window_job(merge, job)
+  merge.window.visited = merge.window.visited + 1
+  local is_unhandled = merge.pick.request.types and skip_if_unhandled(merge.pick, job)
+  if not is_unhandled then take_or_park(merge, job) end
+end
+
+-- Visits the next job of the earliest group, and reopens the group unless its key can start no more jobs.
+local function visit_group(merge, group)
+  local pick = merge.pick
+  table.remove(merge.open_groups)
   if group.is_type then
     local job = read_labelled_job(pick, unpark_next(pick, group.cursor))
     table.insert(pick.unlabelled, job) -- it is no longer parked under its type
     take_or_park(merge, job)
+    open_group(merge, group)
   elseif can_start(pick, group.state) then
     take_parked(pick, group.state, group.cursor)
+    if can_start(pick, group.state) then open_group(merge, group) end
   end
-  if group.is_type or can_start(pick, group.state) then open_group(merge, group) end
 end
 
--- Reads up to `scan_size` jobs and heads. Returns a function that writes the new heads.
+-- Returns the earliest item of the three sources, and the function that visits it. Returns nil to end the pick.
+local function next_item(merge)
+  local window, heads, groups = merge.window, merge.heads, merge.open_groups
+  local job, head, group = window.jobs[window.visited + 1], heads.members[heads.visited + 1], groups[#groups]
+  if (not job and window.has_more) or (not head and heads.has_more) then
+    -- The earliest item may be one that was not read.
+    merge.pick.is_truncated, merge.pick.needs_longer_scan = true, true
+    return nil
+  end
+  local earliest, visit = job, visit_window_job
+  if group and (not earliest or group.order < earliest.order) then earliest, visit = group, visit_group end
+  if head and (not earliest or KeyOrder.head_order(head) < earliest.order) then return head, visit_head end
+  return earliest, visit
+end
+
+-- Fills the pick from up to `scan_size` jobs and heads. Returns a function that writes the new heads.
 local function pick_ordered(policy, pick, scan_size)
-  local window, heads = read_window(scan_size, pick.request.placeholder_count), read_heads(scan_size)
-  local merge = new_merge(policy, pick, window, heads)
+  local merge = new_merge(policy, pick, scan_size)
   open_handled_types(merge, policy)
   if policy.may_lack_heads then
     -- `Key.key_order` is incomplete, but a job from the window must not overtake the parked jobs of its key.
-    for _, job in ipairs(window.jobs) do
+    for _, job in ipairs(merge.window.jobs) do
       open_key(merge, merge.get_state(job.key))
     end
   end
-
-  local jobs_visited, heads_visited = 0, 0
   while has_room(pick) do
-    local job, head = window.jobs[jobs_visited + 1], heads[heads_visited + 1]
-    local group, head_order = merge.open_groups[#merge.open_groups], head and KeyOrder.head_order(head)
-    if (not job and window.has_more) or (not head and #heads >= scan_size) then
-      -- A source is used up, and its unread part may come first.
-      pick.is_truncated, pick.needs_longer_scan = true, true
-    elseif head and (not job or head_order < job.order) and (not group or head_order < group.order) then
-      visit_head(merge, head)
-      heads_visited = heads_visited + 1
-    elseif group and (not job or group.order < job.order) then
-      visit_first_group(merge)
-    elseif job then
-      if not (pick.request.types and skip_if_unhandled(pick, job)) then take_or_park(merge, job) end
-      jobs_visited = jobs_visited + 1
-    else
-      break
-    end
+    local item, visit = next_item(merge)
+    if not item then break end
+    visit(merge, item)
   end
-  consume_window(pick, window, jobs_visited)
+  consume_window(pick, merge.window)
   return function()
     batch_write('ZREM', Key.key_order, merge.old_heads)
-    reorder_keys(policy, merge.moved_keys)
+    reorder_keys(policy, merge.keys_needing_head)
   end
 end
