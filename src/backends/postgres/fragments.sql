@@ -90,6 +90,23 @@ CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END
 -- The store's time. It advances while a statement runs, so most statements read it once, in a CTE named `clock`.
 floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint
 
+-- fragment: precise_clock
+-- Reads the store's time once, in milliseconds (`now`) and in microseconds (`now_us`).
+WITH clock AS MATERIALIZED (
+  SELECT us / 1000 AS now, us AS now_us
+  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
+)
+
+-- fragment: fence
+-- Makes a policy change wait for this statement, and the reverse: it takes a table lock that conflicts with
+-- `queue_fence`. No queue has an empty name, so no row is locked and `NOT EXISTS (SELECT FROM fence)` is always true.
+fence AS MATERIALIZED (
+  SELECT 1
+  FROM holdfast.queue_policy AS policy
+  WHERE policy.namespace_id = :ns AND policy.queue = ''
+  FOR KEY SHARE
+)
+
 -- fragment: value_as_text(column)
 -- Encodes a payload, output or progress value for the client. Such a value is stored either as JSON in `column` or as
 -- bytes in `column_bytes`. It travels as one text: the JSON, or `\x` followed by the bytes in hex.

@@ -5,7 +5,8 @@
 --
 -- Partition N uses the partition queue `first_partition_queue` + N. Changing the partition count starts a new range of
 -- partition queues, and `partitions_before` holds the old count until the old range is empty. A new partition waits for
--- the old partitions that can hold the same keys.
+-- the old partitions that can hold the same keys. For example, after a change from 4 to 6 partitions, old jobs are in
+-- the partition queues 0 to 3, and new jobs go to 256 to 261. Partition 5 waits for the old partitions 1 and 3.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
@@ -15,19 +16,6 @@
 -- fragment: partition_range_size
 -- The number of partition queues in a range. Each range starts at a multiple of this.
 256
-
--- fragment: closed_limiter_period_ms
--- One hour.
-3600000
-
--- fragment: end_of_time
--- The largest JavaScript date.
-8640000000000000
-
--- fragment: head_first
--- The order of a partition queue. False sorts first, so a job that was claimed before stays the head. A job without a
--- `position` is ordered by `seq`, the order of enqueue.
-(@is_never_claimed), (coalesce(job.position, job.seq)), job.seq
 
 -- name: topic_add
 -- Registers a queue as a topic, unless it is one already. The topic takes over the queue's enqueue rate limiter. A
@@ -43,6 +31,14 @@ SELECT
 FROM unnest(:rows) AS input (queue, partitions)
 LEFT JOIN holdfast.enqueue_limiter AS limiter ON limiter.namespace_id = :ns AND limiter.queue = input.queue
 ON CONFLICT DO NOTHING
+
+-- fragment: closed_limiter_period_ms
+-- One hour.
+3600000
+
+-- fragment: end_of_time
+-- The largest JavaScript date.
+8640000000000000
 
 -- name: topic_close
 -- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that
@@ -174,6 +170,11 @@ SET
 FROM unnest(:rows) AS input (queue, rate_limit, rate_per_ms, rate_debt, rate_at)
 WHERE topic.namespace_id = :ns AND topic.queue = input.queue
 
+-- fragment: head_first
+-- The order of a partition queue. False sorts first, so a job that was claimed before stays the head. A job without a
+-- `position` is ordered by `seq`, the order of enqueue.
+(@is_never_claimed), (coalesce(job.position, job.seq)), job.seq
+
 -- name: partition_head_claim (PostgreSQL only)
 -- Claims the heads of the given partitions, up to `limit` jobs and `bytes` of payload. If the topic has limits or is
 -- being repartitioned, it claims nothing and reports `isBlocked`, and `heads.ts` claims under a lock instead.
@@ -223,17 +224,7 @@ ready AS MATERIALIZED (
 -- Leases the heads that fit into the limits on jobs and bytes.
 claimed AS (
   UPDATE holdfast.job AS job
-  SET
-    state = 'running',
-    attempts = job.attempts + 1,
-    worker_id = :worker_id,
-    started_at = clock.now,
-    updated_at = clock.now,
-    lease_expires_at = clock.now + :lease_ms,
-    lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
-    -- The fencing token is `epoch:worker:nonce.ordinal`.
-    token = greatest(job.lease_epoch + 1, clock.now_us)
-      || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
+  SET state = 'running', @start_attempt(input.i - 1 + :ordinal)
   FROM clock, unnest(ARRAY(
     SELECT seq
     FROM ready
@@ -249,7 +240,7 @@ claimed AS (
 UNION ALL
 -- One summary row, padded with NULLs to the width of a job row.
 SELECT
-  2 AS kind, NULL AS i, NULL AS seq,
+  @summary_row_kind AS kind, NULL AS i, NULL AS seq,
   json_build_object(
     'isBlocked', EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused),
     'more', (SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed)

@@ -76,7 +76,7 @@ FROM :input_rows
 ON CONFLICT DO NOTHING
 
 -- name: parent_find
--- Of the jobs that are about to finish, locks and returns each one that needs further work:
+-- Locks and returns each job that is about to finish, if it needs further work:
 -- - `has_dependencies`: it is a parent or a child, or has a deduplication or sequence key.
 -- - `replay_of`: it may resolve the failed job that it reruns.
 -- - `signals`: it was sent signals.

@@ -12,6 +12,10 @@
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
+
+-- fragment: is_archived_job(id)
+@in_namespace(archive) AND archive.id = {id}
 
 -- name: archive_find
 -- Returns the states of archived jobs.
@@ -25,6 +29,10 @@ CROSS JOIN LATERAL (
   -- The limit forces one index lookup per id.
   LIMIT 1
 ) AS archived
+
+-- fragment: archived_queue_names
+-- Lists every queue in the archive, so the condition is simply `true`.
+@scan_queues(holdfast.archive, true)
 
 -- name: archive_list
 -- Lists one page of archived jobs from all queues, newest first, without payloads or outputs. Skips from queue to queue
@@ -46,6 +54,22 @@ CROSS JOIN LATERAL (
 ) AS page
 ORDER BY page.seq DESC
 LIMIT :limit
+
+-- fragment: matches_listing(request)
+archive.seq < {request}.before
+AND archive.seq >= {request}.floor
+AND ({request}.type IS NULL OR archive.type = {request}.type)
+
+-- fragment: has_unsuccessful_state(state)
+-- The redundant test against `completed` lets the planner use the partial index of unsuccessful jobs.
+archive.state = {state} AND archive.state <> 'completed'
+
+-- fragment: newest_records(condition)
+SELECT *
+FROM holdfast.archive AS archive
+WHERE archive.namespace_id = :ns AND {condition} AND @matches_listing(input)
+ORDER BY archive.seq DESC
+LIMIT input."limit"
 
 -- name: archive_list_queue
 -- Lists a queue's archived jobs. For a state other than `completed`, it scans the queue index or the state index,
@@ -70,27 +94,9 @@ CROSS JOIN LATERAL (
 CROSS JOIN LATERAL (
   SELECT @archived_columns, @no_payload
   FROM (
-    -- By the queue index.
-    (
-      SELECT *
-      FROM holdfast.archive AS archive
-      WHERE archive.namespace_id = :ns
-        AND NOT is_by_state AND queue = input.queue AND state = input.state
-        AND @matches_listing(input)
-      ORDER BY archive.seq DESC
-      LIMIT input."limit"
-    )
+    (@newest_records(NOT is_by_state AND queue = input.queue AND state = input.state))
     UNION ALL
-    -- By the state index.
-    (
-      SELECT *
-      FROM holdfast.archive AS archive
-      WHERE archive.namespace_id = :ns
-        AND is_by_state AND @unindexed(queue) = input.queue AND @has_unsuccessful_state(input.state)
-        AND @matches_listing(input)
-      ORDER BY archive.seq DESC
-      LIMIT input."limit"
-    )
+    (@newest_records(is_by_state AND @unindexed(queue) = input.queue AND @has_unsuccessful_state(input.state)))
   ) AS archive
 ) AS page
 
@@ -109,6 +115,13 @@ CROSS JOIN LATERAL (
   ORDER BY archive.seq DESC
   LIMIT input."limit"
 ) AS page
+
+-- fragment: select_next_records(condition)
+SELECT seq, id, queue, state, token, finished_at, created_at
+FROM holdfast.archive
+WHERE namespace_id = :ns AND {condition} AND seq > :after
+ORDER BY seq
+LIMIT :limit
 
 -- name: archive_scan
 -- Reads one page of records with their ages, oldest first, for removal by age. The caller filters the page, so the work
@@ -142,6 +155,29 @@ UPDATE holdfast.archive AS archive
 SET token = NULL
 FROM :input_rows
 WHERE archive.token = input.token AND @archive_by_id(input)
+
+-- fragment: deleted_columns
+archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
+
+-- fragment: clean_up_deleted
+-- For the records in the CTE `deleted`: deletes their live output (chunks), decrements the counters and frees their
+-- idempotency keys.
+--@include orphan_chunks,
+--@include delete_chunks,
+counter_changes AS (
+  INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
+  SELECT namespace_id, queue, state, -count(*)
+  FROM deleted
+  GROUP BY namespace_id, queue, state
+),
+freed_keys AS (
+  DELETE FROM holdfast.key AS key
+  USING deleted
+  WHERE @lookup(key.namespace_id, deleted.namespace_id)
+    AND key.queue = deleted.queue
+    AND key.key = deleted.idempotency_key
+    AND key.id = deleted.id
+)
 
 -- name: archive_remove
 -- Deletes archived jobs, decrements the counters and frees the jobs' idempotency keys.
@@ -202,16 +238,13 @@ deleted_rest AS (
   ))
   RETURNING @deleted_columns
 ),
-deleted AS (
-  SELECT *
-  FROM deleted_undated
-  UNION ALL
-  SELECT *
-  FROM deleted_rest
-),
+deleted AS (SELECT * FROM deleted_undated UNION ALL SELECT * FROM deleted_rest),
 --@include clean_up_deleted
 SELECT 1
 FROM deleted
+
+-- fragment: has_queue_and_state(table)
+{table}.namespace_id = :ns AND {table}.queue = :queue AND {table}.state = :state
 
 -- name: archive_surplus
 -- Returns the sequence number of the newest archived job that is over the retention count of its queue and state. The
@@ -288,55 +321,6 @@ FROM (
 -- Skips an output that a concurrent run has cleared. `+ 0` makes the planner find the record by its id, and not in the
 -- index of expiring outputs.
 WHERE archive.output_until + 0 IS NOT NULL AND @archive_by_id(due)
-
--- fragment: archived_queue_names
--- Lists every queue in the archive, so the condition is simply `true`.
-@scan_queues(holdfast.archive, true)
-
--- fragment: matches_listing(request)
-archive.seq < {request}.before
-AND archive.seq >= {request}.floor
-AND ({request}.type IS NULL OR archive.type = {request}.type)
-
--- fragment: has_unsuccessful_state(state)
--- The redundant test against `completed` lets the planner use the partial index of unsuccessful jobs.
-archive.state = {state} AND archive.state <> 'completed'
-
--- fragment: select_next_records(condition)
-SELECT seq, id, queue, state, token, finished_at, created_at
-FROM holdfast.archive
-WHERE namespace_id = :ns AND {condition} AND seq > :after
-ORDER BY seq
-LIMIT :limit
-
--- fragment: has_queue_and_state(table)
-{table}.namespace_id = :ns AND {table}.queue = :queue AND {table}.state = :state
-
--- fragment: deleted_columns
-archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, archive.idempotency_key
-
--- fragment: clean_up_deleted
--- For the records in the CTE `deleted`: deletes their live output (chunks), decrements the counters and frees their
--- idempotency keys.
---@include orphan_chunks,
---@include delete_chunks,
-counter_changes AS (
-  INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
-  SELECT namespace_id, queue, state, -count(*)
-  FROM deleted
-  GROUP BY namespace_id, queue, state
-),
-freed_keys AS (
-  DELETE FROM holdfast.key AS key
-  USING deleted
-  WHERE @lookup(key.namespace_id, deleted.namespace_id)
-    AND key.queue = deleted.queue
-    AND key.key = deleted.idempotency_key
-    AND key.id = deleted.id
-)
-
--- fragment: is_archived_job(id)
-@in_namespace(archive) AND archive.id = {id}
 
 -- fragment: day_ms
 86400000

@@ -1,10 +1,20 @@
--- Ending an attempt: the job finishes, or returns to its queue.
+-- Finishing a job: its row leaves the table `job` and, if the job is retained, moves to `archive`. lease/lease.sql has
+-- the statements that return a job to its queue instead.
 --
 -- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
 -- lost its lease changes nothing. `has_history` marks a job that has rows in other tables, such as attempts or logs.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
+
+-- fragment: is_retained_for(keep_ms)
+({keep_ms} IS NULL OR {keep_ms} > 0)
+
+-- fragment: finishes_alone(ack)
+-- Whether finishing the job needs no further work. A job with dependencies must notify other jobs. A completed replay
+-- must resolve the failed job that it reran, and a completed job must report its unread signals.
+(job.has_dependencies IS NULL AND ((job.replay_of IS NULL AND job.signals IS NULL) OR {ack}."to" <> 'completed'))
 
 -- name: job_finish
 -- Finishes jobs, which go from state `from` to state `to`.
@@ -12,7 +22,9 @@
 -- - `outcome` and `attempt_failure` describe an unsuccessful last attempt, and are otherwise NULL.
 -- - `has_dependencies` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
 --   that needs such work is skipped (see `finishes_alone`).
--- `JobFinish` in sql/jobs/finish.ts describes the other parameters.
+-- - `failure` replaces the job's last failure, while `failure_if_none` applies only to a job that has none.
+-- - `keeps_token` is 1 to archive the token, by which a resent ack is recognized.
+-- - `if_expired` is 1 to skip the job unless its lease has expired (`passes_expiry_check`).
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float
 --! rows: failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint
 --! rows: keeps_token integer, if_expired integer, has_dependencies integer
@@ -30,6 +42,7 @@ finished AS (
     AND @passes_expiry_check(input, clock.now)
     AND (input.has_dependencies = 1 OR @finishes_alone(input))
     AND @job_by_id(input)
+  -- Each row has the job's columns and its parameters, which is all that the later steps read.
   RETURNING
     job.*, clock.now, input.i, input."to", input.keep_ms, input.outcome, input.attempt_failure, input.duration_ms,
     input.failure, input.failure_if_none, input.crashes AS new_crashes, input.dlq_code, input.output,
@@ -39,192 +52,19 @@ finished AS (
         THEN holdfast.step_take(job.seq, job.signals IS NOT NULL, @is_retained_for(input.keep_ms))
     END AS steps
 ),
--- Step 2: delete the live output (chunks) of the jobs that are not retained. Both fragments work on `deleted`.
-deleted AS (
-  SELECT seq
-  FROM finished
-  WHERE has_history AND keep_ms <= 0
-),
---@include orphan_chunks,
---@include delete_chunks,
--- Step 3: delete the attempts and logs. Step 4 still sees them, because all steps read the same snapshot.
-deleted_attempts AS (
-  DELETE FROM holdfast.attempt AS attempt
-  USING finished
-  WHERE finished.has_history AND @lookup(attempt.job_seq, finished.seq)
-),
-deleted_logs AS (
-  DELETE FROM holdfast.job_log AS log
-  USING finished
-  WHERE finished.has_history AND @lookup(log.job_seq, finished.seq)
-),
--- Step 4: publish an event for each job in `finished`, and archive the retained jobs.
+-- Step 2: delete their attempts, logs and live output. Step 3 still sees them, because all steps read one snapshot.
+--@include delete_history_of_finished,
+-- Step 3: publish an event for each job in `finished`, and archive the retained jobs.
 --@include feed_events,
 --@include archive_finished
 SELECT i, now
 FROM finished
 
--- name: job_delete
--- The fast path for finishing jobs that are not retained. It skips a job that needs the other steps of `job_finish`.
---! rows: id text, from text, token text
-WITH
---@include fence,
---@include feed
-DELETE FROM holdfast.job AS job
-USING :input_rows
-WHERE job.state = input."from"
-  -- @guard postgres-delete-checks-token
-  AND job.token IS NOT DISTINCT FROM input.token
-  AND @is_plain_job
-  AND job.idempotency_key IS NULL
-  -- Only `job_finish` publishes job events.
-  AND NOT EXISTS (SELECT FROM feed)
-  AND @job_by_id(input)
-RETURNING input.i
-
--- name: job_retry
--- Schedules a retry and records the failed attempt.
---! rows: id text, token text, outcome text, delay_ms bigint, duration_ms float, failure json, crashes integer
---! rows: retry json, max_attempts integer, if_expired integer
-WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
-retried AS (
-  UPDATE holdfast.job AS job
-  SET
-    state = 'retry_wait',
-    run_at = clock.now + input.delay_ms,
-    updated_at = clock.now,
-    last_failure = input.failure::json,
-    crashes = input.crashes,
-    retry = input.retry::json,
-    max_attempts = input.max_attempts,
-    lease_expires_at = NULL,
-    has_history = true
-  FROM clock, :input_rows
-  WHERE @unindexed(job.state) = 'running'
-    -- @guard postgres-retry-checks-token
-    AND job.token = input.token
-    AND NOT job.cancel_requested
-    AND @passes_expiry_check(input, clock.now)
-    AND @job_by_id(input)
-  RETURNING @attempt_columns(clock.now), input.i, input.outcome, input.duration_ms, input.failure
-),
-recorded_attempts AS (@record_attempt(retried, attempts, outcome, duration_ms, failure::json))
-SELECT i, now
-FROM retried
-
--- name: job_requeue
--- Returns crashed jobs to the queue and records their attempts. Skips a job whose cancellation was requested.
---! rows: id text, token text, failure json, crashes integer, if_expired integer
-WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
-requeued AS (
-  UPDATE holdfast.job AS job
-  SET
-    state = 'queued',
-    updated_at = clock.now,
-    last_failure = input.failure::json,
-    crashes = input.crashes,
-    lease_expires_at = NULL,
-    has_history = true
-  FROM clock, :input_rows
-  WHERE @unindexed(job.state) = 'running'
-    -- @guard postgres-requeue-checks-token
-    AND job.token = input.token
-    AND NOT job.cancel_requested
-    -- @guard postgres-reap-checks-expiry
-    AND @passes_expiry_check(input, clock.now)
-    AND @job_by_id(input)
-  RETURNING @attempt_columns(clock.now), input.i, input.failure
-),
-recorded_attempts AS (@record_attempt(requeued, attempts, 'crashed', NULL AS duration_ms, failure::json))
-SELECT i, now
-FROM requeued
-
--- name: job_release
--- Returns running jobs to the queue without using an attempt. If the handler had `started`, the release is added to the
--- history. With a delay, a job is scheduled instead, and forgets its crashes and the signals that it once awaited.
---! rows: id text, token text, started integer, duration_ms float, if_expired integer, delay_ms bigint
-WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
-released AS (
-  UPDATE holdfast.job AS job
-  SET
-    state = CASE WHEN input.delay_ms IS NULL THEN 'queued' ELSE 'scheduled' END,
-    run_at = coalesce(clock.now + input.delay_ms, job.run_at),
-    crashes = CASE WHEN input.delay_ms IS NULL THEN job.crashes ELSE 0 END,
-    awaits = CASE WHEN input.delay_ms IS NULL THEN job.awaits END,
-    attempts = job.attempts - 1,
-    updated_at = clock.now,
-    lease_expires_at = NULL,
-    has_history = job.has_history OR input.started <> 0
-  FROM clock, :input_rows
-  WHERE @unindexed(job.state) = 'running'
-    -- @guard postgres-release-checks-token
-    AND job.token = input.token
-    AND NOT job.cancel_requested
-    AND @passes_expiry_check(input, clock.now)
-    AND @job_by_id(input)
-  RETURNING @attempt_columns(clock.now), input.i, input.duration_ms, input.started
-),
--- `+ 1` restores the number that the attempt had before the update above.
-recorded_attempts AS (
-  @record_attempt(released, attempts + 1, 'released', duration_ms, NULL AS failure)
-  WHERE started <> 0
-)
-SELECT i, now
-FROM released
-
--- name: job_suspend
--- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. A job that has just missed a signal is
--- queued at once, because nothing would wake it later. The job resumes with fresh counts of attempts and crashes.
---! rows: id text, token text, delay_ms bigint, awaits text, is_awaiting integer, seen integer
-WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
-UPDATE holdfast.job AS job
-SET
-  state = CASE WHEN @has_missed_signal(input) THEN 'queued' ELSE 'scheduled' END,
-  run_at = clock.now + CASE WHEN @has_missed_signal(input) THEN 0 ELSE input.delay_ms END,
-  awaits = input.awaits,
-  attempts = 0,
-  crashes = 0,
-  updated_at = clock.now,
-  lease_expires_at = NULL,
-  has_history = true
-FROM clock, :input_rows
-WHERE @unindexed(job.state) = 'running'
-  AND job.token = input.token
-  AND NOT job.cancel_requested
-  AND @job_by_id(input)
-RETURNING input.i, clock.now
-
--- name: job_promote
--- Makes delayed jobs and pending retries ready to run now.
---! rows: id text
-WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
-UPDATE holdfast.job AS job
-SET
-  state = 'queued',
-  run_at = clock.now,
-  updated_at = clock.now
-FROM clock, :input_rows
-WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait') AND @job_by_id(input)
-RETURNING input.i, clock.now
-
--- name: cancel_request
--- Requests the cancellation of running jobs. A worker sees the request when it next renews the lease.
--- A job that is leased as part of a batch still has the state `queued`. The update fires the trigger
--- `batch_lease_guard`, which copies that lease into the row.
---! rows: id text
-UPDATE holdfast.job AS job
-SET cancel_requested = true
-FROM :input_rows
-WHERE (
-    @unindexed(job.state) = 'running'
-    OR EXISTS (
-      -- A batch lease applies while it lists the job and is newer than the job's own row.
-      SELECT FROM holdfast.batch_leases(:ns) AS lease
-      WHERE lease.epoch > job.lease_epoch AND job.seq = ANY (lease.seqs)
-    )
-  )
-  AND @job_by_id(input)
-RETURNING input.i
+-- fragment: copied_columns
+-- The columns that go into the archive unchanged.
+seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
+replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, payload_bytes, progress, progress_bytes,
+trimmed_attempts, partition_queue, position, key_hash, deduplication, dlq_code, steps
 
 -- fragment: archive_finished
 -- Archives and counts the retained jobs in `finished`, which has the deleted job rows with their outcomes.
@@ -274,40 +114,43 @@ freed_keys AS (
     AND key.id = finished.id
 )
 
--- fragment: is_retained_for(keep_ms)
-({keep_ms} IS NULL OR {keep_ms} > 0)
-
--- fragment: copied_columns
--- The columns that go into the archive unchanged.
-seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
-replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, payload_bytes, progress, progress_bytes,
-trimmed_attempts, partition_queue, position, key_hash, deduplication, dlq_code, steps
-
--- fragment: finishes_alone(ack)
--- Whether finishing the job needs no further work. A job with dependencies must notify other jobs. A completed replay
--- must resolve the failed job that it reran, and a completed job must report its unread signals.
-(job.has_dependencies IS NULL AND ((job.replay_of IS NULL AND job.signals IS NULL) OR {ack}."to" <> 'completed'))
-
 -- fragment: is_plain_job
 -- Whether the job has no rows in other tables and affects no other job. The fast paths finish only such jobs.
 NOT job.has_history AND job.has_dependencies IS NULL AND job.replay_of IS NULL
 
--- fragment: passes_expiry_check(ack, now)
--- The reaper, which recovers expired leases, sets `if_expired`. It then skips a lease that was renewed in the meantime.
-({ack}.if_expired = 0 OR job.lease_expires_at <= {now})
+-- name: job_delete
+-- The fast path for finishing jobs that are not retained. It skips a job that needs the other steps of `job_finish`.
+--! rows: id text, from text, token text
+WITH
+--@include fence,
+--@include feed
+DELETE FROM holdfast.job AS job
+USING :input_rows
+WHERE job.state = input."from"
+  -- @guard postgres-delete-checks-token
+  AND job.token IS NOT DISTINCT FROM input.token
+  AND @is_plain_job
+  AND job.idempotency_key IS NULL
+  -- Only `job_finish` publishes job events.
+  AND NOT EXISTS (SELECT FROM feed)
+  AND @job_by_id(input)
+RETURNING input.i
 
--- fragment: has_missed_signal(ack)
--- Whether the job awaits a signal, and has received more signals than the attempt has read (`seen`).
--- The count is in the job's row, because a statement that has waited for that row's lock rereads no other table.
-{ack}.is_awaiting = 1 AND coalesce(job.signals, 0) > {ack}.seen
-
--- fragment: attempt_columns(now)
-job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, {now}
-
--- fragment: record_attempt(jobs, number, outcome, duration_ms, failure)
--- Adds an attempt to the history for each row of `jobs`, which must have the `attempt_columns`.
-INSERT INTO holdfast.attempt (
-  job_seq, lease_epoch, started_at, finished_at, duration_ms, attempt, outcome, worker_id, failure
-)
-SELECT seq, lease_epoch, started_at, now, {duration_ms}, {number}, {outcome}, worker_id, {failure}
-FROM {jobs}
+-- name: cancel_request
+-- Requests the cancellation of running jobs. A worker sees the request when it next renews the lease.
+-- A job that is leased as part of a batch still has the state `queued`. The update fires the trigger
+-- `batch_lease_guard`, which copies that lease into the row.
+--! rows: id text
+UPDATE holdfast.job AS job
+SET cancel_requested = true
+FROM :input_rows
+WHERE (
+    @unindexed(job.state) = 'running'
+    OR EXISTS (
+      -- A batch lease applies while it lists the job and is newer than the job's own row.
+      SELECT FROM holdfast.batch_leases(:ns) AS lease
+      WHERE lease.epoch > job.lease_epoch AND job.seq = ANY (lease.seqs)
+    )
+  )
+  AND @job_by_id(input)
+RETURNING input.i

@@ -7,6 +7,7 @@
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
 
 -- name: job_update
 -- Stores a running job's progress, unless it is NULL. If `has_lines` is 1, it also makes room for the log lines that
@@ -106,6 +107,17 @@ WHERE (lease_epoch + 0, number) > (:lease_epoch, :number)
 ORDER BY lease_epoch, number
 LIMIT :limit
 
+-- fragment: protect_escapes(json)
+-- PostgreSQL decodes every string when it parses JSON, and rejects NUL characters and lone surrogates. This turns each
+-- Unicode escape into plain text, in two steps (an E'' literal doubles each backslash):
+-- 1. An escaped backslash, `\\`, gets the arbitrary marker `b`, so that a `u` after it does not look like an escape.
+-- 2. `\u` becomes `\\u`.
+replace(replace({json}, E'\\\\', E'\\\\b'), E'\\u', E'\\\\u')
+
+-- fragment: restore_escapes(json)
+-- Reverses `protect_escapes`.
+replace(replace({json}, E'\\\\u', E'\\u'), E'\\\\b', E'\\\\')
+
 -- name: attempt_list
 -- Lists the stored attempts of unfinished and archived jobs, oldest first.
 --! rows: id text
@@ -143,6 +155,14 @@ SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, fini
 FROM holdfast.archive
 WHERE @in_namespace(archive) AND id = ANY (:id)
 
+-- fragment: nth_epoch(job, n, direction)
+-- The epoch of the nth oldest (ASC) or nth newest (DESC) attempt of `job`.
+SELECT attempt.lease_epoch
+FROM holdfast.attempt AS attempt
+WHERE @lookup(attempt.job_seq, {job}.seq)
+ORDER BY attempt.lease_epoch {direction}
+LIMIT 1 OFFSET {n} - 1
+
 -- name: attempt_trim
 -- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
 -- `trimmed_attempts`. A locked job is skipped until its next attempt.
@@ -171,13 +191,26 @@ FROM (
 ) AS trimmed
 WHERE job.has_history AND @job_by_seq(trimmed)
 
--- fragment: nth_epoch(job, n, direction)
--- The epoch of the nth oldest (ASC) or nth newest (DESC) attempt of `job`.
-SELECT attempt.lease_epoch
-FROM holdfast.attempt AS attempt
-WHERE @lookup(attempt.job_seq, {job}.seq)
-ORDER BY attempt.lease_epoch {direction}
-LIMIT 1 OFFSET {n} - 1
+-- fragment: delete_history_of_finished
+-- CTEs for `job_finish` that delete the attempts and logs of the jobs in `finished`. The jobs that are not retained
+-- (`deleted`) also lose the chunks of their live output (see live-output.sql).
+deleted AS (
+  SELECT seq
+  FROM finished
+  WHERE has_history AND keep_ms <= 0
+),
+--@include orphan_chunks,
+--@include delete_chunks,
+deleted_attempts AS (
+  DELETE FROM holdfast.attempt AS attempt
+  USING finished
+  WHERE finished.has_history AND @lookup(attempt.job_seq, finished.seq)
+),
+deleted_logs AS (
+  DELETE FROM holdfast.job_log AS log
+  USING finished
+  WHERE finished.has_history AND @lookup(log.job_seq, finished.seq)
+)
 
 -- fragment: attempts_as_json(job)
 -- The archive's `history` of a finishing job: its stored attempts, and the last attempt if that was unsuccessful.
@@ -203,14 +236,3 @@ SELECT json_agg(
 )
 FROM holdfast.job_log AS log
 WHERE log.job_seq = {job}.seq
-
--- fragment: protect_escapes(json)
--- PostgreSQL decodes every string when it parses JSON, and rejects NUL characters and lone surrogates. This turns each
--- Unicode escape into plain text, in two steps (an E'' literal doubles each backslash):
--- 1. An escaped backslash, `\\`, gets the arbitrary marker `b`, so that a `u` after it does not look like an escape.
--- 2. `\u` becomes `\\u`.
-replace(replace({json}, E'\\\\', E'\\\\b'), E'\\u', E'\\\\u')
-
--- fragment: restore_escapes(json)
--- Reverses `protect_escapes`.
-replace(replace({json}, E'\\\\u', E'\\u'), E'\\\\b', E'\\\\')

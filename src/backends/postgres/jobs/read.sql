@@ -9,6 +9,42 @@
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
+-- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
+
+-- fragment: unfinished_columns
+-- The fields of an unfinished job. The statement must include `batch_lease_of_job`.
+seq, id, queue,
+coalesce(batch_state, state) AS state,
+type, priority, created_at,
+coalesce(batch_started_at, updated_at) AS updated_at,
+run_at, @each_option({column}::{wire_type}),
+coalesce(batch_attempts, attempts) AS attempts,
+crashes, idempotency_key, @real_concurrency_key AS concurrency_key, replay_of,
+coalesce(batch_epoch, lease_epoch) AS lease_epoch,
+coalesce(batch_worker_id, worker_id) AS worker_id,
+coalesce(batch_started_at, started_at) AS started_at,
+@job_detail_columns,
+coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at,
+NULL::bigint AS finished_at,
+NULL::text AS dlq_code
+
+-- fragment: archived_columns
+-- The same fields in the same order, for an archived job.
+seq, id, queue, state, type, priority, created_at, updated_at,
+run_at, @each_option({column}::{wire_type}),
+attempts, crashes, idempotency_key, concurrency_key, replay_of,
+lease_epoch, worker_id, started_at,
+@job_detail_columns,
+NULL::bigint AS lease_expires_at,
+finished_at, dlq_code
+
+-- fragment: job_detail_columns
+cancel_requested::integer, last_failure::text, partition_queue, position, key_hash, deduplication,
+@value_as_text(progress) AS progress
+
+-- fragment: is_parent(job)
+-- Whether other jobs depend on this one.
+EXISTS (SELECT FROM holdfast.parent AS parent WHERE @in_namespace(parent) AND @lookup(parent.id, {job}.id))
 
 -- name: job_get
 -- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
@@ -63,6 +99,19 @@ JOIN holdfast.job AS job ON @job_by_id(input)
 --@include batch_lease_of_job
 FOR NO KEY UPDATE OF job
 
+-- fragment: no_payload
+-- Listings return an empty payload. `\x` is how `value_as_text` encodes zero bytes.
+E'\\x' AS payload, NULL::text AS output
+
+-- fragment: is_in_page
+seq < :before AND seq >= :floor
+
+-- fragment: matches_filters
+-- The statement must include `batch_lease_of_job`.
+(:type IS NULL OR type = :type)
+  AND (:queue IS NULL OR queue = :queue)
+  AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
+
 -- name: job_list
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
 --! reversible
@@ -106,6 +155,13 @@ SELECT CASE
     WHERE @is_state_requested(running)
   ))::text
 END AS seqs
+
+-- fragment: in_queue_range(table)
+{table}.namespace_id = :ns AND {table}.queue BETWEEN :first AND :last
+
+-- fragment: is_state_requested(state)
+-- Whether the JSON array `states` contains the state.
+:states::jsonb @> '"{state}"'
 
 -- fragment: ready_seqs
 SELECT seq
@@ -171,6 +227,11 @@ LIMIT :limit
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
 SELECT (@unfinished_scan_count) + (@archive_scan_count_by_queue) + (@archive_scan_count_by_state) AS jobs
 
+-- fragment: count_archived_in_page(condition)
+SELECT count(*) AS jobs
+FROM holdfast.archive AS archive
+WHERE archive.namespace_id = :ns AND {condition} AND @is_in_page
+
 -- fragment: unfinished_scan_count
 SELECT count(*) FROM holdfast.job WHERE :live = 1 AND @is_in_page AND @in_namespace(job)
 
@@ -233,63 +294,3 @@ JOIN holdfast.job AS job ON @unindexed(job.state) = 'queued'
   AND job.partition_queue IS NULL
   AND job.seq NOT IN (SELECT seq FROM batch_leased)
   AND @job_by_id(input)
-
--- fragment: unfinished_columns
--- The fields of an unfinished job. The statement must include `batch_lease_of_job`.
-seq, id, queue,
-coalesce(batch_state, state) AS state,
-type, priority, created_at,
-coalesce(batch_started_at, updated_at) AS updated_at,
-run_at, @each_option({column}::{wire_type}),
-coalesce(batch_attempts, attempts) AS attempts,
-crashes, idempotency_key, @real_concurrency_key AS concurrency_key, replay_of,
-coalesce(batch_epoch, lease_epoch) AS lease_epoch,
-coalesce(batch_worker_id, worker_id) AS worker_id,
-coalesce(batch_started_at, started_at) AS started_at,
-@job_detail_columns,
-coalesce(batch_expires_at, lease_expires_at) AS lease_expires_at,
-NULL::bigint AS finished_at,
-NULL::text AS dlq_code
-
--- fragment: archived_columns
--- The same fields in the same order, for an archived job.
-seq, id, queue, state, type, priority, created_at, updated_at,
-run_at, @each_option({column}::{wire_type}),
-attempts, crashes, idempotency_key, concurrency_key, replay_of,
-lease_epoch, worker_id, started_at,
-@job_detail_columns,
-NULL::bigint AS lease_expires_at,
-finished_at, dlq_code
-
--- fragment: job_detail_columns
-cancel_requested::integer, last_failure::text, partition_queue, position, key_hash, deduplication,
-@value_as_text(progress) AS progress
-
--- fragment: no_payload
--- Listings return an empty payload. `\x` is how `value_as_text` encodes zero bytes.
-E'\\x' AS payload, NULL::text AS output
-
--- fragment: is_in_page
-seq < :before AND seq >= :floor
-
--- fragment: matches_filters
--- The statement must include `batch_lease_of_job`.
-(:type IS NULL OR type = :type)
-  AND (:queue IS NULL OR queue = :queue)
-  AND (:states IS NULL OR coalesce(batch_state, state) IN (SELECT json_array_elements_text(:states::json)))
-
--- fragment: in_queue_range(table)
-{table}.namespace_id = :ns AND {table}.queue BETWEEN :first AND :last
-
--- fragment: is_state_requested(state)
--- Whether the JSON array `states` contains the state.
-:states::jsonb @> '"{state}"'
-
--- fragment: count_archived_in_page(condition)
-SELECT count(*) AS jobs
-FROM holdfast.archive AS archive
-WHERE archive.namespace_id = :ns AND {condition} AND @is_in_page
-
--- fragment: is_parent(job)
--- Whether other jobs depend on this one.
-EXISTS (SELECT FROM holdfast.parent AS parent WHERE @in_namespace(parent) AND @lookup(parent.id, {job}.id))

@@ -39,6 +39,24 @@ UNION ALL @count_running
 UNION ALL @recount_batch_leased
 UNION ALL @count_finished
 
+-- fragment: queues_to_count(table, condition)
+-- The requested queues, or else every queue that has a row that meets `condition`.
+SELECT queue
+FROM requested_queue
+UNION ALL
+SELECT queue
+FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found
+
+-- fragment: is_requested_queue
+(:queues_json IS NULL OR queue IN (SELECT queue FROM requested_queue))
+
+-- fragment: is_unclaimed_in(queue)
+@is_ready_in({queue}) AND job.seq NOT IN (SELECT seq FROM batch_leased)
+
+-- fragment: count_to_limit(table, condition)
+SELECT count(*) AS jobs
+FROM (SELECT FROM holdfast.{table} AS {table} WHERE {condition} LIMIT :limit) AS capped
+
 -- fragment: choose_strategy
 -- Counting queue by queue can read a page once for each queue with a job on it. One pass over all queues is cheaper if
 -- the limits of all queues add up to at least 100,000 jobs, and to ten jobs per page (8,192 bytes) of the table.
@@ -208,21 +226,3 @@ FROM holdfast.counter
 WHERE namespace_id = :ns AND @is_requested_queue
 GROUP BY queue, state
 HAVING sum(jobs) <> 0
-
--- fragment: count_to_limit(table, condition)
-SELECT count(*) AS jobs
-FROM (SELECT FROM holdfast.{table} AS {table} WHERE {condition} LIMIT :limit) AS capped
-
--- fragment: is_unclaimed_in(queue)
-@is_ready_in({queue}) AND job.seq NOT IN (SELECT seq FROM batch_leased)
-
--- fragment: is_requested_queue
-(:queues_json IS NULL OR queue IN (SELECT queue FROM requested_queue))
-
--- fragment: queues_to_count(table, condition)
--- The requested queues, or else every queue that has a row that meets `condition`.
-SELECT queue
-FROM requested_queue
-UNION ALL
-SELECT queue
-FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found

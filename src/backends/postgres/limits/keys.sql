@@ -73,6 +73,7 @@ ON CONFLICT (namespace_id, queue, key) DO UPDATE SET
 
 -- name: key_rotate
 -- Moves keys to the end of a fair queue's rotation, by adding `shift` to each turn from `first_turn` to `last_turn`.
+-- For example, if keys a, b and c have the turns 1, 2 and 3, shifting turns 1 to 2 by 3 gives the order c, a, b.
 -- One index scan per range is much cheaper than `key_save`, which looks up each key.
 --! args: queue text, rank_priority bigint
 --! rows: first_turn bigint, last_turn bigint, shift bigint
@@ -166,49 +167,25 @@ LIMIT :limit
 -- jobs, when the next blocked key may be served, and until when any key has a limit of its own.
 --! args: queue text
 SELECT
-  (
-    (
-      SELECT seq
-      FROM holdfast.job AS job
-      WHERE @is_ready_in(:queue)
-      ORDER BY @claim_order
-      LIMIT 1
-    ) IS NOT NULL
-  )::integer AS has_ready,
-  (
-    (
-      SELECT key
-      FROM holdfast.key_hint
-      WHERE namespace_id = :ns AND queue = :queue
-      ORDER BY key
-      LIMIT 1
-    ) IS NOT NULL
-  )::integer AS has_hints,
-  (
-    (
-      SELECT key
-      FROM holdfast.key_state
-      -- This range holds the labels of deferred jobs, which start with byte 0x01 (see `deferred-types.ts`).
-      WHERE namespace_id = :ns AND queue = :queue AND key > E'\x01' AND key < E'\x02'
-      ORDER BY key
-      LIMIT 1
-    ) IS NOT NULL
-  )::integer AS has_deferred,
-  (
-    SELECT wake_at
-    FROM holdfast.key_state
-    WHERE namespace_id = :ns AND queue = :queue AND wake_at IS NOT NULL
-    ORDER BY wake_at
-    LIMIT 1
-  ) AS wake_at,
-  (
-    SELECT limited_until
-    FROM holdfast.key_state
-    WHERE namespace_id = :ns AND queue = :queue AND limited_until IS NOT NULL
-    ORDER BY limited_until DESC
-    LIMIT 1
-  ) AS limited_until,
+  ((@first_ready_job) IS NOT NULL)::integer AS has_ready,
+  ((@first_hint) IS NOT NULL)::integer AS has_hints,
+  -- This range holds the labels of deferred jobs.
+  ((@first_key_value(key, key > E'\x01' AND key < E'\x02', key)) IS NOT NULL)::integer AS has_deferred,
+  (@first_key_value(wake_at, wake_at IS NOT NULL, wake_at)) AS wake_at,
+  (@first_key_value(limited_until, limited_until IS NOT NULL, limited_until DESC)) AS limited_until,
   @now_ms AS now
+
+-- fragment: first_ready_job
+SELECT seq FROM holdfast.job AS job WHERE @is_ready_in(:queue) ORDER BY @claim_order LIMIT 1
+
+-- fragment: first_hint
+SELECT key FROM holdfast.key_hint WHERE namespace_id = :ns AND queue = :queue ORDER BY key LIMIT 1
+
+-- fragment: first_key_value(column, condition, order)
+SELECT {column} FROM holdfast.key_state
+WHERE namespace_id = :ns AND queue = :queue AND {condition}
+ORDER BY {order}
+LIMIT 1
 
 -- name: hint_queues
 -- Lists the queues that have hints, with one index lookup per queue. The condition `true` matches every hint.

@@ -11,6 +11,25 @@
 -- sort their rows, so that concurrent calls take their locks in the same order.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: policy_columns
+-- The columns of a queue's policy, given `now`. A timed pause that has run out is reported as not paused. `pause_until`
+-- is NULL for a pause without an end.
+queue,
+(paused AND (pause_until > now) IS NOT FALSE)::integer AS paused,
+max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited::integer, parked_after,
+pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, last_turn,
+scan_after, fair::integer, by_key::integer, is_rescanning::integer, now
+
+-- fragment: empty_policy_columns
+-- The `policy_columns` of a queue without a pause or limits.
+queue,
+0 AS paused,
+NULL AS max_in_flight, NULL AS rate_limit, NULL AS rate_per_ms, NULL AS rate_burst, 0 AS rate_debt, 0 AS rate_at,
+NULL AS max_per_key, 0 AS limited, '' AS parked_after,
+NULL AS pause_since, NULL AS pause_by, NULL AS pause_reason, NULL AS pause_until,
+NULL AS key_rate_limit, NULL AS key_rate_per_ms, NULL AS key_rate_burst, 0 AS last_turn,
+'' AS scan_after, 0 AS fair, 0 AS by_key, 0 AS is_rescanning, now
+
 -- name: queue_list
 -- Lists the queue policies. It adds a placeholder row without limits for each topic (`is_topic`), which saves the
 -- caller a query to find out whether there are topics.
@@ -136,6 +155,10 @@ FROM holdfast.throttle
 WHERE namespace_id = :ns AND queue = ANY (:queue)
 ORDER BY reason
 
+-- fragment: enqueue_limiter_columns
+-- A rate limit with its token bucket, followed by the three columns that describe a topic's partitions.
+queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
+
 -- name: enqueue_limiter_list
 -- Lists the enqueue rate limiters and the topics. A topic stores its rate limiter in the table `topic`. Its row in
 -- `enqueue_limiter`, which has the flag `topic`, only keeps ordinary jobs out and is not listed.
@@ -198,26 +221,3 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
 --! rows: queue text
 DELETE FROM holdfast.enqueue_limiter
 WHERE namespace_id = :ns AND queue = ANY (:queue)
-
--- fragment: enqueue_limiter_columns
--- A rate limit with its token bucket, followed by the three columns that describe a topic's partitions.
-queue, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_partition_queue
-
--- fragment: policy_columns
--- The columns of a queue's policy, given `now`. A timed pause that has run out is reported as not paused. `pause_until`
--- is NULL for a pause without an end.
-queue,
-(paused AND (pause_until > now) IS NOT FALSE)::integer AS paused,
-max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited::integer, parked_after,
-pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, last_turn,
-scan_after, fair::integer, by_key::integer, is_rescanning::integer, now
-
--- fragment: empty_policy_columns
--- The `policy_columns` of a queue without a pause or limits.
-queue,
-0 AS paused,
-NULL AS max_in_flight, NULL AS rate_limit, NULL AS rate_per_ms, NULL AS rate_burst, 0 AS rate_debt, 0 AS rate_at,
-NULL AS max_per_key, 0 AS limited, '' AS parked_after,
-NULL AS pause_since, NULL AS pause_by, NULL AS pause_reason, NULL AS pause_until,
-NULL AS key_rate_limit, NULL AS key_rate_per_ms, NULL AS key_rate_burst, 0 AS last_turn,
-'' AS scan_after, 0 AS fair, 0 AS by_key, 0 AS is_rescanning, now

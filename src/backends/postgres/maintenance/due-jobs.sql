@@ -1,5 +1,6 @@
 -- Maintenance of jobs whose run time or deadline has come, and reports of job types that workers have no handler for.
 -- The indexes on those times start with the queue, so maintenance first lists the queues and then visits each.
+-- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: due_queues
@@ -33,6 +34,19 @@ WHERE job.seq = ANY (ARRAY(SELECT seq FROM due))
   AND @in_namespace(job)
   AND @unindexed(job.state) IN ('scheduled', 'retry_wait')
 RETURNING job.queue
+
+-- name: job_promote
+-- Makes delayed jobs and pending retries ready to run now.
+--! rows: id text
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
+UPDATE holdfast.job AS job
+SET
+  state = 'queued',
+  run_at = clock.now,
+  updated_at = clock.now
+FROM clock, :input_rows
+WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait') AND @job_by_id(input)
+RETURNING input.i, clock.now
 
 -- name: deadline_queues
 -- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.

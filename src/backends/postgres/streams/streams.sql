@@ -196,7 +196,7 @@ WHERE waiting.key = ANY (:id)
 
 -- fragment: feed
 -- A CTE with the feed's stream, for the statements that finish jobs. It has no row if the feed is disabled. The
--- statement must first include `fence` (jobs/claim/claim.sql), a table lock that keeps this setting from changing.
+-- statement must first include `fence` (fragments.sql), a table lock that keeps this setting from changing.
 feed AS MATERIALIZED (
   SELECT stream.stream_id, stream.partitions
   FROM holdfast.stream AS stream

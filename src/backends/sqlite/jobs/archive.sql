@@ -98,6 +98,19 @@ WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND i
 DELETE FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
 
+-- fragment: expired_jobs(limit)
+-- Selects the archived jobs whose retention has expired, earliest first.
+SELECT seq, has_history
+FROM holdfast_archive INDEXED BY holdfast_archive_keep
+WHERE namespace_id = :ns AND keep_until <= :now
+ORDER BY keep_until
+LIMIT {limit}
+
+-- fragment: limit_unless_empty(table, key)
+-- A limit of 0 if the table is empty, so that a store without steps or signals skips the search for them.
+-- `key` is the first column of the primary key, so `max` needs one lookup.
+iif((SELECT max({key}) FROM {table}) IS NULL, 0, :limit)
+
 -- name: archive_prune
 -- Deletes the archived jobs whose retention has expired, with their attempts, logs, checkpoints and signals. Only jobs
 -- marked `has_history` have such rows.
@@ -138,6 +151,25 @@ FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
 WHERE namespace_id = :ns AND queue = :queue AND state = :state
 ORDER BY seq DESC
 LIMIT 1 OFFSET :count
+
+-- fragment: surplus_jobs(limit)
+-- Selects the archived jobs of a queue and state up to sequence number `last`, except pinned parents.
+SELECT seq
+FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+WHERE namespace_id = :ns
+  AND queue = :queue
+  AND state = :state
+  AND NOT EXISTS (
+    SELECT 1
+    FROM holdfast_parent AS parent
+    WHERE parent.namespace_id = :ns
+      AND parent.queue = :queue
+      AND parent.state = :state
+      AND parent.seq = holdfast_archive.seq
+  )
+  AND seq <= :last
+ORDER BY seq
+LIMIT {limit}
 
 -- name: archive_trim
 -- Deletes the archived jobs that are over the retention count, up to sequence number `last`, with their attempts, logs,
@@ -189,35 +221,3 @@ WHERE seq IN (
   ORDER BY output_until
   LIMIT :limit
 )
-
--- fragment: surplus_jobs(limit)
--- Selects the archived jobs of a queue and state up to sequence number `last`, except pinned parents.
-SELECT seq
-FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
-WHERE namespace_id = :ns
-  AND queue = :queue
-  AND state = :state
-  AND NOT EXISTS (
-    SELECT 1
-    FROM holdfast_parent AS parent
-    WHERE parent.namespace_id = :ns
-      AND parent.queue = :queue
-      AND parent.state = :state
-      AND parent.seq = holdfast_archive.seq
-  )
-  AND seq <= :last
-ORDER BY seq
-LIMIT {limit}
-
--- fragment: expired_jobs(limit)
--- Selects the archived jobs whose retention has expired, earliest first.
-SELECT seq, has_history
-FROM holdfast_archive INDEXED BY holdfast_archive_keep
-WHERE namespace_id = :ns AND keep_until <= :now
-ORDER BY keep_until
-LIMIT {limit}
-
--- fragment: limit_unless_empty(table, key)
--- A limit of 0 if the table is empty, so that a store without steps or signals skips the search for them.
--- `key` is the first column of the primary key, so `max` needs one lookup.
-iif((SELECT max({key}) FROM {table}) IS NULL, 0, :limit)

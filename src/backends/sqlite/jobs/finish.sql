@@ -1,4 +1,5 @@
--- Ending an attempt: the job finishes, or returns to its queue.
+-- Finishing a job: its row leaves `holdfast_job` and, if the job is retained, moves to the archive. lease.sql has the
+-- statements that return a job to its queue instead.
 --
 -- `token` is the fencing token of the attempt's lease. A statement skips a job that has another token, so a worker that
 -- lost its lease changes nothing. `has_history` marks a job that has rows in other tables, such as attempts or logs.
@@ -7,6 +8,21 @@
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: finishes_alone
+-- Whether finishing the job needs no further work. A job with dependencies must notify other jobs. A completed replay
+-- must resolve the failed job that it reran, and a completed job must report its unread signals.
+(has_dependencies IS NULL AND ((replay_of IS NULL AND signals IS NULL) OR :to <> 'completed'))
+
+-- fragment: may_finish
+-- Matches the job if it still has the expected state and token. IS also matches the NULL token of an unclaimed job.
+namespace_id = :ns
+  AND id = :id
+  AND state = :from
+  -- @guard sqlite-finish-checks-token
+  AND token IS :token
+  AND @passes_expiry_check
+  AND (:has_dependencies = 1 OR @finishes_alone)
+
 -- name: job_finish
 -- Finishes a job, which goes from state `from` to state `to`. Every step checks `may_finish`, so all apply or none.
 -- - `keep_ms` is how long the job is retained in the archive. NULL means no expiry, and 0 means not at all.
@@ -14,14 +30,16 @@
 -- - `outcome` and `attempt_failure` describe an unsuccessful last attempt, and are otherwise NULL.
 -- - `has_dependencies` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
 --   that needs such work is skipped (see `finishes_alone`).
--- `JobFinish` in sql/jobs/finish.ts describes the other parameters.
+-- - `failure` replaces the job's last failure, while `failure_if_none` applies only to a job that has none.
+-- - `keeps_token` is 1 to archive the token, by which a resent ack is recognized.
+-- - `if_expired` is 1 to skip the job unless its lease has expired (`passes_expiry_check`).
 --
 -- Step 1: if the job is retained, record its unsuccessful attempt and copy the job to the archive.
 --! when: outcome, is_retained
 @record_attempt(:outcome, :duration_ms, :attempt_failure, @may_finish);
 
 --! when: is_retained
-@copy_to_archive(@may_finish);
+@copy_to_archive;
 
 -- Step 2: if the job is not retained, delete its attempts, logs, live output, checkpoints and signals.
 --! when: is_deleted
@@ -53,138 +71,8 @@ WHERE job_seq = (SELECT seq FROM holdfast_job WHERE @may_finish AND signals IS N
 DELETE FROM holdfast_job
 WHERE @may_finish
 
--- name: job_delete
--- The fast path for finishing a job that is not retained. It skips a job that needs the other steps of `job_finish`.
--- The caller reads the change count, because RETURNING would double the cost.
---! positional
-DELETE FROM holdfast_job
-WHERE namespace_id = :ns
-  AND id = :id
-  AND state = :from
-  AND token IS :token
-  AND has_history = 0
-  AND has_dependencies IS NULL
-  AND replay_of IS NULL
-
--- name: job_retry
--- Schedules a retry and stores the failed attempt.
-@record_attempt(:outcome, :duration_ms, :failure, @may_run_again AND token = :token);
-
-UPDATE holdfast_job
-SET
-  state = 'retry_wait',
-  run_at = :now + :delay_ms,
-  updated_at = :now,
-  last_failure = :failure,
-  crashes = :crashes,
-  retry = :retry,
-  max_attempts = :max_attempts,
-  lease_expires_at = NULL,
-  has_history = 1
-WHERE @may_run_again AND token = :token
-
--- name: job_requeue
--- Returns a crashed job to the queue and records the attempt. Skips a job whose cancellation was requested.
-@record_attempt('crashed', NULL AS duration_ms, :failure, @may_run_again AND token = :token);
-
-UPDATE holdfast_job
-SET
-  state = 'queued',
-  updated_at = :now,
-  last_failure = :failure,
-  crashes = :crashes,
-  lease_expires_at = NULL,
-  has_history = 1
-WHERE @may_run_again AND token = :token
-
--- name: job_release
--- Returns a running job to the queue without using an attempt. If the handler had `started`, the release is added to
--- the history. With a delay, the job is scheduled instead, and forgets its crashes and the signals that it awaited.
---! when: started
-@record_attempt('released', :duration_ms, NULL AS failure, @may_run_again AND token = :token);
-
-UPDATE holdfast_job
-SET
-  state = iif(:delay_ms IS NULL, 'queued', 'scheduled'),
-  run_at = coalesce(:now + :delay_ms, run_at),
-  crashes = iif(:delay_ms IS NULL, crashes, 0),
-  awaits = iif(:delay_ms IS NULL, awaits, NULL),
-  attempts = attempts - 1,
-  updated_at = :now,
-  lease_expires_at = NULL,
-  has_history = max(has_history, :started)
-WHERE @may_run_again
-  -- @guard sqlite-release-checks-token
-  AND token = :token
-
--- name: job_suspend
--- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. A job that has just missed a signal is
--- queued at once, because nothing would wake it later. The job resumes with fresh counts of attempts and crashes.
-UPDATE holdfast_job
-SET
-  state = iif(@has_missed_signal, 'queued', 'scheduled'),
-  run_at = :now + iif(@has_missed_signal, 0, :delay_ms),
-  awaits = :awaits,
-  attempts = 0,
-  crashes = 0,
-  updated_at = :now,
-  lease_expires_at = NULL,
-  has_history = 1
-WHERE @runs_under_token AND cancel_requested = 0
-
--- name: job_promote
--- Makes a delayed job or a pending retry ready to run now.
-UPDATE holdfast_job
-SET
-  state = 'queued',
-  run_at = :now,
-  updated_at = :now
-WHERE namespace_id = :ns AND id = :id AND state IN ('scheduled', 'retry_wait')
-
--- name: cancel_request
--- Requests the cancellation of a running job. Its worker sees the request when it next renews the lease.
-UPDATE holdfast_job
-SET cancel_requested = 1
-WHERE namespace_id = :ns AND id = :id AND state = 'running'
-
--- fragment: may_finish
--- Matches the job if it still has the expected state and token. IS also matches the NULL token of an unclaimed job.
-namespace_id = :ns
-  AND id = :id
-  AND state = :from
-  -- @guard sqlite-finish-checks-token
-  AND token IS :token
-  AND @passes_expiry_check
-  AND (:has_dependencies = 1 OR @finishes_alone)
-
--- fragment: finishes_alone
--- Whether finishing the job needs no further work. A job with dependencies must notify other jobs. A completed replay
--- must resolve the failed job that it reran, and a completed job must report its unread signals.
-(has_dependencies IS NULL AND ((replay_of IS NULL AND signals IS NULL) OR :to <> 'completed'))
-
--- fragment: may_run_again
--- Matches a running job that may return to its queue. Each statement adds the check of the token.
-namespace_id = :ns AND id = :id AND state = 'running' AND cancel_requested = 0 AND @passes_expiry_check
-
--- fragment: passes_expiry_check
--- The reaper, which recovers expired leases, sets `if_expired`. It then skips a lease that was renewed in the meantime.
-(:if_expired = 0 OR lease_expires_at <= :now)
-
--- fragment: has_missed_signal
--- Whether the job awaits a signal, and has received more signals than the attempt has read (`seen`).
-:is_awaiting AND coalesce(signals, 0) > :seen
-
--- fragment: record_attempt(outcome, duration_ms, failure, condition)
--- Adds the current attempt of the matching job to its history.
-INSERT INTO holdfast_attempt (
-  job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
-)
-SELECT seq, lease_epoch, attempts, {outcome}, worker_id, started_at, :now, {duration_ms}, {failure}
-FROM holdfast_job
-WHERE {condition}
-
--- fragment: copy_to_archive(condition)
--- Archives the matching job. If `outcome` is set, the last attempt and its duration are in the history instead.
+-- fragment: copy_to_archive
+-- Archives the job. If `outcome` is set, the last attempt and its duration are in the history instead.
 INSERT INTO holdfast_archive (
   @copied_columns,
   state, updated_at, finished_at, dlq_code, output,
@@ -202,10 +90,29 @@ SELECT
   CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END AS output_until,
   @real_concurrency_key AS concurrency_key
 FROM holdfast_job
-WHERE {condition}
+WHERE @may_finish
 
 -- fragment: copied_columns
 -- The columns that go into the archive unchanged.
 seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
 replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, progress, trimmed_attempts, partition_queue,
 position, key_hash, deduplication
+
+-- name: job_delete
+-- The fast path for finishing a job that is not retained. It skips a job that needs the other steps of `job_finish`.
+-- The caller reads the change count, because RETURNING would double the cost.
+--! positional
+DELETE FROM holdfast_job
+WHERE namespace_id = :ns
+  AND id = :id
+  AND state = :from
+  AND token IS :token
+  AND has_history = 0
+  AND has_dependencies IS NULL
+  AND replay_of IS NULL
+
+-- name: cancel_request
+-- Requests the cancellation of a running job. Its worker sees the request when it next renews the lease.
+UPDATE holdfast_job
+SET cancel_requested = 1
+WHERE namespace_id = :ns AND id = :id AND state = 'running'

@@ -28,6 +28,34 @@ UNION ALL @count_waiting_in_sequences
 UNION ALL @count_finished
 UNION ALL @count_running
 
+-- fragment: job_index(name)
+holdfast_job INDEXED BY holdfast_job_{name}
+
+-- fragment: archive_by_queue
+holdfast_archive INDEXED BY holdfast_archive_by_queue
+
+-- fragment: queues_to_count(table, condition)
+-- The requested queues, or else every queue that has a row that meets `condition`.
+SELECT value AS queue
+FROM json_each(:queues_json)
+UNION ALL
+SELECT queue
+FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found
+
+-- fragment: count_to_limit(table, condition)
+(SELECT count(*) FROM (SELECT 1 FROM {table} WHERE {condition} LIMIT :limit))
+
+-- fragment: count_many(table, condition)
+-- `count_to_limit` for states that can have very many jobs. The caller passes Number.MAX_SAFE_INTEGER for no limit,
+-- and counting without the subquery then takes a third less time.
+CASE
+  WHEN :limit >= 9007199254740991 THEN (SELECT count(*) FROM {table} WHERE {condition})
+  ELSE @count_to_limit({table}, {condition})
+END
+
+-- fragment: oldest_run_at(table, condition)
+(SELECT min(run_at) FROM (SELECT run_at FROM {table} WHERE {condition} LIMIT :limit))
+
 -- fragment: count_ready
 SELECT
   queue, 'queued' AS state,
@@ -138,31 +166,3 @@ WHERE namespace_id = :ns
   AND state = 'running'
   AND (:queues_json IS NULL OR queue IN (SELECT value FROM json_each(:queues_json)))
 GROUP BY queue, state
-
--- fragment: queues_to_count(table, condition)
--- The requested queues, or else every queue that has a row that meets `condition`.
-SELECT value AS queue
-FROM json_each(:queues_json)
-UNION ALL
-SELECT queue
-FROM (@scan_queues({table}, :queues_json IS NULL AND {condition})) AS found
-
--- fragment: count_to_limit(table, condition)
-(SELECT count(*) FROM (SELECT 1 FROM {table} WHERE {condition} LIMIT :limit))
-
--- fragment: count_many(table, condition)
--- `count_to_limit` for states that can have very many jobs. The caller passes Number.MAX_SAFE_INTEGER for no limit,
--- and counting without the subquery then takes a third less time.
-CASE
-  WHEN :limit >= 9007199254740991 THEN (SELECT count(*) FROM {table} WHERE {condition})
-  ELSE @count_to_limit({table}, {condition})
-END
-
--- fragment: oldest_run_at(table, condition)
-(SELECT min(run_at) FROM (SELECT run_at FROM {table} WHERE {condition} LIMIT :limit))
-
--- fragment: job_index(name)
-holdfast_job INDEXED BY holdfast_job_{name}
-
--- fragment: archive_by_queue
-holdfast_archive INDEXED BY holdfast_archive_by_queue

@@ -21,6 +21,15 @@ WHERE seq IN (
   LIMIT :limit
 )
 
+-- name: job_promote
+-- Makes a delayed job or a pending retry ready to run now.
+UPDATE holdfast_job
+SET
+  state = 'queued',
+  run_at = :now,
+  updated_at = :now
+WHERE namespace_id = :ns AND id = :id AND state IN ('scheduled', 'retry_wait')
+
 -- name: deadline_queues
 -- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.
 --@include scan_queues(holdfast_job INDEXED BY holdfast_job_deadline, deadline_at IS NOT NULL AND state <> 'running')

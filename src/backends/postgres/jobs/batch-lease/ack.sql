@@ -12,6 +12,9 @@
 -- - `member`: the job's 0-based index in `seqs`, or NULL if it has no batch.
 -- - `row_token`: the lease token of a job without a batch, or NULL for a member.
 --
+-- Example: batch T has the `seqs` {7, 8, 9}. To complete job 8, `:batches` is {T}, `batch` is 1 and `member` is 1. The
+-- statement deletes the job's row, and leaves {7, 0, 9}. Completing the other two then deletes the batch.
+--
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_ack (PostgreSQL only)
@@ -73,6 +76,20 @@ finished AS (
 --@include batch_remove_finished,
 --@include free_keys
 
+-- fragment: lock_acked_batches
+-- Locks the batches, and returns one row per entry of `:batches`. The lease columns are NULL if there is no such batch.
+-- Appending an empty array (`|| '{}'`) makes PostgreSQL decompress a stored array once, instead of once per member.
+SELECT
+  input.number, input.token, lease.epoch, lease.started_at, lease.worker_id, lease.seqs || '{}' AS seqs,
+  lease.tids || '{}' AS tids
+FROM unnest(:batches) WITH ORDINALITY AS input (token, number)
+LEFT JOIN LATERAL (
+  SELECT *
+  FROM holdfast.batch_lease AS lease
+  WHERE lease.namespace_id = :ns AND lease.token = input.token
+  FOR UPDATE
+) AS lease ON true
+
 -- fragment: batch_delete_completed
 -- Deletes the jobs in `completion` whose leases are valid. It skips a job whose row has moved, or that has rows in
 -- other tables (`is_plain_job`). The caller passes the skipped jobs to `job_finish`.
@@ -129,17 +146,7 @@ coalesce({ack}.row_token, {ack}.batch_token || {ack}.member::text) AS token,
 -- Removes the jobs in `finished` from the batches in `acked_batch`, and deletes the batches that are then empty.
 -- `remaining_batch.seqs` has a gap for each finished member, or is NULL if no member is left.
 remaining_batch AS MATERIALIZED (
-  SELECT
-    token,
-    CASE
-      -- The batch has more members than this statement finished.
-      WHEN cardinality(array_remove(seqs, 0::bigint))
-        > (SELECT count(*) FROM finished WHERE finished.batch = acked_batch.number)
-      THEN ARRAY(
-        SELECT CASE WHEN member.seq IN (SELECT seq FROM finished) THEN 0 ELSE member.seq END
-        FROM unnest(seqs) AS member (seq)
-      )
-    END AS seqs
+  SELECT token, CASE WHEN @has_unfinished_members THEN @seqs_without_finished END AS seqs
   FROM acked_batch
   -- Skips the entry '' and the batches that no longer exist.
   WHERE epoch IS NOT NULL
@@ -156,19 +163,14 @@ reduced_batch AS (
   WHERE remaining_batch.seqs IS NOT NULL AND @batch_by_token(remaining_batch.token)
 )
 
--- fragment: lock_acked_batches
--- Locks the batches, and returns one row per entry of `:batches`. The lease columns are NULL if there is no such batch.
--- Appending an empty array (`|| '{}'`) makes PostgreSQL decompress a stored array once, instead of once per member.
-SELECT
-  input.number, input.token, lease.epoch, lease.started_at, lease.worker_id, lease.seqs || '{}' AS seqs,
-  lease.tids || '{}' AS tids
-FROM unnest(:batches) WITH ORDINALITY AS input (token, number)
-LEFT JOIN LATERAL (
-  SELECT *
-  FROM holdfast.batch_lease AS lease
-  WHERE lease.namespace_id = :ns AND lease.token = input.token
-  FOR UPDATE
-) AS lease ON true
+-- fragment: has_unfinished_members
+cardinality(array_remove(seqs, 0::bigint)) > (SELECT count(*) FROM finished WHERE finished.batch = acked_batch.number)
+
+-- fragment: seqs_without_finished
+ARRAY(
+  SELECT CASE WHEN member.seq IN (SELECT seq FROM finished) THEN 0 ELSE member.seq END
+  FROM unnest(seqs) AS member (seq)
+)
 
 -- fragment: batch_by_token(token)
 -- Matches the `lease` with this token. `0 * length(…)` makes the namespace depend on the token, so that the planner

@@ -3,8 +3,8 @@
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows. `epoch` is the fencing number.
 --
--- A claim leases the jobs that cannot be members in their own rows, as claim/claim.sql does. The last four fragments of
--- this file serve both kinds of claim: members still have the state `queued`, so every claim must skip them.
+-- A claim leases the jobs that cannot be members in their own rows, as claim/claim.sql does. Members still have the
+-- state `queued`, so every claim must skip them. lease.sql has the fragments for that.
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
@@ -43,6 +43,17 @@ open_batch AS MATERIALIZED (@open_batches),
 -- Step 6: lease the other jobs (`selected`) in their own rows.
 --@include batch_select_others,
 --@include lease_selected
+
+-- fragment: can_be_batch_member
+-- A member is finished by deleting its row, which is not enough for a job with history, dependencies or an original
+-- that it replays. Its row also says `queued` while it runs, which would mislead deduplication and deadline checks.
+NOT job.has_history
+  AND num_nonnulls(job.has_dependencies, job.replay_of, job.deduplication, job.deadline_at) = 0
+  AND @payload_size <= @member_payload_bytes_max
+
+-- fragment: member_payload_bytes_max
+-- Small enough for a whole batch to fit in one string, even if the stored payloads are compressed.
+1800
 
 -- fragment: batch_pick_jobs
 -- Locks up to `limit` jobs, one range after another. `bytes_before` is the payload size of the preceding jobs.
@@ -132,7 +143,8 @@ new_batch AS (
 
 -- fragment: batch_select_others
 -- The jobs in `taken` that no batch leases. A job's index in this array becomes its position in the claim, so each
--- member leaves a NULL in its place.
+-- member leaves a NULL in its place. For example, if jobs 7 and 9 are members and job 8 is not, the batch has the
+-- `seqs` {7, 0, 9}, and this array is {NULL, 8, NULL}.
 selected AS (
   SELECT ARRAY(
     SELECT CASE WHEN member_text IS NULL OR NOT EXISTS (SELECT FROM batch_jobs) THEN seq END
@@ -163,17 +175,6 @@ E'\x01'
 -- Four empty fields, which keep the place of a job that is not a member.
 E'\x01\x01\x01'
 
--- fragment: can_be_batch_member
--- A member is finished by deleting its row, which is not enough for a job with history, dependencies or an original
--- that it replays. Its row also says `queued` while it runs, which would mislead deduplication and deadline checks.
-NOT job.has_history
-  AND num_nonnulls(job.has_dependencies, job.replay_of, job.deduplication, job.deadline_at) = 0
-  AND @payload_size <= @member_payload_bytes_max
-
--- fragment: member_payload_bytes_max
--- Small enough for a whole batch to fit in one string, even if the stored payloads are compressed.
-1800
-
 -- fragment: batch_member_options
 -- The values that most members share, separated by byte 0x02. The JSON array is omitted if it would hold only NULLs.
 concat_ws(
@@ -182,33 +183,4 @@ concat_ws(
     WHEN num_nonnulls(job.concurrency_key, @each_nullable_option(job.{column})) > 0
       THEN json_build_array(@real_concurrency_key, @each_nullable_option(job.{column}::{wire_type}))
   END
-)
-
--- fragment: open_batches
--- The batches whose members a claim must skip. The function reads them in a new snapshot, and `'{}'` excludes none.
--- It ignores its last argument, which only delays the call until the wait in `claim_lock` is over.
-SELECT token, worker_id, started_at, max_seq, last_queue, last_priority, last_run_at, last_seq, seqs
-FROM holdfast.batch_leases_now(:ns, :queues, '{}', (SELECT length(result) FROM claim_lock))
-
--- fragment: is_not_batch_member
--- Skips the jobs that `open_batch` lists. The first test is a shortcut: most ready jobs are newer than all members.
-(
-  job.seq > (SELECT coalesce(max(max_seq), 0) FROM open_batch)
-  -- @guard postgres-claim-skips-batch-members
-  OR job.seq NOT IN (SELECT unnest(seqs) FROM open_batch)
-)
-
--- fragment: members_of_concurrent_batches
--- The members of batches that were committed while the claim was locking `picked`. A batch does not change the rows of
--- its members, so a row lock alone does not show that a job is free. The function leaves out the batches in
--- `open_batch`. Its last argument delays the call until all picked jobs are locked.
-SELECT unnest(seqs) AS seq
-FROM holdfast.batch_leases_now(:ns, :queues, ARRAY(SELECT token FROM open_batch), (SELECT jobs FROM picked_total))
-
--- fragment: batch_guard_off
--- Turns off the trigger `batch_lease_guard` for the rest of the transaction. That trigger copies a member's lease into
--- its row before the row is updated. The statement must check the batches itself, or hold the lock on a queue policy
--- with `limited` set, because such a queue has no batches.
-batch_guard_off AS MATERIALIZED (
-  SELECT set_config('holdfast_batch.checked', 'on', true)
 )

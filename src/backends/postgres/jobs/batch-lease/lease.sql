@@ -1,5 +1,6 @@
 -- Reading batch leases, and spilling them. To spill a lease is to copy it into the job's own row, where the statements
--- that know nothing of batches find it.
+-- that know nothing of batches find it. The last fragments let a claim (claim.sql) skip the jobs that batches lease. It
+-- waits for other claims in the CTE `claim_lock`, reads the batches into `open_batch`, and locks jobs in `picked`.
 --
 -- A batch lease is one row that leases many jobs, its members, without updating their rows (see token.ts). `seqs` lists
 -- the members, with 0 for a gap, and `tids` has the physical addresses of their rows. A listed job counts as a
@@ -87,3 +88,32 @@ FROM (SELECT unnest(seqs) AS seq, epoch FROM holdfast.batch_leases(:ns)) AS memb
 JOIN holdfast.job AS job ON member.seq <> 0
   AND job.lease_epoch < member.epoch
   AND @job_by_seq(member)
+
+-- fragment: open_batches
+-- The batches whose members a claim must skip. The function reads them in a new snapshot, and `'{}'` excludes none.
+-- It ignores its last argument, which only delays the call until the wait in `claim_lock` is over.
+SELECT token, worker_id, started_at, max_seq, last_queue, last_priority, last_run_at, last_seq, seqs
+FROM holdfast.batch_leases_now(:ns, :queues, '{}', (SELECT length(result) FROM claim_lock))
+
+-- fragment: is_not_batch_member
+-- Skips the jobs that `open_batch` lists. The first test is a shortcut: most ready jobs are newer than all members.
+(
+  job.seq > (SELECT coalesce(max(max_seq), 0) FROM open_batch)
+  -- @guard postgres-claim-skips-batch-members
+  OR job.seq NOT IN (SELECT unnest(seqs) FROM open_batch)
+)
+
+-- fragment: members_of_concurrent_batches
+-- The members of batches that were committed while the claim was locking `picked`. A batch does not change the rows of
+-- its members, so a row lock alone does not show that a job is free. The function leaves out the batches in
+-- `open_batch`. Its last argument delays the call until all picked jobs are locked.
+SELECT unnest(seqs) AS seq
+FROM holdfast.batch_leases_now(:ns, :queues, ARRAY(SELECT token FROM open_batch), (SELECT jobs FROM picked_total))
+
+-- fragment: batch_guard_off
+-- Turns off the trigger `batch_lease_guard` for the rest of the transaction. That trigger copies a member's lease into
+-- its row before the row is updated. The statement must check the batches itself, or hold the lock on a queue policy
+-- with `limited` set, because such a queue has no batches.
+batch_guard_off AS MATERIALIZED (
+  SELECT set_config('holdfast_batch.checked', 'on', true)
+)

@@ -25,16 +25,14 @@ scan_range AS MATERIALIZED (
   -- Nearly the limits of bigint. They stand for "no bound".
   CROSS JOIN (SELECT -9000000000000000000 AS low, 9000000000000000000 AS high) AS extreme
   CROSS JOIN LATERAL (
-    -- Each range has three pairs: its highest and lowest priority, the `(run_at, seq)` after which it starts, and the
-    -- `(run_at, seq)` at which it ends.
+    -- For example, if `last` has priority 5, the claim reads priorities above 5, then the jobs of priority 5 after
+    -- `last`, then those up to `last`, and then priorities below 5. Without a `last`, row 1 is the whole queue.
     VALUES
-      -- Higher priorities than `last`, or the whole queue if there is no `last`.
-      (high, coalesce(last.priority::bigint + 1, low), low, low, high, high),
-      -- The same priority: first the jobs after `last`, then those up to it.
-      (last.priority, last.priority, last.run_at, last.seq, high, high),
-      (last.priority, last.priority, low, low, last.run_at, last.seq),
-      -- Lower priorities.
-      (last.priority::bigint - 1, low, low, low, high, high)
+    -- highest priority         lowest priority                           starts after           ends at
+    (high,                      coalesce(last.priority::bigint + 1, low), low, low,              high, high),
+    (last.priority,             last.priority,                            last.run_at, last.seq, high, high),
+    (last.priority,             last.priority,                            low, low,              last.run_at, last.seq),
+    (last.priority::bigint - 1, low,                                      low, low,              high, high)
   ) AS bounds (max_priority, min_priority, after_run_at, after_seq, until_run_at, until_seq)
   -- Without a `last`, only the first range remains.
   WHERE bounds.max_priority IS NOT NULL

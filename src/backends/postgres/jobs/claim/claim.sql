@@ -12,6 +12,16 @@
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: claim_parameters
+-- - `queues`: the queues to claim from, in order of preference.
+-- - `limit` and `bytes`: the most jobs and payload bytes to claim.
+-- - `force`: 1 to claim even if other jobs are due or past their deadline.
+-- - `types`: the job types that the worker can handle, or NULL for all.
+-- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
+--   the number of jobs that its earlier statements have leased.
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
+--! args: types text[], bytes bigint
+
 -- name: job_claim (PostgreSQL only)
 -- Claims ready jobs. If a job is due or past its deadline, it claims nothing and reports that, unless `force` is set.
 --! arrays
@@ -87,16 +97,6 @@ selected AS (SELECT :seqs AS seqs),
 --@include lease_selected
 --@include claimed_jobs
 
--- fragment: claim_parameters
--- - `queues`: the queues to claim from, in order of preference.
--- - `limit` and `bytes`: the most jobs and payload bytes to claim.
--- - `force`: 1 to claim even if other jobs are due or past their deadline.
--- - `types`: the job types that the worker can handle, or NULL for all.
--- - `worker_id`, `nonce` and `ordinal`: the parts of the lease token. `nonce` identifies the claim, and `ordinal` is
---   the number of jobs that its earlier statements have leased.
---! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint
-
 -- fragment: ack_setup
 -- The opening CTEs of a claim, and `feed`, which has a row if job events are published.
 --@include precise_clock,
@@ -109,23 +109,6 @@ selected AS (SELECT :seqs AS seqs),
 'completed'::text AS "to", NULL::text AS outcome, NULL::text AS attempt_failure, {ack}.duration_ms,
 NULL::text AS failure, NULL::text AS failure_if_none, NULL::integer AS new_crashes, NULL::text AS dlq_code,
 {ack}.output, {ack}.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
-
--- fragment: precise_clock
--- Reads the store's time once, in milliseconds (`now`) and in microseconds (`now_us`).
-WITH clock AS MATERIALIZED (
-  SELECT us / 1000 AS now, us AS now_us
-  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
-)
-
--- fragment: fence
--- Makes a policy change wait for this statement, and the reverse: it takes a table lock that conflicts with
--- `queue_fence`. No queue has an empty name, so no row is locked and `NOT EXISTS (SELECT FROM fence)` is always true.
-fence AS MATERIALIZED (
-  SELECT 1
-  FROM holdfast.queue_policy AS policy
-  WHERE policy.namespace_id = :ns AND policy.queue = ''
-  FOR KEY SHARE
-)
 
 -- fragment: claim
 -- Step 1: find the queues to claim from (`claimable_queue`), and whether the claim may proceed (`status`).
@@ -180,7 +163,8 @@ unpaused AS MATERIALIZED (
   FROM unnest(:queues) WITH ORDINALITY AS input (queue, i)
   WHERE input.queue NOT IN (SELECT policy.queue FROM policy WHERE policy.paused)
 ),
--- To preserve the queue order, the statement stops at the first queue that needs a separate claim.
+-- To preserve the queue order, the statement stops at the first queue that needs a separate claim. For example, of the
+-- queues a, b (paused), c, d (limited, with jobs) and e, it claims from a and c.
 claimable_queue AS MATERIALIZED (
   SELECT unpaused.queue
   FROM unpaused
@@ -188,6 +172,26 @@ claimable_queue AS MATERIALIZED (
     -- The position is NULL if there is no such queue.
     AND (unpaused.i > (@first_separate_position)) IS NOT TRUE
 ),
+--@include claim_status
+
+-- fragment: has_queued_jobs(queue)
+-- Unlike EXISTS, ORDER BY with LIMIT makes the planner read the intended index.
+(
+  (SELECT job.seq FROM holdfast.job AS job WHERE @is_ready_in({queue}) ORDER BY @claim_order LIMIT 1) IS NOT NULL
+  OR (SELECT job.concurrency_key FROM holdfast.job AS job WHERE @is_parked_in({queue}) ORDER BY 1 LIMIT 1) IS NOT NULL
+)
+
+-- fragment: first_separate_position
+-- The position in `queues` of the first queue that needs a separate claim.
+-- `IS TRUE` prevents a join, which could change the order of the queues.
+SELECT unpaused.i
+FROM unpaused
+WHERE unpaused.queue IN (SELECT policy.queue FROM policy WHERE policy.needs_separate_claim) IS TRUE
+LIMIT 1
+
+-- fragment: claim_status
+-- Defines `status`, one row that says whether other work in the `unpaused` queues must come before the claim.
+--
 -- A sequence is deferred if its first job still has to be released, for example after an enqueue in the application's
 -- transaction. That job counts as due: the caller releases it and claims again (see sequences.sql).
 deferred_queue AS MATERIALIZED (
@@ -217,21 +221,6 @@ status AS MATERIALIZED (
     @dead_rows_read AS dead_rows_before
   FROM clock, next_times
 )
-
--- fragment: has_queued_jobs(queue)
--- Unlike EXISTS, ORDER BY with LIMIT makes the planner read the intended index.
-(
-  (SELECT job.seq FROM holdfast.job AS job WHERE @is_ready_in({queue}) ORDER BY @claim_order LIMIT 1) IS NOT NULL
-  OR (SELECT job.concurrency_key FROM holdfast.job AS job WHERE @is_parked_in({queue}) ORDER BY 1 LIMIT 1) IS NOT NULL
-)
-
--- fragment: first_separate_position
--- The position in `queues` of the first queue that needs a separate claim.
--- `IS TRUE` prevents a join, which could change the order of the queues.
-SELECT unpaused.i
-FROM unpaused
-WHERE unpaused.queue IN (SELECT policy.queue FROM policy WHERE policy.needs_separate_claim) IS TRUE
-LIMIT 1
 
 -- fragment: earliest_time(column, condition)
 -- The lowest value of a column among the matching jobs of the unpaused queues, with one index lookup per queue.
@@ -270,21 +259,13 @@ taken AS NOT MATERIALIZED (
 (type = ANY (:types) OR queue || chr(10) || type = ANY (:types))
 
 -- fragment: lease_selected
--- Leases the jobs in `selected.seqs`, in that order. The lease token is `epoch:worker:nonce.ordinal`. The epoch is the
--- job's fencing number: the time in microseconds, but above the previous epoch even if the clock has gone back.
+-- Leases the jobs in `selected.seqs`, in that order.
 claimed AS (
   UPDATE holdfast.job AS job
   SET
     state = 'running',
     @unpark_job,
-    attempts = job.attempts + 1,
-    worker_id = :worker_id,
-    started_at = clock.now,
-    updated_at = clock.now,
-    lease_expires_at = clock.now + :lease_ms,
-    lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
-    token = greatest(job.lease_epoch + 1, clock.now_us)
-      || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
+    @start_attempt(input.i - 1 + :ordinal)
   FROM clock, unnest((SELECT seqs FROM selected)) WITH ORDINALITY AS input (seq, i)
   WHERE EXISTS (SELECT FROM batch_guard_off)
     AND @unindexed(job.state) = 'queued'
@@ -294,10 +275,16 @@ claimed AS (
     run_at, has_history, concurrency_key, own_key, input.i - 1 + :ordinal AS ordinal
 )
 
--- fragment: dead_rows_read
--- The number of entries of the ready index that this session has read without finding a visible row. The server resets
--- this counter between transactions, so only the difference within one statement is meaningful.
-(
-  pg_stat_get_xact_tuples_returned('holdfast.job_ready'::regclass)
-  - pg_stat_get_xact_tuples_fetched('holdfast.job_ready'::regclass)
-)
+-- fragment: start_attempt(ordinal)
+-- The assignments that count an attempt and lease `job` to the worker. The token is `epoch:worker:nonce.ordinal`.
+attempts = job.attempts + 1,
+worker_id = :worker_id,
+started_at = clock.now,
+updated_at = clock.now,
+lease_expires_at = clock.now + :lease_ms,
+lease_epoch = @next_epoch,
+token = @next_epoch || ':' || :worker_id || ':' || :nonce || '.' || ({ordinal})
+
+-- fragment: next_epoch
+-- The job's fencing number: the time in microseconds, but above the previous epoch even if the clock has gone back.
+greatest(job.lease_epoch + 1, clock.now_us)

@@ -68,6 +68,14 @@ SELECT
   (SELECT member_list FROM new_batch) AS member_list, @claim_padding
 FROM status, picked_total, claim_lock, last_taken
 
+-- fragment: dead_rows_read
+-- The number of entries of the ready index that this session has read without finding a visible row. The server resets
+-- this counter between transactions, so only the difference within one statement is meaningful.
+(
+  pg_stat_get_xact_tuples_returned('holdfast.job_ready'::regclass)
+  - pg_stat_get_xact_tuples_fetched('holdfast.job_ready'::regclass)
+)
+
 -- fragment: should_claim_again
 -- Whether the claim may have left ready jobs behind, so that the worker should claim again at once.
 @has_reached_byte_limit
