@@ -1,4 +1,4 @@
-/** Runs one promise actor as a task of its entity, beside the events of the instance. */
+/** Runs one promise actor as a task of its entity, concurrently with the events of the instance. */
 import type { AnyActorRef, AnyEventObject } from 'xstate'
 import { messageJob } from '../client/entities/message-job.ts'
 import { isHoldfastError } from '../core/errors.ts'
@@ -29,7 +29,7 @@ interface InvocationRun extends Pick<MachineState, 'startedBy'> {
   readonly context: JobContext<unknown>
 }
 
-/** True if the error says nothing about the promise's work. The job then runs again, instead of reaching `onError`. */
+/** True if the error is unrelated to the promise's work. The job then runs again, instead of reaching `onError`. */
 const isInterruption = (error: unknown, { signal }: JobContext<unknown>): boolean =>
   signal.aborted ||
   snoozeScopeOf(error) !== undefined ||

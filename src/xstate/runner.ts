@@ -116,7 +116,7 @@ export class MachineRunner {
 
   /** Waits for asynchronous actions. Rejects if an action or guard has failed, so that the message is retried. */
   async awaitActions(): Promise<void> {
-    // The list can grow meanwhile, because an action can send an event.
+    // The list can grow during the loop, because an action can send an event.
     for (const action of this.#asyncActions)
       for (const result of await action) if (result.status === 'rejected') this.#thrown ??= { error: result.reason }
     divertEvents(this.tree.root, (_source, _target, { type }) =>

@@ -24,8 +24,8 @@ export interface ShutdownOptions {
 export class Shutdown {
   /** One timer for each call to `drain`. The first timer to fire ends the wait for handlers. */
   private readonly deadlineTimers: TimerHandle[] = []
-  /** Resolves the promise that `run` waits for. All deadline timers share it. */
-  private onDeadline: () => void = () => {}
+  /** Ends the wait for handlers. Null before and after that wait. */
+  private endWait: (() => void) | null = null
   /** The result of `run`. Null until the first call to `drain`. */
   private draining: Promise<void> | null = null
 
@@ -37,27 +37,34 @@ export class Shutdown {
    * unacknowledged jobs when their leases expire.
    */
   drain(deadlineMs: number): Promise<void> {
-    const { timers } = this.options
-    const deadlinePassed = new Promise<void>((resolve) => {
-      // Only the first call passes its promise to `run`, so a repeated call must not replace the resolver.
-      this.onDeadline = this.draining === null ? resolve : this.onDeadline
-    })
-    // A shutdown that has started and has no timers is past its wait for handlers, so it needs no new deadline.
-    if (this.draining === null || this.deadlineTimers.length > 0) {
-      this.deadlineTimers.push(timers.set(() => this.onDeadline(), deadlineMs))
-    }
-    this.draining ??= this.run(deadlinePassed)
+    if (this.draining === null) this.draining = this.run(deadlineMs)
+    else this.addDeadline(deadlineMs)
     return this.draining
   }
 
-  private async run(deadlinePassed: Promise<void>): Promise<void> {
-    const { timers, dispatcher, keeper, killGraceMs } = this.options
+  private addDeadline(deadlineMs: number): void {
+    if (this.endWait !== null) this.deadlineTimers.push(this.options.timers.set(this.endWait, deadlineMs))
+  }
+
+  private async run(deadlineMs: number): Promise<void> {
+    const { timers, dispatcher } = this.options
+    const deadlinePassed = new Promise<void>((resolve) => {
+      this.endWait = resolve
+    })
+    this.addDeadline(deadlineMs)
     dispatcher.drain()
     // The dispatcher is quiet when it has no running or buffered job, no pending ack and no call in flight.
-    const becameQuiet = dispatcher.until((current) => current.isQuiet)
-    await Promise.race([becameQuiet, deadlinePassed])
+    await Promise.race([dispatcher.until(({ isQuiet }) => isQuiet), deadlinePassed])
+    this.endWait = null
     for (const timer of this.deadlineTimers.splice(0)) timers.clear(timer)
     if (dispatcher.isQuiet) return
+    await this.abortHandlers()
+    await this.flushAcks()
+  }
+
+  /** Aborts the running handlers, and waits a bounded time for them to end. */
+  private async abortHandlers(): Promise<void> {
+    const { timers, dispatcher, keeper, killGraceMs } = this.options
     this.warnOfLastAttempts()
     for (const actor of keeper.actors) {
       // @guard shutdown-aborts-running-jobs
@@ -65,9 +72,8 @@ export class Shutdown {
     }
     const handlersFinished = dispatcher.until(({ active }) => active === 0)
     // A handler that ignores the abort is terminated after `killGraceMs`, and its thread or process has `lostAfterMs`
-    // to exit. `stopSilenceMs` leaves time for one more reply from the store. The acks are flushed even on a timeout.
+    // to exit. `stopSilenceMs` leaves time for one more reply from the store.
     await succeedsWithin(handlersFinished, killGraceMs + DEFAULTS.lostAfterMs + DEFAULTS.stopSilenceMs, timers)
-    await this.flushAcks()
   }
 
   /** Warns that interrupted last attempts will run again, because returning a job to the queue uses no attempt. */
@@ -86,11 +92,11 @@ export class Shutdown {
   /** Waits until all acks are delivered, or until the store has not replied for `stopSilenceMs`. */
   private async flushAcks(): Promise<void> {
     const { dispatcher, timers } = this.options
-    // `counts.answered` counts the store's replies. A wait without a new reply ends the loop; -1 allows the first wait.
-    for (let repliesSeen = -1; !dispatcher.isQuiet && dispatcher.counts.answered > repliesSeen; ) {
-      repliesSeen = dispatcher.counts.answered
+    while (!dispatcher.isQuiet) {
+      const repliesSeen = dispatcher.counts.answered
       const nextReply = dispatcher.until(({ isQuiet, counts }) => isQuiet || counts.answered > repliesSeen)
       await succeedsWithin(nextReply, DEFAULTS.stopSilenceMs, timers)
+      if (dispatcher.counts.answered === repliesSeen) return
     }
   }
 }

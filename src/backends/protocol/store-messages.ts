@@ -68,7 +68,7 @@ export interface PauseInfo {
 export interface Pause extends PauseInfo {
   /** When the pause began. */
   readonly since: number
-  /** When the pause ends by itself. Absent if it lasts until it is resumed. */
+  /** When the pause ends automatically. Absent if it lasts until it is resumed. */
   readonly until?: number
 }
 
@@ -78,7 +78,7 @@ export interface PauseChange {
   readonly paused?: boolean
   /** Used only with `paused: true`. If absent, no user or reason is recorded. */
   readonly pause?: PauseInfo & {
-    /** The pause ends by itself after this time. */
+    /** The pause ends automatically after this time. */
     readonly forMs?: number
     /** Leaves an existing pause unchanged unless this one ends later. */
     readonly onlyIfLonger?: true

@@ -25,17 +25,18 @@ export function freedQueues<T extends MessageType>(type: T, request: Request<T>,
       return queuesOf((request as Request<'job.ackAndClaim'>).acks)
     case 'lease.reap':
       return queuesOf((request as Request<'lease.reap'>).decisions)
-    case 'job.cancel': {
-      const { ids, force } = request as Request<'job.cancel'>
-      const { outcomes } = reply as Reply<'job.cancel'>
-      // Only a forced cancellation ends a running attempt. Otherwise the attempt ends later, with its ack.
-      return force ? new Set(ids.filter((_, index) => outcomes[index] === 'cancelled').map(queueOf)) : NONE
-    }
+    case 'job.cancel':
+      return queuesFreedByCancel(request as Request<'job.cancel'>, reply as Reply<'job.cancel'>)
     case 'worker.heartbeat':
       return queuesLeftBy(request as Request<'worker.heartbeat'>)
     default:
       return NONE
   }
+}
+
+/** Only a forced cancellation ends a running attempt. Otherwise the attempt ends later, with its ack. */
+function queuesFreedByCancel({ ids, force }: Request<'job.cancel'>, reply: Reply<'job.cancel'>): ReadonlySet<string> {
+  return force ? new Set(ids.filter((_, index) => reply.outcomes[index] === 'cancelled').map(queueOf)) : NONE
 }
 
 /** Returns all queues of the workers whose heartbeat says that they have stopped claiming from their topics. */
@@ -47,9 +48,9 @@ export function queuesLeftBy({ workers }: Request<'worker.heartbeat'>): Readonly
 
 /**
  * Returns the shared topics (those that other workers also claim from) in which a call acknowledged more jobs than it
- * claimed. An ack can unblock the next job of its partition. If the caller did not claim that job, it may be meant for
- * another worker. A call without acks returns no topics, so that workers cannot wake each other forever over a job that
- * none of them can run.
+ * claimed. For example, three acks can unblock the next jobs of three partitions. If the call claimed only two jobs,
+ * the third may need another worker. A call without acks returns no topics, so that workers cannot wake each other
+ * forever over a job that none of them can run.
  */
 export function topicsToHandOver(
   { acks, claims }: Request<'job.ackAndClaim'>,
@@ -68,16 +69,21 @@ export function topicsToHandOver(
  * ack in a queue without limits costs no wake-up.
  */
 export class LimitedQueues {
-  private readonly queues = new Set<string>()
+  private readonly withLimits = new Set<string>()
 
   /** Returns the queues whose idle workers should be woken after this call. */
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
     // Forced cancellations, expired leases and stopping topic workers are rare, so their queues are not filtered.
     if (type !== 'job.ackAndClaim') return [...freedQueues(type, request, reply)]
-    this.track(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
-    const topics = topicsToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
-    if (this.queues.size === 0) return topics
-    return [...topics, ...[...freedQueues(type, request, reply)].filter((queue) => this.queues.has(queue))]
+    return this.freedByAcks(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
+  }
+
+  private freedByAcks(request: Request<'job.ackAndClaim'>, reply: Reply<'job.ackAndClaim'>): readonly string[] {
+    this.track(request, reply)
+    const topics = topicsToHandOver(request, reply)
+    if (this.withLimits.size === 0) return topics
+    const limitedQueues = [...queuesOf(request.acks)].filter((queue) => this.withLimits.has(queue))
+    return [...topics, ...limitedQueues]
   }
 
   /** Records which of the claimed queues have limits now. A result omits `limited` if none of them has any. */
@@ -85,10 +91,10 @@ export class LimitedQueues {
     claims.forEach(({ queues }, index) => {
       const limited = claimResults[index]?.limited
       // The common case: no queue to add, and none to remove.
-      if (limited === undefined && this.queues.size === 0) return
+      if (limited === undefined && this.withLimits.size === 0) return
       for (const queue of queues) {
-        if (limited?.includes(queue) === true) this.queues.add(queue)
-        else this.queues.delete(queue)
+        if (limited?.includes(queue) === true) this.withLimits.add(queue)
+        else this.withLimits.delete(queue)
       }
     })
   }

@@ -48,7 +48,7 @@ export interface EntityRef<State = unknown, Messages = Record<string, unknown>, 
   watch(): StateWatch<State>
   /** Returns one page of the entity's unfinished and retained messages, newest first. */
   messages(options?: MessageListOptions): Promise<JobPage>
-  /** Sends a message that deletes the state and the timers. Earlier messages run first, and later ones start anew. */
+  /** Sends a message that deletes the state and the timers. Earlier messages run first, and later ones start over. */
   delete(): Promise<JobHandle<void>>
 }
 

@@ -31,7 +31,7 @@ interface OutboxContext extends EnqueueContext {
   readonly warn?: Warn
 }
 
-/** The jobs from one queue to another. Each route is relayed by itself, so an unavailable target delays no other. */
+/** The jobs from one queue to another. Each route is relayed separately, so an unavailable target delays no other. */
 interface Route {
   readonly source: string
   readonly target: string

@@ -2,7 +2,11 @@
  * Sets and reads queue policies. A policy is stored in two rows: claims read one, and enqueues read the other. A row
  * is deleted when it is no longer needed, because claims and enqueues are faster without it.
  *
- * A *parked* job is ready to run, but is kept outside the index of ready jobs (see `limited-claim.ts`).
+ * A *parked* job is ready to run, but is kept outside the index of ready jobs. Only the slower *limited claim*
+ * (`limited-claim.ts`) finds parked jobs and applies limits.
+ *
+ * A `Plan` is a generator that yields SQL statements by name, so that both SQL backends can run it. Read `yield*` as
+ * `await`. Rows have 0 and 1 for booleans.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { PolicyChange, QueueLimits, QueuePolicy, QueueUsage, Reply, Request } from '../../protocol/index.ts'
@@ -37,11 +41,19 @@ export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence:
       for (const policyChange of changes) yield* changeQueue(policyChange)
     })
   }
-  // A fair queue must index its existing jobs by key. The client repeats the request until that is done.
+  const isIndexing = yield* indexFairQueues(changes)
+  const reply = yield* readPolicies(usage)
+  return isIndexing ? { ...reply, isIndexing } : reply
+}
+
+/** Indexes a batch of each fair queue's existing jobs by key. Returns true if the client must repeat the request. */
+function* indexFairQueues(changes: readonly PolicyChange[]): Plan<boolean> {
   let isIndexing = false
-  for (const { queue, fair } of changes)
-    if (fair === true && (yield* atomically(() => indexBacklog(queue)))) isIndexing = true
-  return { ...(yield* readPolicies(usage)), ...(isIndexing && { isIndexing }) }
+  for (const { queue } of changes.filter(({ fair }) => fair === true)) {
+    const hasMore = yield* atomically(() => indexBacklog(queue))
+    isIndexing ||= hasMore
+  }
+  return isIndexing
 }
 
 function* readPolicies(usageQueues: readonly string[]): Plan<Reply<'queue.policy'>> {
@@ -69,7 +81,8 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
   const [rateRow] = yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }])
   const before = storedLimits(row, rateRow)
-  const after = { queue, ...(yield* pauseStateAfter(row, requested)), ...applyLimitChange(before, requested) }
+  const pauseState = yield* pauseStateAfter(row, requested)
+  const after = { queue, ...pauseState, ...applyLimitChange(before, requested) }
   yield* saveClaimRow(row, before, after)
   yield* saveEnqueueRow(rateRow, before, after)
   // These two settings decide in which order and when concurrency keys are served, so claims must revisit every key.
@@ -79,11 +92,17 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   if (hasLostLastLimit && !(yield* isAnyParked(queue))) yield* change('throttle_drop', [{ queue }])
 }
 
+/** Returns whether the queue has per-key state or parked jobs, both of which can outlast its last limit. */
+function* hasLimitedClaimState(row: QueueRow | undefined): Plan<boolean> {
+  if (row === undefined) return false
+  if (row.by_key === 1) return true
+  return row.limited === 1 && (yield* isAnyParked(row.queue))
+}
+
 /** Saves the pause and the limits on starting jobs. */
 function* saveClaimRow(row: QueueRow | undefined, before: QueueLimits, after: QueuePolicy): Plan<void> {
   const { queue } = after
-  // The ordinary claim ignores per-key state and parked jobs, both of which can outlast the last limit.
-  const hasClaimState = row?.by_key === 1 || (row?.limited === 1 && (yield* isAnyParked(queue)))
+  const hasClaimState = yield* hasLimitedClaimState(row)
   const needsLimitedClaim = limitsClaims(after) || after.fair === true || hasClaimState
   if (after.paused || needsLimitedClaim) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, storedBucket(row))
@@ -112,6 +131,7 @@ function* pauseStateAfter(
   // An older version pauses without details. Such a pause has no end, so no other pause is longer.
   const keepsOldPause = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
   if (!paused || keepsOldPause) return { paused }
+  // Both reads include the store's time.
   const { now } = row ?? (yield* readKeyStatus(requested.queue))
   const pause = pauseAfter(before, requested, now)
   return { paused, ...(pause !== null && { pause }) }
@@ -127,14 +147,22 @@ export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
 export function* dropUnusedState(index: KeyIndex): Plan<void> {
   const { queue, limits } = index.table
   if (limits.fair === true || limits.ratePerKey !== undefined) return
-  const hasKeys = (yield* keysAfter(queue, '', 1)).length > 0 || (yield* readKeyStatus(queue)).has_hints === 1
-  if (hasKeys) return
+  if (yield* hasKeyState(queue)) return
   index.set({ by_key: 0, is_rescanning: 0 })
   if (index.row.paused === 1 || limitsClaims(limits)) return yield* index.save()
   yield* change('queue_drop', [{ queue }])
-  const rateRows = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
-  const hasEnqueueRate = rateRows.some((row) => row.queue === queue && storedEnqueueRate(row) !== null)
-  if (!hasEnqueueRate) yield* change('throttle_drop', [{ queue }])
+  if (!(yield* hasEnqueueRate(queue))) yield* change('throttle_drop', [{ queue }])
+}
+
+/** Returns true if a concurrency key has stored state, or a hint that an enqueue has parked jobs under it. */
+function* hasKeyState(queue: string): Plan<boolean> {
+  const firstKeys = yield* keysAfter(queue, '', 1)
+  return firstKeys.length > 0 || (yield* readKeyStatus(queue)).has_hints === 1
+}
+
+function* hasEnqueueRate(queue: string): Plan<boolean> {
+  const rows = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
+  return rows.some((row) => row.queue === queue && storedEnqueueRate(row) !== null)
 }
 
 /** Returns true if a job is parked under a key that sorts after `after`. */
