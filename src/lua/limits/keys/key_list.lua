@@ -2,12 +2,12 @@
 -- A key's waiting jobs can be in four places. The last three are groups in `Key.parked`, the jobs that claims have set
 -- aside. Groups sort by a digest (SHA-1), whose first half is the short digest. A label is the group of a job type that
 -- some worker had no handler for.
---
 --   place                    digest                          counted by
 --   the front of the queue                                   `count_unparked`
 --   the key's own group      of the key                      `count_parked`
 --   a label                  of the type                     `count_parked_by_type`
 --   a label in a fair queue  short, of the type and the key  `count_parked`
+-- The script counts all four, within the bounds below.
 --
 --! keys: meta definitions fifo ready leases concurrency_keys parked key_state key_settings
 --! args:
