@@ -44,7 +44,7 @@ const WORKER_PROCESSES = ['processes', 'scale', 'shared-queue']
 export const STORES = {
   memory: OURS,
   sqlite: [...OURS, ...LIVE_OUTPUT, 'transactional'],
-  redis: [...OURS, ...LIVE_OUTPUT, 'idle', ...WORKER_PROCESSES],
+  redis: [...OURS, ...LIVE_OUTPUT, 'idle', 'machine', 'waiting-machines', ...WORKER_PROCESSES],
   postgres: [...OURS, ...LIVE_OUTPUT, ...WORKER_PROCESSES, 'transactional', 'steady', 'held-xmin', 'notify'],
 }
 

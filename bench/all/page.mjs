@@ -50,6 +50,8 @@ const ALSO = {
   },
   'blocked-keys': { p50: 'p50 # ms' },
   'long-entity': { rate: '# messages/s' },
+  machine: { sameClient: "worker's client # ms", backToBack: 'without pauses # ms' },
+  'waiting-machines': { cpu: '# ms of CPU/s', cpuOfNone: '# without machines' },
   'thread-batch': { speedup: '# × single jobs' },
   ordered: { ofUnordered: '# × unordered', one: 'one partition #' },
   flow: { added: 'enqueued #', worked: 'processed #', startMs: 'start # ms' },

@@ -46,6 +46,8 @@ const ROWS = {
     ['sequence/kept', '--keep 7d', '--jobs 30000', SEQUENCES_OF_PLAIN],
     ['blocked-keys', '', ONCE, FLAT_COST],
     ['long-entity', ONCE, '--jobs 10000', FLAT_COST],
+    ['machine', '', '--jobs 50 --runs 1', { under: 10 }],
+    ['waiting-machines', '', '--jobs 10000 --seconds 5', FLAT_COST],
     ['flow', '--peer bullmq', '--jobs 2000', { ratio: 3 }],
     ['schedules', '', '--seconds 4'],
     ['stream', '', '--jobs 30000', { rate: 100_000, least: { consume: 100_000, consumeOfBare: 0.7 } }],

@@ -1,5 +1,7 @@
 /** Rehearses one message of an entity as an ordinary job, and reports the changes instead of storing them. */
+
 import { decodeValue } from '../backends/codec.ts'
+import { HoldfastError } from '../core/errors.ts'
 import { LIMITS, parseInteger, refuseUnknown } from '../core/options/config.ts'
 import { type AnyEntity, type EntityKey, parseEntityKey, parseMessageType, schemaOf } from '../definitions/entity.ts'
 import type { InlineHandler } from '../definitions/handler.ts'
@@ -53,6 +55,11 @@ export async function messageAsJob(
   given: RehearsedMessage,
   middleware: readonly Middleware[],
 ): Promise<RehearsedJob> {
+  if ('machine' in entity)
+    throw new HoldfastError(
+      'UNSUPPORTED',
+      `rehearse() cannot run the machine '${entity.name}'. Use testMachine() from holdfast/xstate`,
+    )
   refuseUnknown(given, FIELDS, 'input')
   const payloadBytesMax = LIMITS.payloadBytes
   const delivery: Delivery = {

@@ -12,9 +12,9 @@ import {
   toObserver,
 } from 'xstate'
 import type { Holdfast } from '../client/client.ts'
-import { clientInternals } from '../client/client-internals.ts'
 import { type EntityRef, failInTransaction } from '../client/entities/entity-client.ts'
 import type { SendOptions } from '../client/entities/message-job.ts'
+import type { InternalWatch, WatchServices } from '../client/entities/state-watch.ts'
 import type { JobHandle } from '../client/jobs/job-handle.ts'
 import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
@@ -23,11 +23,12 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { type EntityKey, parseFunction } from '../definitions/entity.ts'
 import { MACHINE_MESSAGES, type MachineState } from '../entities/machine-state.ts'
 import type { Transaction } from '../transactions/caller-transaction.ts'
-import type { Engine } from '../worker/engine.ts'
 import { ActorTree } from './actor-tree.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import type { EventResult } from './handler.ts'
 import { Inspection } from './inspect.ts'
+import { FirstReads, lastStepOf, SendBarrier } from './send-order.ts'
+import { findSkippedMatch } from './skipped-states.ts'
 import { readInstance } from './snapshot.ts'
 import { type DurableSubscription, EmittedCursor, follow, type StateListener } from './subscription.ts'
 
@@ -63,7 +64,8 @@ export interface DurableActor<Machine extends AnyStateMachine = AnyStateMachine>
   getSnapshot(): Promise<SnapshotFrom<Machine> | undefined>
   /**
    * Returns the current or a later snapshot that satisfies `predicate`. Rejects with RESULT_TIMEOUT, or with
-   * INVALID_STATE if the instance finishes, fails or is deleted first.
+   * INVALID_STATE if the instance finishes, fails or is deleted first. The wait begins after the events that were sent
+   * through this reference, except in a transaction. It can skip a short-lived snapshot, like `subscribe`.
    */
   waitFor(
     predicate: (snapshot: SnapshotFrom<Machine>) => boolean,
@@ -97,14 +99,20 @@ export function durableActor<Machine extends AnyStateMachine>(
   definition: MachineDefinition<Machine>,
   key: EntityKey,
 ): DurableActor<Machine> {
-  const { engine } = clientInternals(hf)
+  if (typeof hf?.entity !== 'function')
+    throw invalidArgument('hf', `expected the client from await connect(); got ${show(hf)}`)
   const parsed = requireMachineDefinition(definition)
-  return new ActorClient(engine, parsed, hf.entity(parsed, key) as Ref) as unknown as DurableActor<Machine>
+  return new ActorClient(parsed, hf.entity(parsed, key) as Ref) as unknown as DurableActor<Machine>
 }
 
 type Ref = EntityRef<unknown, Record<string, unknown>, Record<string, EventResult>>
 type Message = readonly [type: string, value: unknown]
 type Sent = Promise<JobHandle<EventResult>>
+
+interface StateObserver extends Omit<Observer<AnyMachineSnapshot>, 'next'> {
+  /** `seenStep` is the last step of the previous state that the subscription has read. */
+  next(snapshot: AnyMachineSnapshot, state: MachineState, seenStep: number): unknown
+}
 
 const WAIT_OPTIONS = new Set(['timeout', 'signal'])
 
@@ -121,15 +129,17 @@ export function parseEvent(event: unknown): Message {
 
 class ActorClient {
   readonly key: string
-  readonly #engine: Engine
+  readonly #engine: WatchServices
   readonly #definition: MachineDefinition
   readonly #ref: Ref
-  /** A send waits for the first read of earlier subscriptions, so that they cannot miss its effects. */
-  #subscribing: Promise<unknown> | null = null
+  readonly #firstReads: FirstReads
+  /** The latest message that was stored through this reference. Never rejects. */
+  #lastSent: Promise<JobHandle<unknown> | null> | null = null
 
-  constructor(engine: Engine, definition: MachineDefinition, ref: Ref) {
+  constructor(definition: MachineDefinition, ref: Ref) {
     this.key = ref.key
-    this.#engine = engine
+    this.#engine = (ref.watch() as InternalWatch).services
+    this.#firstReads = new FirstReads(this.#engine, `${definition.name}/${ref.key}`)
     this.#definition = definition
     this.#ref = ref
   }
@@ -141,24 +151,37 @@ class ActorClient {
   readonly sendTx = (transaction: Transaction, event: unknown, options?: SendOptions): Sent =>
     this.#sendTx(transaction, () => parseEvent(event), options)
 
-  async delete(): Promise<JobHandle<void>> {
-    if (this.#subscribing !== null) await this.#subscribing
-    return this.#ref.delete()
+  delete(): Promise<JobHandle<void>> {
+    return this.#inOrder(() => this.#ref.delete())
   }
 
   async getSnapshot(): Promise<AnyMachineSnapshot | undefined> {
-    const state = (await this.#ref.state()) as MachineState | undefined
+    const state = await this.#readState()
     return state && this.#snapshotOf(state)
   }
 
   subscribe(given: Observer<AnyMachineSnapshot> | ((snapshot: AnyMachineSnapshot) => void)): DurableSubscription {
-    const { next, complete, error = this.#logError } = toObserver(given)
-    let hasExisted = false
-    const subscription = this.#follow(async (state, isActive) => {
-      hasExisted ||= state !== undefined
-      const snapshot = state && (await this.#snapshotOf(state))
-      if (snapshot !== undefined && isActive()) await next?.(snapshot)
-      if (!hasExisted || snapshot?.status === 'active' || !isActive()) return
+    const observer = toObserver(given)
+    return this.#observe({ ...observer, next: (snapshot) => observer.next?.(snapshot) }, null)
+  }
+
+  #observe(
+    { next, complete, error = this.#logError }: StateObserver,
+    barrier: SendBarrier | null,
+  ): DurableSubscription {
+    let startedBy: string | undefined
+    let lastStep = Number.POSITIVE_INFINITY
+    const subscription = this.#follow(async (stored, isActive, writtenBy) => {
+      const seenStep = lastStep
+      lastStep = lastStepOf(stored)
+      // A state that does not fit is reported first, because it also blocks the message that the barrier waits for.
+      const restored = stored && (await this.#snapshotOf(stored))
+      if (stored !== undefined && (await barrier?.isOutdated(stored, writtenBy))) return
+      startedBy ??= stored?.startedBy
+      // The instance may have been deleted and started again between two polls.
+      const snapshot = stored?.startedBy === startedBy ? restored : undefined
+      if (stored !== undefined && snapshot !== undefined && isActive()) await next(snapshot, stored, seenStep)
+      if (startedBy === undefined || snapshot?.status === 'active' || !isActive()) return
       if (snapshot?.status === 'error')
         throw this.#ended(`failed: ${toFailure(snapshot.error).message}`, snapshot.error)
       complete?.()
@@ -202,17 +225,20 @@ class ActorClient {
     const timeoutMs = timeout === Number.POSITIVE_INFINITY ? null : parseDuration(timeout, 'timeout')
     signal?.throwIfAborted()
     const { timers } = this.#engine
-    const cleanups: (() => void)[] = []
-    let position = 'no worker has started it'
+    const finished = new AbortController()
+    const barrier = new SendBarrier(this.#lastSent, () => this.#readState(), finished.signal)
+    const cleanups = [(): void => finished.abort()]
+    let position = this.#lastSent === null ? 'no worker has started it' : 'its latest event has not been handled'
     return new Promise<AnyMachineSnapshot>((resolve, reject) => {
-      const next = (snapshot: AnyMachineSnapshot): void => {
+      const next: StateObserver['next'] = (snapshot, state, seenStep) => {
         position = `its last state is ${JSON.stringify(snapshot.value)}`
         if (predicate(snapshot)) resolve(snapshot)
+        else this.#warnOfSkipped(findSkippedMatch(state, seenStep, snapshot, predicate))
       }
       const complete = (): void => reject(this.#ended(`finished or was deleted before it matched; ${position}`))
       const onAbort = (): void => reject(signal?.reason)
       signal?.addEventListener('abort', onAbort)
-      cleanups.push(this.subscribe({ next, complete, error: reject }).unsubscribe, () =>
+      cleanups.push(this.#observe({ next, complete, error: reject }, barrier).unsubscribe, () =>
         signal?.removeEventListener('abort', onAbort),
       )
       if (timeoutMs === null) return
@@ -223,6 +249,16 @@ class ActorClient {
     }).finally(() => {
       for (const cleanup of cleanups) cleanup()
     })
+  }
+
+  #warnOfSkipped(value: unknown): void {
+    if (value === undefined) return
+    const problem = `${this.#name} left the state ${JSON.stringify(value)} before waitFor could read it, so the wait continues. Accept the later states in the predicate, or use emit and on()`
+    this.#engine.warn({ code: 'SNAPSHOT_SKIPPED' }, problem)
+  }
+
+  #readState(): Promise<MachineState | undefined> {
+    return this.#ref.state() as Promise<MachineState | undefined>
   }
 
   get #name(): string {
@@ -244,8 +280,8 @@ class ActorClient {
   }
 
   #follow(listener: StateListener, onError: (error: unknown) => void): DurableSubscription {
-    const subscription = follow(this.#ref.watch(), listener, onError)
-    this.#subscribing = Promise.all([this.#subscribing, subscription.ready]).then(() => undefined)
+    const subscription = follow(this.#ref.watch() as InternalWatch, listener, onError)
+    this.#firstReads.add(subscription.ready)
     return subscription
   }
 
@@ -255,8 +291,15 @@ class ActorClient {
 
   async #send(message: Message, options: SendOptions | undefined): Sent {
     const marked = this.#mark(message)
-    if (this.#subscribing !== null) await this.#subscribing
-    return this.#ref.send(...marked, options)
+    return this.#inOrder(() => this.#ref.send(...marked, options))
+  }
+
+  #inOrder<Result>(send: () => Promise<JobHandle<Result>>): Promise<JobHandle<Result>> {
+    const sent = this.#firstReads.pending?.then(send) ?? send()
+    const previous = this.#lastSent
+    this.#lastSent = sent.catch(() => previous)
+    // A new promise, so that a failure that the caller ignores is still reported as unhandled.
+    return sent.then()
   }
 
   #sendTx(transaction: Transaction, parse: () => Message, options: SendOptions | undefined): Sent {

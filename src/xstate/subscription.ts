@@ -1,7 +1,8 @@
 /** Follows the stored states of one instance, for `subscribe`, `on` and `waitFor`. */
 import type { Subscription } from 'xstate'
-import type { StateWatch } from '../client/entities/state-watch.ts'
+import type { InternalWatch } from '../client/entities/state-watch.ts'
 import { HoldfastError } from '../core/errors.ts'
+import type { JobId } from '../core/job.ts'
 import type { EmittedEvent, MachineState } from '../entities/machine-state.ts'
 
 /** A subscription to a durable actor. */
@@ -11,11 +12,15 @@ export interface DurableSubscription extends Subscription {
 }
 
 /** `state` is undefined while the instance does not exist. The listener must check `isActive` after each `await`. */
-export type StateListener = (state: MachineState | undefined, isActive: () => boolean) => Promise<void>
+export type StateListener = (
+  state: MachineState | undefined,
+  isActive: () => boolean,
+  writtenBy?: JobId,
+) => Promise<void>
 
 /** An error of the watch or of the listener ends the subscription. */
 export function follow(
-  watch: StateWatch,
+  watch: InternalWatch,
   listener: StateListener,
   onError: (error: unknown) => void,
 ): DurableSubscription {
@@ -23,7 +28,7 @@ export function follow(
   const first = watch.next()
   const deliverAll = async (): Promise<void> => {
     for (let read = await first; read.done !== true; read = await watch.next())
-      await listener(read.value as MachineState | undefined, () => isActive)
+      await listener(read.value as MachineState | undefined, () => isActive, watch.writtenBy)
   }
   const unsubscribe = (): void => {
     isActive = false

@@ -5,6 +5,8 @@
 import type { RecordListener, WriteObserver, WrittenEntity } from '../../actors/entities/entity-service.ts'
 import { isSamePayload } from '../../backends/codec.ts'
 import type { EntityAddress, EntityQuery } from '../../backends/protocol/index.ts'
+import type { JobId } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
 import { parseHeader } from '../../entities/header.ts'
@@ -33,6 +35,17 @@ export interface StateWatch<State = unknown> extends AsyncIterableIterator<State
   [Symbol.asyncIterator](): StateWatch<State>
 }
 
+export interface WatchServices extends PollContext {
+  readonly warn: Warn
+}
+
+/** The members of a watch that durable actors need. They reach them through any wrapper around the client. */
+export interface InternalWatch extends StateWatch {
+  readonly services: WatchServices
+  /** The job that stored the state that `next()` has returned last. */
+  readonly writtenBy: JobId | undefined
+}
+
 export const stateOf = async (entity: AnyEntity, record: WrittenEntity | null): Promise<unknown> =>
   record === null || record.state === NO_STATE
     ? undefined
@@ -41,13 +54,14 @@ export const stateOf = async (entity: AnyEntity, record: WrittenEntity | null): 
 /** Starts with the queue, like a job id, which is how the poller finds the notifications for a watch. */
 const watchId = ({ queue, name, key }: EntityAddress): string => `${queue}/${name}/${key}`
 
-class Watch implements StateWatch, Subscriber {
+class Watch implements InternalWatch, Subscriber {
   readonly id: string
   /** Polling continues while the application processes a state. */
   readonly isWaiting = true
   backoffMs = BACKOFF_FIRST_MS
   dueAt = 0
   query: EntityQuery
+  writtenBy: JobId | undefined
   #phase: 'new' | 'open' | 'ended' = 'new'
   #error: unknown = null
   /** Undefined until the first record has arrived. */
@@ -57,6 +71,7 @@ class Watch implements StateWatch, Subscriber {
   readonly #waitingCalls: (() => void)[] = []
 
   constructor(
+    readonly services: WatchServices,
     private readonly poller: JobPoller<Watch>,
     private readonly entity: AnyEntity,
     private readonly address: EntityAddress,
@@ -101,7 +116,9 @@ class Watch implements StateWatch, Subscriber {
     try {
       if (this.#error !== null) throw this.#error
       if (this.#phase === 'ended') return { done: true, value: undefined }
-      return { done: false, value: await stateOf(this.entity, this.#unread.shift() ?? null) }
+      const record = this.#unread.shift() ?? null
+      this.writtenBy = record?.writtenBy
+      return { done: false, value: await stateOf(this.entity, record) }
     } catch (error) {
       // A `for await` loop does not call `return()` after a rejection.
       this.#end(null)
@@ -137,12 +154,12 @@ class Watch implements StateWatch, Subscriber {
 export class StateWatches implements WriteObserver {
   readonly #poller: JobPoller<Watch>
 
-  constructor(private readonly context: PollContext) {
+  constructor(private readonly context: WatchServices) {
     this.#poller = new JobPoller(context, { ...POLL_LIMITS, read: (due) => this.#poll(due) })
   }
 
   open(entity: AnyEntity, key: string): StateWatch {
-    return new Watch(this.#poller, entity, { queue: entity.job.queue, name: entity.name, key })
+    return new Watch(this.context, this.#poller, entity, { queue: entity.job.queue, name: entity.name, key })
   }
 
   expectWrite(address: EntityAddress): readonly RecordListener[] {
