@@ -10,7 +10,7 @@
 import type { MessagePort } from 'node:worker_threads'
 import type { AbortReason, RunMessage } from '../src/actors/pool/run-message.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
-import type { Failure, RetryPolicy } from '../src/core/job.ts'
+import type { EntityMessage, Failure, RetryPolicy } from '../src/core/job.ts'
 import type { FailureHooks } from '../src/core/origin.ts'
 import type { Interest } from '../src/core/steps/awaited.ts'
 import type { InvokeMethod, InvokeSettings } from '../src/core/steps/invoke-arguments.ts'
@@ -95,6 +95,8 @@ export interface ThreadContract {
   readonly maxCrashes: number
   readonly keepResultMs: number | null
   readonly hooks?: FailureHooks
+  /** Set on an event that a promise sends to its machine. */
+  readonly entityMessage?: EntityMessage
 }
 
 /**

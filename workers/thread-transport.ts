@@ -177,8 +177,8 @@ async function validateAsClient(job: JobContract | string, input: unknown, optio
   })
 }
 
-function plainDefinition(job: JobContract): ThreadContract {
-  const { queue, topic, timeoutMs, maxCrashes, keepResultMs, retry, hooks } = job
+function plainDefinition(job: JobContract & Pick<ThreadContract, 'entityMessage'>): ThreadContract {
+  const { queue, topic, timeoutMs, maxCrashes, keepResultMs, retry, hooks, entityMessage } = job
   const policy = typeof retry === 'function' ? null : retry
   return {
     queue,
@@ -188,6 +188,7 @@ function plainDefinition(job: JobContract): ThreadContract {
     retry: policy,
     ...(topic !== undefined && { topic }),
     ...(hooks && { hooks }),
+    ...(entityMessage && { entityMessage }),
   }
 }
 
