@@ -49,7 +49,7 @@ export interface StoredChild {
   systemId?: string
   /** True if the parent receives each snapshot of the actor. */
   syncSnapshot?: boolean
-  /** True if a later child has taken the actor's key. XState keeps such an actor running. */
+  /** True if a later child has taken the actor's key, or if the actor has stopped and only a reference remains. */
   isUnlisted?: boolean
 }
 
@@ -72,6 +72,8 @@ export interface MachineActor {
   readonly number: number
   /** The ids of its active states, including their ancestors below the root state. */
   readonly states: readonly string[]
+  /** The indexes of `states` in the order in which they were entered. */
+  readonly entryOrder?: readonly number[]
   readonly afters: readonly Declaration[]
   readonly invokes: readonly Declaration[]
 }

@@ -16,8 +16,17 @@ import { HoldfastError } from '../core/errors.ts'
 import { type MachineState, ROOT_ACTOR, type StoredChild, type StoredSnapshot } from '../entities/machine-state.ts'
 import { mismatchError } from '../entities/state.ts'
 import type { MachineDefinition } from './definition.ts'
-import { childOptionsOf, creationOptionsOf, detachPromise, isRunning, logicOf, parentOf, setId } from './internals.ts'
-import { actorsOf, isMachine, kindOf, unsupportedActor } from './structure.ts'
+import {
+  childOptionsOf,
+  creationOptionsOf,
+  detachPromise,
+  isRunning,
+  logicOf,
+  orderActiveNodes,
+  parentOf,
+  setId,
+} from './internals.ts'
+import { actorsOf, findLogic, isMachine, kindOf, statesOf, unsupportedActor } from './structure.ts'
 import { type ActorNumbers, ValueMarkers } from './values.ts'
 
 export interface TreeOptions {
@@ -81,10 +90,15 @@ export class ActorTree implements ActorNumbers {
   }
 
   /** Creates the actors of a stored instance, without starting them. Throws ENTITY_MISMATCH. */
-  restore({ snapshot, lastNumber }: MachineState): void {
+  restore({ snapshot, lastNumber, machines }: MachineState): void {
     this.lastNumber = lastNumber
     this.#createRoot({ snapshot: this.#toRestorable(this.definition.machine, snapshot) })
     for (const actor of [...this.#actors.values()]) this.#restoreValues(actor)
+    for (const { number, states, entryOrder = [] } of machines) {
+      const actor = this.find(number)
+      const ids = entryOrder.map((index) => states[index])
+      if (actor !== undefined && isMachine(logicOf(actor))) orderActiveNodes(actor.getSnapshot(), ids)
+    }
   }
 
   /** Returns the actors that can still receive events, parents first. */
@@ -93,14 +107,25 @@ export class ActorTree implements ActorNumbers {
     return [from, ...(this.#childrenByParent.get(from) ?? []).flatMap((child) => this.running(child))]
   }
 
-  persist(actor: AnyActorRef = this.root): StoredSnapshot {
+  /** A stopped actor is included while a reference to it remains, because the machine can still read its snapshot. */
+  persist(actor: AnyActorRef = this.root, included = new Set<AnyActorRef>()): StoredSnapshot {
+    this.values.references.clear()
+    const snapshot = this.#persistActor(actor, included)
+    const { size } = included
+    for (const reference of this.values.references)
+      for (let each: AnyActorRef | undefined = reference; each !== undefined; each = parentOf(each)) included.add(each)
+    return included.size === size ? snapshot : this.persist(actor, included)
+  }
+
+  #persistActor(actor: AnyActorRef, included: Set<AnyActorRef>): StoredSnapshot {
+    included.add(actor)
     if (!isMachine(logicOf(actor))) return this.values.mark(withoutUndefined(actor.getPersistedSnapshot())) as never
     const { status, value, context, output, error, historyValue }: AnyMachineSnapshot = actor.getSnapshot()
     const history = Object.entries<readonly AnyStateNode[]>(historyValue)
     return {
       ...this.values.mark(withoutUndefined({ status, value, context, output, error })),
       historyValue: Object.fromEntries(history.map(([key, states]) => [key, states.map(({ id }) => ({ id }))])),
-      children: this.#persistChildren(actor),
+      children: this.#persistChildren(actor, included),
     }
   }
 
@@ -108,8 +133,11 @@ export class ActorTree implements ActorNumbers {
   sourceOf(child: AnyActorRef): string {
     if (typeof child.src === 'string') return child.src
     const machine = logicOf(parentOf(child) as AnyActorRef) as AnyStateMachine
-    for (const [name, logic] of actorsOf(machine)) if (logic === child.src) return name
-    const problem = `the machine '${machine.id}' spawned the actor '${child.id}' from a logic without a name, so another worker could not restore it. Add the logic to the actors of setup()`
+    const root = this.definition.machine
+    // The names in `setup()` come first, and stay the same when a state is renamed.
+    for (const name of [...actorsOf(machine).keys(), ...actorsOf(root).keys()])
+      if (findLogic(root, machine, name) === child.src) return name
+    const problem = `the machine '${machine.id}' spawned the actor '${child.id}' from a logic without a name, so another worker could not restore it. Add the logic to the actors of setup(), or pass machine.provide({ actors }) to defineMachine()`
     throw new HoldfastError('UNSUPPORTED', problem, { details: { actor: child.id } })
   }
 
@@ -144,12 +172,17 @@ export class ActorTree implements ActorNumbers {
   #toRestorable(logic: AnyActorLogic, stored: StoredSnapshot): object {
     if (!isMachine(logic)) return { ...stored }
     const children = Object.entries(stored.children).map(([key, child]) => {
-      const childLogic = actorsOf(logic).get(child.src) ?? INERT_LOGIC
+      const childLogic = findLogic(this.definition.machine, logic, child.src) ?? INERT_LOGIC
       const snapshot = this.#toRestorable(childLogic, child.snapshot)
       this.#restoring.set(snapshot, child)
       return [key, { ...child, snapshot, src: childLogic }]
     })
-    return { ...stored, children: Object.fromEntries(children) }
+    // Given an id, XState would forget a state whose custom id contains a dot.
+    const history = Object.entries(stored.historyValue).map(([key, states]) => [
+      key,
+      states.flatMap(({ id }) => statesOf(logic).get(id) ?? []),
+    ])
+    return { ...stored, children: Object.fromEntries(children), historyValue: Object.fromEntries(history) }
   }
 
   /** A reference can point to any actor, so this runs after all of them exist. */
@@ -172,18 +205,20 @@ export class ActorTree implements ActorNumbers {
     for (const child of this.#childrenByParent.get(actor) ?? []) this.resume(child)
   }
 
-  #persistChildren(parent: AnyActorRef): StoredSnapshot['children'] {
+  #persistChildren(parent: AnyActorRef, included: Set<AnyActorRef>): StoredSnapshot['children'] {
     const listed = Object.entries<AnyActorRef>(parent.getSnapshot().children)
     const keys = new Map(listed.map(([key, child]) => [child, key]))
-    const unlisted = (this.#childrenByParent.get(parent) ?? []).filter((child) => !keys.has(child) && isRunning(child))
+    const unlisted = (this.#childrenByParent.get(parent) ?? []).filter(
+      (child) => !keys.has(child) && (isRunning(child) || included.has(child)),
+    )
     const entries = [...keys.keys(), ...unlisted].map((child): [string, StoredChild] => {
       const number = this.numberOf(child)
       const key = keys.get(child) ?? unlistedKey(number)
       const identity = { ...(key !== child.id && { id: child.id }), ...(!keys.has(child) && { isUnlisted: true }) }
-      return [
-        key,
-        { number, src: this.sourceOf(child), snapshot: this.persist(child), ...identity, ...childOptionsOf(child) },
-      ]
+      const snapshot = this.#persistActor(child, included)
+      // XState does not change the status of a stopped reducer, or of an actor that is stopped before it starts.
+      if (snapshot.status === 'active' && isRunning(parent) && !isRunning(child)) snapshot.status = 'stopped'
+      return [key, { number, src: this.sourceOf(child), snapshot, ...identity, ...childOptionsOf(child) }]
     })
     return Object.fromEntries(entries)
   }

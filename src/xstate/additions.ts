@@ -1,6 +1,7 @@
 /** Starts the timers and invocations that a deployment has added to the active states of an instance. */
 import { type AnyActorLogic, type AnyActorRef, type AnyMachineSnapshot, createActor } from 'xstate'
-import type { Scheduler } from './internals.ts'
+import type { ActorTree } from './actor-tree.ts'
+import { isRunning, parentOf, type Scheduler } from './internals.ts'
 import type { Addition } from './migration.ts'
 import { actorsOf, statesOf } from './structure.ts'
 
@@ -17,8 +18,19 @@ const missingEvent = ({ kind, state }: Addition): object =>
     },
   )
 
+export function startAdditions(additions: readonly Addition[], tree: ActorTree, scheduler: Scheduler): void {
+  const children = additions.flatMap(
+    (each) => createAddition(each, tree.find(each.actor) as AnyActorRef, scheduler) ?? [],
+  )
+  for (const child of children) {
+    // An earlier child may have made the parent leave the state.
+    const parent = parentOf(child) as AnyActorRef
+    if (isRunning(parent) && parent.getSnapshot().children[child.id] === child) child.start()
+  }
+}
+
 /** Returns a new child, which the caller must start, or null for a timer. */
-export function createAddition(addition: Addition, self: AnyActorRef, scheduler: Scheduler): AnyActorRef | null {
+function createAddition(addition: Addition, self: AnyActorRef, scheduler: Scheduler): AnyActorRef | null {
   const { id, state, subject } = addition
   const { machine, context, children }: AnyMachineSnapshot = self.getSnapshot()
   const evaluate = (value: unknown): unknown =>

@@ -49,8 +49,14 @@ export function defineMachine(name: string, machine: unknown, options: MachineOp
     throw invalidArgument('machine', `expected a machine from createMachine() of XState 5; got ${show(machine)}`)
   refuseUnknown(options, MACHINE_OPTIONS, `defineMachine('${name}')`)
   const { migrate, errors = [], ...entityOptions } = options
-  if (!Array.isArray(errors) || !errors.every((each) => typeof each === 'function'))
+  if (!Array.isArray(errors) || !errors.every((each) => typeof each === 'function' && each.prototype !== undefined))
     throw invalidArgument('errors', `expected an array of error classes; got ${show(errors)}`)
+  const ambiguous = errors.find((each) => errors.some((other) => other !== each && other.name === each.name))
+  if (ambiguous !== undefined)
+    throw invalidArgument(
+      'errors',
+      `two classes are named ${show(ambiguous.name)}, and only the name is stored. Rename one`,
+    )
   return Object.freeze({
     // The state records its own version, and `fitState` converts it.
     ...defineEntity<unknown, never>(name, { ...entityOptions, initial: () => null, migrate: (state) => state }),

@@ -5,3 +5,4 @@ export { type DurableActor, durableActor, type SnapshotWaitOptions } from './dur
 export { type EventResult, handleMachine } from './handler.ts'
 export { fromJob, jobContext } from './job-context.ts'
 export type { DurableSubscription } from './subscription.ts'
+export { type MachineTest, type SavedInstance, type TestMachineOptions, testMachine } from './test-machine.ts'

@@ -48,9 +48,19 @@ export const isRunning = (actor: AnyActorRef): boolean => privateOf(actor)._proc
 export const creationOptionsOf = (actor: AnyActorRef): PrivateActor['options'] => privateOf(actor).options
 export const activeNodesOf = (snapshot: AnyMachineSnapshot): readonly AnyStateNode[] => snapshot._nodes
 
+/** XState tries the `always` transitions of parallel regions in this order, which its own persistence loses. */
+export function orderActiveNodes(snapshot: AnyMachineSnapshot, ids: readonly (string | undefined)[]): void {
+  snapshot._nodes.sort((left, right) => ids.indexOf(left.id) - ids.indexOf(right.id))
+}
+
+/** For its initial event, a machine selects no transition except `always`. */
+export const takeAlwaysTransitions = (actor: AnyActorRef): void => actor.send({ type: 'xstate.init' })
+
 export function childOptionsOf(actor: AnyActorRef): { systemId?: string; syncSnapshot?: boolean } {
   const { systemId, _syncSnapshot: syncSnapshot } = privateOf(actor)
-  return { ...(systemId !== undefined && { systemId }), ...(syncSnapshot === true && { syncSnapshot }) }
+  // Another actor may have taken the name of a finished actor.
+  const isRegistered = systemId !== undefined && actor.system.get(systemId) === actor
+  return { ...(isRegistered && { systemId }), ...(syncSnapshot === true && { syncSnapshot }) }
 }
 
 export function setId(actor: AnyActorRef, id: string): void {
@@ -94,6 +104,7 @@ export const transitionsOf = (step: InspectionEvent & { type: '@xstate.microstep
 
 /** XState does not label its kinds of logic, but only a promise finishes on this event. */
 export function isPromiseLogic(logic: AnyActorLogic): boolean {
+  if (typeof logic.config !== 'function') return false
   try {
     return logic.transition({ status: 'active' }, { type: RESOLVE_EVENT }, {} as never).status === 'done'
   } catch {
@@ -106,8 +117,8 @@ export function detachPromise(actor: AnyActorRef): void {
   privateOf(actor).logic = { ...logicOf(actor), start: () => undefined }
 }
 
-export function callPromise(self: AnyActorRef, signal: AbortSignal): unknown {
-  const run = logicOf(self).config as (args: object) => unknown
+export function callPromise(self: AnyActorRef, signal: AbortSignal, logic: AnyActorLogic = logicOf(self)): unknown {
+  const run = logic.config as (args: object) => unknown
   // Only the listeners of the promise actor itself would receive its emitted events, and a stored actor has none.
   return run({ input: self.getSnapshot().input, self, system: self.system, signal, emit: () => undefined })
 }

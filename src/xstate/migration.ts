@@ -17,7 +17,18 @@ import {
 import { mismatchError } from '../entities/state.ts'
 import type { MachineDefinition } from './definition.ts'
 import { activeNodesOf } from './internals.ts'
-import { actorsOf, aftersOf, invokesOf, isGeneratedName, isMachine, statesOf } from './structure.ts'
+import { type Comparison, pair } from './pairing.ts'
+import {
+  actorsOf,
+  aftersOf,
+  findLogic,
+  invokesOf,
+  isGeneratedName,
+  isMachine,
+  resolveValue,
+  statesOf,
+} from './structure.ts'
+import { numberedName } from './timers.ts'
 
 /** An `after` or `invoke` that an active state did not have when the instance was stored. */
 export interface Addition extends Declaration {
@@ -28,16 +39,18 @@ export interface Addition extends Declaration {
 export interface FittedState {
   readonly state: MachineState
   readonly additions: readonly Addition[]
+  /** The numbers of the machines that have a newly active state with an `always` transition. */
+  readonly movedActors: readonly number[]
 }
 
 /** Rejects with ENTITY_MISMATCH if the snapshot does not fit, even after `migrate`. */
 export async function fitState(definition: MachineDefinition, state: MachineState): Promise<FittedState> {
-  const { machine, migrateSnapshot: migrate, version } = definition
+  const { migrateSnapshot: migrate, version } = definition
   if (!Array.isArray(state?.machines))
     throw mismatchError(definition, 'is a machine, but a plain entity stored this state. Give the machine another name')
   if (migrate === null || state.version === version) {
     try {
-      return new Fitting(state).apply(machine, state.snapshot)
+      return new Fitting(definition, state).apply(state.snapshot)
     } catch (cause) {
       const problem = `cannot restore the snapshot: ${toFailure(cause).message}. Convert it with the migrate option`
       if (migrate === null) throw mismatchError(definition, problem, cause)
@@ -45,7 +58,7 @@ export async function fitState(definition: MachineDefinition, state: MachineStat
   }
   try {
     const copy = decodeValue(encodeValue(state.snapshot, 'snapshot', Number.POSITIVE_INFINITY)) as StoredSnapshot
-    return new Fitting(state).apply(machine, await migrate(copy, state.version))
+    return new Fitting(definition, state).apply(await migrate(copy, state.version))
   } catch (cause) {
     const problem = `failed to migrate a snapshot of version ${state.version}: ${toFailure(cause).message}. Fix migrate`
     throw mismatchError(definition, problem, cause)
@@ -53,9 +66,12 @@ export async function fitState(definition: MachineDefinition, state: MachineStat
 }
 
 function requireStates(node: AnyStateNode, value: StoredStateValue): void {
-  for (const [key, nested = {}] of Object.entries(typeof value === 'string' ? { [value]: {} } : value)) {
+  const entries = Object.entries(typeof value === 'string' ? { [value]: {} } : value)
+  if (entries.length > 1 && node.type === 'compound')
+    throw new Error(`the state '${node.id}' is not parallel, but several of its states are active`)
+  for (const [key, nested = {}] of entries) {
     const child = Object.hasOwn(node.states, key) ? node.states[key] : undefined
-    if (child === undefined)
+    if (child === undefined || child.type === 'history')
       throw new Error(`the machine '${node.machine.id}' has no state '${[...node.path, key].join('.')}'`)
     requireStates(child, nested)
   }
@@ -68,52 +84,82 @@ function requireHistory(machine: AnyStateMachine, { historyValue }: StoredSnapsh
   if (missing !== undefined) throw new Error(`historyValue names the missing state '${missing}'`)
 }
 
-type Rule = (stored: Declaration, current: Declaration) => boolean
-
-/** Pairs each stored declaration with at most one current declaration. Earlier rules take precedence. */
-function pair(
-  stored: readonly Declaration[],
-  current: readonly Declaration[],
-  rules: readonly Rule[],
-): { readonly successors: ReadonlyMap<Declaration, Declaration>; readonly added: readonly Declaration[] } {
-  const successors = new Map<Declaration, Declaration>()
-  let added = current
-  for (const matches of rules)
-    for (const declaration of stored) {
-      const successor = successors.has(declaration) ? undefined : added.find((each) => matches(declaration, each))
-      if (successor === undefined) continue
-      successors.set(declaration, successor)
-      added = added.filter((each) => each !== successor)
-    }
-  return { successors, added }
+/** XState notices a final state only while it enters that state, so a machine that is placed in one would stay there. */
+function requireUnfinished({ activeNodes }: Comparison): void {
+  const isFinished = (node: AnyStateNode): boolean => {
+    const children = activeNodes.filter(({ parent }) => parent === node)
+    if (node.type === 'parallel') return children.length > 0 && children.every(isFinished)
+    return node.type === 'final' || children.some(({ type }) => type === 'final')
+  }
+  const leavesWhenDone = ({ id, parent, transitions }: AnyStateNode): boolean =>
+    parent === undefined ||
+    (transitions.get(`xstate.done.state.${id}`) ?? []).some(
+      ({ guard, target }) => guard === undefined && target !== undefined,
+    )
+  const stuck = activeNodes.find((node) => isFinished(node) && leavesWhenDone(node))
+  if (stuck !== undefined)
+    throw new Error(`'${stuck.id}' would be in a final state without finishing. Use a state with an always transition`)
 }
 
-const hasSameId: Rule = (stored, current) => stored.id === current.id
-const hasSameSubject: Rule = (stored, current) =>
-  stored.subject === current.subject || (isGeneratedName(stored.subject) && isGeneratedName(current.subject))
-const both =
-  (first: Rule, second: Rule): Rule =>
-  (stored, current) =>
-    first(stored, current) && second(stored, current)
-
-/** One machine of an instance, with the rules that recognise its stored declarations. */
-interface Comparison {
-  readonly actor: number
-  readonly activeNodes: readonly AnyStateNode[]
-  readonly rules: readonly Rule[]
+/** Inline logic without an id is known only by its position, so its result could reach the `onDone` of another one. */
+function requireSamePositions(stored: readonly Declaration[], current: readonly Declaration[]): void {
+  const countUnnamed = (invokes: readonly Declaration[], state: string): number =>
+    invokes.filter((each) => each.state === state && each.subject === `xstate.invoke.${each.id}`).length
+  for (const { state } of stored) {
+    const [before, after] = [countUnnamed(stored, state), countUnnamed(current, state)]
+    if (before > 0 && after > 0 && before !== after)
+      throw new Error(
+        `the state '${state}' has ${after} inline invokes without an id instead of ${before}. Raise the version, and move the children whose position has changed`,
+      )
+  }
 }
+
+/** Returns the child as the `invoke` of the deployed machine would have created it. */
+function continueChild(
+  child: StoredChild,
+  stored: Declaration,
+  current: Declaration,
+  { allNodes }: Comparison,
+): StoredChild {
+  const isInvoked = child.src === stored.subject
+  const src = isInvoked && isGeneratedName(child.src) ? current.subject : child.src
+  if (child.snapshot.status !== 'active') return { ...child, src }
+  if (isInvoked && src !== current.subject)
+    throw new Error(
+      `the state '${current.state}' now invokes '${current.subject}', but '${src}' is still running. Change the src of the child '${stored.id}' to continue it, or delete the child to start the new actor`,
+    )
+  const { systemId, onSnapshot } = allNodes.get(current.state)?.invoke.find(({ id }) => id === current.id) ?? {}
+  return {
+    ...child,
+    src,
+    ...(systemId !== undefined && { systemId }),
+    ...(onSnapshot !== undefined && { syncSnapshot: true }),
+  }
+}
+
+/** Returns NaN if either delay is named. */
+const delayChange = (stored: Declaration, current: Declaration): number =>
+  Number(current.subject) - Number(stored.subject)
 
 class Fitting {
   #timers: readonly MachineTimer[]
+  #lastNumber: number
   readonly #additions: Addition[] = []
+  readonly #movedActors: number[] = []
 
-  constructor(private readonly stored: MachineState) {
+  constructor(
+    private readonly definition: MachineDefinition,
+    private readonly stored: MachineState,
+  ) {
     this.#timers = stored.timers
+    this.#lastNumber = stored.lastNumber
   }
 
-  apply(machine: AnyStateMachine, root: StoredSnapshot): FittedState {
-    const snapshot = this.#fitMachine(machine, root, ROOT_ACTOR)
-    return { state: { ...this.stored, snapshot, timers: this.#timers }, additions: this.#additions }
+  apply(root: StoredSnapshot): FittedState {
+    const snapshot = this.#fitMachine(this.definition.machine, root, ROOT_ACTOR)
+    const timers = this.#timers.toSorted((left, right) => left.dueAt - right.dueAt)
+    const state = { ...this.stored, snapshot, timers, lastNumber: this.#lastNumber }
+    return { state, additions: this.#additions, movedActors: this.#movedActors }
   }
 
   #fitMachine(machine: AnyStateMachine, snapshot: StoredSnapshot, actor: number): StoredSnapshot {
@@ -122,18 +168,14 @@ class Fitting {
     requireStates(machine.root, snapshot.value)
     if (snapshot.status !== 'active') return snapshot
     requireHistory(machine, snapshot)
-    const resolved = machine.resolveState({ value: snapshot.value, context: {} })
-    if (resolved.status === 'done')
-      throw new Error(`the running machine '${machine.id}' is in a final state. Use a state with an always transition`)
     const { states = [], afters = [], invokes = [] } = this.stored.machines.find(({ number }) => number === actor) ?? {}
-    // A state was renamed if it no longer exists, and another state has become active in its place.
-    const isSameState: Rule = ({ state }, current) =>
-      state === current.state || (!statesOf(machine).has(state) && !states.includes(current.state))
-    const comparison: Comparison = {
-      actor,
-      activeNodes: activeNodesOf(resolved).toSorted((left, right) => left.order - right.order),
-      rules: [both(hasSameId, hasSameSubject), both(isSameState, hasSameSubject), isSameState],
-    }
+    const resolved = resolveValue(machine, snapshot.value)
+    const activeNodes = activeNodesOf(resolved).toSorted((left, right) => left.order - right.order)
+    const comparison: Comparison = { actor, storedStates: states, allNodes: statesOf(machine), activeNodes }
+    const entered = activeNodes.slice(1).filter(({ id }) => !states.includes(id))
+    const hasChanged = entered.length > 0 || activeNodes.length - 1 !== states.length
+    if (hasChanged || resolved.status === 'done') requireUnfinished(comparison)
+    if (entered.some(({ always }) => always !== undefined)) this.#movedActors.push(actor)
     this.#fitTimers(comparison, afters)
     const children = this.#fitInvokes(comparison, invokes, snapshot.children)
     return {
@@ -144,41 +186,56 @@ class Fitting {
 
   #fitChild(parent: AnyStateMachine, child: StoredChild): StoredChild {
     const { src, snapshot, number } = child
-    if (snapshot.status === 'active' && !actorsOf(parent).has(src))
+    const logic = findLogic(this.definition.machine, parent, src)
+    // A process that only reads the instance may know the name without its logic.
+    if (snapshot.status === 'active' && logic === undefined && !actorsOf(parent).has(src))
       throw new Error(`the machine '${parent.id}' has no actor '${src}', which is still running`)
-    const logic = actorsOf(parent).get(src)
     if (isMachine(logic)) return { ...child, snapshot: this.#fitMachine(logic, snapshot, number) }
     if (logic !== undefined && 'historyValue' in snapshot) throw new Error(`the actor '${src}' is no longer a machine`)
     return child
   }
 
-  /** A timer keeps its due time, even if its delay has changed. */
-  #fitTimers({ actor, activeNodes, rules }: Comparison, stored: readonly Declaration[]): void {
-    const { successors, added } = pair(stored, activeNodes.flatMap(aftersOf), rules)
+  /** A changed delay counts from the entry into the state, so that no transition is taken earlier than it specifies. */
+  #fitTimers(comparison: Comparison, stored: readonly Declaration[]): void {
+    const { actor, activeNodes } = comparison
+    const canChange = (before: Declaration, after: Declaration): boolean =>
+      this.#timers.some(({ source, id }) => source === actor && id === before.id) &&
+      (before.state === after.state || !Number.isNaN(delayChange(before, after)))
+    const { successors, added } = pair(comparison, stored, activeNodes.flatMap(aftersOf), canChange)
     this.#additions.push(...added.map((each): Addition => ({ ...each, kind: 'after', actor })))
     this.#timers = this.#timers.flatMap((timer) => {
       const declaration = timer.source === actor ? stored.find(({ id }) => id === timer.id) : undefined
       if (declaration === undefined) return timer
-      const id = successors.get(declaration)?.id
-      return id === undefined ? [] : { ...timer, id, event: { type: id } }
+      const successor = successors.get(declaration)
+      if (successor === undefined) return []
+      const { id } = successor
+      const shift = Math.ceil(delayChange(declaration, successor)) || 0
+      // A new name makes the entity replace its timer.
+      const name = shift === 0 ? timer.name : numberedName(++this.#lastNumber, id)
+      return { ...timer, name, id, event: { type: id }, dueAt: timer.dueAt + shift }
     })
   }
 
-  /** A running actor keeps its named logic, even if its state now invokes another one. It must not run twice. */
   #fitInvokes(
-    { actor, activeNodes, rules }: Comparison,
+    comparison: Comparison,
     declared: readonly Declaration[],
     children: StoredSnapshot['children'],
   ): readonly (readonly [string, StoredChild])[] {
+    const { actor, activeNodes } = comparison
+    const { version, migrateSnapshot } = this.definition
+    const current = activeNodes.flatMap(invokesOf)
+    if (version === this.stored.version || migrateSnapshot === null) requireSamePositions(declared, current)
     // `migrate` can delete a child, so that its state invokes it again.
     const stored = declared.filter(({ id, isStopped }) => isStopped === true || Object.hasOwn(children, id))
-    const { successors, added } = pair(stored, activeNodes.flatMap(invokesOf), rules)
+    // A finished actor must not take the place of the other logic that a newly active state invokes.
+    const canChange = ({ id, state }: Declaration, after: Declaration): boolean =>
+      state === after.state || children[id]?.snapshot.status === 'active' || children[id]?.src === after.subject
+    const { successors, added } = pair(comparison, stored, current, canChange)
     const fitted = Object.entries(children).flatMap(([id, child]): (readonly [string, StoredChild])[] => {
       const declaration = stored.find((each) => each.id === id)
       if (declaration === undefined) return [[id, child]]
       const successor = successors.get(declaration)
-      if (successor === undefined) return []
-      return [[successor.id, isGeneratedName(child.src) ? { ...child, src: successor.subject } : child]]
+      return successor === undefined ? [] : [[successor.id, continueChild(child, declaration, successor, comparison)]]
     })
     for (const each of added)
       if (!fitted.some(([id]) => id === each.id)) this.#additions.push({ ...each, kind: 'invoke', actor })

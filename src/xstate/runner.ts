@@ -17,7 +17,7 @@ import {
 } from '../entities/machine-state.ts'
 import { mismatchError } from '../entities/state.ts'
 import { ActorTree } from './actor-tree.ts'
-import { createAddition } from './additions.ts'
+import { startAdditions } from './additions.ts'
 import type { MachineDefinition } from './definition.ts'
 import {
   activeNodesOf,
@@ -28,13 +28,14 @@ import {
   relay,
   setScheduler,
   settlePromise,
+  takeAlwaysTransitions,
   transitionsOf,
 } from './internals.ts'
 import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
 import { setHost } from './job-context.ts'
 import { Journal } from './journal.ts'
 import type { FittedState } from './migration.ts'
-import { aftersOf, invokesOf, kindOf } from './structure.ts'
+import { aftersOf, invokesOf, kindOf, resolveValue } from './structure.ts'
 import { MachineTimers, numberedName } from './timers.ts'
 
 export class MachineRunner {
@@ -62,14 +63,15 @@ export class MachineRunner {
   }
 
   start(input: unknown): void {
-    this.tree.create(this.tree.values.restore(input))
-    const { value } = this.tree.root.getSnapshot()
+    // XState takes the first `always` transitions while it creates the actor, and their steps must follow this one.
+    const { value } = resolveValue(this.definition.machine, {})
     this.#journal.addStep({ actor: ROOT_ACTOR, event: MACHINE_MESSAGES.start, transitions: [], value })
+    this.tree.create(this.tree.values.restore(input))
     this.tree.root.start()
   }
 
   /** Throws ENTITY_MISMATCH. */
-  resume({ state, additions }: FittedState): void {
+  resume({ state, additions, movedActors }: FittedState): void {
     const { tree, timers } = this
     this.#stored = state
     this.#journal = new Journal(this.delivery.now, state)
@@ -81,11 +83,11 @@ export class MachineRunner {
     tree.resume()
     stopDiverting()
     try {
-      const children = additions.map((each) => createAddition(each, tree.find(each.actor) as AnyActorRef, timers))
-      for (const child of children) child?.start()
+      startAdditions(additions, tree, timers)
     } catch (cause) {
       throw mismatchError(this.definition, `cannot continue the instance: ${toFailure(cause).message}`, cause)
     }
+    for (const actor of movedActors.flatMap((number) => this.#findRunning(number) ?? [])) takeAlwaysTransitions(actor)
   }
 
   /** Returns true if the event caused a transition. */
@@ -130,6 +132,7 @@ export class MachineRunner {
 
   toState(): MachineState {
     const { tree } = this
+    const running = new Set(tree.running().map((actor) => tree.numberOf(actor)))
     const children = tree.running().slice(1)
     const childrenOfKind = (kind: string): AnyActorRef[] => children.filter((each) => kindOf(logicOf(each)) === kind)
     return {
@@ -137,7 +140,7 @@ export class MachineRunner {
       startedBy: this.#stored?.startedBy ?? this.context.jobId,
       snapshot: tree.persist(),
       machines: [tree.root, ...childrenOfKind('machine')].map((actor) => this.#toMachineActor(actor)),
-      timers: this.timers.pending.filter(({ target }) => isRunning(tree.root) && this.#findRunning(target)),
+      timers: this.timers.pending.filter(({ source, target }) => running.has(source) && running.has(target)),
       invocations: childrenOfKind('promise').map((actor) => this.#toInvocation(actor)),
       lastNumber: tree.lastNumber,
       ...this.#journal.entries(),
@@ -191,9 +194,13 @@ export class MachineRunner {
   #toMachineActor(actor: AnyActorRef): MachineActor {
     const snapshot: AnyMachineSnapshot = actor.getSnapshot()
     const nodes = activeNodesOf(snapshot).toSorted((left, right) => left.order - right.order)
+    const states = nodes.filter(({ parent }) => parent !== undefined).map(({ id }) => id)
     return {
       number: this.tree.numberOf(actor),
-      states: nodes.filter(({ parent }) => parent !== undefined).map(({ id }) => id),
+      states,
+      entryOrder: activeNodesOf(snapshot)
+        .map(({ id }) => states.indexOf(id))
+        .filter((index) => index !== -1),
       afters: nodes.flatMap(aftersOf),
       invokes: nodes
         .flatMap(invokesOf)

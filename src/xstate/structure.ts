@@ -1,5 +1,5 @@
 /** Reads the structure of a machine: its states, its actors, and the timers and invocations that a state declares. */
-import type { AnyActorLogic, AnyStateMachine, AnyStateNode } from 'xstate'
+import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, AnyStateNode, StateValue } from 'xstate'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Declaration } from '../entities/machine-state.ts'
 import { isPromiseLogic, spawnedBy } from './internals.ts'
@@ -36,6 +36,10 @@ export const statesOf = memoize(
     new Map(withDescendants(machine.root).map((node) => [node.id, node])),
 )
 
+/** Completes a state value with initial states. Higher-order logic is a copy of a machine without this method. */
+export const resolveValue = ({ root }: AnyStateMachine, value: StateValue): AnyMachineSnapshot =>
+  root.machine.resolveState({ value, context: {} })
+
 /** True if the name was generated from the position of an inline logic, and so changes when its state is renamed. */
 export const isGeneratedName = (src: string): boolean => src.startsWith('xstate.')
 
@@ -45,7 +49,7 @@ function actorsUsedBy(machine: AnyStateMachine, node: AnyStateNode): readonly Na
   const { actors, actions: namedActions } = machine.implementations
   const named = (src: AnyActorLogic | string, generatedName: string): NamedLogic =>
     typeof src === 'string' ? [src, actors[src] as AnyActorLogic | undefined] : [generatedName, src]
-  const transitions = [...node.transitions.values(), node.always ?? []].flat()
+  const transitions = [...node.transitions.values(), node.always ?? [], node.initial].flat()
   const spawned = [...node.entry, ...node.exit, ...transitions.flatMap(({ actions }) => actions)]
     .map((action) => (typeof action === 'function' ? action : namedActions[Object(action).type ?? action]))
     .flatMap((action) => spawnedBy(action) ?? [])
@@ -65,6 +69,21 @@ export const actorsOf = memoize(
     ]),
 )
 
+/** The root machine can name a logic that one of its descendants spawns by value. */
+export function findLogic(root: AnyStateMachine, parent: AnyStateMachine, name: string): AnyActorLogic | undefined {
+  return actorsOf(parent).get(name) ?? (isGeneratedName(name) ? undefined : actorsOf(root).get(name))
+}
+
+/** Lists the actors of a machine and of all its child machines. */
+export function* allActorsOf(root: AnyStateMachine): Generator<readonly [...NamedLogic, parent: AnyStateMachine]> {
+  const machines = new Set([root])
+  for (const machine of machines)
+    for (const [name, logic] of actorsOf(machine)) {
+      yield [name, logic, machine]
+      if (isMachine(logic)) machines.add(logic)
+    }
+}
+
 export function unsupportedActor(name: string): HoldfastError {
   const problem = `the actor '${name}' is a callback or observable actor (fromCallback, fromObservable, fromEventObservable) or has its own start function, so it cannot be stored. Use fromPromise, fromJob or after, or send its events with actor.send()`
   return new HoldfastError('UNSUPPORTED', problem, { details: { actor: name } })
@@ -72,14 +91,11 @@ export function unsupportedActor(name: string): HoldfastError {
 
 /** Throws unless every actor of the machine and of its child machines can run durably. */
 export function requireDurableActors(root: AnyStateMachine): void {
-  const machines = new Set([root])
-  for (const machine of machines)
-    for (const [name, logic] of actorsOf(machine)) {
-      if (typeof logic?.transition !== 'function')
-        throw invalidArgument('actors', `the machine '${machine.id}' has no logic for '${name}'. Add it to setup()`)
-      if (kindOf(logic) === 'unsupported') throw unsupportedActor(name)
-      if (isMachine(logic)) machines.add(logic)
-    }
+  for (const [name, logic, machine] of allActorsOf(root)) {
+    if (typeof logic?.transition !== 'function')
+      throw invalidArgument('actors', `the machine '${machine.id}' has no logic for '${name}'. Add it to setup()`)
+    if (kindOf(logic) === 'unsupported') throw unsupportedActor(name)
+  }
 }
 
 /** Several guarded transitions can share one delay, and then share its timer. */

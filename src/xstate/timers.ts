@@ -1,6 +1,7 @@
 /** Takes the place of XState's scheduler. It only lists the delayed events, and the entity's timers deliver them. */
 import type { AnyActorRef, AnyEventObject } from 'xstate'
 import { invalidArgument } from '../core/errors.ts'
+import { LIMITS } from '../core/options/config.ts'
 import { boundedBytes } from '../core/values/plain-data.ts'
 import type { MachineTimer } from '../entities/machine-state.ts'
 import type { ActorTree } from './actor-tree.ts'
@@ -24,6 +25,11 @@ export class MachineTimers implements Scheduler {
   schedule(from: AnyActorRef, to: AnyActorRef, event: AnyEventObject, delay: number, id: string | null = null): void {
     if (!(delay <= DELAY_MAX_MS))
       throw invalidArgument('delay', `'${event.type}' has a delay of ${delay} ms; use a number up to 10 years`)
+    if (this.pending.length >= LIMITS.entityTimers)
+      throw invalidArgument(
+        'delay',
+        `an instance can have at most ${LIMITS.entityTimers} delayed events. Cancel some, or use several instances`,
+      )
     const { tree } = this
     const source = tree.numberOf(from)
     const timer: MachineTimer = {

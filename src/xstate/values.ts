@@ -2,6 +2,7 @@
 import { types } from 'node:util'
 import type { AnyActorRef } from 'xstate'
 import { errorData } from '../core/failure.ts'
+import { VALUE_DEPTH_MAX } from '../core/values/inspection.ts'
 import { classNameOf } from '../core/values/plain-data.ts'
 import { isError, isPlainObject } from '../core/values/type-checks.ts'
 
@@ -10,6 +11,9 @@ export type ErrorClass = abstract new (...args: never) => Error
 
 const ACTOR_MARKER = 'holdfast$actor'
 const ERROR_MARKER = 'holdfast$error'
+/** Holds the entries of an application's object that would otherwise be read as a marker. */
+const ENTRIES_MARKER = 'holdfast$entries'
+const RESERVED_KEYS = [ACTOR_MARKER, ERROR_MARKER, ENTRIES_MARKER, 'xstate$$type']
 const BUILT_IN_ERRORS = [Error, TypeError, RangeError, SyntaxError, ReferenceError, URIError, EvalError, AggregateError]
 
 export interface ActorNumbers {
@@ -26,15 +30,23 @@ const isRestoredByCodec = (value: object): boolean =>
 const isContainer = (value: object): boolean =>
   Array.isArray(value) || isPlainObject(value) || types.isMap(value) || types.isSet(value)
 
-/** Copies a value, with each object for which `replace` returns a result replaced. A cycle is left to the codec. */
-function mapObjects(value: unknown, replace: (object: object) => unknown, ancestors = new Set<object>()): unknown {
-  if (typeof value !== 'object' || value === null || ancestors.has(value)) return value
-  const replacement = replace(value)
-  if (replacement !== undefined || !isContainer(value)) return replacement ?? value
-  ancestors.add(value)
-  const copy = mapMembers(value, (member) => mapObjects(member, replace, ancestors))
-  ancestors.delete(value)
-  return copy
+type Replace = (object: object, map: (member: unknown) => unknown) => unknown
+
+/** Copies a value, with each object for which `replace` returns a result replaced. */
+function mapObjects(root: unknown, replace: Replace): unknown {
+  const ancestors = new Set<object>()
+  let isUnstorable = false
+  const map = (value: unknown): unknown => {
+    if (typeof value !== 'object' || value === null) return value
+    // The codec reports a cycle or deep nesting, with its path.
+    isUnstorable ||= ancestors.has(value) || ancestors.size > VALUE_DEPTH_MAX
+    if (isUnstorable) return value
+    ancestors.add(value)
+    const copy = replace(value, map) ?? (isContainer(value) ? mapMembers(value, map) : value)
+    ancestors.delete(value)
+    return copy
+  }
+  return map(root)
 }
 
 function mapMembers(container: object, map: (member: unknown) => unknown): object {
@@ -50,6 +62,8 @@ function mapMembers(container: object, map: (member: unknown) => unknown): objec
 export class ValueMarkers {
   /** The classes of the marked values that will be restored as plain objects or plain errors. */
   readonly lostClasses = new Set<string>()
+  /** The actors to which the marked values refer. */
+  readonly references = new Set<AnyActorRef>()
   readonly #errorClasses: readonly ErrorClass[]
 
   constructor(
@@ -60,21 +74,23 @@ export class ValueMarkers {
   }
 
   mark<Value>(value: Value): Value {
-    return mapObjects(value, (object) => {
-      if (isActor(object)) return { [ACTOR_MARKER]: this.actors.numberOf(object), id: object.id }
-      if (isError(object)) return this.#markError(object)
+    return mapObjects(value, (object, map) => {
+      if (isActor(object)) return this.#markActor(object)
+      if (isError(object)) return this.#markError(object, errorData(object))
       if (!isContainer(object) && !isRestoredByCodec(object)) this.lostClasses.add(classNameOf(object))
       // The codec calls `toJSON`, which may hide the object's other members.
-      return 'toJSON' in object && typeof object.toJSON === 'function' ? object : undefined
+      if ('toJSON' in object && typeof object.toJSON === 'function') return object
+      return RESERVED_KEYS.some((key) => key in object) ? { [ENTRIES_MARKER]: map(Object.entries(object)) } : undefined
     }) as Value
   }
 
   restore<Value>(value: Value): Value {
-    return mapObjects(value, (object) => {
+    return mapObjects(value, (object, map) => {
+      if (ERROR_MARKER in object) return this.#restoreError(object)
       if (ACTOR_MARKER in object) return this.actors.actorOf(Number(object[ACTOR_MARKER]), Reflect.get(object, 'id'))
-      if (!(ERROR_MARKER in object)) return undefined
-      const { [ERROR_MARKER]: className, ...data } = object
-      return this.toError(data, className)
+      return ENTRIES_MARKER in object
+        ? Object.fromEntries(map(object[ENTRIES_MARKER]) as [string, unknown][])
+        : undefined
     }) as Value
   }
 
@@ -89,10 +105,38 @@ export class ValueMarkers {
     return error
   }
 
-  #markError(error: Error): object {
-    const exact = this.#errorClasses.find(({ name }) => name === classNameOf(error))
-    if (exact === undefined) this.lostClasses.add(classNameOf(error))
-    const known = exact ?? this.#errorClasses.find((errorClass) => error instanceof errorClass) ?? Error
-    return { ...errorData(error), [ERROR_MARKER]: known.name }
+  #markActor(actor: AnyActorRef): object {
+    this.references.add(actor)
+    return { [ACTOR_MARKER]: this.actors.numberOf(actor), id: actor.id }
+  }
+
+  /** `data` is the plain copy of `error`. Its depth is limited, so a cycle of causes ends. */
+  #markError(error: unknown, data: unknown): unknown {
+    if (!isError(error)) return data
+    const className = this.#nearestClassName(error)
+    if (className !== classNameOf(error)) this.lostClasses.add(classNameOf(error))
+    const marked = { ...Object(data), [ERROR_MARKER]: className }
+    if (marked.cause !== undefined) marked.cause = this.#markError(error.cause, marked.cause)
+    if (Array.isArray(marked.errors))
+      marked.errors = marked.errors.map((each: unknown, index: number) =>
+        this.#markError((error as AggregateError).errors[index], each),
+      )
+    return marked
+  }
+
+  #restoreError(marked: unknown): unknown {
+    if (!(ERROR_MARKER in Object(marked))) return marked
+    const { [ERROR_MARKER]: className, ...data } = Object(marked)
+    if (data.cause !== undefined) data.cause = this.#restoreError(data.cause)
+    if (Array.isArray(data.errors)) data.errors = data.errors.map((each: unknown) => this.#restoreError(each))
+    return this.toError(data, className)
+  }
+
+  /** Compares names, because an error can come from another realm or from another copy of a library. */
+  #nearestClassName(error: object): string {
+    const prototype: object | null = Object.getPrototypeOf(error)
+    if (prototype === null) return Error.name
+    const known = this.#errorClasses.find(({ name }) => name === prototype.constructor?.name)
+    return known?.name ?? this.#nearestClassName(prototype)
   }
 }
