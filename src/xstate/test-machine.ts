@@ -15,7 +15,6 @@ import { decodeValue, encodeValue } from '../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS, refuseUnknown, show } from '../core/options/config.ts'
-import { createLogger } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { type EntityKey, parseEntityKey, parseMessageType } from '../definitions/entity.ts'
 import type { Exchange, MessageOutcome, RunMessage } from '../entities/exchange.ts'
@@ -30,7 +29,7 @@ import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
 import { setHost } from './job-context.ts'
 import { readInstance } from './snapshot.ts'
 import { kindOf } from './structure.ts'
-import { parseStubs, providedStubs, runInJob, type Stubs, type TestJob } from './test-stubs.ts'
+import { parseStubs, providedStubs, type Stubs, TestJobs } from './test-stubs.ts'
 
 type Provided<Machine extends AnyStateMachine> = Required<Parameters<Machine['provide']>[0]>
 type Stub<Logic> = Logic extends AnyActorLogic
@@ -123,7 +122,7 @@ class TestInstance implements MachineTest {
   readonly #definition: MachineDefinition
   readonly #run: RunMessage
   readonly #stubs: Stubs
-  readonly #job: TestJob
+  readonly #jobs: TestJobs
   readonly #key: string
   #now: number
   #payload: Payload
@@ -139,7 +138,7 @@ class TestInstance implements MachineTest {
     this.#definition = isUnchanged ? definition : { ...definition, machine: machine.provide(implementations) }
     this.#run = handleMachine(this.#definition).run as RunMessage
     this.#stubs = new Map([...stubs].filter(([, logic]) => kindOf(logic) === 'promise'))
-    this.#job = { type: name, context, log: createLogger() }
+    this.#jobs = new TestJobs(name, context)
     this.#key = parseEntityKey(key)
     this.#payload = from === undefined ? NO_STATE : parseSaved(definition, from)
     this.#now = from?.now ?? 0
@@ -250,7 +249,7 @@ class TestInstance implements MachineTest {
     divertEvents(tree.root, (_, receiver, event) =>
       relayed.push({ startedBy, source, target: tree.numberOf(receiver), event: values.mark(event) }),
     )
-    const result = await runInJob(this.#job, async (context) => {
+    const result = await this.#jobs.run(async (context) => {
       setHost(tree.root, { context, values })
       return callPromise(tree.find(source) as AnyActorRef, context.signal, this.#stubs.get(src))
     })
@@ -269,8 +268,7 @@ class TestInstance implements MachineTest {
     const encoded = encodeValue(message, 'message', payloadBytesMax)
     const delivery = { key, type, state, stateVersion, payloadBytesMax, now, sentAt: now }
     const exchange: Exchange = { delivery, middleware: [], outcome: null }
-    const result = await runInJob(this.#job, (context) => this.#run(decodeValue(encoded), context, exchange))
-    if (result.status === 'rejected') throw result.reason
+    await this.#run(decodeValue(encoded), await this.#jobs.eventContext(), exchange)
     const outcome = exchange.outcome as MessageOutcome
     if ('mismatch' in outcome) throw new HoldfastError('ENTITY_MISMATCH', outcome.mismatch)
     this.#payload = outcome.state

@@ -2,8 +2,9 @@
 import { type AnyActorLogic, type AnyStateMachine, fromPromise } from 'xstate'
 import { invalidArgument } from '../core/errors.ts'
 import { show } from '../core/options/config.ts'
+import { createLogger } from '../core/telemetry.ts'
 import { handle } from '../definitions/handler.ts'
-import type { JobContext, JobLogger } from '../definitions/job-context.ts'
+import type { JobContext } from '../definitions/job-context.ts'
 import { defineJob } from '../definitions/job-definition.ts'
 import { Pass } from '../testing/pass.ts'
 import { actorsOf, allActorsOf, kindOf } from './structure.ts'
@@ -39,25 +40,48 @@ export function providedStubs(machine: AnyStateMachine, stubs: Stubs): Record<st
   )
 }
 
-export interface TestJob {
-  readonly type: string
-  readonly context: unknown
-  readonly log: JobLogger
+type Context = JobContext<unknown>
+
+/** Provides `jobContext(self)` from rehearsed jobs. */
+export class TestJobs {
+  /** A rehearsal is silent, but a test should show the machine's warnings. */
+  readonly #log = createLogger()
+  #template: Context | null = null
+  #eventCount = 0
+
+  constructor(
+    private readonly type: string,
+    private readonly context: unknown,
+  ) {}
+
+  /** Calls `work` in a job of its own. An error is returned instead of being retried. */
+  async run<Result>(work: (job: Context) => Promise<Result>): Promise<PromiseSettledResult<Result>> {
+    let result!: PromiseSettledResult<Result>
+    const handler = handle(defineJob(this.type), async (_, job: Context) => {
+      const logging = new Proxy(job, { get: (_job, name) => (name === 'log' ? this.#log : Reflect.get(job, name)) })
+      const [settled] = await Promise.allSettled([work(logging)])
+      job.signal.throwIfAborted()
+      result = settled
+    })
+    await new Pass(handler, { context: this.context }, null).play(null)
+    return result
+  }
+
+  /** A rehearsal costs far more than an event, so one runs only when an action calls a method of the context. */
+  async eventContext(): Promise<Context> {
+    this.#template ??= unwrap(await this.run(async (job) => job))
+    const own = { jobId: `event-${++this.#eventCount}`, signal: new AbortController().signal }
+    return new Proxy(this.#template, {
+      get: (template, name) => {
+        const member = Reflect.get(name in own ? own : template, name)
+        if (typeof member !== 'function') return member
+        return async (...args: unknown[]) => unwrap(await this.run(async (job) => Reflect.get(job, name)(...args)))
+      },
+    })
+  }
 }
 
-/** Calls `run` in a rehearsed job, so that `jobContext(self)` works. An error is returned instead of being retried. */
-export async function runInJob<Result>(
-  { type, context, log }: TestJob,
-  run: (job: JobContext<unknown>) => Promise<Result>,
-): Promise<PromiseSettledResult<Result>> {
-  let result!: PromiseSettledResult<Result>
-  const handler = handle(defineJob(type), async (_, job: JobContext<unknown>) => {
-    // A rehearsal is silent, but a test should show the machine's warnings.
-    const logging = new Proxy(job, { get: (_job, name) => (name === 'log' ? log : Reflect.get(job, name)) })
-    const [settled] = await Promise.allSettled([run(logging)])
-    job.signal.throwIfAborted()
-    result = settled
-  })
-  await new Pass(handler, { context }, null).play(null)
-  return result
+function unwrap<Value>(result: PromiseSettledResult<Value>): Value {
+  if (result.status === 'rejected') throw result.reason
+  return result.value
 }

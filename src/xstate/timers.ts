@@ -42,7 +42,7 @@ export class MachineTimers implements Scheduler {
     }
     // As in XState, an earlier event with the same id still fires, and `cancel` applies to the later one.
     const earlier = this.pending.map((each) =>
-      each.source === source && each.id === id ? { ...each, id: null } : each,
+      id !== null && each.source === source && each.id === id ? { ...each, id: null } : each,
     )
     this.pending = [...earlier, timer].sort((left, right) => left.dueAt - right.dueAt)
   }

@@ -11,9 +11,8 @@ export type ErrorClass = abstract new (...args: never) => Error
 
 const ACTOR_MARKER = 'holdfast$actor'
 const ERROR_MARKER = 'holdfast$error'
-/** Holds the entries of an application's object that would otherwise be read as a marker. */
-const ENTRIES_MARKER = 'holdfast$entries'
-const RESERVED_KEYS = [ACTOR_MARKER, ERROR_MARKER, ENTRIES_MARKER, 'xstate$$type']
+/** Precedes an application's key that Holdfast or XState would otherwise read as a marker. */
+const ESCAPE = 'holdfast$:'
 const BUILT_IN_ERRORS = [Error, TypeError, RangeError, SyntaxError, ReferenceError, URIError, EvalError, AggregateError]
 
 export interface ActorNumbers {
@@ -59,6 +58,15 @@ function mapMembers(container: object, map: (member: unknown) => unknown): objec
   return copy
 }
 
+const escapeKey = (key: string): string => (key.startsWith('holdfast$') || key === 'xstate$$type' ? ESCAPE + key : key)
+const unescapeKey = (key: string): string => (key.startsWith(ESCAPE) ? key.slice(ESCAPE.length) : key)
+
+/** Returns undefined if no key changes. */
+function renameKeys(object: object, rename: (key: string) => string, map: (member: unknown) => unknown): unknown {
+  if (!isPlainObject(object) || Object.keys(object).every((key) => rename(key) === key)) return undefined
+  return Object.fromEntries(Object.entries(object).map(([key, member]) => [rename(key), map(member)]))
+}
+
 export class ValueMarkers {
   /** The classes of the marked values that will be restored as plain objects or plain errors. */
   readonly lostClasses = new Set<string>()
@@ -80,7 +88,7 @@ export class ValueMarkers {
       if (!isContainer(object) && !isRestoredByCodec(object)) this.lostClasses.add(classNameOf(object))
       // The codec calls `toJSON`, which may hide the object's other members.
       if ('toJSON' in object && typeof object.toJSON === 'function') return object
-      return RESERVED_KEYS.some((key) => key in object) ? { [ENTRIES_MARKER]: map(Object.entries(object)) } : undefined
+      return renameKeys(object, escapeKey, map)
     }) as Value
   }
 
@@ -88,9 +96,7 @@ export class ValueMarkers {
     return mapObjects(value, (object, map) => {
       if (ERROR_MARKER in object) return this.#restoreError(object)
       if (ACTOR_MARKER in object) return this.actors.actorOf(Number(object[ACTOR_MARKER]), Reflect.get(object, 'id'))
-      return ENTRIES_MARKER in object
-        ? Object.fromEntries(map(object[ENTRIES_MARKER]) as [string, unknown][])
-        : undefined
+      return renameKeys(object, unescapeKey, map)
     }) as Value
   }
 
