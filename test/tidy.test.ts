@@ -66,6 +66,7 @@ const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['dashboard', /^src\/dashboard\//],
   ['client', /^src\/client\//],
   ['index', /^src\/(index|deprecated)\.ts$/],
+  ['callbacks', /^src\/callbacks\//],
   ['encryption', /^src\/encryption\//],
   ['testing', /^src\/testing\//],
   ['xstate', /^src\/xstate\//],

@@ -7,6 +7,7 @@
  *
  * `src/actors/pool/` implements the main thread's side, and this folder implements the other.
  */
+
 import type { MessagePort } from 'node:worker_threads'
 import type { AbortReason, RunMessage } from '../src/actors/pool/run-message.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
@@ -16,6 +17,7 @@ import type { Interest } from '../src/core/steps/awaited.ts'
 import type { InvokeMethod, InvokeSettings } from '../src/core/steps/invoke-arguments.ts'
 import type { OmittedOutput } from '../src/core/values/serializable-output.ts'
 import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
+import type { MarkerMethod } from '../src/steps/markers.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
 
 /** The `workerData` of a handler thread: the modules that it may load. Tasks refer to them by index. */
@@ -178,6 +180,7 @@ export type ThreadMessage =
   | Call<'publish', ThreadPublish>
   | Call<'step', ThreadStep>
   | Call<'transaction', ThreadStep>
+  | Call<'marker', ThreadStep & { method: MarkerMethod }>
   /** The transaction `step` is about to write its checkpoint and needs a number for it. */
   | Call<'number', { step: number }>
   /** The handler has failed while its steps are still running. `lost` names the steps that have lost a race. */

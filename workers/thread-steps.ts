@@ -17,6 +17,7 @@ import { Unawaited } from '../src/core/steps/unawaited.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../src/definitions/step.ts'
+import type { MarkerMethod } from '../src/steps/markers.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepCallRef, StepReply, ThreadStep } from './handler-protocol.ts'
@@ -110,6 +111,15 @@ export class ThreadSteps implements StepTransport {
       instruction.type === 'commit' ? commit(instruction) : null,
     )
     return this.#unawaited.step(name, tagWithStep(name, reply))
+  }
+
+  marker(method: MarkerMethod, name: string, options?: unknown): Promise<unknown> {
+    const fields = {
+      task: this.#scope.task,
+      method,
+      ...reportAsMisuse(method, name, () => toStepArguments(name, options)),
+    }
+    return this.#channel.call(this.#scope, (call) => ({ type: 'marker', call, ...fields }), IGNORE_INSTRUCTIONS)
   }
 
   sleep(name: string, until: unknown): Promise<unknown> {

@@ -33,6 +33,12 @@ const PAGES = [
   ['schedules', 'Schedules', 'Cron and interval schedules', /^(client\/)?schedules\//],
   ['steps', 'Steps', 'Durable steps, sleeps, signals and sub-jobs', /^(client\/steps\/|definitions\/(step|sub-jobs))/],
   [
+    'callbacks',
+    'Callbacks',
+    'Webhook callbacks and the `holdfast/callbacks` entry point',
+    /^(callbacks\/|definitions\/callback)/,
+  ],
+  [
     'unique-jobs',
     'Unique jobs',
     'Unique and debounced jobs, and updating a job',

@@ -360,6 +360,7 @@ function createServices(platform: Platform) {
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
     prepareMessage: (message, middleware) => prepareMessage(message, { ...shared.definition, middleware }),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,
+    callbackUrls: options.callbackUrls,
     parents: (job) => parentsOf(job, backend, warn),
   }
   const store = storeCalls({ ...engine, fireSchedules: () => schedules.fireDue(), workers: () => [...runtimes] })

@@ -1,4 +1,5 @@
 /** The options of `connect()`, their validation, and the dependencies that a client is given. */
+
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { SubJobService } from '../actors/steps/sub-job-service.ts'
 import type { Backend } from '../backends/backend.ts'
@@ -12,12 +13,14 @@ import type { TimeAndRandom } from '../core/random.ts'
 import { createLogger, guardLogger, type Logger, limitWarnings, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { type Codec, parseCodec } from '../core/values/codec.ts'
+import type { CallbackSettings } from '../definitions/callback.ts'
 import { type FeedOptions, type ParsedFeed, parseFeed } from '../definitions/feed.ts'
 import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
 import { parseRetention, type Retention, type RetentionOptions } from '../definitions/retention.ts'
 import { parseTopics, type TopicOptions } from '../definitions/topic.ts'
 import { type MetricsRegistry, parseRegistry } from '../observe/registry.ts'
 import type { Tracing } from '../observe/tracing.ts'
+import { CallbackUrls } from '../steps/callback-urls.ts'
 import type { SubJobs } from './subjobs/sub-job-services.ts'
 
 /** An ioredis `Redis` or `Cluster` client. Holdfast only reads its connection settings. */
@@ -63,6 +66,8 @@ export interface ConnectOptions {
    * are not covered.
    */
   readonly codec?: Codec
+  /** Enables `ctx.callback`. Pass the same settings in the workers and in the process that mounts `callbackHandler`. */
+  readonly callbacks?: CallbackSettings
   /** Maximum size of an encoded input or output, in bytes. Default 1 MiB. */
   readonly payloadBytesMax?: number
   /** How long completed jobs are retained. 0 deletes them immediately. Default 7 days. */
@@ -113,6 +118,7 @@ export const CONNECT_OPTIONS: ReadonlySet<string> = new Set([
   'metrics',
   'middleware',
   'codec',
+  'callbacks',
   'payloadBytesMax',
   'keepCompleted',
   'keepCancelled',
@@ -142,6 +148,7 @@ export interface ParsedOptions {
   readonly feed: ParsedFeed | null
   readonly release: string | null
   readonly callDeadlineMs: number
+  readonly callbackUrls: CallbackUrls | null
 }
 
 const PAYLOAD_BYTES_LIMIT = 256 * 1024 * 1024
@@ -153,8 +160,10 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
   if (options.codec !== undefined) parseCodec(options.codec)
   const { payloadBytesMax = LIMITS.payloadBytes, callDeadline = DEFAULTS.callDeadlineMs } = options
   const logger = options.logger === undefined ? createLogger() : guardLogger(options.logger)
+  const namespace = options.namespace === undefined ? DEFAULTS.namespace : parseName(options.namespace, 'namespace')
   return {
-    namespace: options.namespace === undefined ? DEFAULTS.namespace : parseName(options.namespace, 'namespace'),
+    namespace,
+    callbackUrls: options.callbacks === undefined ? null : new CallbackUrls(options.callbacks, namespace),
     logger,
     inspect: options.inspect === undefined ? null : guardInspect(parseInspect(options.inspect), logger),
     metrics: options.metrics === undefined ? null : parseRegistry(options.metrics),

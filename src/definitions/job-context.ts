@@ -3,6 +3,7 @@
 import type { JobId } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { AppContext } from './app-context.ts'
+import type { Callback, CallbackOptions } from './callback.ts'
 import type { DeduplicationChoice } from './deduplication.ts'
 import type { AfterChoice, ParentJob } from './dependencies.ts'
 import type { EnqueueOptions, JobContract } from './job-definition.ts'
@@ -127,6 +128,18 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   publish(stream: string, type: string, value: unknown, options?: PublishOptions): Promise<EventPlace>
   /** Returns the jobs that this job depends on (its parents) with their outputs, in the order of the `after` option. */
   parents(): Promise<readonly ParentJob[]>
+  /**
+   * Creates a signed URL at which an external service can answer this job by webhook. Give the service `url` in a step,
+   * then await `result()`. `name` must be 1 to 160 bytes long, and unique like a step name. The client needs the
+   * `callbacks` option.
+   */
+  callback<Body = unknown>(name: string, options: CallbackOptions): Promise<Callback<Body>>
+  /**
+   * Guards a change to a handler that has unfinished jobs. Returns false if the job has stored a step or wait beyond
+   * this point under the old code, and true otherwise. The answer for a name is stored, and is the same in every later
+   * call and run. `name` must be 1 to 160 bytes long.
+   */
+  patched(name: string): Promise<boolean>
 }
 
 /** Options of `ctx.invoke`. The options of `enqueue()` apply, except those for deduplication and dependencies. */

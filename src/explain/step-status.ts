@@ -2,9 +2,11 @@
  * Computes a job's step progress for `hf.explain()` from its checkpoints, its signals and its worker's last heartbeat.
  * The `head` of a checkpoint is its metadata: the step's name, kind, outcome and lease epoch.
  */
+
 import type { StoredCheckpoint, StoredWorker } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRecord } from '../core/job.ts'
 import { endOf, headOf, isReceipts, type StepHead, stepFailedPrefix } from '../steps/checkpoint.ts'
+import { isCallbackName } from '../steps/markers.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from '../steps/sub-jobs.ts'
 import { COPIED_EPOCH, isWait } from '../steps/waterfall.ts'
 import type { StepHeads } from './step-summaries.ts'
@@ -77,7 +79,7 @@ export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Ru
   const awaited = new Set(['', ...waits.map(({ signal }) => signal)])
   const unawaitedCounts = new Map<string, number>()
   for (const { name } of signals)
-    if (!awaited.has(name) && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX))
+    if (!awaited.has(name) && !isCallbackName(name) && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX))
       unawaitedCounts.set(name, (unawaitedCounts.get(name) ?? 0) + 1)
   const deadLetterMessage = job.state === 'dlq' ? (job.lastFailure?.message ?? '') : ''
   const fatal = records.find(

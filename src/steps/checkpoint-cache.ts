@@ -150,6 +150,10 @@ export class CheckpointCache {
     return [...this.#usedNames].some((name) => !this.#checkpointsByName.has(name))
   }
 
+  isUsed(name: string): boolean {
+    return this.#usedNames.has(name)
+  }
+
   /** Makes a name available again after its call has failed without storing a checkpoint. */
   free(name: string): void {
     this.#usedNames.delete(name)

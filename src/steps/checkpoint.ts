@@ -30,6 +30,8 @@ export interface StepHead {
    * again.
    */
   readonly lost?: boolean
+  /** Set in the checkpoint that holds the URL of a callback. */
+  readonly callback?: { readonly signal: string; readonly until: number }
   /** Set in every checkpoint of the kind `invoke`. */
   readonly subJobs?: SubJobsHead
   /** Set in the checkpoint that repeats the start of an `invoke` once all of its sub-jobs are stored. */
@@ -88,6 +90,10 @@ export function headOf({ head }: Pick<StoredCheckpoint, 'head'>): StepHead {
 export const endOf = ({ at }: Pick<StoredCheckpoint, 'at'>, { until, spanMs }: StepHead): number =>
   until ?? at + (spanMs ?? 0)
 
+/** The URL of a callback stays hidden, because permission to view a job must not be enough to answer it. */
+const visibleValue = ({ value }: StoredCheckpoint, { callback }: StepHead): unknown =>
+  callback === undefined ? decodeForDisplay(value) : { expiresAt: new Date(callback.until) }
+
 /** Converts checkpoints to step records. A finished wait becomes a single record that includes its duration. */
 export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepRecord[] {
   const waitStarts = new Map<string, number>()
@@ -109,7 +115,7 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
       ...{ number, name, kind, outcome, at, leaseEpoch, failure },
       durationMs: outcome === 'open' ? null : elapsedMs,
       // The start of an `invoke` may hold results that a replay has inherited.
-      value: storedOutcome === 'open' ? undefined : decodeForDisplay(step.value),
+      value: storedOutcome === 'open' ? undefined : visibleValue(step, head),
       ...(subJobs !== undefined && { subJobs: { type: subJobs.type, queue: subJobs.queue, count: subJobs.count } }),
     })
   }

@@ -6,9 +6,11 @@ import type { RetryPolicy } from '../core/job.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import { parseDuration, parseSpan } from '../core/time/duration.ts'
 import { parseInstant } from '../core/time/instant.ts'
+import type { CallbackOptions } from '../definitions/callback.ts'
 import { parseErrorRetryPolicy } from '../definitions/retry-policy.ts'
 import type { StepOptions, WaitForOptions } from '../definitions/step.ts'
 import { badStep } from './errors.ts'
+import { type MarkerMethod, markerName } from './markers.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from './sub-jobs.ts'
 
 const NAME_BYTES_MAX = 200
@@ -17,10 +19,10 @@ export const RETRY_DELAY_MS_MAX = 120_000
 /** The longest sleep or wait. A suspended job needs neither a slot nor a lease. */
 export const WAIT_MS_MAX = 10 * 366 * 86_400_000
 
-export function parseStepName(name: unknown): string {
-  const isName = typeof name === 'string' && name !== '' && Buffer.byteLength(name) <= NAME_BYTES_MAX
+export function parseStepName(name: unknown, bytesMax: number = NAME_BYTES_MAX): string {
+  const isName = typeof name === 'string' && name !== '' && Buffer.byteLength(name) <= bytesMax
   if (isName && name.isWellFormed()) return name
-  throw badStep('name', show(name), `step name: expected a string of 1 to ${NAME_BYTES_MAX} bytes; got ${show(name)}`)
+  throw badStep('name', show(name), `step name: expected a string of 1 to ${bytesMax} bytes; got ${show(name)}`)
 }
 
 /** Validates a signal name like a step name, and rejects the prefix that is reserved for signals from sub-jobs. */
@@ -80,4 +82,19 @@ export function parseWaitFor(
     throw invalidArgument('timeout', "required, for example '7d', so that the job cannot wait forever")
   const signal = parseSignalName(options.signal === undefined ? name : options.signal)
   return { end: parseWaitEnd(options.timeout, 'timeout'), signal }
+}
+
+/** Leaves room for the prefix and the job id in the name of a callback's signal. */
+const MARKER_NAME_BYTES_MAX = 160
+
+/** Returns the name under which the call is stored. */
+export function parseMarkerName(method: MarkerMethod, name: unknown): string {
+  return markerName(method, parseStepName(name, MARKER_NAME_BYTES_MAX))
+}
+
+const CALLBACK_OPTIONS = new Set(['timeout'])
+
+export function parseCallbackOptions(options: unknown): WaitEnd {
+  refuseUnknown(options ?? {}, CALLBACK_OPTIONS, 'options')
+  return parseWaitFor('callback', options as CallbackOptions).end
 }

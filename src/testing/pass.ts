@@ -2,6 +2,7 @@
  * One pass of a rehearsal: runs a job from enqueue to finish on its own memory store. Later passes are compared with
  * the first. With the `crash` option, they simulate a crash after each checkpoint.
  */
+import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual, types } from 'node:util'
 import { isThenable } from '../actors/attempt/user-values.ts'
 import type { Backend } from '../backends/backend.ts'
@@ -16,10 +17,13 @@ import type { InlineHandler } from '../definitions/handler.ts'
 import type { StepRecord } from '../definitions/step.ts'
 import { headOf, isReceipts } from '../steps/checkpoint.ts'
 import { RECORDS_MAX } from '../steps/checkpoint-cache.ts'
+import { callbackSignal } from '../steps/markers.ts'
+import { DeploymentCheck } from './deployment-check.ts'
+import { parseCheckpoints, toCheckpoints } from './given-checkpoints.ts'
 import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
 import { SkippingTime } from './skipping-time.ts'
 import { StubbedSubJobs } from './stubbed-sub-jobs.ts'
-import { type RunWatcher, WatchedRun } from './watched-run.ts'
+import { CALLBACK_BASE_URL, type RunWatcher, WatchedRun } from './watched-run.ts'
 
 /** A dedicated queue, so that jobs that the handler enqueues do not run. */
 const QUEUE = 'rehearsal'
@@ -57,6 +61,8 @@ export class Pass implements RunWatcher {
   readonly #options: RehearseOptions<unknown>
   readonly #baselinePass: Pass | null
   readonly #store: Backend
+  readonly #givenSteps: readonly StepRecord[]
+  readonly #deployment: DeploymentCheck
   readonly #subJobs: StubbedSubJobs
   readonly #effectCounts = new Map<string, number>()
   /** The number of the run in which each step last threw. */
@@ -73,6 +79,8 @@ export class Pass implements RunWatcher {
     this.queue = contract.queue
     this.#options = options
     this.#baselinePass = baselinePass
+    this.#givenSteps = parseCheckpoints(options)
+    this.#deployment = new DeploymentCheck(baselinePass === null ? this.#givenSteps : [])
     this.#store = new MemoryBackend('', {
       namespace: 'default',
       clock: this.time,
@@ -109,7 +117,11 @@ export class Pass implements RunWatcher {
       clock: time,
       timers: time,
       random: systemRandom,
-      options: { logger: silentLogger(), middleware: this.#options.middleware ?? [] },
+      options: {
+        logger: silentLogger(),
+        middleware: this.#options.middleware ?? [],
+        callbacks: { baseUrl: CALLBACK_BASE_URL, secret: randomUUID() },
+      },
       replaceSubJobs: (subJobs) => this.#subJobs.createService(subJobs),
     })
     try {
@@ -120,6 +132,7 @@ export class Pass implements RunWatcher {
       )
       this.#records = new Map(steps.map((step) => [step.name, step]))
       const output = await hf.result(id)
+      this.#deployment.verify()
       const invocations = [...this.names].flatMap((name) => this.#subJobs.invocations.get(name) ?? [])
       this.#recordChangedInputs()
       return { output, steps, invocations, emitted: await readEmitted(hf, id), runs: this.#runs }
@@ -137,13 +150,14 @@ export class Pass implements RunWatcher {
 
   /** Every pass enqueues the identical job, because its id and step keys may appear in step names and in the output. */
   async #enqueue(hf: Holdfast, input: unknown): Promise<JobId> {
-    const { signals = {} } = this.#options
+    const { signals = {}, callbacks = {} } = this.#options
     this.#enqueued = this.#baselinePass === null ? null : this.#baselinePass.#enqueued
     if (this.#enqueued !== null) await this.#store.call('job.enqueue', this.#enqueued)
     const { id } =
       this.#enqueued?.jobs[0] ?? (await hf.enqueue(this.#handler.contract, input, { unique: null, debounce: null }))
     for (const [name, value] of Array.isArray(signals) ? signals : Object.entries(signals))
       await hf.signal(id, name, value)
+    for (const [name, body] of Object.entries(callbacks)) await hf.signal(id, callbackSignal({ jobId: id, name }), body)
     return id
   }
 
@@ -162,7 +176,10 @@ export class Pass implements RunWatcher {
     // A rehearsal skips ahead to the job's run time, which a pause does not change. Without the pause, a rate-limited
     // job is snoozed instead.
     if (isPause(type, request)) throw new HoldfastError('UNSUPPORTED', 'a rehearsal does not pause its queue')
-    if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
+    if (type === 'job.enqueue' && this.#enqueued === null) {
+      this.#enqueued = this.#withCheckpoints(request as Request<'job.enqueue'>)
+      return this.#enqueued
+    }
     if (type === 'job.update' && this.#baselinePass !== null && this.#options.crash !== undefined) {
       const steps = (request as Request<'job.update'>).updates.flatMap((update) => update.steps ?? [])
       if (steps.map(headOf).some((head) => head.outcome !== 'open' && !isReceipts(head))) this.#run?.kill()
@@ -181,13 +198,27 @@ export class Pass implements RunWatcher {
     return { ...ackAndClaim, acks: ackAndClaim.acks.map(released) }
   }
 
+  #withCheckpoints(request: Request<'job.enqueue'>): Request<'job.enqueue'> {
+    if (this.#givenSteps.length === 0) return request
+    const now = this.time.now()
+    return {
+      ...request,
+      jobs: request.jobs.map((job) => ({ ...job, steps: toCheckpoints(this.#givenSteps, job.id, now) })),
+    }
+  }
+
   #fail(problem: HoldfastError): void {
     this.#problem ??= problem
     this.#run?.kill()
   }
 
+  recordReturn(name: string): void {
+    this.#deployment.onReturned(name)
+  }
+
   recordName(name: string, isTransaction: boolean): void {
     this.names.add(name)
+    this.#deployment.onCalled(name, isTransaction)
     if (isTransaction) this.#transactions.add(name)
     if (this.#baselinePass?.names.has(name) === false)
       this.#fail(

@@ -42,6 +42,14 @@ export interface RehearseOptions<Context = AppContext> {
    * than once, pass an array of `[name, value]` pairs. A `ctx.waitFor` without a matching signal times out.
    */
   readonly signals?: Readonly<Record<string, unknown>> | readonly (readonly [name: string, value: unknown])[]
+  /** The bodies that answer `ctx.callback`, keyed by callback name. A callback without a body times out. */
+  readonly callbacks?: Readonly<Record<string, unknown>>
+  /**
+   * The steps of a real job, from which the handler continues: the result of `hf.steps(id)`, or the output of
+   * `holdfast steps ID --json` as text or parsed. `rehearse()` rejects with BAD_STEP if a step would run again or out of
+   * order. An entry in `results` replaces a stored value.
+   */
+  readonly checkpoints?: readonly object[] | { readonly steps: readonly object[] } | string
   /**
    * Runs the job again with a simulated crash after each checkpoint. `rehearse()` rejects as soon as the handler
    * behaves differently than it did without crashes.

@@ -2,6 +2,7 @@
  * The `holdfast/testing` entry point. It runs a handler to completion without a database and without waiting, and
  * detects behaviour that would change after a crash.
  */
+
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { systemClock } from '../core/clock.ts'
 import { invalidArgument, isHoldfastError } from '../core/errors.ts'
@@ -13,6 +14,7 @@ import type { InlineHandler } from '../definitions/handler.ts'
 import type { StepRecord } from '../definitions/step.ts'
 import type { RunMessage } from '../entities/exchange.ts'
 import type { InlineEntityHandler } from '../entities/handler.ts'
+import { markerName } from '../steps/markers.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import { type EntityRehearsal, messageAsJob, type RehearsedJob, type RehearsedMessage } from './entity-rehearsal.ts'
 import { mismatchError, Pass } from './pass.ts'
@@ -25,7 +27,17 @@ const NEAR_MS = 2 * 86_400_000
 
 export type { EntityRehearsal, Invocation, Rehearsal, RehearsedMessage, RehearseOptions, SubJobStub }
 
-const OPTIONS = new Set(['results', 'subJobs', 'signals', 'crash', 'context', 'transaction', 'middleware'])
+const OPTIONS = new Set([
+  'results',
+  'subJobs',
+  'signals',
+  'callbacks',
+  'checkpoints',
+  'crash',
+  'context',
+  'transaction',
+  'middleware',
+])
 
 /**
  * Runs one message of an entity like a job, and also returns the new state, the timers and the sends. With the `crash`
@@ -96,7 +108,7 @@ async function rehearseJob(job: RehearsedJob, options: RehearseOptions<unknown>)
   const crashResult = await crashPass.play(input).catch((error: unknown) => {
     throw isHoldfastError(error) && error.code === 'JOB_DEAD' ? mismatchError(`the job fails: ${error.message}`) : error
   })
-  const skipped = baseline.steps.find(({ name }) => !crashPass.names.has(name))?.name
+  const skipped = baseline.steps.find(({ name }) => baselinePass.names.has(name) && !crashPass.names.has(name))?.name
   const advice = 'return state from a step instead of keeping it in an outer variable'
   if (skipped !== undefined) throw mismatchError(`the handler skips '${skipped}'; ${advice}`, skipped)
   for (const [field, value] of Object.entries({ output: crashResult.output, ...readChanges() })) {
@@ -146,8 +158,16 @@ async function findLostState(
   return suspects[0]
 }
 
-function checkStubsWereUsed({ subJobs = {} }: RehearseOptions<unknown>, { invocations }: Rehearsal): void {
-  const invoked = invocations.map(({ step }) => step)
+function checkStubsWereUsed(
+  { subJobs = {}, callbacks = {} }: RehearseOptions<unknown>,
+  { invocations, steps }: Rehearsal,
+): void {
+  for (const callback of Object.keys(callbacks))
+    if (!steps.some(({ name }) => name === markerName('callback', callback)))
+      throw invalidArgument('callbacks', `the handler never called ctx.callback('${callback}')`)
+  // A call that has finished in the given checkpoints is not among the invocations.
+  const stored = steps.flatMap(({ name, kind }) => (kind === 'invoke' ? name : []))
+  const invoked = [...new Set([...invocations.map(({ step }) => step), ...stored])]
   const unused = Object.keys(subJobs).find((name) => !invoked.includes(name))
   if (unused !== undefined)
     throw invalidArgument('subJobs', `the handler never invoked '${unused}'; it invoked ${inspect(invoked)}`)
@@ -155,10 +175,10 @@ function checkStubsWereUsed({ subJobs = {} }: RehearseOptions<unknown>, { invoca
 
 function checkOptions(options: RehearseOptions<unknown>): void {
   refuseUnknown(options, OPTIONS, 'options')
-  const { crash, results = {}, subJobs = {}, signals = {}, transaction } = options
+  const { crash, results = {}, subJobs = {}, signals = {}, callbacks = {}, transaction } = options
   if (crash !== undefined && crash !== 'everywhere')
     throw invalidArgument('crash', `expected 'everywhere'; got ${show(crash)}`)
-  for (const [field, value] of Object.entries({ results, subJobs, signals }))
+  for (const [field, value] of Object.entries({ results, subJobs, signals, callbacks }))
     if (typeof value !== 'object' || value === null)
       throw invalidArgument(field, `expected values by name; got ${show(value)}`)
   if (Array.isArray(signals) && !signals.every(Array.isArray))

@@ -5,8 +5,10 @@
 
 import { systemTimers } from '../core/clock.ts'
 import { Awaited, outcomeOf } from '../core/steps/awaited.ts'
+import type { Callback } from '../definitions/callback.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import type { StepInfo, StepOptions } from '../definitions/step.ts'
+import { markerName } from '../steps/markers.ts'
 import type { SkippingTime } from './skipping-time.ts'
 
 export interface RunWatcher {
@@ -15,12 +17,15 @@ export interface RunWatcher {
   /** The names of the signals that the handler has waited for. */
   readonly signals: Set<string>
   recordName(name: string, isTransaction: boolean): void
+  recordReturn(name: string): void
   /** Called instead of a step's function. */
   call(name: string, run: () => unknown): Promise<unknown>
   transact(name: string, run: (transaction: never) => unknown): Promise<unknown>
   /** Records that a job was enqueued or an event was published. */
   recordEffect(description: string): void
 }
+
+export const CALLBACK_BASE_URL = 'https://rehearsal.invalid'
 
 const forever = (): Promise<never> => new Promise(() => undefined)
 
@@ -92,6 +97,8 @@ export class WatchedRun {
         watcher.signals.add(options?.signal ?? name)
         return this.#track(name, () => real.waitFor(name, options))
       },
+      callback: (name, options) => this.#callback(name, () => real.callback(name, options)),
+      patched: (name) => this.holdTime(this.#track(markerName('patched', name), () => real.patched(name))),
       invoke: (name, ...call) => this.#track(name, () => real.invoke(name, ...call)),
       invokeMany: (name, ...call) => this.#track(name, () => real.invokeMany(name, ...call)),
       enqueue: async (job, input, options) => {
@@ -107,6 +114,17 @@ export class WatchedRun {
         return this.#unlessKilled(() => real.publish(stream, type, value, options))
       },
     }
+  }
+
+  async #callback(name: string, create: () => Promise<Callback>): Promise<Callback<never>> {
+    const real: Callback = await this.holdTime(this.#track(markerName('callback', name), create))
+    let wait: Promise<never> | undefined
+    const result = (): Promise<never> => {
+      wait ??= this.#track(name, real.result)
+      return wait
+    }
+    // The real URL contains its expiry, which would differ between the passes.
+    return { url: `${CALLBACK_BASE_URL}/${encodeURIComponent(name)}`, result }
   }
 
   #unlessKilled<T>(call: () => Promise<T>): Promise<T> {
@@ -133,6 +151,7 @@ export class WatchedRun {
     let isSettled = false
     const outcome = outcomeOf(pending).finally(() => {
       isSettled = true
+      this.#watcher.recordReturn(name)
       this.#awaitedCalls.delete(pending)
       return this.isKilled ? forever() : undefined
     })

@@ -103,6 +103,7 @@ export interface Engine extends ActorServices {
   readonly dependencyResolver: DependencyResolver
   readonly lateHooks: LateHookService
   readonly subJobs: AttemptEnvironment['subJobs']
+  readonly callbackUrls: AttemptEnvironment['callbackUrls']
   readonly parents: AttemptEnvironment['parents']
   /** Called after the store has confirmed that a job finished. */
   readonly onFinished: (id: JobId) => void

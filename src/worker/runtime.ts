@@ -184,6 +184,7 @@ export class Runtime {
       ...{ pool, lostSlots, updates, publish, parents, spans, transaction: settings.transaction },
       ...bindMiddleware(this.engine, settings),
       steps,
+      callbackUrls: this.engine.callbackUrls,
       attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
       warnOnce,
       entities: createEntityService(this.engine, settings, () => this.dispatcher.concurrency),

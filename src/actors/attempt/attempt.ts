@@ -21,6 +21,7 @@ import type { Middleware } from '../../definitions/middleware.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import { DEFAULT_RETRY, parseRetryPolicy, type RetryOption } from '../../definitions/retry-policy.ts'
 import type { PublishEvent } from '../../definitions/stream.ts'
+import type { CallbackUrls } from '../../steps/callback-urls.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
 import type { EntityService } from '../entities/entity-service.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
@@ -79,6 +80,8 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   readonly enqueue: (job: JobContract | string, input: unknown, options: EnqueueOptions) => Promise<Enqueued>
   readonly publish: PublishEvent
   readonly subJobs: SubJobService
+  /** Null if the client lacks the `callbacks` option. */
+  readonly callbackUrls: CallbackUrls | null
   readonly entities: EntityService
   /**
    * Stores the hooks that the job was enqueued without, or returns null if it has them all. Resolves to false if the

@@ -3,11 +3,13 @@
  * call to a transport: `inline-transport.ts` on the main thread, `workers/thread-transport.ts` elsewhere. Handler
  * threads load this file, so it must not import the rest of the engine.
  */
+
 import type { JobId } from '../../core/job.ts'
 import { race } from '../../core/steps/awaited.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import type { JobContext, JobLogger } from '../../definitions/job-context.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import type { CallbackMarker, MarkerMethod } from '../../steps/markers.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import { PendingCalls, rejectOnThrow } from './pending-calls.ts'
@@ -23,6 +25,7 @@ export interface StepTransport {
   transaction(name: string, run: (transaction: never) => unknown): Promise<unknown>
   sleep(...args: Parameters<Context['sleep']>): Promise<unknown>
   waitFor(...args: Parameters<Context['waitFor']>): Promise<unknown>
+  marker(method: MarkerMethod, name: string, options?: unknown): Promise<unknown>
   invoke(method: InvokeMethod, ...args: InvokeParameters): Promise<unknown>
 }
 
@@ -43,6 +46,7 @@ export interface ContextTransport
 export class HandlerContext implements Context {
   readonly #transport: ContextTransport
   #pendingCalls: PendingCalls | null = null
+  #patches: Map<string, Promise<unknown>> | null = null
 
   constructor(transport: ContextTransport) {
     this.#transport = transport
@@ -138,6 +142,26 @@ export class HandlerContext implements Context {
   }
   get invokeMany(): Context['invokeMany'] {
     return (...args) => this.#pending.step(() => this.#transport.steps.invoke('invokeMany', ...args)) as Promise<never>
+  }
+  get callback(): Context['callback'] {
+    return (name, options) =>
+      this.#pending.step(async () => {
+        const { url, signal, until } = (await this.#transport.steps.marker('callback', name, options)) as CallbackMarker
+        let wait: Promise<unknown> | undefined
+        const result = (): Promise<never> => {
+          wait ??= this.waitFor(name, { signal, timeout: new Date(until) })
+          return wait as Promise<never>
+        }
+        return { url, result }
+      })
+  }
+  get patched(): Context['patched'] {
+    return (name) => {
+      this.#patches ??= new Map()
+      const answer = this.#patches.get(name) ?? this.#pending.step(() => this.#transport.steps.marker('patched', name))
+      this.#patches.set(name, answer)
+      return answer as Promise<boolean>
+    }
   }
   get race(): Context['race'] {
     return race

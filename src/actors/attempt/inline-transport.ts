@@ -182,6 +182,7 @@ function createSteps(owner: AttemptOwner): StepTransport {
       )
       return steps.unawaited.step(name, result)
     },
+    marker: (method, name, options) => steps.marker(method, name, options),
     sleep: (name, until) => steps.sleep(name, until),
     waitFor: (name, options) => steps.waitFor(name, options),
     invoke: (method, name, ...args) =>

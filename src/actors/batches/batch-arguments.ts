@@ -98,7 +98,19 @@ class HandlerJob implements BatchJob {
 
 /** These members need a single job. They are absent from the type, and explain themselves when called from JavaScript. */
 const SINGLE_JOB_CALLS = Object.fromEntries(
-  ['step', 'transaction', 'sleep', 'waitFor', 'race', 'invoke', 'invokeMany', 'parents', 'emit'].map((name) => [
+  [
+    'step',
+    'transaction',
+    'sleep',
+    'waitFor',
+    'race',
+    'invoke',
+    'invokeMany',
+    'callback',
+    'patched',
+    'parents',
+    'emit',
+  ].map((name) => [
     name,
     (): never => {
       const message = `ctx.${name} is not available in a batch handler. Use handle() for this job type`

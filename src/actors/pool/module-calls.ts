@@ -51,6 +51,7 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
 function isCall(fields: Readonly<Record<string, unknown>>, hasValidOuterStep: boolean): boolean {
   const { type } = fields
   if (type === 'step' || type === 'transaction') return hasValidOuterStep
+  if (type === 'marker') return hasValidOuterStep && (fields.method === 'callback' || fields.method === 'patched')
   if (type === 'drainSteps') return Array.isArray(fields.lost) && typeof Object(fields.failure).code === 'string'
   if (type === 'number') return typeof fields.step === 'number'
   if (type === 'awaited') return typeof fields.wait === 'number'
@@ -116,6 +117,7 @@ async function serveCall(
   const { services } = run.parts
   if (message.type === 'step') return services.steps.step(message.call, message, post)
   if (message.type === 'transaction') return services.steps.transaction(message.call, message, post)
+  if (message.type === 'marker') return services.steps.marker(message.method, message, post)
   if (message.type === 'number') return services.steps.reserveCheckpointNumber(message.step)
   if (message.type === 'drainSteps') return services.steps.drainSteps(message.lost, message.failure)
   if (message.type === 'awaited') return services.steps.awaited(message.wait)

@@ -6,6 +6,7 @@
  * not exit. It is `settled` exactly once, and no message reaches its services after that. A run also acts as the abort
  * signal that makes piscina terminate its thread, which saves one AbortController per task.
  */
+
 import type { MessagePort } from 'node:worker_threads'
 import type {
   EmittedValue,
@@ -21,6 +22,7 @@ import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
+import type { MarkerMethod } from '../../steps/markers.ts'
 import { type AbortReason, encodeRun, type RunMessage, type RunRequest } from './run-message.ts'
 
 /** An attempt to run. `input` is decoded and validated, and must survive structured cloning. */
@@ -62,6 +64,8 @@ export interface ThreadStepServices {
   /** Runs a step. `post` tells the thread when to call the step's function, and when to abort it. */
   step(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepReply>
   transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepReply>
+  /** Serves `ctx.callback` and `ctx.patched`. */
+  marker(method: MarkerMethod, step: ThreadStep, post: (message: MainMessage) => void): Promise<unknown>
   /** Returns the number of the checkpoint that this transaction is about to write. */
   reserveCheckpointNumber(step: number): Promise<number>
   /** The thread has completed the event loop tick that was requested with a `tick` message. */

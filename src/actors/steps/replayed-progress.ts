@@ -2,7 +2,9 @@
  * Keeps the progress of a resumed job from going backwards. The handler runs again from the top and repeats its early
  * reports. They are held back until the run has caught up with its checkpoints, and dropped when a finished call follows.
  */
+
 import { RECEIPTS_HEAD } from '../../steps/checkpoint.ts'
+import { isPatchMarker } from '../../steps/markers.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
@@ -60,7 +62,7 @@ export class ReplayedProgress {
   }
 
   onReturned(name: string): void {
-    if (this.#hasCaughtUp || !this.#checkpoints.isLoaded) return
+    if (this.#hasCaughtUp || !this.#checkpoints.isLoaded || isPatchMarker(name)) return
     this.#earlier ??= this.#readEarlierRuns()
     if (this.#earlier.unread.delete(name)) this.#held = null
     else this.#hasNewResult = true
@@ -108,7 +110,7 @@ export class ReplayedProgress {
     const { stored, endsWithShutdown } = this.#checkpoints.cache
     // A replay that has only inherited checkpoints has no progress yet.
     const hasRun = [...stored.values()].some(({ begin, end }) => (end ?? begin)?.head.leaseEpoch !== COPIED_EPOCH)
-    const calls = hasRun || endsWithShutdown ? [...stored] : []
+    const calls = hasRun || endsWithShutdown ? [...stored].filter(([name]) => !isPatchMarker(name)) : []
     const finished = calls.flatMap(([name, { end }]) => (end === null ? [] : { name, number: end.step.number }))
     const names = finished.sort((left, right) => left.number - right.number).map(({ name }) => name)
     const oldestWait = calls.find(([, { end, isLost }]) => end === null && isLost !== true)?.[0]

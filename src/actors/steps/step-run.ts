@@ -15,7 +15,17 @@ import { endOf } from '../../steps/checkpoint.ts'
 import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
 import type { EnqueueKey } from '../../steps/key.ts'
-import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
+import { isCallbackName, isPatchMarker, type MarkerMethod } from '../../steps/markers.ts'
+import {
+  parseCallbackOptions,
+  parseMarkerName,
+  parseSleep,
+  parseStepName,
+  parseStepOptions,
+  parseWaitFor,
+  type WaitEnd,
+} from '../../steps/options.ts'
+import { keepsOldPath, positionAfter } from '../../steps/patch-decision.ts'
 import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owner.ts'
@@ -24,6 +34,7 @@ import { Checkpoints } from './checkpoints.ts'
 import { PendingInvocations } from './pending-invocations.ts'
 import { ReplayedProgress, type Report, SHUTDOWN_HEAD } from './replayed-progress.ts'
 import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
+import { StepCallbacks } from './step-callbacks.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
@@ -68,6 +79,9 @@ export class StepRun implements RunningSteps {
   readonly #attemptEndListeners: (() => void)[] = []
   #invocations: PendingInvocations | null = null
   #hasReturned = false
+  #stepCallbacks: StepCallbacks | null = null
+  /** How far the code that is running has come in the checkpoints of earlier runs. */
+  #position = 0
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
@@ -159,6 +173,40 @@ export class StepRun implements RunningSteps {
       const { end: waitEnd, signal } = reportAsMisuse('waitFor', name, () => parseWaitFor(parseStepName(name), options))
       return { name, kind: 'signal', waitEnd, signal }
     })
+  }
+
+  async marker(method: MarkerMethod, name: string, options: unknown): Promise<unknown> {
+    const marker = parseMarkerName(method, name)
+    requireNotNested(this.#owner, name)
+    if (method === 'patched') return this.#patched(marker)
+    const end = reportAsMisuse(method, name, () => parseCallbackOptions(options))
+    return this.#recordOnce(marker, true, () => this.#callbacks.create(name, end))
+  }
+
+  get #callbacks(): StepCallbacks {
+    this.#stepCallbacks ??= new StepCallbacks(this.#checkpoints)
+    return this.#stepCallbacks
+  }
+
+  #recordOnce(name: string, isLoadNeeded: boolean, record: () => Promise<unknown>): Promise<unknown> {
+    return this.#trackCall(name, async () => {
+      const earlier = await this.#lookUpStep(name, 'step', isLoadNeeded)
+      return earlier?.end ? this.#checkpoints.deliverStored(earlier.end) : record()
+    })
+  }
+
+  async #patched(name: string): Promise<unknown> {
+    const [checkpoints, position] = [this.#checkpoints, this.#position]
+    const head = { name, kind: 'step', outcome: 'done', durationMs: 0 } as const
+    await this.whenLoaded()
+    if (!checkpoints.isLoaded || !keepsOldPath(checkpoints.cache, name, position))
+      return this.#recordOnce(name, false, () => checkpoints.record(head, 'true'))
+    // The old path must replay as if this call were absent, or a race could get another winner. The answer therefore
+    // precedes all stored results, and does not wait for its write. If that is lost, the next run decides the same.
+    if (checkpoints.cache.use(name, 'step') === null) checkpoints.store(head, 'false').catch(() => undefined)
+    await checkpoints.order.whenNext(0)
+    this.#position = position
+    return false
   }
 
   invoke(invocation: Invocation): Promise<unknown> {
@@ -317,7 +365,9 @@ export class StepRun implements RunningSteps {
       const earlier = await this.#lookUpStep(wait.name, wait.kind, isLoadNeeded)
       if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
       const history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
-      const openWait = { name: wait.name, signal: wait.signal, ...this.#beginWait(wait, earlier), ...history, use }
+      // The checkpoints that are given to a rehearsal have no deadlines.
+      const started = (earlier?.begin?.head.until ?? earlier?.begin?.head.spanMs) === undefined ? null : earlier
+      const openWait = { name: wait.name, signal: wait.signal, ...this.#beginWait(wait, started), ...history, use }
       onOpen(openWait)
       return this.#openWait(wait, openWait)
     })
@@ -363,6 +413,8 @@ export class StepRun implements RunningSteps {
     const startedAt = clock.monotonic()
     return this.#waits.open(openWait, async (signal) => {
       if (this.#isInterrupted) await this.#requireRunnable()
+      if (openWait.signal !== null && isCallbackName(openWait.signal))
+        return this.#callbacks.finish(name, openWait.signal, signal)
       const isTimedOut = kind === 'signal' && signal?.name !== openWait.signal
       // The start was stored with some later write, so the duration cannot be derived from the times of the two
       // checkpoints.
@@ -376,6 +428,7 @@ export class StepRun implements RunningSteps {
    * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
    */
   async #trackCall(name: string, call: () => Promise<unknown>): Promise<unknown> {
+    const position = this.#position
     this.#suspender.onCalled(name)
     this.#addCallEvent(name, false)
     try {
@@ -386,6 +439,7 @@ export class StepRun implements RunningSteps {
       if (isOver && willResume) await neverSettles()
       throw error
     } finally {
+      this.#position = positionAfter(this.#checkpoints.cache, name, position)
       this.#suspender.onReturned(name)
       this.#addCallEvent(name, true)
       this.#progress?.onReturned(name)
@@ -436,7 +490,8 @@ export class StepRun implements RunningSteps {
   #warnOfUnmatchedSteps(): void {
     const { cache } = this.#checkpoints
     if (!cache.isReplaying || !cache.hasNewNames) return
-    const steps = cache.unreadResults().map(({ name }) => name)
+    const steps = cache.unreadResults().flatMap(({ name }) => (isPatchMarker(name) ? [] : name))
+    if (steps.length === 0) return
     const { env, job } = this.#owner
     env.warn(
       { code: 'STEPS_UNMATCHED', job_id: job.id, type: job.type, steps: steps.slice(0, LOGGED_NAMES_MAX) },

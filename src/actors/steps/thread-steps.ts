@@ -2,6 +2,7 @@
  * The main thread's side of the steps of a handler in a thread or process. It uses the same `StepRun` as an inline
  * handler, but the step functions are called in the thread.
  */
+
 import type {
   MainMessage,
   StepCallRef,
@@ -19,6 +20,7 @@ import { fromCloneable, toCloneable } from '../../core/values/structured-clone.t
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import type { StepEnqueue } from '../../steps/key.ts'
+import type { MarkerMethod } from '../../steps/markers.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import { ThreadError } from '../pool/thread-error.ts'
 import { inScope, runInStep, type StepScope } from './step-call.ts'
@@ -92,6 +94,10 @@ export class ThreadSteps {
       })
     const result = this.#begin(step, post, (name) => this.#stepRun.transaction(name, commit))
     return this.#toReply(call, result)
+  }
+
+  marker(method: MarkerMethod, step: ThreadStep, post: Post): Promise<unknown> {
+    return this.#begin(step, post, (name) => this.#stepRun.marker(method, name, fromCloneable(step.options)))
   }
 
   async reserveCheckpointNumber(step: number): Promise<number> {

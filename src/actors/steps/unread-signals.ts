@@ -6,7 +6,7 @@ import type { MeterSwitch } from '../kernel/meter.ts'
 import type { CheckpointReader } from './checkpoint-reader.ts'
 
 /** The largest checkpoint number that every backend can store. A read after it returns only the signals. */
-const LAST_CHECKPOINT = 2 ** 14 - 1
+export const LAST_CHECKPOINT = 2 ** 14 - 1
 const LOGGED_NAMES_MAX = 10
 
 /** Holdfast itself sends the empty name to end a wait early, and the prefixed names to resume a sub-job's caller. */

@@ -2,6 +2,7 @@
  * Selects the checkpoints and signals that a replay inherits from its source job. The `head` of a checkpoint is its
  * metadata: the step's name, outcome and lease epoch.
  */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
@@ -11,6 +12,7 @@ import type { JobDefinition, JobId, Payload } from '../../core/job.ts'
 import { parseFlag, show } from '../../core/options/config.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { headOf, headText, isReceipts, type StepHead } from '../../steps/checkpoint.ts'
+import { isCallbackName, markerName, nameInMarker } from '../../steps/markers.ts'
 import { encodeProgress } from '../../steps/sub-job-progress.ts'
 import { SUB_JOBS_SIGNAL_PREFIX, storedCalls } from '../../steps/sub-jobs.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
@@ -38,9 +40,11 @@ export async function inheritedSteps(
   const reader = new ProgressReader(context, (subJob) => inheritedSteps(subJob, { resume: true }, context))
   const inherited = await adaptInheritedCalls(source, selected, reader)
   const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: COPIED_EPOCH })
+  const signals = await unconsumedSignals(source, checkpoints.at(-1)?.number ?? 0, backend)
+  const callbacks = new Set(inherited.map((step) => headOf(step).callback?.signal))
   return {
     steps: inherited.map((step) => ({ number: step.number, head: inheritedHead(step), value: step.value })),
-    signals: await unconsumedSignals(source, checkpoints.at(-1)?.number ?? 0, backend),
+    signals: signals.filter(({ name }) => !isCallbackName(name) || callbacks.has(name)),
   }
 }
 
@@ -67,12 +71,29 @@ function succeededSteps(checkpoints: readonly StoredCheckpoint[]): readonly Stor
 
 function stepsBefore(checkpoints: readonly StoredCheckpoint[], name: unknown): readonly StoredCheckpoint[] {
   const names = checkpoints.map((step) => headOf(step).name)
-  const stepIndex = names.indexOf(String(name))
-  if (stepIndex >= 0) return checkpoints.slice(0, stepIndex)
+  const stepIndex = names.findIndex((each) => each === String(name) || each === markerName('callback', String(name)))
+  if (stepIndex >= 0) return cutAt(checkpoints, stepIndex)
   const knownNames = [...new Set(names)].slice(0, NAMES_MAX).join(', ')
   throw invalidArgument(
     'fromStep',
     `the job has no step ${show(name)}; it has ${knownNames === '' ? 'none' : knownNames}. A step that failed is not stored; to continue at it, use resume: true`,
+  )
+}
+
+/** A callback URL accepts one answer, so a replay must not inherit a used URL without that answer. */
+function cutAt(checkpoints: readonly StoredCheckpoint[], index: number): readonly StoredCheckpoint[] {
+  const heads = checkpoints.map(headOf)
+  // No inherited step can have handed out a URL that was created after it, so the replay creates a new one.
+  const end = heads.slice(0, index).findLastIndex(({ callback }) => callback === undefined) + 1
+  const repeated = new Set(heads.slice(end).flatMap(({ name, outcome }) => (outcome === 'open' ? [] : name)))
+  const used = heads
+    .slice(0, end)
+    .find(({ name, callback }) => callback !== undefined && repeated.has(nameInMarker(name)))
+  if (used === undefined) return checkpoints.slice(0, end)
+  const name = nameInMarker(used.name)
+  throw invalidArgument(
+    'fromStep',
+    `the replay would wait for the callback '${name}', whose URL has been used. Pass fromStep: '${name}' to create a new URL`,
   )
 }
 

@@ -5,7 +5,8 @@
 import { HoldfastError, invalidArgument, isHoldfastError, PermanentError } from '../errors.ts'
 import { toFailure } from '../failure.ts'
 
-export type StepCallName = 'step' | 'transaction' | 'sleep' | 'waitFor' | 'race' | 'invoke' | 'invokeMany'
+export type StepCallName =
+  'step' | 'transaction' | 'sleep' | 'waitFor' | 'race' | 'invoke' | 'invokeMany' | 'callback' | 'patched'
 
 /**
  * Prefixes the error with the `ctx` call and marks it permanent. If uncaught, it fails the job even if its code is

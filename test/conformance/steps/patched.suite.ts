@@ -1,0 +1,108 @@
+/** `ctx.patched` sends a job down the old path only if the job has passed the guard under the old code. */
+import { defineJob, type Holdfast, handle, inThread, type JobContext, PermanentError } from 'holdfast'
+import { expect, it } from 'vitest'
+import { pollFor } from '../../support/poll.ts'
+import { recordWarnings } from '../../support/warnings.ts'
+import type { SuiteContext } from '../harness.ts'
+
+const MODULE = new URL('../../support/handlers/steps/patched.mjs', import.meta.url)
+const { before, default: after } = await import(MODULE.href)
+const job = defineJob<string>('order')
+const DAY = { timeout: '1d' } as const
+
+const deploy = (hf: Holdfast, run: (input: string, ctx: JobContext) => unknown) =>
+  hf.runUntilEmpty({ handlers: [handle(job, run)] })
+
+export function patchedSuite({ harness }: SuiteContext): void {
+  it.each(['inline', 'thread', 'process'] as const)(
+    'runs a guarded step only where it is in order (%s)',
+    async (isolation) => {
+      const hf = await harness().connect()
+      const [passed, waiting, raced] = [
+        await hf.enqueue(job, 'order'),
+        await hf.enqueue(job, 'order'),
+        await hf.enqueue(job, 'race'),
+      ]
+      await hf.signal(passed.id, 'before')
+      await deploy(hf, before)
+      await hf.signal(raced.id, 'slow', 'slow')
+      await deploy(hf, before)
+      const fresh = await hf.enqueue(job, 'order')
+      const jobs = [passed, waiting, fresh, raced]
+      for (const { id } of [waiting, fresh]) await hf.signal(id, 'before')
+      for (const { id } of jobs) await hf.signal(id, 'after')
+      const handler = isolation === 'inline' ? handle(job, after) : inThread(job, MODULE, { isolation })
+      await harness().worker(hf, { handlers: [handler], concurrency: 1 })
+      for (const { id } of jobs) {
+        await pollFor('the suspension', async () => (await hf.get(id))?.state === 'scheduled' || undefined)
+        await hf.signal(id, 'last')
+      }
+      expect(await Promise.all(jobs.map((each) => each.result()))).toEqual([false, true, true, 'fast'])
+      for (const { id } of [passed, waiting, fresh]) {
+        const names = (await hf.steps(id)).flatMap(({ name, kind }) => (kind === 'step' && name[0] !== '~' ? name : []))
+        expect(names).toEqual(id === passed.id ? ['charge'] : ['fraud', 'audit', 'charge'])
+        expect((await hf.liveOutput(id)).entries.map(({ value }) => value)).toEqual(['paying', 'charging'])
+      }
+    },
+  )
+
+  it('decides per name in a loop, and keeps the answers in a replay after a failure', async () => {
+    const hf = await harness().connect()
+    const { id } = await hf.enqueue(job, '')
+    await hf.signal(id, 'round:0')
+    await deploy(hf, async (_, ctx) => {
+      await ctx.step('removed', () => 1)
+      for (const round of [0, 1, 2]) await ctx.waitFor(`round:${round}`, DAY)
+    })
+    const loop = (failsIn: number) => async (_: string, ctx: JobContext) => {
+      const answers: boolean[] = []
+      for (const round of [0, 1, 2]) {
+        answers.push(await ctx.patched('all'), await ctx.patched(`each:${round}`))
+        if (round === failsIn) throw new PermanentError('bug')
+        await ctx.waitFor(`round:${round}`, DAY)
+      }
+      return answers
+    }
+    for (const name of ['round:1', 'round:2']) await hf.signal(id, name)
+    await deploy(hf, loop(1))
+    const replay = await hf.replay(id, { resume: true })
+    await deploy(hf, loop(-1))
+    expect(await replay.result({ timeout: 0 })).toEqual([false, false, false, false, false, true])
+  })
+
+  it('decides for each parallel branch', async () => {
+    const hf = await harness().connect()
+    const branches = (hasGuard: boolean) => (_: string, ctx: JobContext) =>
+      Promise.all(
+        ['a', 'b'].map(async (name) => {
+          await ctx.waitFor(name, DAY)
+          const answer = hasGuard && (await ctx.patched(name))
+          await ctx.waitFor(`${name}:end`, DAY)
+          return answer
+        }),
+      )
+    const order = await hf.enqueue(job, '')
+    await hf.signal(order.id, 'b')
+    await deploy(hf, branches(false))
+    for (const name of ['a', 'a:end', 'b:end']) await hf.signal(order.id, name)
+    await deploy(hf, branches(true))
+    expect(await order.result({ timeout: 0 })).toEqual([true, false])
+  })
+
+  it.each([true, false])('survives a rollback, without warnings (the guard remains: %s)', async (hasGuard) => {
+    const { logger, warnings } = recordWarnings()
+    const hf = await harness().connect({ logger })
+    const order = await hf.enqueue(job, 'order')
+    const version = (answer: boolean | null) => async (_: string, ctx: JobContext) => {
+      const isNew = answer ?? (await ctx.patched('fraud'))
+      for (const name of ['one', 'two']) await ctx.waitFor(name, DAY)
+      return ctx.step('end', () => isNew)
+    }
+    await deploy(hf, version(null))
+    await hf.signal(order.id, 'one')
+    await deploy(hf, version(false))
+    await hf.signal(order.id, 'two')
+    await deploy(hf, version(hasGuard ? null : true))
+    expect([await order.result({ timeout: 0 }), warnings]).toEqual([true, []])
+  })
+}
