@@ -109,7 +109,9 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
     key,
     async send(...message) {
       const { job, input, options } = toRequest(...message)
-      return (await jobs.enqueue(job, input, options)) as JobHandle<never>
+      const handle = await jobs.enqueue(job, input, options)
+      stateWatches.afterSend({ queue, name, key })
+      return handle as JobHandle<never>
     },
     sendTx(transaction, ...message) {
       let request: EnqueueTxRequest

@@ -16,6 +16,8 @@ import { type DueJobs, JobPoller, type PollContext, type PollLimits, type Subscr
 /** A watch that is this many states behind drops the oldest one. */
 const UNREAD_MAX = 100
 const BACKOFF_FIRST_MS = 20
+/** The first interval after a send, or of a new watch, which usually follows a send. A change is then imminent. */
+const BACKOFF_AFTER_SEND_MS = 2
 const POLL_LIMITS: PollLimits = {
   callGapMs: 2,
   retryDelayMs: 20,
@@ -58,7 +60,7 @@ class Watch implements InternalWatch, Subscriber {
   readonly id: string
   /** Polling continues while the application processes a state. */
   readonly isWaiting = true
-  backoffMs = BACKOFF_FIRST_MS
+  backoffMs = BACKOFF_AFTER_SEND_MS
   dueAt = 0
   query: EntityQuery
   writtenBy: JobId | undefined
@@ -99,7 +101,7 @@ class Watch implements InternalWatch, Subscriber {
     this.#recordCount += 1
     // The store omits the state from its reply until another job has written the record.
     this.query = { ...this.address, ...(record && { unlessWrittenBy: record.writtenBy }) }
-    this.backoffMs = BACKOFF_FIRST_MS
+    if (previous !== undefined) this.backoffMs = BACKOFF_FIRST_MS
     this.poller.resetHintBackoff(this.id)
     if (previous !== undefined && isSamePayload(previous?.state ?? NO_STATE, record?.state ?? NO_STATE)) return
     if (this.#unread.push(record) > UNREAD_MAX) this.#unread.shift()
@@ -164,6 +166,14 @@ export class StateWatches implements WriteObserver {
 
   expectWrite(address: EntityAddress): readonly RecordListener[] {
     return this.#poller.subscribersOf(watchId(address)).map((watch) => watch.expectRecord())
+  }
+
+  /** Polls the watches of this entity promptly. Notifications are spaced out, because they concern the whole queue. */
+  afterSend(address: EntityAddress): void {
+    for (const watch of this.#poller.subscribersOf(watchId(address))) {
+      watch.backoffMs = BACKOFF_AFTER_SEND_MS
+      this.#poller.pollBy(watch, this.context.clock.monotonic() + BACKOFF_AFTER_SEND_MS)
+    }
   }
 
   close(): void {
