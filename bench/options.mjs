@@ -43,9 +43,18 @@ const WORKER_PROCESSES = ['processes', 'scale', 'shared-queue']
 
 export const STORES = {
   memory: OURS,
-  sqlite: [...OURS, ...LIVE_OUTPUT, 'transactional'],
-  redis: [...OURS, ...LIVE_OUTPUT, 'idle', 'machine', 'waiting-machines', ...WORKER_PROCESSES],
-  postgres: [...OURS, ...LIVE_OUTPUT, ...WORKER_PROCESSES, 'transactional', 'steady', 'held-xmin', 'notify'],
+  sqlite: [...OURS, ...LIVE_OUTPUT, 'signal-running', 'transactional'],
+  redis: [...OURS, ...LIVE_OUTPUT, 'signal-running', 'idle', 'machine', 'waiting-machines', ...WORKER_PROCESSES],
+  postgres: [
+    ...OURS,
+    ...LIVE_OUTPUT,
+    'signal-running',
+    ...WORKER_PROCESSES,
+    'transactional',
+    'steady',
+    'held-xmin',
+    'notify',
+  ],
 }
 
 const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk']

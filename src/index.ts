@@ -28,7 +28,7 @@ export type {
 } from './client/entities/entity-client.ts'
 export type { SendOptions } from './client/entities/message-job.ts'
 export type { StateWatch } from './client/entities/state-watch.ts'
-export type { JobHandle, ResultOptions } from './client/jobs/job-handle.ts'
+export type { JobHandle, ResultOptions, TypedJobHandle } from './client/jobs/job-handle.ts'
 export type { LogOptions } from './client/jobs/job-logs.ts'
 export type { PurgeOptions } from './client/jobs/removal.ts'
 export type { WatchRequest } from './client/live-output/event-stream.ts'
@@ -114,7 +114,13 @@ export type { FeedOptions } from './definitions/feed.ts'
 export type { Handler, InlineHandler, ThreadHandler, ThreadOptions } from './definitions/handler.ts'
 export { handle, inThread } from './definitions/handler.ts'
 export type { Isolation, IsolationOptions } from './definitions/isolation.ts'
-export type { InvokeManyOptions, InvokeOptions, JobContext, JobLogger } from './definitions/job-context.ts'
+export type {
+  InvokeManyOptions,
+  InvokeOptions,
+  JobContext,
+  JobContextOf,
+  JobLogger,
+} from './definitions/job-context.ts'
 export type { ContractOptions, EnqueueOptions, JobContract } from './definitions/job-definition.ts'
 export { defineJob } from './definitions/job-definition.ts'
 export type {
@@ -146,6 +152,7 @@ export type {
 } from './definitions/retention.ts'
 export type { RetryOption, RetryPolicyContext } from './definitions/retry-policy.ts'
 export { retry } from './definitions/retry-policy.ts'
+export type { SignalSchemas } from './definitions/signals.ts'
 export type {
   StepContext,
   StepInfo,

@@ -24,7 +24,7 @@ import { RUNTIME } from '../src/core/runtime.ts'
  */
 const GROUP_MAX = 256
 /** How often the file is polled for commits of other connections while there are listeners. */
-const WATCH_MS: Readonly<Record<WatchPurpose, number>> = { jobs: 25, liveOutput: 10 }
+const WATCH_MS: Readonly<Record<WatchPurpose, number>> = { jobs: 25, jobHints: 10 }
 
 /** Nothing ever notifies this cell, so `Atomics.wait` on it is a synchronous sleep. */
 const sleeper = new Int32Array(new SharedArrayBuffer(4))

@@ -14,6 +14,7 @@ const FLAT_COST = { under: 1.5 }
 const HALF_OF_SEPARATE = {
   least: { ofSeparate: 0.5, liveOfSeparate: 0.5, slowOfSeparate: 0.5, stoppedOfSeparate: 0.5, smallOfSeparate: 0.5 },
 }
+const RUNNING_SIGNAL = ['signal-running', '', '--jobs 60 --runs 1', { under: 25 }]
 const LIVE_OUTPUT = [
   ['emit', '', '--jobs 150 --runs 1', { under: 25 }],
   ['viewers', '', '--jobs 60 --runs 1 --cold'],
@@ -60,6 +61,7 @@ const ROWS = {
     ['signal', '', '--jobs 200 --runs 1'],
     ['invoke-many', '--peer bullmq', '--jobs 5000', { ratio: 2 }],
     ...LIVE_OUTPUT,
+    RUNNING_SIGNAL,
     ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   postgres: [
@@ -91,6 +93,7 @@ const ROWS = {
     ['signal', '--peer dbos', '--jobs 100 --runs 1'],
     ['invoke-many', '', '--jobs 3000'],
     ...LIVE_OUTPUT,
+    RUNNING_SIGNAL,
     ['lanes', '--lanes 200', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   sqlite: [
@@ -113,6 +116,7 @@ const ROWS = {
     ['signal', '', '--jobs 200 --runs 1'],
     ['invoke-many', '', '--jobs 3000'],
     ...LIVE_OUTPUT,
+    RUNNING_SIGNAL,
     ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   memory: [

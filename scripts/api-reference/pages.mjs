@@ -31,7 +31,12 @@ const PAGES = [
     /^definitions\/(queue-policy|key-policy|retention)/,
   ],
   ['schedules', 'Schedules', 'Cron and interval schedules', /^(client\/)?schedules\//],
-  ['steps', 'Steps', 'Durable steps, sleeps, signals and sub-jobs', /^(client\/steps\/|definitions\/(step|sub-jobs))/],
+  [
+    'steps',
+    'Steps',
+    'Durable steps, sleeps, signals and sub-jobs',
+    /^(client\/steps\/|definitions\/(step|signals|sub-jobs))/,
+  ],
   [
     'callbacks',
     'Callbacks',

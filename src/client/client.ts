@@ -31,6 +31,7 @@ import type {
   LogLine,
   ReplayOptions,
 } from '../definitions/job-requests.ts'
+import type { SignalSchemas } from '../definitions/signals.ts'
 import type { Explanation } from '../explain/explain.ts'
 import { findTracing } from '../observe/tracing.ts'
 import type { Transaction } from '../transactions/caller-transaction.ts'
@@ -66,7 +67,7 @@ import { LateHooks } from './hooks/late-hooks.ts'
 import { WorkerDefinitions } from './hooks/worker-definitions.ts'
 import { definitionContext } from './jobs/enqueue.ts'
 import { warnOfUnsafeResend } from './jobs/enqueue-errors.ts'
-import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
+import type { JobHandle, JobHandleFor, ResultOptions } from './jobs/job-handle.ts'
 import { listJobs } from './jobs/job-list.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
@@ -96,7 +97,8 @@ import { createSubJobs } from './subjobs/sub-job-services.ts'
 import { type TopicClient, TopicOperations, topicCalls } from './topics/topic-operations.ts'
 import { workerStarter } from './worker-starter.ts'
 
-type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>
+type Contract<Input, Output, Signals extends SignalSchemas> =
+  JobContract<Input, never, Output, never, Signals> | JobContract<Input, unknown, Output, unknown, Signals>
 
 /** A client that is connected to one store. When a method fails, the error is a HoldfastError. */
 export interface Holdfast
@@ -121,11 +123,11 @@ export interface Holdfast
    * PAYLOAD_TOO_LARGE before anything is written.
    */
   // A single signature, not overloads, so that the compiler reports a wrong input at the input argument.
-  enqueue<Input, Output>(
-    job: Contract<Input, Output> | string,
+  enqueue<Input, Output, Signals extends SignalSchemas = SignalSchemas>(
+    job: Contract<Input, Output, Signals> | string,
     input: Input,
     options?: EnqueueOptions,
-  ): Promise<JobHandle<Output>>
+  ): Promise<JobHandleFor<Output, Signals>>
   /** Enqueues several jobs. Validates all entries first, then writes them in as few batches as the store allows. */
   enqueueMany<const Inputs extends readonly unknown[]>(requests: EnqueueRequests<Inputs>): Promise<JobHandle[]>
   /**
@@ -137,12 +139,12 @@ export interface Holdfast
    * `capabilities.transactionalEnqueue` is false. In a synchronous transaction (better-sqlite3, node:sqlite), the job
    * is written before the call returns, and errors are thrown synchronously.
    */
-  enqueueTx<Input, Output>(
+  enqueueTx<Input, Output, Signals extends SignalSchemas = SignalSchemas>(
     transaction: Transaction,
-    job: Contract<Input, Output> | string,
+    job: Contract<Input, Output, Signals> | string,
     input: Input,
     options?: EnqueueOptions,
-  ): Promise<JobHandle<Output>>
+  ): Promise<JobHandleFor<Output, Signals>>
   /** Returns a job with its input, output and progress, or null if the job does not exist. */
   get(id: JobId): Promise<JobDetail | null>
   /** Returns one page of jobs, newest first. */
@@ -324,7 +326,7 @@ function createServices(platform: Platform) {
   const results = new ResultWaiters(shared)
   const feeds = new ProgressFeeds(shared)
   const outputs = new OutputReader(shared)
-  const waiters = { results, feeds, outputs }
+  const waiters = { results, feeds, outputs, steps: stepCalls(shared) }
   const hooks: HookTrigger = new HookTrigger({ ...shared, stopSubJobs: (id) => subJobs.tree.stop(id) })
   const definitions = new WorkerDefinitions(backend, clock, () => [...runtimes].map(({ published }) => published))
   const lateHooks = new LateHooks({ ...shared, definitions, hooks })
@@ -400,7 +402,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...store,
     ...flowControlCalls(engine),
     ...scheduleCalls(schedules),
-    ...stepCalls(engine),
+    ...services.steps,
     ...liveOutputCalls(outputs),
     ...deduplicationCalls(services),
     ...entityCalls(services),

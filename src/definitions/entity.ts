@@ -13,14 +13,14 @@ import {
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 import { resolveConcurrencyKey } from './concurrency-key.ts'
 import type { HookContract } from './failure-hooks.ts'
-import { type ContractOptions, defineJob, type JobContract, parseSchema } from './job-definition.ts'
+import { type ContractOptions, defineJob, type JobContract, parseSchema, parseSchemas } from './job-definition.ts'
 
 /** The key of an entity, at most 256 bytes. A number and its decimal string are the same key. */
 export type EntityKey = string | number | bigint
 
 /** Options of `defineEntity()`. The options that it shares with `defineJob()` apply to each message. */
 export interface EntityOptions<State = unknown>
-  extends Pick<ContractOptions, 'queue' | 'retry' | 'timeout' | 'maxCrashes' | 'keepResult' | 'lease'>,
+  extends Pick<ContractOptions, 'queue' | 'retry' | 'timeout' | 'maxCrashes' | 'keepResult' | 'lease' | 'signals'>,
     HookContract<unknown> {
   /** Returns the state of an entity that has none. It must return the same value every time. */
   readonly initial: (key: string) => State
@@ -88,7 +88,7 @@ type Inferred<Schemas, Side extends 'input' | 'output'> = {
 }
 
 const ENTITY_OPTIONS = new Set([
-  ...['queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease', 'onDead', 'onCancelled'],
+  ...['queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease', 'signals', 'onDead', 'onCancelled'],
   ...['initial', 'state', 'messages', 'version', 'migrate', 'idle', 'concurrencyKey'],
 ])
 
@@ -113,7 +113,7 @@ export function defineEntity(name: string, options: EntityOptions): AnyEntity {
     job: defineJob(name, jobOptions),
     initial: parseFunction(initial, 'initial', '(key) => state'),
     state: state === undefined ? null : parseSchema(state, 'state'),
-    messages: messages === undefined ? null : parseMessageSchemas(messages),
+    messages: messages === undefined ? null : parseSchemas(messages, 'messages', parseUnreservedName),
     version: parseInteger(version, 'version', 1, Number.MAX_SAFE_INTEGER),
     migrate: migrate === undefined ? null : parseFunction(migrate, 'migrate', '(state, fromVersion) => state'),
     idleMs: idle === undefined ? null : parseIdle(idle),
@@ -132,16 +132,6 @@ function parseIdle(idle: Duration): number {
   const idleMs = parseSpan(idle, 'idle', { minMs: 1 })
   if (idleMs >= 1) return idleMs
   throw invalidArgument('idle', 'expected at least 1 ms. Omit the option to keep entities forever', { min: 1 })
-}
-
-function parseMessageSchemas(schemas: MessageSchemas): MessageSchemas {
-  if (typeof schemas !== 'object' || schemas === null || Array.isArray(schemas) || '~standard' in schemas)
-    throw invalidArgument('messages', 'expected an object with a schema or null for each message type')
-  for (const [type, schema] of Object.entries(schemas)) {
-    parseUnreservedName(type, 'messages')
-    if (schema !== null) parseSchema(schema, `messages.${type}`)
-  }
-  return Object.freeze({ ...schemas })
 }
 
 /** Validates a message type or a timer name. */

@@ -5,8 +5,9 @@ import type { AppContext } from './app-context.ts'
 import { type BatchOptions, type BatchSettings, parseBatch } from './batch-options.ts'
 import { type EntityDefinition, isEntityDefinition } from './entity.ts'
 import { type Isolation, type IsolationOptions, parseIsolation, parseModule } from './isolation.ts'
-import type { JobContext } from './job-context.ts'
+import type { ContextWithSignals, JobContext } from './job-context.ts'
 import type { JobContract } from './job-definition.ts'
+import type { SignalSchemas } from './signals.ts'
 
 /** A handler that runs on the main thread, as returned by `handle()` and `handleBatch()`. */
 export interface InlineHandler<Context = AppContext> {
@@ -55,9 +56,16 @@ export type Handler<Context = AppContext> = InlineHandler<Context> | ThreadHandl
  * Creates an inline handler for a job definition. The function runs on the main thread, so use `inThread()` for
  * CPU-bound work.
  */
-export function handle<Input, Parsed, Output, Context = AppContext, Returned = Output>(
-  contract: JobContract<Input, Parsed, Output, Returned>,
-  handler: (input: Parsed, context: JobContext<Context>) => Returned | Promise<Returned>,
+export function handle<
+  Input,
+  Parsed,
+  Output,
+  Context = AppContext,
+  Returned = Output,
+  Signals extends SignalSchemas = SignalSchemas,
+>(
+  contract: JobContract<Input, Parsed, Output, Returned, Signals>,
+  handler: (input: Parsed, context: ContextWithSignals<Context, Signals>) => Returned | Promise<Returned>,
 ): InlineHandler<Context>
 export function handle(contract: JobContract, handler: unknown, extra?: unknown): InlineHandler {
   requireDefinition(contract, 'handle')

@@ -34,6 +34,23 @@ export function checkInput(
   )
 }
 
+/** Returns the output of the schema. Rejects with VALIDATION_FAILED. */
+export async function parseWithSchema(
+  type: string,
+  schema: StandardSchemaV1,
+  value: unknown,
+  field: string,
+): Promise<unknown> {
+  let result: unknown
+  try {
+    result = await schema['~standard'].validate(value)
+  } catch (cause) {
+    throw schemaFailed(type, cause, field)
+  }
+  requireValid(type, field, result)
+  return (result as StandardSchemaV1.SuccessResult<unknown>).value
+}
+
 export type Check = void | Promise<void>
 
 const isThenable = (value: unknown): value is PromiseLike<unknown> =>
@@ -73,9 +90,9 @@ function readIssues(type: string, field: string, result: unknown): readonly Issu
   }
 }
 
-function schemaFailed(type: string, cause: unknown): HoldfastError {
+function schemaFailed(type: string, cause: unknown, field = 'input'): HoldfastError {
   const problem = `the schema of '${type}' failed: ${toFailure(cause).message}`
-  return new HoldfastError('VALIDATION_FAILED', problem, { details: { field: 'input', issues: [] }, cause })
+  return new HoldfastError('VALIDATION_FAILED', problem, { details: { field, issues: [] }, cause })
 }
 
 function formatPath(field: string, path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {

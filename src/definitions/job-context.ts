@@ -7,6 +7,7 @@ import type { Callback, CallbackOptions } from './callback.ts'
 import type { DeduplicationChoice } from './deduplication.ts'
 import type { AfterChoice, ParentJob } from './dependencies.ts'
 import type { EnqueueOptions, JobContract } from './job-definition.ts'
+import type { SignalSchemas, TypedWaits } from './signals.ts'
 import type { StepContext } from './step.ts'
 import type { EventPlace, PublishOptions } from './stream.ts'
 import type { SubJobOptions, SubJobResult } from './sub-jobs.ts'
@@ -157,3 +158,13 @@ export interface InvokeManyOptions<Settle extends boolean = boolean> extends Inv
   /** The maximum number of sub-jobs that have started and not finished. They start in input order. Default: no limit. */
   readonly concurrency?: number
 }
+
+export type ContextWithSignals<Context, Signals extends SignalSchemas> = string extends keyof Signals
+  ? JobContext<Context>
+  : Omit<JobContext<Context>, 'waitFor'> & TypedWaits<Signals>
+
+/** The `ctx` of a job definition, with typed signals: `JobContextOf<typeof job>`. `handle()` infers it. */
+export type JobContextOf<Job extends Pick<JobContract, 'type' | 'signals'>, Context = AppContext> = ContextWithSignals<
+  Context,
+  NonNullable<Job['signals']>
+>

@@ -2,10 +2,19 @@
  * Job definitions, and the options that override them for one job. A job definition does not import its handler, so
  * producers and workers can share it.
  */
+
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { invalidArgument } from '../core/errors.ts'
 import type { RetryPolicy } from '../core/job.ts'
-import { DEFAULTS, LIMITS, parseInteger, parseJobType, parseName, refuseUnknown } from '../core/options/config.ts'
+import {
+  DEFAULTS,
+  LIMITS,
+  parseInteger,
+  parseJobType,
+  parseName,
+  parseShortText,
+  refuseUnknown,
+} from '../core/options/config.ts'
 import type { FailureHooks } from '../core/origin.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
@@ -22,6 +31,8 @@ import type { AfterChoice } from './dependencies.ts'
 import { type HookContract, parseHookContract } from './failure-hooks.ts'
 import { parseRetryOption, type RetryOption } from './retry-policy.ts'
 import { parseSequenceContract, type SequenceContract } from './sequence.ts'
+import { INTERNAL_SIGNAL_PREFIX, type SignalSchemas } from './signals.ts'
+import { NAME_BYTES_MAX } from './step.ts'
 import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey } from './topic.ts'
 
 /**
@@ -46,6 +57,11 @@ export interface ContractOptions<
    * BAD_OUTPUT and is not retried. Without this schema, a job never fails because of its return value.
    */
   readonly output?: OutputSchema
+  /**
+   * Lists every signal of the job with the schema of its value, or with null to allow any value. A signal is validated
+   * when it is sent with the definition, and again before `ctx.waitFor` returns it. Default: any name and any value.
+   */
+  readonly signals?: SignalSchemas
   /** The queue for jobs of this type. Default `default`. */
   readonly queue?: string
   /**
@@ -71,9 +87,15 @@ export interface ContractOptions<
 /**
  * A job definition, as returned by `defineJob()`. `Input` is the type that producers enqueue, and `Parsed` is the
  * validated input that the handler receives. `Returned` is the handler's return type, and `Output` is the validated
- * value that `result()` returns.
+ * value that `result()` returns. `Signals` is the type of the `signals` option.
  */
-export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, Returned = Output> {
+export interface JobContract<
+  Input = unknown,
+  Parsed = Input,
+  Output = unknown,
+  Returned = Output,
+  Signals extends SignalSchemas = SignalSchemas,
+> {
   /** The name of the job type. */
   readonly type: string
   /** The default queue for jobs of this type. */
@@ -92,6 +114,8 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
   readonly input: StandardSchemaV1 | null
   /** The output schema, or null. */
   readonly output: StandardSchemaV1 | null
+  /** The `signals` option, if any. */
+  readonly signals?: Signals
   /** The topic that orders jobs of this type by key, if any. When it is set, `queue` has the same value. */
   readonly topic?: string
   /** Returns the ordering key for an input. Set only with `topic`. */
@@ -118,7 +142,7 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
 }
 
 const CONTRACT_OPTIONS = new Set([
-  ...['input', 'output', 'queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease'],
+  ...['input', 'output', 'signals', 'queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease'],
   ...['topic', 'key', 'concurrencyKey', 'sequence', 'unique', 'debounce', 'onDead', 'onCancelled'],
 ])
 
@@ -140,31 +164,46 @@ type Untyped<Input, Without extends string = never> = Omit<
 export function defineJob<
   InputSchema extends StandardSchemaV1,
   OutputSchema extends StandardSchemaV1 = StandardSchemaV1,
+  Signals extends SignalSchemas = SignalSchemas,
 >(
   type: string,
-  options: ContractOptions<InputSchema, OutputSchema> & { readonly input: InputSchema },
+  options: ContractOptions<InputSchema, OutputSchema> & { readonly input: InputSchema; readonly signals?: Signals },
 ): JobContract<
   StandardSchemaV1.InferInput<InputSchema>,
   StandardSchemaV1.InferOutput<InputSchema>,
   StandardSchemaV1.InferOutput<OutputSchema>,
-  StandardSchemaV1.InferInput<OutputSchema>
+  StandardSchemaV1.InferInput<OutputSchema>,
+  Signals
 >
 /**
  * Defines a job type with an input schema and an explicit output type: `defineJob<{ to: string }, Receipt>('mail', {
  * input: schema })`.
  */
-export function defineJob<Input, Output, Parsed = Input>(
+export function defineJob<Input, Output, Parsed = Input, Signals extends SignalSchemas = SignalSchemas>(
   type: string,
-  options: Untyped<Input> & { readonly input: StandardSchemaV1<Input, Parsed>; readonly output?: never },
-): JobContract<Input, Parsed, Output>
-export function defineJob<OutputSchema extends StandardSchemaV1>(
+  options: Untyped<Input> & {
+    readonly input: StandardSchemaV1<Input, Parsed>
+    readonly output?: never
+    readonly signals?: Signals
+  },
+): JobContract<Input, Parsed, Output, Output, Signals>
+export function defineJob<OutputSchema extends StandardSchemaV1, Signals extends SignalSchemas = SignalSchemas>(
   type: string,
-  options: Omit<ContractOptions<StandardSchemaV1, OutputSchema>, 'input'> & { readonly output: OutputSchema },
-): JobContract<unknown, unknown, StandardSchemaV1.InferOutput<OutputSchema>, StandardSchemaV1.InferInput<OutputSchema>>
-export function defineJob<Input = unknown, Output = unknown>(
+  options: Omit<ContractOptions<StandardSchemaV1, OutputSchema>, 'input'> & {
+    readonly output: OutputSchema
+    readonly signals?: Signals
+  },
+): JobContract<
+  unknown,
+  unknown,
+  StandardSchemaV1.InferOutput<OutputSchema>,
+  StandardSchemaV1.InferInput<OutputSchema>,
+  Signals
+>
+export function defineJob<Input = unknown, Output = unknown, Signals extends SignalSchemas = SignalSchemas>(
   type: string,
-  options?: Untyped<Input, 'input'>,
-): JobContract<Input, Input, Output>
+  options?: Untyped<Input, 'input'> & { readonly signals?: Signals },
+): JobContract<Input, Input, Output, Output, Signals>
 export function defineJob(type: string, options: ContractOptions = {}): JobContract {
   parseJobType(type)
   refuseUnknown(options, CONTRACT_OPTIONS, `defineJob('${type}')`)
@@ -180,6 +219,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     leaseMs: options.lease === undefined ? null : parseLease(options.lease, 'lease'),
     input: options.input === undefined ? null : parseSchema(options.input, 'input'),
     output: options.output === undefined ? null : parseSchema(options.output, 'output'),
+    ...(options.signals !== undefined && { signals: parseSchemas(options.signals, 'signals', checkSignalName) }),
     ...topic,
     ...parseConcurrencyKeyContract(options),
     ...parseDeduplicationContract(options, type),
@@ -251,4 +291,26 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
 export function parseSchema(schema: StandardSchemaV1, field: string): StandardSchemaV1 {
   if (typeof schema?.['~standard']?.validate === 'function') return schema
   throw invalidArgument(field, 'expected a Standard Schema v1, such as a zod, valibot or arktype schema')
+}
+
+/** Validates an option that maps names to a schema or null. */
+export function parseSchemas(
+  schemas: SignalSchemas,
+  field: 'messages' | 'signals',
+  checkName: (name: string, field: string) => void,
+): SignalSchemas {
+  if (typeof schemas !== 'object' || schemas === null || Array.isArray(schemas) || '~standard' in schemas) {
+    const key = field === 'messages' ? 'message type' : 'signal name'
+    throw invalidArgument(field, `expected an object with a schema or null for each ${key}`)
+  }
+  for (const [name, schema] of Object.entries(schemas)) {
+    checkName(name, field)
+    if (schema !== null) parseSchema(schema, `${field}.${name}`)
+  }
+  return Object.freeze({ ...schemas })
+}
+
+function checkSignalName(name: string, field: string): void {
+  if (parseShortText(name, field, NAME_BYTES_MAX).startsWith(INTERNAL_SIGNAL_PREFIX))
+    throw invalidArgument(field, `names that start with ${INTERNAL_SIGNAL_PREFIX} are reserved; rename '${name}'`)
 }

@@ -3,6 +3,9 @@
 import type { Failure, RetryPolicy } from '../core/job.ts'
 import type { Duration } from '../core/time/duration.ts'
 
+/** The limit on the name of a step, wait or signal. */
+export const NAME_BYTES_MAX = 200
+
 /** The argument of a step function. */
 export interface StepInfo {
   /** The name of the step. */

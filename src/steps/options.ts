@@ -9,11 +9,11 @@ import { parseInstant } from '../core/time/instant.ts'
 import type { CallbackOptions } from '../definitions/callback.ts'
 import { parseErrorRetryPolicy } from '../definitions/retry-policy.ts'
 import type { StepOptions, WaitForOptions } from '../definitions/step.ts'
+import { NAME_BYTES_MAX } from '../definitions/step.ts'
 import { badStep } from './errors.ts'
 import { type MarkerMethod, markerName } from './markers.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from './sub-jobs.ts'
 
-const NAME_BYTES_MAX = 200
 /** The longest backoff between the tries of a step. It is short because the job keeps its slot and lease. */
 export const RETRY_DELAY_MS_MAX = 120_000
 /** The longest sleep or wait. A suspended job needs neither a slot nor a lease. */

@@ -156,7 +156,7 @@ export class Pass implements RunWatcher {
     const { id } =
       this.#enqueued?.jobs[0] ?? (await hf.enqueue(this.#handler.contract, input, { unique: null, debounce: null }))
     for (const [name, value] of Array.isArray(signals) ? signals : Object.entries(signals))
-      await hf.signal(id, name, value)
+      await hf.signal(id, name, value, { job: this.#handler.contract })
     for (const [name, body] of Object.entries(callbacks)) await hf.signal(id, callbackSignal({ jobId: id, name }), body)
     return id
   }

@@ -17,12 +17,11 @@ import type { JobInfo } from '../pool/run-message.ts'
 import { enqueueFrom, isInsideStep, runInStep, warnIfInTransaction } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
 import { prepareNow } from '../steps/sub-job-call.ts'
-import { attemptsAfterError, storedLogLevel } from './attempt.ts'
+import { attemptsAfterError } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost, postponeIfUnreadable } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { ContextTransport, StepTransport } from './handler-context.ts'
-import { createJobLog } from './job-log.ts'
-import { serializeLogLine } from './log-line.ts'
+import { createLog } from './job-log.ts'
 
 export class InlineTransport implements ContextTransport {
   readonly requestsMax = PENDING_CALLS_MAX
@@ -149,24 +148,6 @@ function warnOfOwnDuplicate({ env, job }: AttemptOwner, id: JobId): void {
     { code: 'DEDUPLICATED_AGAINST_SELF', job_id: id, type: job.type },
     'ctx.enqueue created no job, because the calling job holds the same unique or idempotency key. To continue a unique job in a new job, pass { unique: null, debounce: { key, wait: 0 } }, or only { unique: null } in a topic. An idempotency key must differ for each job',
   )
-}
-
-function createLog(owner: AttemptOwner): JobLogger {
-  const { env, job } = owner
-  const { id, type, attempt, traceId } = job
-  const child = env.logger.child({ job_id: id, type, attempt, worker_id: env.workerId, trace_id: traceId })
-  let lineCount = 0
-  return createJobLog(child, storedLogLevel(env), (level, fields, message) => {
-    // A line of a finished attempt cannot be stored, so it is not even formatted.
-    if (owner.isOver) return
-    owner.updates.log(serializeLogLine({ at: env.clock.now(), level, attempt, fields, message }))
-    lineCount += 1
-    if (lineCount === env.updates.maxLogLines + 1)
-      env.warnOnce(
-        { code: 'LOG_LINES_DROPPED', job_id: id, type },
-        `a job retains only its latest ${env.updates.maxLogLines} log lines, and this job wrote more. Log less, or raise the worker option keepLogs`,
-      )
-  })
 }
 
 function createSteps(owner: AttemptOwner): StepTransport {

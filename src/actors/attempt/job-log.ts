@@ -7,6 +7,9 @@
 import { LOG_LEVELS, type Logger, type LogLevel } from '../../core/telemetry.ts'
 import { loggedFields, loggedLine, loggedText, loggedValue } from '../../core/values/log-fields.ts'
 import type { JobLogger } from '../../definitions/job-context.ts'
+import { storedLogLevel } from './attempt.ts'
+import type { AttemptOwner } from './attempt-owner.ts'
+import { serializeLogLine } from './log-line.ts'
 
 /** Called for each line to be stored, with the arguments that the handler passed. */
 export type OnLine = (level: LogLevel, fields: unknown, message: unknown) => void
@@ -84,3 +87,22 @@ const withBindings =
     const { fields, message } = loggedLine(first, second)
     onLine(level, { ...bindings, ...fields }, message)
   }
+
+/** Creates the logger of one attempt. */
+export function createLog(owner: AttemptOwner): JobLogger {
+  const { env, job } = owner
+  const { id, type, attempt, traceId } = job
+  const child = env.logger.child({ job_id: id, type, attempt, worker_id: env.workerId, trace_id: traceId })
+  let lineCount = 0
+  return createJobLog(child, storedLogLevel(env), (level, fields, message) => {
+    // A line of a finished attempt cannot be stored, so it is not even formatted.
+    if (owner.isOver) return
+    owner.updates.log(serializeLogLine({ at: env.clock.now(), level, attempt, fields, message }))
+    lineCount += 1
+    if (lineCount === env.updates.maxLogLines + 1)
+      env.warnOnce(
+        { code: 'LOG_LINES_DROPPED', job_id: id, type },
+        `a job retains only its latest ${env.updates.maxLogLines} log lines, and this job wrote more. Log less, or raise the worker option keepLogs`,
+      )
+  })
+}

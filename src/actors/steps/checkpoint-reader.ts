@@ -2,11 +2,13 @@
  * Gives a worker's steps access to the store: it reads checkpoints, and provides the write and the lease check for
  * `ctx.transaction`. The reads that jobs request in one tick of the event loop share one call.
  */
+
 import { requireTransactions } from '../../backends/capabilities.ts'
 import type { JobSteps, LeaseRef, StepQuery } from '../../backends/protocol/index.ts'
 import type { RecordWrite } from '../../backends/transactional.ts'
 import type { Timers } from '../../core/clock.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
+import { SignalWatch } from './signal-watch.ts'
 import { StepObserver, type StepObserverOptions } from './step-observer.ts'
 
 export interface StepsRead {
@@ -31,12 +33,14 @@ export interface CheckpointReaderOptions extends StepObserverOptions {
 export class CheckpointReader {
   readonly isStopping: () => boolean
   readonly observer: StepObserver
+  readonly signalWatch: SignalWatch
   readonly #options: CheckpointReaderOptions
   #pending: PendingRead[] = []
 
   constructor(options: CheckpointReaderOptions) {
     this.#options = options
     this.observer = new StepObserver(options)
+    this.signalWatch = new SignalWatch(options)
     this.isStopping = options.isStopping
   }
 

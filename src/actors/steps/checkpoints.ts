@@ -11,11 +11,12 @@ import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import { extended } from '../../core/values/extended.ts'
-import { headOf, type StepHead, stepFailedPrefix } from '../../steps/checkpoint.ts'
+import { headOf, RECEIPTS_HEAD, type StepHead, stepFailedPrefix } from '../../steps/checkpoint.ts'
 import { CheckpointCache, type ParsedCheckpoint } from '../../steps/checkpoint-cache.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { OrderedResults } from './ordered-results.ts'
+import { SignalFilter } from './signal-filter.ts'
 
 /** The pause between two reads while the store is unavailable, in addition to the time that each call waits. */
 const RETRY_DELAY_MS = 250
@@ -51,6 +52,9 @@ export class Checkpoints {
   barrier: Promise<void> | null = null
   #signals: readonly StoredSignal[] = []
   readonly #consumedSignals = new Set<number>()
+  #signalFilter: SignalFilter | null = null
+  #readsSent = 0
+  #newestReadApplied = 0
   #loading: Promise<void> | null = null
   /**
    * Resolves when the writes of all numbers so far have settled. Job updates and transactions can finish out of order.
@@ -107,21 +111,45 @@ export class Checkpoints {
 
   async #readNextPage(): Promise<boolean> {
     const { env, job } = this.owner
+    this.#readsSent += 1
+    const readNumber = this.#readsSent
     const sentAt = env.clock.monotonic()
     const { jobSteps, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
     if (jobSteps === null) throw leaseLost(job, 'the job no longer exists')
     for (const { value } of [...jobSteps.steps, ...jobSteps.signals]) requireReadable(value)
-    this.time.seen(nowMs, sentAt, env.clock.monotonic())
+    const receivedAt = env.clock.monotonic()
+    const filter = jobSteps.signals.length === 0 ? null : this.#openSignalFilter()
+    const signals = filter === null ? jobSteps.signals : await filter.selectValid(jobSteps.signals)
+    this.time.seen(nowMs, sentAt, receivedAt)
     this.cache.read(jobSteps.steps)
-    this.#signals = jobSteps.signals
+    // Reads can overlap, and a late reply must not hide a newer signal.
+    if (readNumber < this.#newestReadApplied && jobSteps.signalCount <= this.signalCount) return jobSteps.more
+    this.#newestReadApplied = readNumber
+    this.#signals = signals
     this.signalCount = jobSteps.signalCount
     return jobSteps.more
+  }
+
+  /** Returns null unless the job definition lists its signals. */
+  #openSignalFilter(): SignalFilter | null {
+    const definition = this.owner.env.handlers.get(this.owner.job)?.contract
+    if (definition?.signals !== undefined) this.#signalFilter ??= new SignalFilter(this.owner, definition)
+    return this.#signalFilter
   }
 
   /** Returns the oldest unconsumed signal with this name that arrived by `until`, on the store's clock. */
   findSignal(name: string, until = Number.POSITIVE_INFINITY): StoredSignal | null {
     const isAvailable = ({ at, number }: StoredSignal): boolean => at <= until && !this.#consumedSignals.has(number)
     return this.#signals.find((signal) => signal.name === name && isAvailable(signal)) ?? null
+  }
+
+  /**
+   * Consumes the invalid signals with this name, so that they do not count against the job's limit. This happens only
+   * during a wait for the name: until then, a worker with a newer schema may still accept them.
+   */
+  discardInvalidSignals(name: string): void {
+    for (const number of this.#signalFilter?.takeInvalid(name) ?? [])
+      void this.writeBookkeeping(RECEIPTS_HEAD, '[]', number)
   }
 
   takeSignal({ number }: StoredSignal): void {

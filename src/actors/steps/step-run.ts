@@ -27,6 +27,7 @@ import {
 } from '../../steps/options.ts'
 import { keepsOldPath, positionAfter } from '../../steps/patch-decision.ts'
 import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
+import { requireListedSignal } from '../../steps/signal-validation.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owner.ts'
 import { type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
@@ -171,6 +172,8 @@ export class StepRun implements RunningSteps {
   waitFor(name: string, options: WaitForOptions): Promise<unknown> {
     return this.#wait(name, () => {
       const { end: waitEnd, signal } = reportAsMisuse('waitFor', name, () => parseWaitFor(parseStepName(name), options))
+      const definition = this.#owner.env.handlers.get(this.#owner.job)?.contract
+      if (definition !== undefined) reportAsMisuse('waitFor', name, () => requireListedSignal(definition, signal))
       return { name, kind: 'signal', waitEnd, signal }
     })
   }

@@ -9,8 +9,10 @@ import type { Interest } from '../../core/steps/awaited.ts'
 import type { StepHead } from '../../steps/checkpoint.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
-/** How often a run that is not suspended polls for signals. */
+/** How often a run that is not suspended polls for signals, in case a notification is lost. */
 const POLL_MS = 1_000
+/** Most waits suspend their job within this time, and then need no subscription. */
+const WATCH_AFTER_MS = 5
 /** The name of the signal that `retryNow` sends. */
 const WAKE_SIGNAL = ''
 
@@ -60,6 +62,8 @@ export class StepWaits {
   readonly #onChange: () => void
   readonly #openWaits = new Map<OpenWait, WaitState>()
   #pollTimer: TimerHandle = null
+  /** Set from the moment that a subscription to signal hints is scheduled. */
+  #unwatch: (() => void) | null = null
   #isListening = false
   #signalsChecked = 0
 
@@ -99,6 +103,7 @@ export class StepWaits {
   /** Call this when the handler's interest in the wait has changed. */
   changed(wait: OpenWait): void {
     if (!this.#openWaits.has(wait)) return
+    this.#discardInvalidSignals(wait)
     if (this.#canEnd(wait)) void this.#endWaitsInOrder()
     if (wait.signal !== null) this.#schedulePoll()
     this.#onChange()
@@ -116,13 +121,27 @@ export class StepWaits {
     this.changed(wait)
   }
 
-  async #refreshSignals(): Promise<void> {
+  /** Returns true if a signal is new. */
+  async #refreshSignals(): Promise<boolean> {
     // If the attempt is over or the store fails permanently, the next call reports the error.
     await this.#checkpoints.refresh().catch(() => undefined)
     // Thousands of waits may expire together, and each of them reads. Only a new signal can end the others.
-    if (this.#checkpoints.signalCount === this.#signalsChecked) return
+    if (this.#checkpoints.signalCount === this.#signalsChecked) return false
     this.#signalsChecked = this.#checkpoints.signalCount
-    if (this.list.some((wait) => this.#canEnd(wait))) void this.#endWaitsInOrder()
+    for (const wait of this.list) this.#discardInvalidSignals(wait)
+    this.endReadyWaits()
+    return true
+  }
+
+  #discardInvalidSignals(wait: OpenWait): void {
+    if (wait.signal !== null && isActive(wait)) this.#checkpoints.discardInvalidSignals(wait.signal)
+  }
+
+  /** Starts to end the waits that are over. Returns false if there are none. */
+  endReadyWaits(): boolean {
+    const isAnyReady = this.list.some((wait) => this.#canEnd(wait))
+    if (isAnyReady) void this.#endWaitsInOrder()
+    return isAnyReady
   }
 
   #canEnd(wait: OpenWait): boolean {
@@ -224,6 +243,7 @@ export class StepWaits {
   clear(): void {
     const { timers } = this.#checkpoints.owner.env
     timers.clear(this.#pollTimer)
+    this.#stopWatching()
     for (const { timer } of this.#openWaits.values()) timers.clear(timer)
     this.#openWaits.clear()
   }
@@ -235,11 +255,28 @@ export class StepWaits {
   #schedulePoll(): void {
     if (this.#pollTimer !== null || !this.#awaitsSignal) return
     this.#pollTimer = this.#checkpoints.owner.env.timers.set(() => void this.#poll(), POLL_MS, true)
+    if (this.#unwatch === null) this.#watch()
+  }
+
+  #watch(): void {
+    const { owner } = this.#checkpoints
+    const { timers, steps } = owner.env
+    const subscribe = (): void => {
+      if (!owner.isOver) this.#unwatch = steps.signalWatch.add(owner.job.id, () => this.#refreshSignals())
+    }
+    const timer = timers.set(subscribe, WATCH_AFTER_MS, true)
+    this.#unwatch = () => timers.clear(timer)
+  }
+
+  #stopWatching(): void {
+    this.#unwatch?.()
+    this.#unwatch = null
   }
 
   async #poll(): Promise<void> {
     await this.#refreshSignals()
     this.#pollTimer = null
     if (!this.#checkpoints.owner.isOver) this.#schedulePoll()
+    if (this.#pollTimer === null) this.#stopWatching()
   }
 }

@@ -83,7 +83,8 @@ export class Suspender {
     const { isOver, abortedBy, env, job } = this.#owner
     if (isOver || abortedBy !== null || this.waits.isDeciding || this.#pendingCalls > this.waits.size) return
     const waits = this.waits.list.filter(isActive)
-    if (waits.length === 0) return
+    // The ack reports every signal that was read as seen, so a signal that can end a wait would not wake the job.
+    if (waits.length === 0 || this.waits.endReadyWaits()) return
     const now = env.clock.monotonic()
     const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
     if (delayMs <= WAIT_IN_SLOT_MS) return

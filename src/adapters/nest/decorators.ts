@@ -1,6 +1,8 @@
 /** The decorators. They only record declarations, which the module reads when the application starts. */
+
 import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
+import type { AppContext } from '../../definitions/app-context.ts'
 import { parseBatch } from '../../definitions/batch-options.ts'
 import {
   type AnyEntity,
@@ -10,8 +12,10 @@ import {
   requireEntity,
 } from '../../definitions/entity.ts'
 import { requireDefinition } from '../../definitions/handler.ts'
+import type { ContextWithSignals } from '../../definitions/job-context.ts'
+import type { SignalSchemas } from '../../definitions/signals.ts'
 import type { EntityContext } from '../../entities/context.ts'
-import type { BatchContext, BatchJob, BatchOptions, IsolationOptions, JobContext, JobContract } from '../../index.ts'
+import type { BatchContext, BatchJob, BatchOptions, IsolationOptions, JobContract } from '../../index.ts'
 import { HOLDFAST } from './options.ts'
 
 /** Options of `@JobHandler()` and `@EntityHandler()`. */
@@ -78,10 +82,10 @@ const HANDLER_OPTIONS = new Set(['thread'])
  * Makes a provider method the handler of a job type. The method receives `(input, ctx)`, like a function that is passed
  * to `handle()`. A request-scoped provider is created for each run of the handler, and `REQUEST` is the job's `ctx`.
  */
-export function JobHandler<Input, Parsed, Output, Returned = Output>(
-  job: JobContract<Input, Parsed, Output, Returned>,
+export function JobHandler<Input, Parsed, Output, Returned = Output, Signals extends SignalSchemas = SignalSchemas>(
+  job: JobContract<Input, Parsed, Output, Returned, Signals>,
   options: JobHandlerOptions = {},
-): HandlerDecorator<Parsed, JobContext, Returned> {
+): HandlerDecorator<Parsed, ContextWithSignals<AppContext, Signals>, Returned> {
   requireDefinition(job, '@JobHandler')
   const caller = `@JobHandler('${job.type}')`
   refuseUnknown(options, HANDLER_OPTIONS, caller)

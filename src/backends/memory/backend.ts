@@ -5,7 +5,7 @@
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-import { FinishListeners, outputsWritten, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
+import { FinishListeners, jobHintsOf, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { freedQueues, topicsToHandOver } from '../shared/freed-queues.ts'
 import { localSubscription, neverChanges, noLeaseTracking } from '../shared/local.ts'
 import { MemoryStore } from './store.ts'
@@ -80,7 +80,7 @@ export class MemoryBackend implements Backend {
       const reply = handler(request)
       if (finishListeners.isAwaited) {
         finishListeners.notify(queuesWithFinishedJobs(type, request))
-        finishListeners.notify(outputsWritten(type, request))
+        finishListeners.notify(jobHintsOf(type, request, reply))
       }
       if (MAKES_JOBS_READY.has(type) || store.releasedCount !== releasedBefore) this.hint(null)
       else if (type !== 'job.ackAndClaim' || store.hasHadPolicies) {

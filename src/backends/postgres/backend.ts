@@ -14,7 +14,7 @@ import type {
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
-import { outputsWritten, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
+import { cancelsRunningJob, jobHintsOf, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { isDeduplicated } from '../sql/deduplication/deduplicate.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
@@ -177,7 +177,7 @@ export class PostgresBackend implements Backend {
     if (type === 'stream.publish')
       finishNotifications.published(streamHint((request as Request<'stream.publish'>).stream))
     else if (finishNotifications.isAwaited) finishNotifications.announceFinished(queuesWithFinishedJobs(type, request))
-    finishNotifications.outputWritten(outputsWritten(type, request))
+    finishNotifications.announceJobHints(jobHintsOf(type, request, reply))
     // Register the topics that this process claims from.
     if (type === 'job.ackAndClaim') wake.registerTopics(topicsOf(request as Request<'job.ackAndClaim'>))
     for (const queue of queuesToWake(type, request, reply as Reply<T>)) wake.ready(queue, enqueueStartedAt)
@@ -261,11 +261,6 @@ export class PostgresBackend implements Backend {
     await Promise.all([this.parts.leases?.close(), this.parts.wake.close()])
     await this.parts.db.close()
   }
-}
-
-/** Whether a cancellation affects a running job, whose worker must be notified. */
-function cancelsRunningJob({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.cancel'>): boolean {
-  return outcomes.some((outcome) => outcome === 'requested' || (force && outcome === 'cancelled'))
 }
 
 const topicsOf = ({ claims }: Request<'job.ackAndClaim'>): readonly string[] =>

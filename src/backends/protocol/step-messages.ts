@@ -45,6 +45,13 @@ export function outcomeWhenFinished(replays: readonly JobId[], isDuplicate: bool
   return isDuplicate ? 'stored' : { forwardTo: replays }
 }
 
+/**
+ * Pass this name to `Backend.onJobsFinished` to be notified when any process stores a signal that does not wake the
+ * job. No job id starts with `!`, so a process that listens only for live output ignores the hint.
+ */
+export const signalHint = (id: JobId): string => `@!${id}`
+export const isSignalHint = (name: string): boolean => name.startsWith('@!')
+
 /** The maximum number of pending signals per job. */
 export const SIGNALS_MAX = 1_000
 

@@ -120,7 +120,7 @@ export class RedisBackend implements Backend {
       queues: wake,
       warn: options.warn,
       onFinished: (queue) => finishNotifications.ended(queue),
-      onOutput: (hints) => finishNotifications.outputStored(hints),
+      onJobHints: (hints) => finishNotifications.announceJobHints(hints),
     })
     const { login, ...plainLocation } = location
     const leases = openLeaseThread({ kind: 'redis', location: plainLocation, namespace }, { ...options, timers, login })

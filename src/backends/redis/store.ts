@@ -3,7 +3,8 @@
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
-import { outputsWritten } from '../shared/finish-listeners.ts'
+import { CANCEL_HINT } from '../protocol/index.ts'
+import { cancelsRunningJob, jobHintsOf, outputsWritten } from '../shared/finish-listeners.ts'
 import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
 import { edit } from './deduplication/edit.ts'
 import { keyHolders } from './deduplication/keys.ts'
@@ -43,8 +44,8 @@ export interface RedisStoreOptions {
    * stream.
    */
   readonly onFinished: (queue: string) => void
-  /** Called with the hints of the jobs whose live output was extended. */
-  readonly onOutput?: (hints: readonly string[]) => void
+  /** Called with hints about live output, signals and cancellations. */
+  readonly onJobHints?: (hints: readonly string[]) => void
   readonly warn?: Warn
 }
 
@@ -94,7 +95,7 @@ export class RedisStore {
       const run = () => new AckAndClaimCall(this.session, request, this.claimListener).run()
       const reply = await (request.acks.some(hasEffects) ? this.outbox.withEffects(request.acks, run) : run())
       for (const topic of topicsToHandOver(request, reply)) this.onReady(topic)
-      this.announceOutput(outputsWritten('job.ackAndClaim', request))
+      this.announce(outputsWritten('job.ackAndClaim', request))
       return reply
     },
     'lease.renew': (request) => renew(this.session, request),
@@ -108,15 +109,23 @@ export class RedisStore {
     },
     'job.update': async (request) => {
       const reply = await applyUpdates(this.session, request)
-      this.announceOutput(outputsWritten('job.update', request))
+      this.announce(outputsWritten('job.update', request))
       return reply
     },
     'job.liveOutput': (request) => readLiveOutput(this.session, request),
     'job.logs': (request) => logs(this.session, request),
     'job.steps': (request) => steps(this.session, request),
-    'job.signal': (request) => signal(this.session, request, this.onReady),
+    'job.signal': async (request) => {
+      const reply = await signal(this.session, request, this.onReady)
+      this.announce(jobHintsOf('job.signal', request, reply))
+      return reply
+    },
     'job.states': (request) => states(this.session, request),
-    'job.cancel': (request) => cancel(this.session, request, this.onReady),
+    'job.cancel': async (request) => {
+      const reply = await cancel(this.session, request, this.onReady)
+      if (cancelsRunningJob(request, reply)) this.announce([CANCEL_HINT])
+      return reply
+    },
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
     'job.edit': (request) => edit(this.session, request, this.onReady),
@@ -167,7 +176,7 @@ export class RedisStore {
     'stream.prune': (request) => this.streams.prune(request),
   } satisfies BackendHandlers
 
-  private announceOutput(hints: readonly string[]): void {
-    if (hints.length > 0) this.context.onOutput?.(hints)
+  private announce(hints: readonly string[]): void {
+    if (hints.length > 0) this.context.onJobHints?.(hints)
   }
 }

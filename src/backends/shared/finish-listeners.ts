@@ -1,10 +1,18 @@
 /**
  * Tracks this process's listeners for finished jobs, stream events and live output, and determines which of them a
  * message concerns. A listener is registered under a queue's name, or under a "hint": a name that stands for a stream
- * (`streamHint`) or for the live output of a job (`outputHint`).
+ * (`streamHint`), for the live output of a job (`outputHint`) or for its signals (`signalHint`).
  */
 
-import { FEED, type MessageType, outputHint, type Request, streamHint } from '../protocol/index.ts'
+import {
+  FEED,
+  type MessageType,
+  outputHint,
+  type Reply,
+  type Request,
+  signalHint,
+  streamHint,
+} from '../protocol/index.ts'
 import { queueOf } from './retention.ts'
 
 export class FinishListeners {
@@ -71,4 +79,18 @@ export function outputsWritten(type: MessageType, request: object): readonly str
   return (request as Request<'job.ackAndClaim'>).acks.flatMap(({ id, update }) =>
     update?.emitted ? outputHint(id) : [],
   )
+}
+
+/** Returns the hints of the jobs that a message gave live output or a signal. A job that a signal woke needs no hint. */
+export function jobHintsOf(type: MessageType, request: object, reply: unknown): readonly string[] {
+  if (type !== 'job.signal') return outputsWritten(type, request)
+  const { outcomes } = reply as Reply<typeof type>
+  return (request as Request<typeof type>).signals.flatMap(({ id }, index) =>
+    outcomes[index] === 'stored' ? signalHint(id) : [],
+  )
+}
+
+/** Whether a cancellation affects a running job, whose worker must be notified. */
+export function cancelsRunningJob({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.cancel'>): boolean {
+  return outcomes.some((outcome) => outcome === 'requested' || (force && outcome === 'cancelled'))
 }

@@ -15,8 +15,8 @@ import type {
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { LeaseTables } from '../lease/lease-tables.ts'
-import { isOutputHint, type MessageType, type Reply, type Request } from '../protocol/index.ts'
-import { FinishListeners, outputsWritten, streamsWritten } from '../shared/finish-listeners.ts'
+import { isJobHint, type MessageType, type Reply, type Request } from '../protocol/index.ts'
+import { FinishListeners, jobHintsOf, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { localSubscription, neverChanges } from '../shared/local.ts'
 import { queuesToWake } from '../sql/jobs/wake-hints.ts'
@@ -64,7 +64,7 @@ export class SqliteBackend implements Backend {
   private readonly listeners = new Set<HintListener>()
   private readonly cancelListeners = new Set<CancelListener>()
   private readonly finishListeners = new FinishListeners()
-  private readonly outputListeners = new FinishListeners()
+  private readonly jobListeners = new FinishListeners()
   private thread: StoreThread | null = null
   private readonly longReads: LongReads | null
   private readonly leaseTables = new LeaseTables({
@@ -96,7 +96,7 @@ export class SqliteBackend implements Backend {
     this.hintAfter(type, request, reply)
     // The file watcher only reports commits of other connections, so notify the listeners in this process here.
     if (this.finishListeners.isAwaited) this.finishListeners.notify(streamsWritten(type, request))
-    if (this.outputListeners.isAwaited) this.outputListeners.notify(outputsWritten(type, request))
+    if (this.jobListeners.isAwaited) this.jobListeners.notify(jobHintsOf(type, request, reply))
     return reply
   }
 
@@ -117,15 +117,15 @@ export class SqliteBackend implements Backend {
     const thread: StoreThread = this.spawn({ store, leaseTables: this.leaseTables.list(), originMs })
     this.thread = thread
     if (this.isWatching) thread.watch('jobs', true)
-    if (this.outputListeners.isAwaited) thread.watch('liveOutput', true)
+    if (this.jobListeners.isAwaited) thread.watch('jobHints', true)
     return thread
   }
 
   private spawn(data: ConstructorParameters<typeof StoreThread>[0]): StoreThread {
     const thread: StoreThread = new StoreThread(data, {
       changed: (purpose) => {
-        if (purpose === 'liveOutput') {
-          this.outputListeners.notify(null)
+        if (purpose === 'jobHints') {
+          this.jobListeners.notify(null)
           return
         }
         this.hint(null)
@@ -170,7 +170,7 @@ export class SqliteBackend implements Backend {
    * Listens for jobs that other connections finish. The client already knows about the jobs that it finishes itself.
    */
   onJobsFinished(queue: string, listener: () => void): () => void {
-    if (isOutputHint(queue)) return this.onOutput(queue, listener)
+    if (isJobHint(queue)) return this.onJobHint(queue, listener)
     let remove = (): void => {}
     this.updateListeners(() => {
       remove = this.finishListeners.add(queue, listener)
@@ -178,12 +178,12 @@ export class SqliteBackend implements Backend {
     return () => this.updateListeners(remove)
   }
 
-  private onOutput(hint: string, listener: () => void): () => void {
-    if (!this.outputListeners.isAwaited) this.thread?.watch('liveOutput', true)
-    const remove = this.outputListeners.add(hint, listener)
+  private onJobHint(hint: string, listener: () => void): () => void {
+    if (!this.jobListeners.isAwaited) this.thread?.watch('jobHints', true)
+    const remove = this.jobListeners.add(hint, listener)
     return () => {
       remove()
-      if (!this.outputListeners.isAwaited) this.thread?.watch('liveOutput', false)
+      if (!this.jobListeners.isAwaited) this.thread?.watch('jobHints', false)
     }
   }
 

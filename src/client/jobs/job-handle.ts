@@ -3,14 +3,18 @@
 import type { JobId, JobState } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
+import type { JobContract } from '../../definitions/job-definition.ts'
+import type { SentValue, SignalSchemas } from '../../definitions/signals.ts'
 import { addForeignJobCalls } from '../foreign-calls.ts'
 import type { OutputReader } from '../live-output/output-reader.ts'
 import { type OutputWatch, Watch, type WatchOptions } from '../live-output/output-watch.ts'
 import type { Followed, ProgressFeed, ProgressFeeds } from '../results/progress-feed.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
+import type { SignalOptions, SignalResult, StepClient } from '../steps/step-operations.ts'
 
 const RESULT_TIMEOUT_MS = 60_000
 const RESULT_OPTIONS = new Set(['timeout'])
+const SIGNAL_OPTIONS = new Set(['key'])
 
 /** Options of `result()`. */
 export interface ResultOptions {
@@ -49,7 +53,25 @@ export interface JobHandle<Output = unknown> {
   progress<Value = unknown>(): ProgressFeed<Value>
   /** Iterates over the values that the job passes to `ctx.emit`. See `hf.watch()`. */
   watch<Value = unknown>(options?: WatchOptions): OutputWatch<Value>
+  /** Sends a signal to the job, after checking it against the `signals` of the job definition. See `hf.signal()`. */
+  signal(name: string, value?: unknown, options?: Pick<SignalOptions, 'key'>): Promise<SignalResult>
 }
+
+type SignalArguments<Signals> = {
+  [Name in keyof Signals & string]: undefined extends SentValue<Signals[Name]>
+    ? [name: Name, value?: SentValue<Signals[Name]>, options?: Pick<SignalOptions, 'key'>]
+    : [name: Name, value: SentValue<Signals[Name]>, options?: Pick<SignalOptions, 'key'>]
+}[keyof Signals & string]
+
+/** The `JobHandle` of a job whose definition has the `signals` option. */
+export interface TypedJobHandle<Output, Signals extends SignalSchemas> extends Omit<JobHandle<Output>, 'signal'> {
+  /** Sends one of the listed signals. Rejects with INVALID_ARGUMENT or VALIDATION_FAILED, and like `hf.signal()`. */
+  signal(...args: SignalArguments<Signals>): Promise<SignalResult>
+}
+
+export type JobHandleFor<Output, Signals extends SignalSchemas> = string extends keyof Signals
+  ? JobHandle<Output>
+  : TypedJobHandle<Output, Signals>
 
 /**
  * The enqueued job that a handle refers to. `isCommitted` is false if the job becomes visible only when its transaction
@@ -57,13 +79,15 @@ export interface JobHandle<Output = unknown> {
  */
 export interface Enqueued extends Pick<JobHandle, 'id' | 'deduplicated' | 'state'> {
   readonly isCommitted: boolean
+  readonly job?: JobContract | string | undefined
 }
 
-/** The client's services for awaiting results, progress and live output. */
+/** The client's services for awaiting results, progress and live output, and for sending signals. */
 export interface Waiters {
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds
   readonly outputs: OutputReader
+  readonly steps: StepClient
 }
 
 class Handle<Output> implements JobHandle<Output> {
@@ -72,13 +96,15 @@ class Handle<Output> implements JobHandle<Output> {
   readonly state: JobState
   readonly #isCommitted: boolean
   readonly #waiters: Waiters
+  readonly #job: Enqueued['job']
 
-  constructor({ id, deduplicated, state, isCommitted }: Enqueued, waiters: Waiters) {
+  constructor({ id, deduplicated, state, isCommitted, job }: Enqueued, waiters: Waiters) {
     this.id = id
     this.deduplicated = deduplicated
     this.state = state
     this.#isCommitted = isCommitted
     this.#waiters = waiters
+    this.#job = job
   }
 
   async result(options: ResultOptions = {}): Promise<Output> {
@@ -91,6 +117,17 @@ class Handle<Output> implements JobHandle<Output> {
 
   watch<Value>(options: WatchOptions = {}): OutputWatch<Value> {
     return new Watch(this.#waiters.outputs, this.#followed, options) as OutputWatch<Value>
+  }
+
+  async signal(name: string, value?: unknown, options: Pick<SignalOptions, 'key'> = {}): Promise<SignalResult> {
+    refuseUnknown(options, SIGNAL_OPTIONS, 'options')
+    const job = this.#job
+    return await this.#waiters.steps.signal(
+      this.id,
+      name,
+      value,
+      typeof job === 'object' ? { ...options, job } : options,
+    )
   }
 
   get #followed(): Followed {

@@ -26,6 +26,7 @@ import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
 import { warnIfStepsRepeat, warnOfResumeAfterHook, warnOfResumedMessage } from '../steps/replay-warnings.ts'
+import type { StepClient } from '../steps/step-operations.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import type { SubJobTree } from '../subjobs/sub-job-tree.ts'
 import { addMiddleware, prepareJob, toTarget, validateJob } from './enqueue.ts'
@@ -43,6 +44,7 @@ export interface JobOperationsContext extends EnqueueManyContext, ResumeContext 
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds
   readonly outputs: OutputReader
+  readonly steps: StepClient
   readonly clock: Clock
   readonly retention: Retention
   /** Aborts the signal of a job if it is running in this process. */
@@ -83,23 +85,23 @@ export class JobOperations {
     const definition = prepareJob(target, input, options, addMiddleware(this.#context.definition, workerMiddleware))
     const validation = validateJob(target, definition)
     if (definition.sequence !== undefined)
-      return await this.#context.callOrder.send(definition, validation, () => this.#storeTraced(definition))
+      return await this.#context.callOrder.send(definition, validation, () => this.#storeTraced(definition, false, job))
     if (validation !== undefined) await validation
-    return await this.#storeTraced(definition)
+    return await this.#storeTraced(definition, false, job)
   }
 
   /** With `resend`, the store treats an existing job with the same id as this job. */
-  #storeTraced(definition: JobDefinition, resend = false): Promise<JobHandle> {
+  #storeTraced(definition: JobDefinition, resend = false, job?: JobContract | string): Promise<JobHandle> {
     const tracer = this.#context.spans.on
-    if (tracer === null) return this.#storeJob(definition, resend)
-    return tracer.enqueue([definition], ([job = definition]) => this.#storeJob(job, resend))
+    if (tracer === null) return this.#storeJob(definition, resend, job)
+    return tracer.enqueue([definition], ([traced = definition]) => this.#storeJob(traced, resend, job))
   }
 
   /**
    * A job with parents is registered with them first. After it is stored, they are checked again in case one just
    * finished.
    */
-  async #storeJob(definition: JobDefinition, resend: boolean): Promise<JobHandle> {
+  async #storeJob(definition: JobDefinition, resend: boolean, job?: JobContract | string): Promise<JobHandle> {
     const { backend, dependencyResolver } = this.#context
     let jobs: readonly JobDefinition[] = [definition]
     if (definition.after !== undefined) {
@@ -109,26 +111,28 @@ export class JobOperations {
     const { results } = await backend.ask('job.enqueue', { jobs, resend })
     // @guard enqueue-checks-finished-parents
     if (definition.after !== undefined) dependencyResolver.checkParents(dependenciesOf(jobs))
-    return this.#toHandle(results[0])
+    return this.#toHandle(results[0], job)
   }
 
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
   enqueueTx(transaction: unknown, request: EnqueueTxRequest): Promise<JobHandle> {
-    return enqueueTx(this.#context, transaction, request).then((result) => this.#toHandle(result, false))
+    return enqueueTx(this.#context, transaction, request).then((result) => this.#toHandle(result, request.job, false))
   }
 
   async enqueueMany(requests: readonly EnqueueRequest[]): Promise<JobHandle[]> {
-    return (await enqueueMany(this.#context, requests)).map((result) => this.#toHandle(result))
+    return (await enqueueMany(this.#context, requests)).map((result, index) =>
+      this.#toHandle(result, requests[index]?.job),
+    )
   }
 
   #notFound(id: string): HoldfastError {
     return notFound(id, this.#context.namespace)
   }
 
-  #toHandle(result: EnqueueResult | undefined, isCommitted = true): JobHandle {
+  #toHandle(result: EnqueueResult | undefined, job?: JobContract | string, isCommitted = true): JobHandle {
     if (result === undefined) throw new HoldfastError('INTERNAL', 'the store returned no result for an enqueue')
     const { id, outcome, state } = accepted(result)
-    return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted }, this.#context)
+    return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted, job }, this.#context)
   }
 
   async result(id: JobId, options: ResultOptions = {}): Promise<unknown> {

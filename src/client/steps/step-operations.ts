@@ -1,24 +1,30 @@
 /** Client operations on durable steps: sending signals to jobs and reading their checkpoints. */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../../backends/protocol/index.ts'
-import { HoldfastError } from '../../core/errors.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { createUlidFactory } from '../../core/random.ts'
+import type { JobContract } from '../../definitions/job-definition.ts'
+import type { SentValue, SignalSchemas } from '../../definitions/signals.ts'
 import type { StepRecord } from '../../definitions/step.ts'
 import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import { toRecords } from '../../steps/checkpoint.ts'
 import { parseSignalName } from '../../steps/options.ts'
+import { parseSignal } from '../../steps/signal-validation.ts'
 import { idsInInputOrder, storedCalls } from '../../steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
 
-export interface SignalOptions {
+export interface SignalOptions<Signals extends SignalSchemas = SignalSchemas> {
   /** Idempotency key. If you send several signals with the same key, the job receives only the first. */
   readonly key?: string
+  /** The definition of the job. The name and the value are then checked against its `signals` option. */
+  readonly job?: JobContract<unknown, unknown, unknown, unknown, Signals>
 }
 
 /** The step methods of a client. */
@@ -27,13 +33,14 @@ export interface StepClient {
    * Sends a signal to a job, which receives it with `ctx.waitFor`. Returns `delivered` if the signal woke the job.
    * Returns `stored` if Holdfast buffered the signal for a later `ctx.waitFor`. If the job has finished, Holdfast
    * forwards the signal to any replay of it that was created with `resume` or `fromStep`. Rejects with JOB_NOT_FOUND or
-   * SIGNALS_FULL.
+   * SIGNALS_FULL. With `options.job`, a wrong name rejects with INVALID_ARGUMENT, and a wrong value with
+   * VALIDATION_FAILED.
    */
-  signal(
+  signal<Signals extends SignalSchemas = SignalSchemas, Name extends keyof Signals & string = keyof Signals & string>(
     id: JobId,
-    name: string,
-    value?: unknown,
-    options?: SignalOptions,
+    name: Name,
+    value?: NoInfer<SentValue<Signals[Name]>>,
+    options?: SignalOptions<Signals>,
   ): Promise<'delivered' | 'stored' | 'already_terminal'>
   /**
    * Returns the stored steps and waits of a job in order, even after it has finished. Empty if the job does not exist.
@@ -50,7 +57,7 @@ export interface StepOperationsContext extends Pick<Engine, 'backend' | 'clock' 
   readonly namespace: string
 }
 
-const SIGNAL_OPTIONS = new Set(['key'])
+const SIGNAL_OPTIONS = new Set(['key', 'job'])
 
 export function stepCalls(context: StepOperationsContext): StepClient {
   const { backend, clock, random } = context
@@ -66,6 +73,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
         key: options.key === undefined ? `:${ulid()}` : `=${parseText(options.key, 'key', LIMITS.idempotencyKeyChars)}`,
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
       }
+      if (listsSignals(options.job)) await parseSignal(options.job, signal, context.payloadBytesMax)
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
       return requireAccepted(await sendSignal(signal, backend), id, context.namespace)
     },
@@ -80,8 +88,14 @@ export function stepCalls(context: StepOperationsContext): StepClient {
   }
 }
 
+function listsSignals(job: JobContract | undefined): job is JobContract {
+  if (job === undefined) return false
+  if (typeof job?.type === 'string') return job.signals !== undefined
+  throw invalidArgument('job', 'expected a job definition from defineJob()')
+}
+
 type FinalOutcome = Extract<SignalOutcome, string>
-type SignalResult = Awaited<ReturnType<StepClient['signal']>>
+export type SignalResult = Awaited<ReturnType<StepClient['signal']>>
 
 /** When several replays continue one job, the first of these that any of them reports is the result. */
 const OUTCOME_PRECEDENCE: readonly FinalOutcome[] = ['full', 'delivered', 'stored']

@@ -5,7 +5,7 @@
  * The channel identifies a queue by its mark, a short hash of its name.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
-import { isOutputHint } from '../../protocol/index.ts'
+import { isJobHint, isSignalHint } from '../../protocol/index.ts'
 import { FinishListeners } from '../../shared/finish-listeners.ts'
 import { FINISHED, type Marks, markOf, WAITING } from './channel.ts'
 
@@ -13,6 +13,8 @@ const ANNOUNCE_EVERY_MS = 10_000
 const WAITER_TTL_MS = 30_000
 /** The most queues to track. Above this, every queue is treated as awaited. */
 const QUEUES_MAX = 1_000
+/** How often running jobs check for signals while this process cannot listen. */
+const SIGNAL_POLL_MS = 50
 const ANY_QUEUE = '*'
 
 export interface FinishNotificationsOptions {
@@ -29,10 +31,12 @@ export interface FinishNotificationsOptions {
 export class FinishNotifications {
   /** Keyed by queue mark. */
   private readonly listeners = new FinishListeners()
-  /** Keyed by the mark of an output hint: the name that stands for one job's live output in place of a queue. */
-  private readonly outputListeners = new FinishListeners()
+  /** Keyed by the mark of a job hint: the name that stands for one job's live output or signals in place of a queue. */
+  private readonly jobListeners = new FinishListeners()
   /** For each mark that a waiting client has announced, the monotonic time at which the announcement expires. */
   private readonly awaitedUntil = new Map<string, number>()
+  private readonly signalListeners = new Set<() => void>()
+  private signalPollTimer: TimerHandle = null
   private timer: TimerHandle = null
   private isAnnouncementScheduled = false
 
@@ -41,13 +45,35 @@ export class FinishNotifications {
   /** Returns a function that removes the listener. */
   add(queue: string, listener: () => void): () => void {
     const mark = markOf(queue)
-    const stop = (isOutputHint(queue) ? this.outputListeners : this.listeners).add(mark, listener)
-    if (this.options.listen === null) return stop
-    this.options.listen()
-    if (isOutputHint(queue)) return stop
+    const stop = (isJobHint(queue) ? this.jobListeners : this.listeners).add(mark, listener)
+    this.options.listen?.()
+    if (isSignalHint(queue)) return this.addSignalPoll(listener, stop)
+    if (this.options.listen === null || isJobHint(queue)) return stop
     this.options.notifier?.notify(WAITING + mark)
     this.scheduleAnnouncement()
     return stop
+  }
+
+  private addSignalPoll(listener: () => void, stopHints: () => void): () => void {
+    this.signalListeners.add(listener)
+    this.scheduleSignalPoll()
+    return () => {
+      this.signalListeners.delete(listener)
+      stopHints()
+    }
+  }
+
+  private scheduleSignalPoll(): void {
+    if (this.signalPollTimer !== null || this.signalListeners.size === 0) return
+    const { timers, isReceiving } = this.options
+    // A signal may have arrived just before LISTEN started to work.
+    const wasReceiving = isReceiving()
+    const poll = (): void => {
+      this.signalPollTimer = null
+      if (!wasReceiving || !isReceiving()) for (const listener of this.signalListeners) listener()
+      this.scheduleSignalPoll()
+    }
+    this.signalPollTimer = timers.set(poll, SIGNAL_POLL_MS, true)
   }
 
   /** Whether any client may be waiting for results. */
@@ -76,16 +102,16 @@ export class FinishNotifications {
   }
 
   /**
-   * Announces that this process stored live output. Viewers do not announce themselves, because a worker that missed
-   * the announcement would stall their stream. The notifier merges the hints of all jobs instead.
+   * Announces that this process stored live output or signals. Listeners do not announce themselves, because a sender
+   * that missed the announcement would stall them. The notifier merges the hints of all jobs instead.
    */
-  outputWritten(hints: readonly string[]): void {
+  announceJobHints(hints: readonly string[]): void {
     if (hints.length === 0) return
     const { notifier, isReceiving } = this.options
     const marks = hints.map(markOf)
     for (const mark of marks) notifier?.notify(FINISHED + mark)
     // A process that is listening receives its own notification.
-    if (notifier === null || !isReceiving()) this.outputListeners.notify(marks)
+    if (notifier === null || !isReceiving()) this.jobListeners.notify(marks)
   }
 
   received({ waiting, ended }: { readonly waiting: Marks; readonly ended: Marks }): void {
@@ -94,11 +120,12 @@ export class FinishNotifications {
     if (isTooMany) this.awaitedUntil.clear()
     for (const mark of isTooMany ? [ANY_QUEUE] : waiting) this.awaitedUntil.set(mark, until)
     if (this.listeners.isAwaited) this.listeners.notify(ended)
-    if (this.outputListeners.isAwaited) this.outputListeners.notify(ended)
+    if (this.jobListeners.isAwaited) this.jobListeners.notify(ended)
   }
 
   close(): void {
     this.options.timers.clear(this.timer)
+    this.options.timers.clear(this.signalPollTimer)
     this.options.notifier?.close()
   }
 

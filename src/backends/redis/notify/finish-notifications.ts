@@ -4,12 +4,13 @@
  * namespace's channel. Finishing a job therefore costs nothing extra without waiters, and a lost hint delays a waiter
  * only until its next poll. Stream events use the same mechanism, with a marker in each partition.
  *
- * Hints about live output share the channel but need no marker, because only jobs that emit values cause them.
+ * Hints about live output, signals and cancellations share the channel. They need no marker, because ordinary jobs do
+ * not cause them.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import type { Random } from '../../../core/random.ts'
 import type { LuaScript } from '../../../lua/script.ts'
-import { outputHint, streamHint } from '../../protocol/index.ts'
+import { isJobHint, streamHint } from '../../protocol/index.ts'
 import { FinishListeners } from '../../shared/finish-listeners.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import { finishChannel } from '../key.ts'
@@ -32,13 +33,12 @@ export interface FinishNotificationOptions {
 }
 
 const STREAM_PREFIX = streamHint('')
-const OUTPUT_PREFIX = outputHint('')
 
 export class FinishNotifications {
   private readonly listeners = new FinishListeners()
   /** Sets the marker. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly markerScript: LuaScript
-  private readonly outputPublisher: OutputPublisher
+  private readonly jobHintPublisher: JobHintPublisher
   private readonly unpublishedQueues = new Set<string>()
   private timer: TimerHandle = null
   private isRefreshScheduled = false
@@ -47,7 +47,7 @@ export class FinishNotifications {
 
   constructor(private readonly options: FinishNotificationOptions) {
     this.markerScript = { ...options.session.scripts.queue_wait, isWriting: false }
-    this.outputPublisher = new OutputPublisher(options.session, options.clock, options.random)
+    this.jobHintPublisher = new JobHintPublisher(options.session, options.clock, options.random)
   }
 
   /** Returns a function that removes the listener. */
@@ -55,7 +55,7 @@ export class FinishNotifications {
     const { session } = this.options
     session.servers.listen(finishChannel(session.namespace), (message) => {
       if (message === null) this.listeners.notify(null)
-      else if (!this.outputPublisher.isOwnMessage(message)) this.listeners.notify(message.split('\n'))
+      else if (!this.jobHintPublisher.isOwnMessage(message)) this.listeners.notify(message.split('\n'))
     })
     this.setMarker(queue)
     this.scheduleRefresh()
@@ -70,10 +70,10 @@ export class FinishNotifications {
     this.publish()
   }
 
-  /** Called when this process has stored live output. Its own listeners do not depend on the channel. */
-  outputStored(hints: readonly string[]): void {
+  /** Announces live output, signals or cancellations. This process's own listeners do not depend on the channel. */
+  announceJobHints(hints: readonly string[]): void {
     if (this.isClosed) return
-    this.outputPublisher.publish(hints)
+    this.jobHintPublisher.publish(hints)
     this.listeners.notify(hints)
   }
 
@@ -98,7 +98,7 @@ export class FinishNotifications {
   }
 
   private setMarker(queue: string, isRefresh = false): void {
-    if (queue.startsWith(OUTPUT_PREFIX)) return
+    if (isJobHint(queue)) return
     if (queue.startsWith(STREAM_PREFIX))
       this.setStreamMarkers(queue.slice(STREAM_PREFIX.length), isRefresh).catch(() => {})
     else this.setQueueMarker(queue)
@@ -134,10 +134,10 @@ export class FinishNotifications {
 }
 
 /**
- * Announces stored live output to other processes. A message has one line for the sender, and one for each hint. The
- * client publishes it after the write, so a denied channel cannot fail the write: viewers then rely on polling.
+ * Publishes job hints to other processes. A message has one line for the sender, and one for each hint. The
+ * client publishes it after the write, so a denied channel cannot fail the write: listeners then rely on polling.
  */
-class OutputPublisher {
+class JobHintPublisher {
   private readonly senderLine: string
   private readonly unpublishedHints = new Set<string>()
   private isPublishing = false

@@ -16,8 +16,8 @@ export interface ThreadData {
   readonly originMs: number
 }
 
-/** Why the file is polled. Live output has its own, faster poll, which does not wake workers. */
-export type WatchPurpose = 'jobs' | 'liveOutput'
+/** Why the file is polled. Live output and signals have their own, faster poll, which does not wake workers. */
+export type WatchPurpose = 'jobs' | 'jobHints'
 
 export type ToThread =
   | (Call & { readonly kind: 'call'; readonly id: number })
