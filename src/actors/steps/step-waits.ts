@@ -154,7 +154,11 @@ export class StepWaits {
     if (!isActive(wait)) return null
     const signal = this.#findSignal(wait)
     if (signal !== null) return signal.at
-    return this.#openWaits.get(wait)?.isDue === true ? this.#expiryOnStoreClock(wait) : null
+    const state = this.#openWaits.get(wait)
+    if (state === undefined) return null
+    // If the store's clock jumps ahead, a read shows that the wait has expired before its timer fires.
+    const isSeenExpired = wait.until !== null && this.#checkpoints.time.seenMs >= wait.until
+    return state.isDue || isSeenExpired ? this.#expiryOnStoreClock(wait) : null
   }
 
   async #endWaitsInOrder(): Promise<void> {
