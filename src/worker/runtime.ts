@@ -2,7 +2,6 @@
  * The runtime of one worker. It builds the tree of actors that claim, run and acknowledge jobs, and stops them in
  * order. `start` resolves only when every actor is ready.
  */
-
 import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import { DeduplicationCheck } from '../actors/attempt/deduplication-check.ts'
@@ -32,7 +31,6 @@ import { UnreadSignals } from '../actors/steps/unread-signals.ts'
 import { PartitionAssignment, warnOfBlockedPartitions } from '../actors/topics/partition-assignment.ts'
 import { decodeValue } from '../backends/codec.ts'
 import type { Ack, AckResult, CompletionEffects, Heartbeat } from '../backends/protocol/index.ts'
-import { CANCEL_HINT } from '../backends/protocol/index.ts'
 import { delay } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
@@ -106,12 +104,7 @@ export class Runtime {
       ...{ backend, clock, timers, warn, leaseMs, maxBlockedMs, typeLeases },
       onBlocked: (blockedMs) => this.onBlocked(blockedMs),
     })
-    const cancelWatch = new CancelWatch({
-      timers,
-      keeper,
-      hasReliableHints: () => notifier.receivesCancels,
-      listen: () => backend.backend.onJobsFinished(CANCEL_HINT, onCancel),
-    })
+    const cancelWatch = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.receivesCancels })
     const onCancel = (): void => inContext(() => cancelWatch.onHint())
     const wake = (queue: string | null): void => inContext(() => this.partitionAssignment.onHint(queue))
     const notifier = new Notifier(backend.backend, queues, wake, onCancel)

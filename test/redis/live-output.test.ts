@@ -2,7 +2,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import {
   type Ack,
-  CANCEL_HINT,
   type ClaimedJob,
   type LeaseRef,
   type OutputChunk,
@@ -306,17 +305,4 @@ describe('notifications', () => {
     expect(counter.calls).toBe(5)
     expect(String(await server.command('INFO', 'commandstats'))).toMatch(/cmdstat_publish:.*rejected_calls=1,/)
   })
-})
-
-it('announces the cancellation of a running job on the channel of live output', async () => {
-  const other = await openBackend(server.url, 'n')
-  onTestFinished(() => other.close())
-  let hints = 0
-  other.onJobsFinished(CANCEL_HINT, () => {
-    hints += 1
-  })
-  // A new subscription calls every listener once.
-  await expect.poll(() => hints, { timeout: 10_000 }).toBe(1)
-  await raw.call('job.cancel', { ids: [(await claimed()).id], force: false, retentionMs: null })
-  await expect.poll(() => hints, { timeout: 10_000 }).toBe(2)
 })

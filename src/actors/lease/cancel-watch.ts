@@ -9,7 +9,7 @@ import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
 
-/** The first hint after a quiet period renews immediately. Further hints within this time share one renewal. */
+/** Hints that arrive within this time share one renewal. */
 const DEBOUNCE_MS = 200
 const POLL_MS = 1_000
 /** An attempt younger than this will probably finish before the reply arrives. */
@@ -22,15 +22,11 @@ export interface CancelWatchOptions {
   readonly keeper: { readonly actors: readonly JobActor[]; renewNow(): Promise<void> }
   /** Returns true while the store reliably delivers cancellation hints. */
   readonly hasReliableHints: () => boolean
-  /** Subscribes to best-effort hints. That may cost a connection, so it waits until the worker runs a long job. */
-  readonly listen: () => () => void
 }
 
 export class CancelWatch extends Actor<CancelWatchMessage> {
   private debounceTimer: TimerHandle = null
   private pollTimer: TimerHandle = null
-  private hasPendingHint = false
-  private stopListening: (() => void) | null = null
 
   constructor(private readonly options: CancelWatchOptions) {
     super('cancel-watch')
@@ -49,8 +45,6 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
     this.options.timers.clear(this.pollTimer)
     this.options.timers.clear(this.debounceTimer)
     this.debounceTimer = null
-    this.stopListening?.()
-    this.stopListening = null
   }
 
   protected override onRestart(): void {
@@ -61,20 +55,15 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
   protected override receive(message: CancelWatchMessage): void {
     switch (message.type) {
       case 'hint':
-        if (this.debounceTimer === null) this.renewIfWorthwhile()
-        // The hint stays pending, because it may have overtaken the reply to the job's claim.
-        this.hasPendingHint = true
         this.armDebounceTimer()
         return
       case 'due':
         this.debounceTimer = null
-        if (!this.hasPendingHint) return
         // The hint may be about an attempt that is still too young, so check again later.
-        this.hasPendingHint = !this.renewIfWorthwhile() && this.running.length > 0
-        this.armDebounceTimer()
+        if (!this.renewIfWorthwhile() && this.running.length > 0) this.armDebounceTimer()
         return
       case 'poll':
-        if (!this.options.hasReliableHints() && this.renewIfWorthwhile()) this.stopListening ??= this.options.listen()
+        if (!this.options.hasReliableHints()) this.renewIfWorthwhile()
         this.onStart()
         return
       default:

@@ -412,9 +412,3 @@ export interface JobProtocol {
     reply: { readonly attempts: readonly (readonly AttemptRecord[])[] }
   }
 }
-
-/**
- * Pass this name to `Backend.onJobsFinished` to be notified when a running job may have been cancelled. Only a store
- * whose wake-up hints cannot report cancellations sends it.
- */
-export const CANCEL_HINT = '@#cancel'

@@ -41,7 +41,7 @@ export interface OutputPage {
  * notification is only a hint, and a listener may also be called for other jobs.
  */
 export const outputHint = (id: JobId): string => `@${id}`
-/** True for a hint about live output, signals or cancellations. These hints are sent even if no process listens. */
+/** True for a hint about live output or signals. These hints are sent even if no process listens. */
 export const isJobHint = (name: string): boolean => name.startsWith('@')
 
 export interface LiveOutputProtocol {

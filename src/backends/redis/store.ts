@@ -3,8 +3,7 @@
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
-import { CANCEL_HINT } from '../protocol/index.ts'
-import { cancelsRunningJob, jobHintsOf, outputsWritten } from '../shared/finish-listeners.ts'
+import { jobHintsOf, outputsWritten } from '../shared/finish-listeners.ts'
 import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
 import { edit } from './deduplication/edit.ts'
 import { keyHolders } from './deduplication/keys.ts'
@@ -44,7 +43,7 @@ export interface RedisStoreOptions {
    * stream.
    */
   readonly onFinished: (queue: string) => void
-  /** Called with hints about live output, signals and cancellations. */
+  /** Called with hints about live output and signals. */
   readonly onJobHints?: (hints: readonly string[]) => void
   readonly warn?: Warn
 }
@@ -121,11 +120,7 @@ export class RedisStore {
       return reply
     },
     'job.states': (request) => states(this.session, request),
-    'job.cancel': async (request) => {
-      const reply = await cancel(this.session, request, this.onReady)
-      if (cancelsRunningJob(request, reply)) this.announce([CANCEL_HINT])
-      return reply
-    },
+    'job.cancel': (request) => cancel(this.session, request, this.onReady),
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
     'job.edit': (request) => edit(this.session, request, this.onReady),

@@ -4,7 +4,7 @@
  * namespace's channel. Finishing a job therefore costs nothing extra without waiters, and a lost hint delays a waiter
  * only until its next poll. Stream events use the same mechanism, with a marker in each partition.
  *
- * Hints about live output, signals and cancellations share the channel. They need no marker, because ordinary jobs do
+ * Hints about live output and signals share the channel. They need no marker, because ordinary jobs do
  * not cause them.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
@@ -70,7 +70,7 @@ export class FinishNotifications {
     this.publish()
   }
 
-  /** Announces live output, signals or cancellations. This process's own listeners do not depend on the channel. */
+  /** Announces live output or signals. This process's own listeners do not depend on the channel. */
   announceJobHints(hints: readonly string[]): void {
     if (this.isClosed) return
     this.jobHintPublisher.publish(hints)
