@@ -1,8 +1,10 @@
 /** The types with which the dashboard and the CLI inspect entities. The conventions in `api.ts` apply. */
+
 import type { EntityAddress, EntityKind } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord } from '../core/job.ts'
 import type { EntityHeader } from '../entities/header.ts'
 import type { ApiResponse, Count, JobRow } from './job-api.ts'
+import type { MachineInstance, PublishedCharts } from './machine-api.ts'
 
 export interface KindInfo extends EntityKind {
   readonly keys: Count
@@ -12,7 +14,7 @@ export interface KindInfo extends EntityKind {
   readonly messageTypes: readonly string[]
 }
 
-export interface EntityRecord extends Pick<EntityHeader, 'version' | 'timers'> {
+export interface EntityRecord extends Pick<EntityHeader, 'version' | 'timers' | 'tasks' | 'machine'> {
   readonly key: string
   readonly updatedAt: number
   /** The message that wrote the record. Its job may no longer be retained. */
@@ -33,6 +35,8 @@ export interface EntitySnapshot<Message = JobRecord> {
   /** The first unfinished messages, in the order in which they run. */
   readonly pending: readonly Message[]
   readonly pendingCount: number
+  /** The reason why a worker has postponed the first pending message with ENTITY_MISMATCH, or null. */
+  readonly mismatch: string | null
 }
 
 export interface MessageRequest {
@@ -55,6 +59,7 @@ export interface EntityAdmin {
   /** Returns the kinds that have records or a live worker, ordered by name. */
   kinds(): Promise<readonly KindInfo[]>
   list(kind: EntityKind, options: { prefix?: string; cursor?: string | null; limit?: number }): Promise<RecordPage>
+  charts(kind: EntityKind): Promise<PublishedCharts>
   /** `state` is not migrated. It is undefined if the entity has none. */
   get(address: EntityAddress): Promise<EntitySnapshot & { readonly state: unknown }>
   send(address: EntityAddress, message: MessageRequest): Promise<SentMessage>
@@ -66,13 +71,17 @@ export interface EntityKinds extends ApiResponse {
   readonly kinds: readonly KindInfo[]
 }
 
-/** `GET entities/:queue/:name?prefix=…&limit=50&cursor=…` */
+/** `GET entities/:queue/:name?prefix=…&state=…&status=…&limit=50&cursor=…` */
 export interface EntityKeys extends ApiResponse, RecordPage {
   /** True if the list is known to omit keys that `redact` changes. */
   readonly hasHiddenKeys: boolean
+  /** The number of visible keys up to the cursor. With a filter, even an empty page can have a cursor. */
+  readonly searched: number
 }
 
 /** `GET entities/:queue/:name/entity?key=…` */
 export interface EntityDetail extends ApiResponse, EntitySnapshot<JobRow> {
   readonly hasState: boolean
+  /** Null unless the entity is a started machine. */
+  readonly machine: MachineInstance | null
 }

@@ -2,6 +2,7 @@
  * Registers a worker with the store, including its settings, host and versions. Also warns if the worker claims from
  * none of the queues that its job definitions use.
  */
+
 import { hostname } from 'node:os'
 import {
   type HeartbeatOptions,
@@ -15,6 +16,9 @@ import { DEFAULTS } from '../core/options/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
 import type { Handler } from '../definitions/handler.ts'
+import { allStates, type ChartSource, eventTypesOf } from '../entities/machine-chart.ts'
+import { MACHINE_MESSAGES } from '../entities/machine-state.ts'
+import { PACKED_CHARTS_BYTES_MAX, packChart } from '../entities/packed-chart.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const NAMES_MAX = 10
@@ -26,19 +30,35 @@ export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, h
   warnIfNoQueueMatches(settings, engine.warn)
   const shortestLeaseMs = Math.min(leaseMs, ...typeLeases.values())
   // `types` lists every type, because earlier Holdfast versions do not read `queueTypes`.
-  const handled = { ...handlers.handledBy(), types: handlers.types, ...publishDefinitions(settings) }
+  const handled = { ...handlers.handledBy(), types: handlers.types, ...publishDefinitions(settings, engine.warn) }
   const member = { id, queues, ...handled, leaseMs: shortestLeaseMs }
   const mayShareId = !settings.isIdGenerated && engine.backend.backend.capabilities.sameHostProcesses
   return registerMember(engine, member, { ...hooks, sharedIdCheck: mayShareId ? new SharedIdCheck(engine) : null })
 }
 
 /** Returns the heartbeat field with the definitions that other processes need to cancel, recover or send a job. */
-export function publishDefinitions({ handlers }: WorkerSettings): Pick<Heartbeat, 'definitions'> {
+export function publishDefinitions({ handlers }: WorkerSettings, warn?: Warn): Pick<Heartbeat, 'definitions'> {
   const definitions = handlers.values().flatMap((handler) => {
     const published = toPublished(handler)
     return published === null ? [] : { ...published, ...handlers.handledBy([handler]).queueTypes?.[0] }
   })
-  return definitions.length === 0 ? {} : { definitions }
+  return definitions.length === 0 ? {} : { definitions: limitCharts(definitions, warn) }
+}
+
+/** Omits the charts that would make the heartbeat too large. Their machines still run. */
+function limitCharts(definitions: readonly PublishedDefinition[], warn?: Warn): readonly PublishedDefinition[] {
+  let bytesLeft = PACKED_CHARTS_BYTES_MAX
+  return definitions.map((definition) => {
+    const { type, entity } = definition
+    const bytes = entity?.chart?.length ?? 0
+    if (entity === undefined || bytes <= bytesLeft) {
+      bytesLeft -= bytes
+      return definition
+    }
+    const message = `the dashboard cannot draw the machine '${type}': its compressed chart has ${bytes} bytes, and all charts of a worker may have ${PACKED_CHARTS_BYTES_MAX}. Split the machine, or give it its own worker`
+    warn?.({ code: 'CHART_TOO_LARGE' }, message)
+    return { ...definition, entity: { ...entity, chart: null } }
+  })
 }
 
 /**
@@ -63,7 +83,20 @@ function toPublishedEntity(handler: Handler<unknown>): PublishedEntity | null {
   if (handler.entity === undefined) return null
   const { job, version, messages, concurrencyKey } = handler.entity
   const messageTypes = (handler.kind === 'inline' && handler.messageTypes) || Object.keys(messages ?? {})
-  return { queue: job.queue, version, messageTypes, hasConcurrencyKey: concurrencyKey !== undefined }
+  return {
+    queue: job.queue,
+    version,
+    messageTypes,
+    hasConcurrencyKey: concurrencyKey !== undefined,
+    ...toPublishedMachine(handler.entity),
+  }
+}
+
+/** Uses only the definition, because the handler of a machine may be in another thread. */
+function toPublishedMachine(definition: object): Pick<PublishedEntity, 'chart' | 'messageTypes'> | null {
+  const chart = (definition as Partial<ChartSource>).toChart?.()
+  if (chart?.[0] === undefined) return null
+  return { chart: packChart(chart), messageTypes: [MACHINE_MESSAGES.start, ...eventTypesOf(allStates(chart[0].root))] }
 }
 
 /** Returns the sender whose heartbeats register a worker or stream consumer. The store lists both as workers. */

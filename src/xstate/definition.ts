@@ -1,9 +1,12 @@
 /** `defineMachine`: an entity definition whose state is the snapshot of an XState machine. */
+
 import type { AnyStateMachine, ContextFrom, EventFromLogic } from 'xstate'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import { defineEntity, type EntityDefinition, type EntityOptions, parseFunction } from '../definitions/entity.ts'
+import type { ChartSource, MachineChart } from '../entities/machine-chart.ts'
 import type { StoredSnapshot } from '../entities/machine-state.ts'
+import { chartOf } from './chart.ts'
 import { isMachine } from './structure.ts'
 import type { ErrorClass } from './values.ts'
 
@@ -24,7 +27,8 @@ export interface MachineOptions<Context = unknown>
 
 /** A machine definition, as returned by `defineMachine()`. It is also an entity definition, whose messages are events. */
 export interface MachineDefinition<Machine extends AnyStateMachine = AnyStateMachine>
-  extends EntityDefinition<unknown, { [Event in EventFromLogic<Machine> as Event['type']]: Omit<Event, 'type'> }> {
+  extends EntityDefinition<unknown, { [Event in EventFromLogic<Machine> as Event['type']]: Omit<Event, 'type'> }>,
+    ChartSource {
   /** The XState machine. */
   readonly machine: Machine
   /** The `migrate` option, or null. */
@@ -63,6 +67,10 @@ export function defineMachine(name: string, machine: unknown, options: MachineOp
     machine,
     migrateSnapshot: migrate === undefined ? null : parseFunction(migrate, 'migrate', '(snapshot) => snapshot'),
     errors: [...errors],
+    // `handleMachine` copies the definition with another machine, which may have more child machines.
+    toChart(this: MachineDefinition): MachineChart {
+      return chartOf(this.machine)
+    },
   })
 }
 

@@ -2,7 +2,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { connect, defineEntity, handleEntity } from 'holdfast'
+import { durableActor } from 'holdfast/xstate'
 import { expect, it, onTestFinished } from 'vitest'
+import orderHandler, { order } from '../support/chart-machines.mjs'
 import { cliOnFile, runJson, temporaryFolder } from '../support/cli.ts'
 import { eventually } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
@@ -77,4 +79,16 @@ it('enqueues into a sequence, and lists its jobs', async () => {
   const { json } = await cliOnFile(join(folder, 'sequences.db'))
   for (const key of ['a', 'b', 'a']) await json('enqueue', 'apply', '1', '--sequence', key)
   expect((await json('jobs', '--sequence', 'a')).jobs).toMatchObject([{ state: 'waiting' }, { state: 'queued' }])
+})
+
+it('lists the instances of a machine that are in one state, in pages', async () => {
+  const { url, json } = await cliOnFile(join(folder, 'orders.db'))
+  const hf = await connect(url, { logger: silent })
+  onTestFinished(() => hf.close())
+  for (const key of ['a', 'b', 'c', 'd']) await durableActor(hf, order, key).start()
+  for (const key of ['b', 'd']) await durableActor(hf, order, key).send({ type: 'CANCEL' })
+  await hf.runUntilEmpty({ handlers: [orderHandler] })
+  const list = (...flags: string[]) => json('entities', 'order', '--limit', '1', '--state', ...flags)
+  expect(await list('cancelled')).toMatchObject({ entities: [{ key: 'b' }], cursor: 'b' })
+  expect(await list('order.cancelled', '--cursor', 'b')).toMatchObject({ entities: [{ key: 'd' }], cursor: null })
 })

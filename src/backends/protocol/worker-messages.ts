@@ -12,6 +12,8 @@ export interface PublishedEntity {
   /** Empty if the handlers are in a module, and the definition does not list the types. */
   readonly messageTypes: readonly string[]
   readonly hasConcurrencyKey: boolean
+  /** The compressed chart of a machine, or null if it is too large. Absent for other entities. */
+  readonly chart?: string | null
 }
 
 /** The part of a worker's job definition that other processes need to cancel or dead-letter a job of that type. */

@@ -1,6 +1,6 @@
 /** Commands for entities. `entities` lists the kinds or their keys. `entity` shows, messages or deletes one entity. */
 import { entityAdmin } from '../../client/entities/entity-admin.ts'
-import type { EntityRecord, KindInfo, RecordPage, SentMessage } from '../../dashboard/entity-api.ts'
+import type { EntityAdmin, EntityRecord, KindInfo, RecordPage, SentMessage } from '../../dashboard/entity-api.ts'
 import type { Holdfast, JobRecord } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
 import { defined, missingArgument, nameFlag, numberFlag, textFlag, UsageError } from '../input/arguments.ts'
@@ -18,14 +18,16 @@ type Address = Kind & { readonly key: string }
 const QUEUE_FLAG = { type: 'string', meaning: 'the queue of the entity; default: the only queue that has it' } as const
 /** The history is found by scanning the jobs of the kind, so the search has a time limit. */
 const HISTORY = { state: ['completed', 'dlq', 'cancelled'], limit: 20, within: '2s' } as const
+const SCAN_PAGE_SIZE = 500
 
 export const entitiesCommand: Command = {
   name: 'entities',
-  usage: 'entities [NAME] [--queue NAME] [--prefix TEXT] [--limit N] [--cursor CURSOR]',
+  usage: 'entities [NAME] [--queue NAME] [--prefix TEXT] [--state STATE] [--limit N] [--cursor CURSOR]',
   summary: 'list the kinds of entities, or the keys of one kind',
   options: {
     queue: QUEUE_FLAG,
     prefix: { type: 'string', meaning: 'only keys that start with this text' },
+    state: { type: 'string', meaning: 'only machines in this state: its id, or the end of its id such as paying' },
     limit: { type: 'string', meaning: 'maximum number of keys; default 100' },
     cursor: { type: 'string', meaning: 'cursor from the previous page' },
   },
@@ -35,6 +37,7 @@ export const entitiesCommand: Command = {
     const [name] = words
     const options = defined({
       prefix: textFlag(flags, 'prefix'),
+      state: textFlag(flags, 'state'),
       limit: numberFlag(flags, 'limit'),
       cursor: textFlag(flags, 'cursor'),
     })
@@ -46,10 +49,29 @@ export const entitiesCommand: Command = {
     }
     const page = await withStore(context, async (store) => {
       const kind = await findKind(context, store, name)
-      return { ...kind, ...(await entityAdmin(store).list(kind, options)) }
+      return { ...kind, ...(await listKeys(entityAdmin(store), kind, options)) }
     })
     output.result(page, () => showKeys(output, page))
   },
+}
+
+type KeyOptions = Parameters<EntityAdmin['list']>[1] & { readonly state?: string }
+
+/** States are not indexed, so the filter reads pages until it has enough keys. */
+async function listKeys(admin: EntityAdmin, kind: Kind, { state, ...options }: KeyOptions): Promise<RecordPage> {
+  let page = await admin.list(kind, options)
+  if (state === undefined) return page
+  if (page.entities.length > 0 && page.entities.every(({ machine }) => machine === undefined))
+    throw new UsageError(`--state only applies to machines, and ${kind.name} is a plain entity`)
+  const isInState = ({ machine }: EntityRecord): boolean =>
+    machine?.states.some((id) => `.${id}`.endsWith(`.${state}`)) === true
+  const limit = page.entities.length
+  const found = page.entities.filter(isInState)
+  while (page.cursor !== null && found.length <= limit) {
+    page = await admin.list(kind, { ...options, cursor: page.cursor, limit: SCAN_PAGE_SIZE })
+    found.push(...page.entities.filter(isInState))
+  }
+  return { entities: found.slice(0, limit), cursor: found.length > limit ? (found[limit - 1]?.key ?? null) : null }
 }
 
 async function listKinds({ flags }: CommandContext, store: Holdfast): Promise<readonly KindInfo[]> {

@@ -2,19 +2,33 @@
  * Serves the entity screens of the dashboard and the entity commands of the CLI. Neither has the application's
  * definitions, so the message types and the version come from the heartbeats of the live workers.
  */
+import { createHash } from 'node:crypto'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { decodeForDisplay } from '../../backends/codec.ts'
-import type { EntityAddress, EntityKind, ListedEntity, PublishedEntity } from '../../backends/protocol/index.ts'
+import type {
+  EntityAddress,
+  EntityKind,
+  ListedEntity,
+  PublishedEntity,
+  StoredJob,
+  StoredWorker,
+} from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import type { JobId, JobRecord } from '../../core/job.ts'
+import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, parseName, show } from '../../core/options/config.ts'
+import { isPlainObject } from '../../core/values/type-checks.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import type { EntityAdmin, EntityRecord, KindInfo, MessageRequest, SentMessage } from '../../dashboard/entity-api.ts'
+import type { PublishedCharts } from '../../dashboard/machine-api.ts'
 import type { ClientMethods } from '../../dashboard/server/data-source.ts'
 import { parseEntityKey, parseUnreservedName } from '../../definitions/entity.ts'
 import { defineJob } from '../../definitions/job-definition.ts'
 import { DELETE_MESSAGE, parseHeader, sequenceOf } from '../../entities/header.ts'
+import { isSendable, isWildcard, matchesEvent } from '../../entities/machine-chart.ts'
+import { MACHINE_MESSAGES } from '../../entities/machine-state.ts'
+import { unpackChart } from '../../entities/packed-chart.ts'
 import { NO_STATE } from '../../entities/state.ts'
+import { readMismatch } from '../../explain/entity-status.ts'
 import { seenWorkers } from '../../worker/worker-list.ts'
 import { clientInternals } from '../client-internals.ts'
 import { eachJob } from '../dependencies/relatives.ts'
@@ -46,6 +60,7 @@ export function entityAdmin(
       const { entities, cursor } = await listEntities(backend, parseKind(kind), options)
       return { entities: entities.map(toEntityRecord), cursor }
     },
+    charts: async (kind) => readCharts(backend, parseKind(kind)),
     get: async (address) => readEntity(backend, parseAddress(address)),
     send: async (address, message) => sendMessage({ client, backend }, parseAddress(address), message),
     delete: async (address, options = {}) => deleteEntity({ client, backend }, parseAddress(address), options),
@@ -69,19 +84,37 @@ const messageTypesOf = (definitions: readonly LiveDefinition[]): readonly string
   [...new Set(definitions.flatMap(({ messageTypes }) => messageTypes))].sort()
 
 function toEntityRecord({ key, header, updatedAt, writtenBy }: ListedEntity): EntityRecord {
-  const { version, timers } = parseHeader(header)
-  return { key, version, timers, updatedAt, writtenBy }
+  const { version, timers, tasks, machine } = parseHeader(header)
+  return { key, version, timers, updatedAt, writtenBy, ...(tasks && { tasks }), ...(machine && { machine }) }
 }
 
+const isLive = ({ heartbeatAgoMs, isStopping }: StoredWorker): boolean =>
+  heartbeatAgoMs <= DEFAULTS.workerLiveMs && !isStopping
+
+const definitionsOf = (worker: StoredWorker): readonly LiveDefinition[] =>
+  (worker.definitions ?? []).flatMap(({ type, entity }) =>
+    entity !== undefined && mayRun(worker, { queue: entity.queue, type }) ? [{ ...entity, name: type }] : [],
+  )
+
 async function liveDefinitions(backend: BackendActor): Promise<readonly LiveDefinition[]> {
+  return (await seenWorkers(backend)).workers.filter(isLive).flatMap(definitionsOf)
+}
+
+/** Falls back to the charts of crashed or stopping workers, because the chart matters most during an outage. */
+async function readCharts(backend: BackendActor, kind: EntityKind): Promise<PublishedCharts> {
   const { workers } = await seenWorkers(backend)
-  return workers
-    .filter(({ heartbeatAgoMs, isStopping }) => heartbeatAgoMs <= DEFAULTS.workerLiveMs && !isStopping)
-    .flatMap((worker) =>
-      (worker.definitions ?? []).flatMap(({ type, entity }) =>
-        entity !== undefined && mayRun(worker, { queue: entity.queue, type }) ? [{ ...entity, name: type }] : [],
-      ),
-    )
+  const newestFirst = workers.toSorted((a, b) => a.upMs + a.heartbeatAgoMs - b.upMs - b.heartbeatAgoMs)
+  const live = ofKind(newestFirst.filter(isLive).flatMap(definitionsOf), kind)
+  const definitions = live.length > 0 ? live : ofKind(newestFirst.flatMap(definitionsOf), kind)
+  const distinct = new Map(definitions.map((each) => [`${each.version} ${each.chart}`, each]))
+  const charts = [...distinct].flatMap(([content, { version, chart }]) => {
+    const machines = chart && unpackChart(chart)
+    return machines ? { id: createHash('sha256').update(content).digest('hex').slice(0, 16), version, machines } : []
+  })
+  return {
+    charts: charts.sort((a, b) => b.version - a.version),
+    isChartTooLarge: definitions.some(({ chart }) => chart === null),
+  }
 }
 
 async function listKinds(backend: BackendActor): Promise<readonly KindInfo[]> {
@@ -108,19 +141,21 @@ async function readStored(backend: BackendActor, address: EntityAddress) {
   return { sequence, stored: entities[0] ?? null, pendingIds: ids, pendingCount: length }
 }
 
-async function readJobs(backend: BackendActor, ids: readonly JobId[]): Promise<readonly JobRecord[]> {
-  const jobs: JobRecord[] = []
-  for await (const job of eachJob(ids, backend)) jobs.push(toRecord(job))
+async function readJobs(backend: BackendActor, ids: readonly JobId[]): Promise<readonly StoredJob[]> {
+  const jobs: StoredJob[] = []
+  for await (const job of eachJob(ids, backend)) jobs.push(job)
   return jobs
 }
 
 async function readEntity(backend: BackendActor, address: EntityAddress): ReturnType<EntityAdmin['get']> {
   const { sequence, stored, pendingIds, pendingCount } = await readStored(backend, address)
+  const pending = await readJobs(backend, pendingIds)
   return {
     record: stored && toEntityRecord(stored),
     state: stored === null || stored.state === NO_STATE ? undefined : decodeForDisplay(stored.state),
     sequence,
-    pending: await readJobs(backend, pendingIds),
+    pending: pending.map((job) => toRecord(job)),
+    mismatch: pending[0] === undefined ? null : await readMismatch(pending[0], backend),
     pendingCount,
   }
 }
@@ -132,14 +167,30 @@ async function sendMessage(
 ): Promise<SentMessage> {
   const type = parseUnreservedName(message.type, 'type')
   const definitions = ofKind(await liveDefinitions(context.backend), address)
+  if (definitions.some(isMachine) && type !== MACHINE_MESSAGES.start) requireEvent(type, message.input)
   if (message.force !== true) requireHandler(address, type, definitions)
   return enqueueMessage(context, address, message, definitions)
+}
+
+const isMachine = ({ chart }: LiveDefinition): boolean => chart !== undefined
+
+const handles = (definition: LiveDefinition, type: string): boolean =>
+  definition.messageTypes.some((each) => (isMachine(definition) ? matchesEvent(each, type) : each === type))
+
+/** A wildcard transition must not let a sender fake a timeout or the result of a promise. */
+function requireEvent(type: string, input: unknown): void {
+  if (!isSendable(type))
+    throw invalidArgument('type', `types that start with 'xstate.' are reserved; got ${show(type)}`)
+  if (isWildcard(type)) throw invalidArgument('type', `${show(type)} is a wildcard. Send an event type that it matches`)
+  const fields = input ?? {}
+  if (typeof fields !== 'object' || !isPlainObject(fields))
+    throw invalidArgument('input', `expected an object with the fields of the event; got ${show(input)}`)
 }
 
 /** A message without a handler would block its key until it has used all of its attempts. */
 function requireHandler({ queue, name }: EntityKind, type: string, definitions: readonly LiveDefinition[]): void {
   const known = messageTypesOf(definitions)
-  if (known.includes(type)) return
+  if (definitions.some((each) => handles(each, type))) return
   const refusal = (problem: string): HoldfastError => invalidArgument('type', `${problem}, or use the force option`)
   if (definitions.length === 0)
     throw refusal(`no live worker handles the entity '${name}' in the queue '${queue}'. Start a worker`)
@@ -169,7 +220,7 @@ async function enqueueMessage(
 ): Promise<SentMessage> {
   const { queue, name, key } = address
   // During a deployment, a worker that is too old for this type postpones the message instead of failing it.
-  const versions = definitions.filter(({ messageTypes }) => messageTypes.includes(type)).map(({ version }) => version)
+  const versions = definitions.filter((each) => handles(each, type)).map(({ version }) => version)
   const version = versions.length === 0 ? 1 : Math.min(...versions)
   const concurrencyKey = await earlierConcurrencyKey(backend, address)
   const { id, deduplicated } = await client.enqueue(
@@ -190,5 +241,5 @@ async function enqueueMessage(
 async function earlierConcurrencyKey(backend: BackendActor, address: EntityAddress): Promise<string | null> {
   const { stored, pendingIds } = await readStored(backend, address)
   const jobs = await readJobs(backend, [...pendingIds.slice(-1), ...(stored === null ? [] : [stored.writtenBy])])
-  return jobs.find(({ concurrencyKey }) => concurrencyKey !== null)?.concurrencyKey ?? null
+  return jobs.map((job) => toRecord(job)).find(({ concurrencyKey }) => concurrencyKey !== null)?.concurrencyKey ?? null
 }

@@ -1,14 +1,15 @@
 /**
- * The route table. All screens are in one bundle, because an extra request, which must pass `authorize`, costs more
- * than their size.
+ * The route table. Most screens are in one bundle, because an extra request, which must pass `authorize`, costs more
+ * than their size. The entity screens include the statechart, so they load on demand.
  */
+
 import type { FunctionComponent } from 'preact'
+import lazy from 'preact-iso/lazy'
 import type { IconName } from './parts/icon.tsx'
+import { LoadFailure } from './parts/notice.tsx'
 import type { ScreenProps } from './routes.ts'
 import { CauseScreen } from './screens/cause.tsx'
 import { DeadScreen } from './screens/dead.tsx'
-import { EntitiesScreen, EntityKeysScreen } from './screens/entities.tsx'
-import { EntityScreen } from './screens/entity.tsx'
 import { JobScreen } from './screens/job.tsx'
 import { JobsScreen } from './screens/jobs.tsx'
 import { OperationScreen } from './screens/operation.tsx'
@@ -27,6 +28,14 @@ export interface Screen {
   readonly nav?: { readonly name: string; readonly icon: IconName; readonly letter: string }
 }
 
+const entityScreen = (name: 'EntitiesScreen' | 'EntityKeysScreen' | 'EntityScreen'): Screen['component'] =>
+  lazy(() =>
+    import('./entity/entity-screens.ts').then<Screen['component'], Screen['component']>(
+      (screens) => screens[name],
+      () => LoadFailure,
+    ),
+  )
+
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
   { path: '/queues', component: QueuesScreen, nav: { name: 'Queues', icon: 'queues', letter: 'q' } },
@@ -37,9 +46,13 @@ export const SCREENS: readonly Screen[] = [
   { path: '/dead/:cause', component: CauseScreen },
   { path: '/operations/:queue/:id', component: OperationScreen },
   { path: '/schedules', component: SchedulesScreen, nav: { name: 'Schedules', icon: 'schedules', letter: 's' } },
-  { path: '/entities', component: EntitiesScreen, nav: { name: 'Entities', icon: 'entities', letter: 'e' } },
-  { path: '/entities/:queue/:name', component: EntityKeysScreen },
-  { path: '/entities/:queue/:name/entity', component: EntityScreen },
+  {
+    path: '/entities',
+    component: entityScreen('EntitiesScreen'),
+    nav: { name: 'Entities', icon: 'entities', letter: 'e' },
+  },
+  { path: '/entities/:queue/:name', component: entityScreen('EntityKeysScreen') },
+  { path: '/entities/:queue/:name/entity', component: entityScreen('EntityScreen') },
   { path: '/topics', component: TopicsScreen, nav: { name: 'Topics', icon: 'topics', letter: 't' } },
   { path: '/streams', component: StreamsScreen, nav: { name: 'Streams', icon: 'streams', letter: 'r' } },
   { path: '/workers', component: WorkersScreen, nav: { name: 'Workers', icon: 'workers', letter: 'w' } },

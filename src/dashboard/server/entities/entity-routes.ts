@@ -1,7 +1,8 @@
 /** The routes for entities. A key is never a path segment, because browsers and proxies would rewrite one like `..`. */
+
 import type { EntityAddress, EntityKind } from '../../../backends/protocol/index.ts'
-import { HoldfastError } from '../../../core/errors.ts'
-import { LIMITS, parseFlag, refuseUnknown } from '../../../core/options/config.ts'
+import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
+import { LIMITS, parseFlag, refuseUnknown, show } from '../../../core/options/config.ts'
 import { reviveEdited } from '../../../core/values/json-value.ts'
 import { parseEntityKey, parseUnreservedName } from '../../../definitions/entity.ts'
 import type { EntityDetail, EntityKeys, EntityKinds, EntityRecord, SentMessage } from '../../entity-api.ts'
@@ -10,12 +11,17 @@ import type { Route, RouteContext, Routes } from '../context.ts'
 import { parseRequestId, type RequestDeduplicator } from '../idempotent-requests.ts'
 import { canView, intParam, isInternalQueue, requireAbility } from '../jobs/job-access.ts'
 import { requireInputs, valueReply } from '../jobs/job-detail.ts'
-import { redactKey, redactRecord, toJobRow } from '../jobs/job-view.ts'
+import { redactFailure, redactKey, redactRecord, toJobRow } from '../jobs/job-view.ts'
 import { sharedPage } from '../shared-pages.ts'
+import { machineInstance, machineOverview } from './machine-view.ts'
 
 const PAGE_SIZE = { min: 1, max: 200, fallback: 50 }
 /** Limits the reads of a request that finds only redacted keys. */
 const READS_MAX = 5
+/** Limits a search for instances. It counts visible keys, so that the cursor does not reveal the redacted ones. */
+const SEARCH_KEYS_MAX = 10_000
+const SEARCH_READS_MAX = 40
+const STATUSES = ['active', 'done', 'error', 'stopped']
 const SEND_FIELDS = new Set(['requestId', 'key', 'type', 'input', 'force'])
 const DELETE_FIELDS = new Set(['requestId', 'key'])
 
@@ -24,6 +30,7 @@ type Write = (ctx: RouteContext, address: EntityAddress, idempotencyKey: string)
 export const entityRoutes = (requests: RequestDeduplicator): Routes => ({
   'GET entities': listKinds,
   'GET entities/:queue/:name': listKeys,
+  'GET entities/:queue/:name/machine': async (ctx) => machineOverview(ctx.source, requireVisibleKind(ctx)),
   'GET entities/:queue/:name/entity': showEntity,
   'GET entities/:queue/:name/state': showState,
   'POST entities/:queue/:name/send': writeRoute(requests, 'send', sendMessage),
@@ -46,6 +53,16 @@ async function listKinds({ source, access }: RouteContext): Promise<EntityKinds>
   return { nowMs: source.now(), kinds: kinds.filter(({ queue }) => canView(access, queue)) }
 }
 
+/** Returns null if the request has no filter. */
+function parseMachineFilter(query: URLSearchParams): ((record: EntityRecord) => boolean) | null {
+  const [state, status] = [query.get('state'), query.get('status')]
+  if (status && !STATUSES.includes(status))
+    throw invalidArgument('status', `expected one of ${STATUSES.join(', ')}; got ${show(status)}`)
+  if (!state && !status) return null
+  return ({ machine }) =>
+    (!state || machine?.states.includes(state) === true) && (!status || machine?.status === status)
+}
+
 /** Omits redacted keys. If they were only masked, prefixes and cursors would reveal them one character at a time. */
 async function listKeys(ctx: RouteContext): Promise<EntityKeys> {
   const { source, query, redact } = ctx
@@ -55,34 +72,46 @@ async function listKeys(ctx: RouteContext): Promise<EntityKeys> {
   let cursor = query.get('cursor') || null
   const isSearch = prefix !== '' || cursor !== null
   const visible: EntityRecord[] = []
+  const filter = parseMachineFilter(query)
+  let matching: readonly EntityRecord[] = []
   let scanned = 0
-  for (let reads = 0; reads < READS_MAX && visible.length <= limit; reads += 1) {
+  for (let reads = 0; reads < (filter ? SEARCH_READS_MAX : READS_MAX) && matching.length <= limit; reads += 1) {
     const page = await source.entityAdmin.list(kind, {
       prefix,
       cursor,
       limit: reads === 0 ? limit + 1 : LIMITS.listLimit,
     })
     visible.push(...page.entities.filter(({ key }) => redactKey(key, kind.name, redact) === key))
+    matching = filter ? visible.slice(0, SEARCH_KEYS_MAX).filter(filter) : visible
     scanned += page.entities.length
     cursor = page.cursor
-    if (cursor === null) break
+    if (cursor === null || visible.length > SEARCH_KEYS_MAX) break
   }
-  const entities = visible.slice(0, limit)
-  const isCutShort = cursor !== null && visible.length <= limit
+  const entities = matching.slice(0, limit)
+  const isCutShort = (cursor !== null || visible.length > SEARCH_KEYS_MAX) && matching.length <= limit
+  const last = isCutShort ? visible.slice(0, SEARCH_KEYS_MAX).at(-1) : matching[limit] && entities.at(-1)
   return {
     nowMs: source.now(),
     entities,
-    cursor: isCutShort || visible.length > limit ? (entities.at(-1)?.key ?? null) : null,
+    cursor: last?.key ?? null,
+    searched: last === undefined ? visible.length : visible.indexOf(last) + 1,
     // A search does not report the keys that it skipped, because that would confirm a guessed prefix.
-    hasHiddenKeys: isCutShort || (!isSearch && scanned > visible.length),
+    hasHiddenKeys: (isCutShort && visible.length <= limit) || (!isSearch && scanned > visible.length),
   }
 }
 
 async function showEntity(ctx: RouteContext): Promise<EntityDetail> {
   const { source, redact } = ctx
-  const { state, pending, ...entity } = await source.entityAdmin.get(requireAddress(ctx))
-  const rows = pending.map((job) => toJobRow(redactRecord(job, redact)))
-  return { nowMs: source.now(), ...entity, pending: rows, hasState: state !== undefined }
+  const address = requireAddress(ctx)
+  const { state, pending, mismatch, ...entity } = await source.entityAdmin.get(address)
+  return {
+    ...entity,
+    pending: pending.map((job) => toJobRow(redactRecord(job, redact))),
+    mismatch: mismatch && redactFailure({ code: 'ENTITY_MISMATCH', message: mismatch }, address.name, redact).message,
+    hasState: state !== undefined,
+    machine: await machineInstance(ctx, address, entity.record, state),
+    nowMs: source.now(),
+  }
 }
 
 async function showState(ctx: RouteContext): Promise<StepValue | Response> {

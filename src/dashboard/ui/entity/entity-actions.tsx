@@ -1,6 +1,8 @@
 /** The buttons and dialogs that send a message to an entity, and that delete it. */
+
 import { signal } from '@preact/signals'
 import type { EntityAddress } from '../../../backends/protocol/index.ts'
+import { type AcceptedEvent, isWildcard } from '../../../entities/machine-chart.ts'
 import type { EntityKinds, SentMessage } from '../../entity-api.ts'
 import type { ApiResponse } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
@@ -45,7 +47,7 @@ async function promptMessage(address: EntityAddress): Promise<void> {
           </Banner>
         )}
         {address.key === '' && <TextField label="Key" text={key} autocomplete="off" />}
-        {force ? (
+        {force || types.some(isWildcard) ? (
           <TextField label="Type" text={type} autocomplete="off" />
         ) : (
           <SelectField label="Type" choice={type} options={types.map((each) => [each, each])} />
@@ -60,6 +62,31 @@ async function promptMessage(address: EntityAddress): Promise<void> {
       await post(receiver, 'send', { type: type.value, input: parseJson(json.value.trim() || 'null'), force })
       if (address.key === '') navigate(entityPath(receiver))
     },
+  })
+}
+
+/** For a wildcard, the dialog also asks for the type of the event. */
+export function promptEvent(address: EntityAddress, event: AcceptedEvent): void {
+  const needsType = isWildcard(event.type)
+  const [type, json] = [signal(needsType ? event.type.slice(0, -1) : event.type), signal('')]
+  openDialog({
+    title: 'Send an event',
+    body: (
+      <>
+        <p>
+          The machine receives{' '}
+          <Text as="code" class="id">
+            {event.type}
+          </Text>{' '}
+          after its pending messages.
+          {event.isGuarded && ' A guard decides whether the event has an effect.'}
+        </p>
+        {needsType && <TextField label="Type" text={type} autocomplete="off" />}
+        <JsonField label="Payload (a JSON object; optional)" rows={6} text={json} />
+      </>
+    ),
+    label: 'Send',
+    run: () => post(address, 'send', { type: type.value, input: parseJson(json.value.trim() || '{}') }),
   })
 }
 

@@ -16,6 +16,13 @@ export function Empty({ title, code, children }: { title: string; code?: string;
   )
 }
 
+/** Replaces a screen whose code did not load, for example because a deployment has changed its file name. */
+export const LoadFailure = () => (
+  <Empty title="Could not load this screen">
+    <ActionButton label="Reload" run={() => location.reload()} />
+  </Empty>
+)
+
 export function ErrorNotice({ resource }: { resource: Pick<Resource<unknown>, 'error' | 'refetch'> }) {
   if (resource.error === null) return null
   return (

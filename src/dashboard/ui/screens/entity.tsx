@@ -1,4 +1,5 @@
 /** The screen of one entity: its state, timers, pending messages and message history. */
+
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect } from 'preact/hooks'
@@ -8,13 +9,15 @@ import type { EntityDetail } from '../../entity-api.ts'
 import type { JobRow, Jobs, StepValue } from '../../job-api.ts'
 import { DeleteButton, SendButton } from '../entity/entity-actions.tsx'
 import { ValueSection } from '../job/fields.tsx'
+import { Instance } from '../machine/instance.tsx'
 import { ViewButton } from '../parts/button.tsx'
 import { number, plural } from '../parts/format.ts'
 import { JobLink } from '../parts/job-link.tsx'
-import { Loaded } from '../parts/notice.tsx'
+import { Banner, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { State } from '../parts/state.tsx'
 import { type Column, None, Table, type TableProps } from '../parts/table.tsx'
+import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { session, useResource } from '../requests.ts'
 import { entityPath, href, jobPath, kindPath, type ScreenProps } from '../routes.ts'
@@ -51,7 +54,7 @@ export function EntityScreen({ params: { queue = '', name = '' }, query: { key =
 }
 
 function Entity({ address, entity }: EntityProps) {
-  const { record, pending, pendingCount } = entity
+  const { record, pending, pendingCount, machine, mismatch } = entity
   return (
     <>
       <ScreenHeader
@@ -68,8 +71,16 @@ function Entity({ address, entity }: EntityProps) {
         <SendButton address={address} />
         {(record !== null || pendingCount > 0) && <DeleteButton address={address} />}
       </ScreenHeader>
+      {mismatch !== null && (
+        <Banner class="bar is-bad" role="alert">
+          <Text>{`Blocked by ENTITY_MISMATCH: ${mismatch}. Its messages wait, and nothing is lost.`}</Text>
+        </Banner>
+      )}
+      {machine && <Instance address={address} instance={machine} />}
       <StateSection address={address} entity={entity} />
-      <JobSection name="Timers" columns={TIMER_COLUMNS} rows={record?.timers ?? []} empty="No timers." />
+      {machine === null && (
+        <JobSection name="Timers" columns={TIMER_COLUMNS} rows={record?.timers ?? []} empty="No timers." />
+      )}
       <JobSection name="Pending messages" columns={MESSAGE_COLUMNS} rows={pending} empty="No pending messages.">
         {pendingCount > pending.length && `Showing the first ${pending.length} of ${number(pendingCount)}.`}
       </JobSection>
@@ -94,16 +105,26 @@ function StateSection({ address, entity }: EntityProps) {
   const isRevealed = useSignal(false)
   const mayView = session.value?.inputs === true
   if (entity.hasState && mayView && isRevealed.value) return <RevealedState address={address} entity={entity} />
+  const title = entity.machine === null ? 'State' : 'Context'
+  const subject = entity.machine?.status === 'done' ? 'context and output' : title.toLowerCase()
   const whyHidden = mayView
-    ? 'The state is hidden by default because it may contain customer data.'
-    : 'You do not have permission to view the state.'
+    ? `Hidden by default, because the ${subject} may contain customer data.`
+    : `You do not have permission to view the ${subject}.`
   return (
     <section class="part reveal">
-      <h2>State</h2>
+      <h2>{title}</h2>
       <p class="muted">{entity.hasState ? whyHidden : 'No state. The next message starts from the initial state.'}</p>
-      {entity.hasState && mayView && <ViewButton label="Show state" run={() => (isRevealed.value = true)} />}
+      {entity.hasState && mayView && <ViewButton label={`Show ${subject}`} run={() => (isRevealed.value = true)} />}
     </section>
   )
+}
+
+/** Returns the values of a machine by title, or null if its state is encrypted, redacted or too large. */
+function snapshotParts(state: unknown): Readonly<Record<string, unknown>> | null {
+  const { context, output, error, children } = Object(Object(state).snapshot)
+  if (context === undefined) return null
+  const hasChildren = Object.keys(children ?? {}).length > 0
+  return { Context: context, Output: output, Error: error, ...(hasChildren && { 'Child actors': children }) }
 }
 
 function RevealedState({ address, entity }: EntityProps) {
@@ -112,9 +133,20 @@ function RevealedState({ address, entity }: EntityProps) {
   const resource = useResource<StepValue>(`${path}&writtenBy=${entity.record?.writtenBy}`, { keepPrevious: true })
   return (
     <Loaded resource={resource} lines={2}>
-      {({ value, isTooLong }) => (
-        <ValueSection title="State" value={value} isTooLong={isTooLong} file={`/api/${path}&as=file`} />
-      )}
+      {({ value, isTooLong }) =>
+        Object.entries((entity.machine && snapshotParts(value)) ?? { State: value }).map(
+          ([title, part]) =>
+            part !== undefined && (
+              <ValueSection
+                key={title}
+                title={title}
+                value={part}
+                isTooLong={isTooLong}
+                file={`/api/${path}&as=file`}
+              />
+            ),
+        )
+      }
     </Loaded>
   )
 }

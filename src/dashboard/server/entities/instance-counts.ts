@@ -1,0 +1,65 @@
+/**
+ * Counts the instances of a machine by state, from their headers. All viewers share one scan, which a request advances
+ * by a bounded number of pages. The last complete result is served while the next scan runs.
+ */
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
+import type { EntityKind } from '../../../backends/protocol/index.ts'
+import { LIMITS } from '../../../core/options/config.ts'
+import type { InstanceCounts } from '../../machine-api.ts'
+import type { DataSource } from '../data-source.ts'
+import { SharedQuery } from '../shared-query.ts'
+
+const PAGES_PER_REQUEST = 40
+const RESCAN_MS = 3_000
+/** A scan that nobody has advanced for this long starts over. */
+const ABANDONED_MS = 600_000
+const KINDS_MAX = 100
+
+interface Scan {
+  readonly current: InstanceCounts
+  readonly lastComplete: InstanceCounts | null
+  readonly cursor: string | null
+  readonly advancedAt: number
+}
+
+const scansBySource = new WeakMap<DataSource, Map<string, SharedQuery<Scan>>>()
+
+export async function countInstances(source: DataSource, kind: EntityKind): Promise<InstanceCounts> {
+  const scans = scansBySource.get(source) ?? new Map<string, SharedQuery<Scan>>()
+  const key = `${kind.queue}/${kind.name}`
+  const scan =
+    scans.get(key) ??
+    new SharedQuery<Scan>(
+      (last) => advance(source, kind, last && source.now() - last.advancedAt < ABANDONED_MS ? last : null),
+      ({ cursor }) => (cursor === null ? RESCAN_MS : 0),
+      () => source.now(),
+    )
+  scansBySource.set(source, scans.set(key, scan))
+  for (const oldest of scans.keys()) if (scans.size > KINDS_MAX) scans.delete(oldest)
+  const { current, lastComplete } = (await scan.latest()).value
+  return lastComplete ?? current
+}
+
+const increment = (counts: Map<string, number>, key: string): unknown => counts.set(key, (counts.get(key) ?? 0) + 1)
+
+/** Works on copies, so that a failed read cannot count a page twice. */
+async function advance(source: DataSource, kind: EntityKind, previous: Scan | null): Promise<Scan> {
+  let cursor = previous?.cursor ?? null
+  const earlier = cursor === null ? undefined : previous?.current
+  const [at, states, statuses] = [earlier?.at ?? source.now(), new Map(earlier?.states), new Map(earlier?.statuses)]
+  for (let pages = 0; pages < PAGES_PER_REQUEST; pages += 1) {
+    const page = await source.entityAdmin.list(kind, { cursor, limit: LIMITS.listLimit })
+    for (const machine of page.entities.flatMap((entity) => entity.machine ?? [])) {
+      increment(statuses, machine.status)
+      for (const id of machine.states) increment(states, id)
+    }
+    cursor = page.cursor
+    if (cursor === null) break
+    // The memory store resolves without yielding.
+    await yieldToEventLoop()
+  }
+  const total = [...statuses.values()].reduce((sum, count) => sum + count, 0)
+  const current = { at, isComplete: cursor === null, total, states: [...states], statuses: [...statuses] }
+  const lastComplete = current.isComplete ? current : (previous?.lastComplete ?? null)
+  return { current, lastComplete, cursor, advancedAt: source.now() }
+}
