@@ -244,10 +244,11 @@ describe('conventions', () => {
     expect(wrong).toEqual([])
   })
 
-  test('there are only two barrel files', () => {
+  test('only the protocol and package entry points are barrel files', () => {
     expect(source.filter((file) => file.endsWith('/index.ts'))).toEqual([
       'src/backends/protocol/index.ts',
       'src/index.ts',
+      'src/xstate/index.ts',
     ])
   })
 })

@@ -12,7 +12,7 @@ import { toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
 import { EncryptedValue } from '../core/values/codec.ts'
-import { Inspection, limitOption } from '../core/values/inspection.ts'
+import { Inspection, limitOption, type OnInstance } from '../core/values/inspection.ts'
 import { isWrapped, requireReadable, unreadableReason } from './value/envelope.ts'
 import { FORMAT_MARKER, FORMAT_VERSION } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
@@ -28,9 +28,9 @@ export function isSamePayload(left: Payload, right: Payload | null): boolean {
   return Buffer.compare(left, right) === 0
 }
 
-function encode(value: unknown, root: string, limitBytes: number): Payload {
+function encode(value: unknown, root: string, limitBytes: number, onInstance?: OnInstance): Payload {
   try {
-    const inspection = new Inspection(root, limitBytes)
+    const inspection = new Inspection(root, limitBytes, onInstance)
     const data = inspection.inspect(value)
     return inspection.isJson ? JSON.stringify(data) : packValue(data, inspection.isMarked)
   } catch (cause) {
@@ -45,9 +45,14 @@ function encode(value: unknown, root: string, limitBytes: number): Payload {
  * Encodes `value`, which errors refer to as `root`. Throws INVALID_PAYLOAD with `details.path`, or PAYLOAD_TOO_LARGE
  * with `details.limit` and, if the size is known, `details.bytes`.
  */
-export function encodeValue(value: unknown, root: string, limitBytes: number = LIMITS.payloadBytes): Payload {
+export function encodeValue(
+  value: unknown,
+  root: string,
+  limitBytes: number = LIMITS.payloadBytes,
+  onInstance?: OnInstance,
+): Payload {
   if (value === undefined) return ''
-  const payload = encode(value, root, limitBytes)
+  const payload = encode(value, root, limitBytes, onInstance)
   // A UTF-16 code unit takes at most three bytes of UTF-8, so short text need not be measured.
   const isWithinLimit = typeof payload === 'string' && payload.length * 3 <= limitBytes
   const bytes = isWithinLimit ? 0 : sizeOf(payload)

@@ -301,6 +301,7 @@ function createServices(platform: Platform) {
     ...platform,
     callDeadlineMs: options.callDeadlineMs,
     meter,
+    warn,
     onFinishedParents: (parents) => dependencyResolver.notify(parents),
     onEnqueueResent: (resent) => warnOfUnsafeResend(resent, retention, warn),
   })

@@ -1,7 +1,7 @@
 /** `migrate()` upgrades a store's schema to this version as a separate deployment step, or returns the SQL for it. */
 import { migrateStore, planStore } from '../backends/migrate.ts'
 import { systemClock } from '../core/clock.ts'
-import { invalidArgument } from '../core/errors.ts'
+import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { DEFAULTS, parseFlag, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
 import { systemRandom } from '../core/random.ts'
 import { createLogger, type Warn } from '../core/telemetry.ts'
@@ -66,7 +66,7 @@ async function migrateByOpening(url: string, namespace: string): Promise<Migrate
   const client = await connect(url, { namespace })
   try {
     const { store } = await client.health()
-    if (!store.ok) throw new Error(store.error ?? 'the store is unavailable')
+    if (!store.ok) throw new HoldfastError('STORE_UNAVAILABLE', store.error ?? 'the store is unavailable')
     const { schemaVersion } = store.details
     const version = typeof schemaVersion === 'number' ? schemaVersion : null
     return { store: store.name, schemaVersion: version, migrations: [], sql: null }

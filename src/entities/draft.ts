@@ -3,6 +3,7 @@ import { decodeValue, encodeValue, isSamePayload, sizeOf } from '../backends/cod
 import { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
+import type { OnInstance } from '../core/values/inspection.ts'
 import {
   type AnyEntity,
   parseEntityKey,
@@ -44,6 +45,7 @@ export class EntityDraft {
     readonly entity: AnyEntity,
     readonly exchange: Exchange,
     state: unknown,
+    private readonly onInstance?: OnInstance,
   ) {
     this.#state = state === undefined ? decodeValue(this.#encodeInitial()) : state
   }
@@ -51,7 +53,7 @@ export class EntityDraft {
   /** Decoding the result gives a copy, so `initial` may return the same object for every key. */
   #encodeInitial(): Payload {
     const { key, payloadBytesMax } = this.exchange.delivery
-    return encodeState(this.entity.initial(key), payloadBytesMax)
+    return encodeState(this.entity.initial(key), payloadBytesMax, this.onInstance)
   }
 
   get state(): unknown {
@@ -121,7 +123,7 @@ export class EntityDraft {
   /** Rejects if the state or a message is invalid or too large. */
   async finish(): Promise<EntityChanges> {
     this.isFinished = true
-    const state = encodeState(this.#state, this.exchange.delivery.payloadBytesMax)
+    const state = encodeState(this.#state, this.exchange.delivery.payloadBytesMax, this.onInstance)
     const isDeleted = isSamePayload(state, this.#stateAfterDelete)
     this.#checkOutgoingSize()
     if (!isDeleted && this.entity.state !== null) await checkState(this.entity, decodeValue(state))

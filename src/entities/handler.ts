@@ -2,6 +2,7 @@
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { show } from '../core/options/config.ts'
+import { classNameOf } from '../core/values/plain-data.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import {
   type AnyEntity,
@@ -49,18 +50,25 @@ export function handleEntity<State, Messages, Replies, Parsed, Context = AppCont
 export function handleEntity(definition: unknown, handlers: object): InlineHandler {
   const entity = requireEntity(definition)
   const byType = parseHandlers(handlers, entity)
+  const reportedClasses = new Set<string>()
   const run: RunMessage = async (message, jobContext, exchange) => {
     const { type, state: stored, stateVersion } = exchange.delivery
     const handler = byType.get(type)
     if (handler === undefined) throw unknownMessage(entity, type, [...byType.keys()])
+    const warnOfLostClass = (instance: object): void => {
+      const className = classNameOf(instance)
+      if (reportedClasses.has(className)) return
+      reportedClasses.add(className)
+      jobContext.log.warn({ code: 'CLASS_NOT_RESTORED' }, lostClassWarning(entity, className))
+    }
     let state: unknown
     try {
-      if (stored !== NO_STATE) state = await loadState(entity, stored, stateVersion)
+      if (stored !== NO_STATE) state = await loadState(entity, stored, stateVersion, warnOfLostClass)
     } catch (error) {
       exchange.outcome = { mismatch: toFailure(error).message }
       return undefined
     }
-    const draft = new EntityDraft(entity, exchange, state)
+    const draft = new EntityDraft(entity, exchange, state, warnOfLostClass)
     const reply = await handler.call(handlers, message, createEntityContext(jobContext, draft))
     try {
       exchange.outcome = await draft.finish()
@@ -92,6 +100,9 @@ function parseHandlers(handlers: unknown, { name, messages }: AnyEntity): Readon
     ]),
   )
 }
+
+const lostClassWarning = ({ name }: AnyEntity, className: string): string =>
+  `the state of the entity '${name}' contains an instance of ${className}, which loses its class, methods and getters. Store plain data, and create the instance in the handler`
 
 /** The message is retried, because another worker may already have a newer deployment. */
 function unknownMessage({ name }: AnyEntity, type: string, known: readonly string[]): HoldfastError {

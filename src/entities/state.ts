@@ -3,6 +3,7 @@ import { decodeValue, encodeValue } from '../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
+import type { OnInstance } from '../core/values/inspection.ts'
 import type { AnyEntity } from '../definitions/entity.ts'
 import { type Check, checkInput } from '../definitions/input-validation.ts'
 
@@ -10,8 +11,8 @@ import { type Check, checkInput } from '../definitions/input-validation.ts'
 export const NO_STATE = ''
 
 /** Throws INVALID_ARGUMENT, INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
-export function encodeState(state: unknown, bytesMax: number): Payload {
-  if (state !== undefined) return encodeValue(state, 'state', bytesMax)
+export function encodeState(state: unknown, bytesMax: number, onInstance?: OnInstance): Payload {
+  if (state !== undefined) return encodeValue(state, 'state', bytesMax, onInstance)
   throw invalidArgument('state', 'cannot be undefined. Use null for an empty state, or call ctx.deleteState()')
 }
 
@@ -28,10 +29,15 @@ export const newerVersionError = (entity: AnyEntity, version: number): HoldfastE
   mismatchError(entity, `cannot read the data of version ${version}. Deploy the newer definition`)
 
 /** Returns the state in the definition's version. Rejects with ENTITY_MISMATCH if that is not possible. */
-export async function loadState(entity: AnyEntity, stored: Payload, version: number): Promise<unknown> {
+export async function loadState(
+  entity: AnyEntity,
+  stored: Payload,
+  version: number,
+  onInstance?: OnInstance,
+): Promise<unknown> {
   if (version > entity.version) throw newerVersionError(entity, version)
   const decoded = decodeValue(stored)
-  const state = version === entity.version ? decoded : await migrate(entity, decoded, version)
+  const state = version === entity.version ? decoded : await migrate(entity, decoded, version, onInstance)
   try {
     if (entity.state !== null) await checkState(entity, state)
   } catch (cause) {
@@ -41,12 +47,12 @@ export async function loadState(entity: AnyEntity, stored: Payload, version: num
   return state
 }
 
-async function migrate(entity: AnyEntity, state: unknown, version: number): Promise<unknown> {
+async function migrate(entity: AnyEntity, state: unknown, version: number, onInstance?: OnInstance): Promise<unknown> {
   if (entity.migrate === null)
     throw mismatchError(entity, `cannot read a state of version ${version}. Add migrate to its definition`)
   try {
     // The copy keeps a handler from changing an object that `migrate` shares between keys.
-    return decodeValue(encodeState(await entity.migrate(state, version), Number.POSITIVE_INFINITY))
+    return decodeValue(encodeState(await entity.migrate(state, version), Number.POSITIVE_INFINITY, onInstance))
   } catch (cause) {
     throw mismatchError(entity, `failed to migrate a state of version ${version}: ${toFailure(cause).message}`, cause)
   }

@@ -278,10 +278,12 @@ export class ConsumerRuntime {
   }
 
   private abortAll(): void {
+    if (this.hasEnded) return
     const { timers } = this.engine
     const runs = [...this.runs.values()]
     for (const run of runs) run.abort(new HoldfastError('SHUTTING_DOWN', 'the consumer is shutting down'))
-    this.abandonTimer = timers.set(() => {
+    // Each call of `stop` has a deadline, but the grace period starts at the first abort.
+    this.abandonTimer ??= timers.set(() => {
       for (const run of runs) run.giveUp()
     }, this.config.settings.killGraceMs)
   }

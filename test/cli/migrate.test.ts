@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { connect, migrate } from 'holdfast'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import * as postgres from '#dist/src/backends/postgres/migrate.js'
 import { titleOf } from '#dist/src/backends/sql/migration.js'
 import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
@@ -122,4 +123,10 @@ it('migrate() rejects invalid arguments', async () => {
   expect(await codeOf(migrate({} as never))).toBe('INVALID_ARGUMENT')
   expect(await codeOf(migrate('nope:'))).toBe('INVALID_URL')
   expect(await migrate('sqlite::memory:', { dryRun: true })).toMatchObject({ store: 'sqlite', schemaVersion: 0 })
+})
+
+it('migrate() rejects with STORE_UNAVAILABLE if the store fails after it has opened', async () => {
+  const call = vi.spyOn(MemoryBackend.prototype, 'call').mockRejectedValue(new Error('disconnected'))
+  onTestFinished(() => call.mockRestore())
+  expect(await codeOf(migrate('memory:'))).toBe('STORE_UNAVAILABLE')
 })

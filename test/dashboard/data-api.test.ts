@@ -227,3 +227,16 @@ test('the deprecated lane routes, parameters and keys still work', async () => {
   const restricted = apiClient({ authorize: () => ({ lanes: ['crm'] }) })
   expect(await restricted.get('lanes')).toMatchObject({ lanes: [{ lane: 'crm' }] })
 })
+
+test.each([
+  [{ percent: 1 }, 0.01],
+  [{ percent: 0.5 }, 0.005],
+  [{ percent: 150 }, 1],
+  [0.5, 0.5],
+  [50, 0.5],
+])('lists the progress %j as the fraction %d', async (reported, progress) => {
+  const job = defineJob('report')
+  await hf.enqueue(job, null)
+  await hf.runUntilEmpty({ handlers: [handle(job, (_, ctx) => ctx.progress(reported))] })
+  expect((await apiClient().get<Jobs>('jobs')).jobs).toMatchObject([{ progress }])
+})

@@ -1,7 +1,8 @@
 /** Tests sequences and completion effects against open transactions and concurrent connections. */
 import { randomBytes } from 'node:crypto'
+import { connect } from 'holdfast'
 import type { Client } from 'pg'
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
@@ -10,6 +11,7 @@ import { transactionGrants } from '../servers/documented-grants.ts'
 import { eventually } from '../support/event.ts'
 import { claim, claimOne, claimResultOf, complete, definition, sendAck, stored } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { captureWarnings } from '../support/warnings.ts'
 import { openBackend } from './support.ts'
 
 let server: PostgresServer
@@ -130,6 +132,22 @@ it('neither waits for a locked next job nor lets a later job overtake it', async
   await tx.query('COMMIT')
   expect(await drain()).toEqual([[2], [3]])
 })
+
+it.each([{ idempotencyKey: 'once' }, { unique: { key: 'once' } }])(
+  'warns while an open transaction with %j blocks sequenced enqueues',
+  async (key) => {
+    const { logger, withCode } = captureWarnings()
+    const hf = await connect(server.url, { namespace, logger })
+    onTestFinished(() => hf.close())
+    await tx.query('BEGIN')
+    await hf.enqueueTx(tx, 'task', 1, key)
+    const calls = [hf.enqueue('task', 2, { ...key, sequence: 'k' }), hf.enqueue('task', 3, { sequence: 'k' })]
+    await eventually(() => withCode('SEQUENCE_ENQUEUE_BLOCKED').length > 0, 'the warning', 10_000)
+    await tx.query('ROLLBACK')
+    await Promise.all(calls)
+    expect(await drain()).toEqual([[2], [3]])
+  },
+)
 
 /** Stops the calls at the locks of their sequences, and lets them continue together. None may deadlock. */
 async function race(...calls: (() => Promise<unknown>)[]): Promise<void> {

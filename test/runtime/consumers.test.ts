@@ -1,6 +1,6 @@
 /** Tests partition ownership when consumers in several processes join, stop, crash or pause. Runs in virtual time. */
 import type { ConsumeHandler, ConsumeOptions, Consumer, EventStream } from 'holdfast'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it, vi } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import { connectWith } from '#dist/src/client/client.js'
@@ -155,6 +155,20 @@ describe('events that crash their consumer', () => {
     }
     expect(sizes).toEqual([3, 3, 3, 3, 3])
   })
+})
+
+it('leaves no timer behind when a consumer is stopped twice', async () => {
+  await loadRendezvous()
+  const scene = new Scene(1)
+  const { process, orders, consumer } = await scene.join(
+    'a',
+    () => new Promise<void>((resolve) => scene.world.after(1_100, resolve)),
+  )
+  await scene.is(orders.publishMany([{ type: 'created', value: 1 }]))
+  await scene.pass(1_000)
+  const set = vi.spyOn(process, 'set')
+  await scene.is(Promise.all([consumer.stop({ deadline: 0 }), consumer.stop({ deadline: 1 })]))
+  expect(set.mock.calls.filter((_, index) => set.mock.results[index]?.value.run !== null)).toEqual([])
 })
 
 describe('consumers of one group', () => {

@@ -18,6 +18,7 @@ import { Deadlines } from '../../core/time/deadlines.ts'
 import { LockingEnqueues } from './locking-enqueues.ts'
 import { Merger, type RequestTimeout, resultReader } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
+import { canBeDeduplicated, warnOfLockedKey, warnOfUnknownResults } from './sequence-warnings.ts'
 import {
   closedError,
   type OutageTracker,
@@ -35,6 +36,7 @@ import {
 const ENQUEUES_IN_FLIGHT = 2
 const ACK_CALLS_IN_FLIGHT = 1
 const WAITING_JOBS_MAX = 100_000
+const LOCKED_KEY_WARNING_MS = 2_000
 
 /**
  * A job counts as one more job for every this many bytes of input. That keeps a batch of large jobs within its
@@ -64,6 +66,7 @@ export interface BackendActorOptions extends Omit<StoreCallOptions, 'callDeadlin
   /** The time limit for a call, including its retries. */
   readonly callDeadlineMs?: number
   readonly meter?: MeterSwitch
+  readonly warn?: Warn
   /** Called before an enqueue is sent again, if an earlier try may have stored the jobs. */
   readonly onEnqueueResent?: (jobs: readonly JobDefinition[]) => void
 }
@@ -100,6 +103,7 @@ export class BackendActor {
   private readonly clock: Clock
   private readonly timers: Timers
   private readonly meter: MeterSwitch
+  private readonly warn: Warn
   private readonly onEnqueueResent: BackendActorOptions['onEnqueueResent']
   private readonly withdrawnClaims = new WeakSet<Claim>()
   private isClosed = false
@@ -111,6 +115,7 @@ export class BackendActor {
     this.meter = options.meter ?? { on: null }
     this.onEnqueueResent = options.onEnqueueResent
     this.deadlineMs = options.callDeadlineMs ?? DEFAULTS.callDeadlineMs
+    this.warn = options.warn ?? (() => undefined)
     this.caller = new StoreCaller({ ...options, callDeadlineMs: this.deadlineMs })
     this.deadlines = new Deadlines(options.clock, options.timers)
     this.enqueues = this.enqueueMerger()
@@ -146,16 +151,25 @@ export class BackendActor {
       size: ({ jobs }) => totalWeight(jobs),
       join: joinEnqueues,
       split: splitEnqueued,
-      call: (request, deadlineAt) =>
-        this.caller.call(
-          'job.enqueue',
-          flagsOf ? { ...request, ...flagsOf(request) } : request,
-          this.remainingMs(deadlineAt),
-          revise,
-        ),
+      call: (request, deadlineAt) => {
+        const sent = flagsOf ? { ...request, ...flagsOf(request) } : request
+        const reply = this.caller.call('job.enqueue', sent, this.remainingMs(deadlineAt), revise)
+        if (sent.order !== undefined && sent.jobs.some(canBeDeduplicated)) void this.watchSequencedCall(sent, reply)
+        return reply
+      },
       defer: (run) => this.timers.defer(run),
       timeout: this.timeoutFor('job.enqueue'),
     })
+  }
+
+  /** Only logs warnings. The merger reports the call's result or error. */
+  private async watchSequencedCall(request: Enqueue, pendingReply: Promise<Enqueued>): Promise<void> {
+    const warnAfterMs = Math.min(LOCKED_KEY_WARNING_MS, this.deadlineMs / 2)
+    const canLockKeys = this.lockingEnqueues !== null
+    const timer = canLockKeys ? this.timers.set(() => warnOfLockedKey(request, this.warn), warnAfterMs) : null
+    const reply = await pendingReply.catch(() => null)
+    this.timers.clear(timer)
+    if (reply !== null) warnOfUnknownResults(request, reply, this.warn)
   }
 
   /** Returns the time left for a call whose earliest request expires at `deadlineAt`. */
@@ -328,8 +342,7 @@ function numberJobs(random: Random): (request: Enqueue) => { readonly order: Sen
 }
 
 const isSequenced = (job: JobDefinition): boolean => job.sequence !== undefined
-const isKeyed = (job: JobDefinition): boolean =>
-  job.idempotencyKey !== null || job.deduplication !== undefined || isSequenced(job)
+const isKeyed = (job: JobDefinition): boolean => canBeDeduplicated(job) || isSequenced(job)
 const isDebounced = (job: JobDefinition): boolean => job.deduplication?.kind === 'debounce'
 
 function joinEnqueues(requests: readonly Enqueue[]): Enqueue {

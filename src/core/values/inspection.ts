@@ -15,6 +15,9 @@ export const OBJECT_KEYS_MAX = 10_000
 
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/
 
+/** Receives each error, class instance or object with `toJSON` that is replaced with its data. */
+export type OnInstance = (instance: object) => void
+
 /** Turns the path of a container into the path of one of its parts. */
 type PathStep = (path: string) => string
 
@@ -60,6 +63,7 @@ export class Inspection {
   constructor(
     private readonly root: string,
     private readonly limitBytes: number,
+    private readonly onInstance?: OnInstance,
   ) {
     this.textLeft = limitBytes * 2
   }
@@ -224,6 +228,7 @@ export class Inspection {
     const error = errorData(value)
     const data = error === null ? objectDataOf(value, key) : { properties: error }
     if ('problem' in data) this.reject(data.problem)
+    this.onInstance?.(value)
     // A replacement counts as a level, so that an endless chain of `toJSON` calls reaches the depth limit.
     return 'properties' in data ? this.visitPlain(data.properties, depth) : this.visit(data.replacement, depth + 1, key)
   }

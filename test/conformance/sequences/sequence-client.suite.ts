@@ -1,8 +1,9 @@
 /** Tests that every way to create or change a job keeps the order of its sequence. */
 import { setImmediate } from 'node:timers/promises'
-import { defineJob, type HookInput, handle, handleBatch, PermanentError } from 'holdfast'
+import { defineJob, HoldfastError, type HookInput, handle, handleBatch, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { HOUR } from '../../support/deduplication.ts'
+import { over } from '../../support/faulty-backend.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 import { enqueueAll, entry, invalid, runEntries, sequence, validatedAfter } from './jobs.ts'
@@ -24,6 +25,32 @@ function enqueueTests({ harness, capabilities }: SuiteContext): void {
     ])
     expect(calls.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled', 'fulfilled'])
     expect(await runEntries(hf)).toEqual(['b1', 'a1', 'a2', 'a3', 'a4'])
+  })
+
+  it('warns if a resent job may have been deduplicated by a job that has finished since', async () => {
+    const other = await harness().connect()
+    const options = { unique: { key: 'once' } }
+    await other.enqueue(entry, 'a1', options)
+    const { logger, withCode } = captureWarnings()
+    const ran: string[] = []
+    const hf = await harness().connect({
+      logger,
+      wrap: (backend) =>
+        over(backend, {
+          call: async (type, request) => {
+            const reply = await backend.call(type, request)
+            if (type !== 'job.enqueue' || ran.length > 0) return reply
+            ran.push(...(await runEntries(other)))
+            throw new HoldfastError('STORE_UNAVAILABLE', 'the reply was lost')
+          },
+        }),
+    })
+    const [duplicate] = await hf.enqueueMany([
+      { job: entry, input: 'a2', options },
+      { job: entry, input: 'a3' },
+    ])
+    expect([...ran, ...(await runEntries(other))]).toEqual(['a1', 'a3'])
+    expect(withCode('SEQUENCE_ENQUEUE_RESENT')).toMatchObject([{ jobId: duplicate?.id }])
   })
 
   it('keeps the order in a graph whose first entry depends on a later job of the sequence', async () => {

@@ -10,6 +10,7 @@ import {
   announce,
   claim,
   claimOne,
+  claimResultOf,
   complete,
   heartbeatOf,
   progress,
@@ -229,6 +230,19 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       if (first !== undefined) await sendAck(raw, complete(first))
       expect((await heads(raw, types)).map(inputOf)).toEqual([{ customer: b, n: 1 }])
       expect((await heads(raw)).map(({ type }) => type)).toEqual(['other'])
+    })
+
+    it('reports the limits of a queue that a claim lists after a topic', async () => {
+      const hf = await harness().connect({ topics })
+      const raw = await harness().raw()
+      await hf.setPolicy('default', { maxInFlight: 1 })
+      for (const input of [1, 2]) await hf.enqueue('task', input)
+      for (const length of [1, 0]) {
+        const result = await claimResultOf(raw, { ...everywhere, queues: ['orders', 'default'] })
+        expect(result.jobs).toHaveLength(length)
+        expect(result.limited).toContain('default')
+        expect(result.throttled).toEqual([{ queue: 'default', reason: 'IN_FLIGHT_EXCEEDED', inMs: null }])
+      }
     })
 
     it('eventually dead-letters a head that no worker can handle, and starts the next job', async () => {

@@ -274,3 +274,18 @@ describe('a watch', () => {
     expect(await pending).toEqual([{ done: true, value: undefined }, 'CLOSED'])
   })
 })
+
+it('warns once for each class that the state loses, from initial, a handler or migrate', async () => {
+  class Cart {
+    total = 0
+  }
+  const { harness, run, withCode } = await deploy({ initial: () => [new Cart(), new Date(), new Set()] })
+  await run(add)
+  expect(withCode('CLASS_NOT_RESTORED')).toHaveLength(1)
+  await run((ctx) => ctx.state.push(new Cart(), new Map([['nested', new RangeError('full')]])))
+  const warnings = ['Cart', 'RangeError'].map((name) => ({ msg: expect.stringContaining(name) }))
+  expect(withCode('CLASS_NOT_RESTORED')).toMatchObject(warnings)
+  const newer = await deploy({ version: 2, migrate: () => [new Cart()] }, harness)
+  await newer.run(add)
+  expect(newer.withCode('CLASS_NOT_RESTORED')).toHaveLength(1)
+})

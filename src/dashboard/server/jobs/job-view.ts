@@ -88,15 +88,15 @@ export function formatFailure({ code, name, message }: Failure): string {
 
 /** Normalizes progress, which can be a fraction, a percentage, a text, `{ done, total }` or `{ percent }`. */
 function normalizeProgress(progress: unknown): number | string | null {
-  if (typeof progress === 'number') return toFraction(progress)
+  if (typeof progress === 'number') return clampFraction(progress > 1 ? progress / 100 : progress)
   if (typeof progress === 'string') return progress.slice(0, LINE_CHARS)
   if (typeof progress !== 'object' || progress === null) return null
   const { done, total, percent } = progress as Readonly<Record<string, unknown>>
-  if (typeof done === 'number' && typeof total === 'number' && total > 0) return Math.min(1, Math.max(0, done / total))
-  return typeof percent === 'number' ? toFraction(percent) : JSON.stringify(progress).slice(0, LINE_CHARS)
+  if (typeof done === 'number' && typeof total === 'number' && total > 0) return clampFraction(done / total)
+  return typeof percent === 'number' ? clampFraction(percent / 100) : JSON.stringify(progress).slice(0, LINE_CHARS)
 }
 
-const toFraction = (value: number): number => Math.min(1, Math.max(0, value > 1 ? value / 100 : value))
+const clampFraction = (value: number): number => Math.min(1, Math.max(0, value))
 
 /**
  * Redacts an explanation. It was built from the unredacted `job`, so sensitive strings are replaced with their

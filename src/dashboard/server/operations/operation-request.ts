@@ -29,6 +29,7 @@ const FILTER_FIELDS = new Set(['states', ...TEXT_PARAMS, 'partition', 'meta', 's
 const IDS_MAX = 1_000
 const TIME_MAX = 8.64e15
 const OVER_MS_MAX = 7 * 86_400_000
+const PENDING_STATES: readonly JobState[] = JOB_STATES.filter((state) => !isTerminal(state) && state !== 'running')
 
 /** The job states to which each action applies. */
 export const ELIGIBLE_STATES: Readonly<Record<Action, readonly JobState[]>> = {
@@ -117,17 +118,24 @@ export function jobSelector(input: OperationInput, redactJob?: (job: JobRecord) 
   const { action, filter, ids, asOf, queues } = input
   const isMatch = jobMatcher(filter, redactJob)
   const selectedIds = ids === undefined ? null : new Set(ids)
+  // A job that moves between pending states still matches such a filter. Cancelling a sequence's head causes that move.
+  const coversPending = PENDING_STATES.every((state) => filter.states?.includes(state) ?? true)
   return (job: JobRecord): boolean =>
     job.queue !== OPERATIONS_QUEUE &&
     ELIGIBLE_STATES[action].includes(job.state) &&
     job.createdAt <= asOf &&
     stateEnteredAt(job) <= asOf &&
+    (coversPending || !hasMovedSince(job, asOf)) &&
     (queues === null || queues.includes(job.queue)) &&
     (selectedIds === null || selectedIds.has(job.id)) &&
     isMatch(job)
 }
 
-/** Returns when the job entered its current state. */
+/** Whether a pending job has changed or become due since `asOf`. Redis does not update a job that becomes due. */
+const hasMovedSince = ({ state, updatedAt, runAt }: JobRecord, asOf: number): boolean =>
+  PENDING_STATES.includes(state) && (updatedAt > asOf || (state === 'queued' && runAt > asOf))
+
+/** Returns when the job finished, started or failed, according to its state. Otherwise returns its creation time. */
 function stateEnteredAt({ state, finishedAt, startedAt, createdAt, updatedAt }: JobRecord): number {
   if (isTerminal(state)) return finishedAt ?? updatedAt
   if (state === 'running') return startedAt ?? updatedAt

@@ -36,7 +36,7 @@ function isTopicFirst(claim: Claim): boolean {
 
 function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult> {
   const jobs: ClaimedJob[] = [...queueResult.jobs]
-  const throttled: Throttle[] = [...(queueResult.throttled ?? [])]
+  const topicThrottles: Throttle[] = []
   const load = new ByteLimit(claim.bytes)
   for (const { payload } of jobs) load.add(payload.length)
   let { more } = queueResult
@@ -50,17 +50,22 @@ function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult>
     const claimed = yield* claimTopic({ claim, queue, requested, ordinal: firstOrdinal + jobs.length, load })
     jobs.push(...claimed.jobs)
     more ||= claimed.more
-    if (claimed.throttle !== null) throttled.push(claimed.throttle)
+    if (claimed.throttle !== null) topicThrottles.push(claimed.throttle)
   }
   const limit = claim.limit - jobs.length
   const hasQueuesLeft = isTopicFirst(claim) && limit > 0 && !load.isFull
   const laterQueues = hasQueuesLeft ? yield* claimQueues({ ...claim, limit, ...load.rest }, []) : null
+  // The later claim has the newer throttles of the same ordinary queues.
+  const { throttled: earlierThrottles, ...earlier } = queueResult
+  const throttled = [...((laterQueues === null ? earlierThrottles : laterQueues.throttled) ?? []), ...topicThrottles]
+  const limited = [...new Set([...(earlier.limited ?? []), ...(laterQueues?.limited ?? [])])]
   return {
-    ...queueResult,
+    ...earlier,
     jobs: [...jobs, ...(laterQueues?.jobs ?? [])],
     more: more || laterQueues?.more === true,
     deadlined: [...queueResult.deadlined, ...(laterQueues?.deadlined ?? [])],
     ...(throttled.length > 0 && { throttled }),
+    ...(limited.length > 0 && { limited }),
     ...(laterQueues?.queuesToWake !== undefined && { queuesToWake: laterQueues.queuesToWake }),
     ...(laterQueues?.dueBacklogs !== undefined && { dueBacklogs: laterQueues.dueBacklogs }),
   }

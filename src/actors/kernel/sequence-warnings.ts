@@ -1,0 +1,32 @@
+/** Warnings for sequenced enqueues that also have an idempotency key or a unique key. */
+import type { Reply, Request } from '../../backends/protocol/index.ts'
+import type { JobDefinition } from '../../core/job.ts'
+import type { Warn } from '../../core/telemetry.ts'
+
+export const canBeDeduplicated = (job: JobDefinition): boolean =>
+  job.idempotencyKey !== null || job.deduplication !== undefined
+
+/** A client has one sequenced enqueue in flight, so a wait for one key delays all of its sequences. */
+export function warnOfLockedKey({ jobs }: Request<'job.enqueue'>, warn: Warn): void {
+  const types = new Set(jobs.filter(canBeDeduplicated).map(({ type }) => type))
+  warn(
+    { code: 'SEQUENCE_ENQUEUE_BLOCKED', types: [...types] },
+    "a sequenced enqueue is still waiting for the store, and blocks this client's other sequenced enqueues and entity messages. An open transaction may hold its idempotency or unique key. End that transaction, and use only enqueueTx or sendTx inside it",
+  )
+}
+
+/** A receipt does not record which jobs were deduplicated, so the reply to a resend can be ambiguous. See `SendOrder`. */
+export function warnOfUnknownResults(
+  { jobs }: Request<'job.enqueue'>,
+  { results }: Reply<'job.enqueue'>,
+  warn: Warn,
+): void {
+  for (const [index, job] of jobs.entries()) {
+    const result = results[index]
+    if (result?.outcome !== 'created' || result.state !== 'completed' || !canBeDeduplicated(job)) continue
+    warn(
+      { code: 'SEQUENCE_ENQUEUE_RESENT', jobId: job.id },
+      'a sequenced enqueue was resent, and its job is reported as completed. It may instead have been deduplicated by a job whose key is free again. In that case, its id refers to no job',
+    )
+  }
+}
