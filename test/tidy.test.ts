@@ -71,6 +71,7 @@ const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['testing', /^src\/testing\//],
   ['xstate', /^src\/xstate\//],
   ['adapters', /^src\/adapters\//],
+  ['ai', /^src\/ai\//],
   ['importer', /^src\/importer\//],
   ['cli', /^src\/cli\//],
   // The thread entry point imports workers, and nothing imports it.

@@ -129,6 +129,8 @@ export type ThreadSubJobs =
 /** One call of a step's function. Each retry has a new `id`. */
 export interface StepCallRef {
   readonly id: number
+  /** The `call` and `attempt` of the instruction, joined by a slash. A transaction has none. */
+  readonly tryId?: string | undefined
   readonly name: string
 }
 
@@ -154,7 +156,7 @@ export interface ThreadInvoke extends ThreadStep {
 export type StepReply = { readonly value: unknown } | { readonly hasThrown: true }
 
 /** A value of `ctx.emit`, in cloneable form. */
-export type EmittedValue = readonly [value: unknown, isInStep: boolean]
+export type EmittedValue = readonly [value: unknown, step: StepCallRef | null]
 
 /** A message that needs no reply. `task` identifies the attempt. */
 type Notice<Type extends string, Fields = unknown> = { readonly type: Type; readonly task: number } & Readonly<Fields>

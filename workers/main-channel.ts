@@ -9,6 +9,7 @@ import type { AbortReason } from '../src/actors/pool/run-message.ts'
 import { systemTimers } from '../src/core/clock.ts'
 import { HoldfastError, PermanentError } from '../src/core/errors.ts'
 import type { Failure } from '../src/core/job.ts'
+import { type FailureMonitor, monitorOf } from '../src/core/steps/failure-monitor.ts'
 import type { ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
 import { type Line, LogWindow } from './log-window.ts'
 
@@ -49,6 +50,10 @@ export class TaskScope {
   /** The abort reason, or null if the attempt was not aborted. */
   get reason(): HoldfastError | null {
     return this.#reason
+  }
+
+  get monitor(): FailureMonitor | undefined {
+    return this.#controller === null ? undefined : monitorOf(this.#controller.signal)
   }
 
   get signal(): AbortSignal {

@@ -10,6 +10,7 @@ import type { RunRequest } from '../src/actors/pool/run-message.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
+import { callMonitored, requireNoFailure } from '../src/core/steps/failure-monitor.ts'
 import type { JobContext } from '../src/definitions/job-context.ts'
 import { type Middleware, parseMiddleware, withHook } from '../src/definitions/middleware.ts'
 import type { ModuleInput } from '../src/entities/exchange.ts'
@@ -107,6 +108,14 @@ function awaitUnlessSuspended(scope: TaskScope, output: unknown): unknown {
   })
 }
 
+const monitored =
+  (handler: ModuleHandler, scope: TaskScope): ModuleHandler =>
+  (...args) =>
+    callMonitored(
+      () => handler(...args),
+      () => scope.monitor,
+    )
+
 /** Returns undefined if the request is for an ordinary job. */
 function entityFor({ handler, entities }: LoadedModule, { job }: RunRequest): ExportedEntity | undefined {
   if (typeof handler !== 'function') return entities[0]
@@ -151,7 +160,7 @@ export class ModuleRunner {
       if (request.reportsStart) this.#channel.post(scope, { type: 'started', task: scope.task })
       const { runMiddleware } = module
       const withHooks = (inner: ModuleHandler): ModuleHandler =>
-        runMiddleware.length === 0 ? inner : wrapHandler(inner, runMiddleware, request, scope)
+        runMiddleware.length === 0 ? inner : wrapHandler(monitored(inner, scope), runMiddleware, request, scope)
       const call = (handler: ModuleHandler, value: unknown): unknown =>
         awaitUnlessSuspended(scope, withHooks(handler)(value, context))
       const entity = entityFor(module, request)
@@ -160,12 +169,13 @@ export class ModuleRunner {
       if (request.isBatch) outcome = [await runBatch(withHooks(module.handler), input as ItemMessage[], context)]
       else if (entity === undefined) outcome = prepareOutput(await call(module.handler, input))
       else outcome = await runMessage(entity, input as ModuleInput, module.enqueueMiddleware, call)
+      if (runMiddleware.length === 0) requireNoFailure(scope.monitor)
       if (scope.detachedSent !== null) await awaitUnlessSuspended(scope, scope.detachedSent)
       this.#warnOfPrograms(context)
       this.#channel.flushAttempt(scope)
       return [scope.sentMessages, ...outcome]
     } catch (error) {
-      const failure = toHandlerFailure(error)
+      const failure = toHandlerFailure(scope.monitor?.afterThrow(error) ?? error)
       // Running steps may finish so that their results are stored, unless the attempt was aborted.
       if (scope.drainSteps !== null && scope.reason === null)
         await Promise.allSettled([awaitUnlessSuspended(scope, scope.drainSteps(failure))])

@@ -50,7 +50,7 @@ export class ThreadOutput {
     this.#windowBytes += bytes
     // A handler that never yields cannot receive the main thread's error, and would fill the port's queue.
     if (this.#totalBytes > LIVE_OUTPUT_BYTES_MAX) throw this.#reject(liveOutputFull())
-    this.#batch.push([value, currentStepCall() !== undefined])
+    this.#batch.push([value, currentStepCall() ?? null])
     if (this.#windowBytes >= WINDOW_BYTES || isEnded) return this.#sendAndWait()
     if (!this.#isBurst() || this.#batch.length >= BATCH_VALUES_MAX) this.#flush()
     else if (this.#timer === undefined) {

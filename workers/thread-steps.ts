@@ -45,9 +45,9 @@ let lastCallId = 0
 
 export const currentStepCall = (): StepCallRef | undefined => currentStep.getStore()
 
-function inNewCall<T>(name: string, call: () => T): T {
+function inNewCall<T>(name: string, call: () => T, tryId?: string): T {
   lastCallId += 1
-  return currentStep.run({ id: lastCallId, name }, call)
+  return currentStep.run({ id: lastCallId, name, tryId }, call)
 }
 
 /** Marks the call of a wait as a step call, which the channel drops after the attempt. */
@@ -86,7 +86,8 @@ export class ThreadSteps implements StepTransport {
       timeoutController = new AbortController()
       const { key, attempt } = instruction
       const signals = [this.#scope.signal, timeoutController.signal]
-      return callStepFunction(run, new LazyStepInfo({ name, key, attempt }, () => AbortSignal.any(signals)))
+      const info = new LazyStepInfo({ name, key, attempt }, () => AbortSignal.any(signals))
+      return callStepFunction(run, info, `${instruction.call}/${attempt}`)
     })
     return this.#unawaited.step(name, tagWithStep(name, reply))
   }
@@ -221,8 +222,8 @@ export class ThreadSteps implements StepTransport {
   }
 }
 
-async function callStepFunction(run: StepFunction, info: StepInfo): Promise<unknown> {
-  const result = await inNewCall(info.name, () => run(info))
+async function callStepFunction(run: StepFunction, info: StepInfo, tryId: string): Promise<unknown> {
+  const result = await inNewCall(info.name, () => run(info), tryId)
   try {
     return sendable(result, 'result')
   } catch (cause) {

@@ -1,82 +1,46 @@
 // The HTTP API of the page, as a Fetch API handler. The same code works in Hono or Next.js.
-import { readFile } from 'node:fs/promises'
-import { readPicture } from './drafts.mjs'
-import { story } from './pipeline.mjs'
+import { chatResponse } from 'holdfast/ai'
+import { z } from 'zod'
+import { chat, hf, tokensLeft } from './entities.mjs'
 
-const TOPIC_LENGTH_MAX = 100
-const FILES = {
-  '/': ['index.html', 'text/html'],
-  '/page.js': ['page.js', 'text/javascript'],
-  '/page.css': ['page.css', 'text/css'],
-}
+const Question = z.object({
+  id: z.string().regex(/^[\w-]{1,64}$/),
+  role: z.literal('user'),
+  parts: z.tuple([z.object({ type: z.literal('text'), text: z.string().min(1).max(2_000) })]),
+})
 
-const refuse = (status, error) => Response.json({ error }, { status })
+const refuse = (status, text) => new Response(text, { status })
 
-/**
- * @param {import('holdfast').Holdfast} hf
- * @param {Request} request
- */
-export async function route(hf, request) {
+export async function route(request) {
   const url = new URL(request.url)
   // This example has no login, so it only keeps other websites out. Check your user's session here.
   const isLocal = ['127.0.0.1', 'localhost'].includes(url.hostname)
   if (!isLocal || (request.headers.get('origin') ?? url.origin) !== url.origin) return refuse(403, 'Access is denied.')
+  const [, id, stream] = /^\/api\/chat\/(\w{1,32}\.\w{1,32})(\/stream)?$/.exec(url.pathname) ?? []
+  if (id === undefined) return refuse(404, 'This chat does not exist.')
 
-  const action = `${request.method} ${url.pathname}`
-  if (Object.hasOwn(FILES, url.pathname)) return serveFile(...FILES[url.pathname])
-  if (action === 'POST /start') return start(hf, url.searchParams.get('topic')?.trim())
+  const conversation = hf.entity(chat, id)
+  // The oldest unfinished turn blocks the later ones, so that is the turn to resume, approve or stop.
+  const { jobs } = await conversation.messages({ limit: 20 })
+  const turn = jobs.findLast(({ finishedAt }) => finishedAt === null) ?? jobs[0]
+  if (stream) return chatResponse(hf, turn?.id, request)
+  if (request.method !== 'POST')
+    return Response.json({ messages: await readHistory(conversation, turn), tokensLeft: await tokensLeft(id) })
 
-  const job = await hf.get(url.searchParams.get('id') ?? '')
-  if (job?.type !== story.type) return refuse(404, 'This story does not exist.')
-  switch (action) {
-    case 'GET /tokens':
-      return hf.watchResponse(job.id, request)
-    case 'GET /status':
-      return Response.json(await readStatus(hf, job))
-    case 'GET /picture':
-      return servePicture(job.id, Number(url.searchParams.get('index')))
-    case 'POST /approve':
-    case 'POST /reject':
-      // Signals with the same key are deduplicated, so only the first decision counts.
-      return Response.json(
-        await hf.signal(job.id, 'review', { isApproved: action === 'POST /approve' }, { key: 'page' }),
-      )
-    case 'POST /cancel':
-      // This also cancels the unfinished sub-jobs.
-      return Response.json(await hf.cancel(job.id))
-    default:
-      return refuse(404, 'This route does not exist.')
-  }
+  const message = (await request.json().catch(() => null))?.message
+  const options = { messages: [message] }
+  if (message?.role === 'assistant')
+    return chatResponse(hf, jobs.find((job) => job.id === message.id)?.id, request, options)
+  const { data: question } = Question.safeParse(message)
+  if (question === undefined) return refuse(400, 'Send a text of 1 to 2,000 characters.')
+  if ((await tokensLeft(id)) === 0) return refuse(429, 'Your token budget for today is used up.')
+  const job = await conversation.send('ask', question, { idempotencyKey: question.id })
+  return chatResponse(hf, job.id, request, options)
 }
 
-async function start(hf, topic) {
-  if (!topic || topic.length > TOPIC_LENGTH_MAX)
-    return refuse(400, `Enter a topic of 1 to ${TOPIC_LENGTH_MAX} characters.`)
-  const { id } = await hf.enqueue(story, { topic })
-  return Response.json({ id })
-}
-
-/** Everything comes from the store, so the page looks the same after a reload or a restart. */
-async function readStatus(hf, job) {
-  const [steps, [group], explanation] = await Promise.all([hf.steps(job.id), hf.subJobs(job.id), hf.explain(job.id)])
-  const subJobs = await Promise.all((group?.ids ?? []).map((id) => hf.get(id)))
-  const cleanUp = explanation?.hookJob && (await hf.get(explanation.hookJob.id))
-  return {
-    topic: job.input.topic,
-    state: job.state,
-    steps: Object.fromEntries(steps.map(({ name, outcome }) => [name, outcome])),
-    pictures: subJobs.map((subJob) => subJob?.state ?? 'waiting'),
-    result: job.output ?? cleanUp?.output,
-  }
-}
-
-async function servePicture(storyId, index) {
-  const picture = await readPicture(storyId, index)
-  if (picture === undefined) return refuse(404, 'This picture does not exist.')
-  return new Response(picture, { headers: { 'content-type': 'image/bmp' } })
-}
-
-async function serveFile(name, type) {
-  const headers = { 'content-type': `${type}; charset=utf-8`, 'content-security-policy': "default-src 'self'" }
-  return new Response(await readFile(new URL(`./public/${name}`, import.meta.url)), { headers })
+/** The state has only the completed turns. The question of the current turn is the input of its job. */
+async function readHistory(conversation, turn) {
+  const { messages = [] } = (await conversation.state()) ?? {}
+  if (turn === undefined || messages.some(({ id }) => id === turn.id)) return messages
+  return [...messages, (await hf.get(turn.id)).input]
 }

@@ -65,6 +65,7 @@ const PAGES = [
     /^(encryption\/|core\/values\/codec)/,
   ],
   ['nestjs', 'NestJS', 'The module and decorators of `holdfast/nest`', /^adapters\/nest\/(?!dashboard)/],
+  ['ai', 'AI agents', 'The `holdfast/ai` entry point', /^ai\//],
   ['testing', 'Testing', 'The `holdfast/testing` entry point', /^testing\//],
   ['common', 'Errors and time values', 'Error classes, durations, instants and the version', /^core\//],
 ].map(([file, title, summary, sources]) => ({ file: `${file}.md`, title, summary, sources }))

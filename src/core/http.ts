@@ -17,6 +17,9 @@ export const EVENT_STREAM_HEADERS = {
   [RESUMABLE_HEADER]: '1',
 }
 
+/** Proxies commonly close a connection that has been idle for 30 or 60 s. */
+export const KEEP_ALIVE_MS = 15_000
+
 export const COMMENT = ':\n\n'
 
 /** An empty stream, after which an EventSource reconnects. An error status would stop it permanently. */

@@ -163,7 +163,13 @@ export interface JobLogs extends ApiResponse {
 /** `GET jobs/:queue/:id/output?after=…` returns live output. Responds with 403 unless the user may see inputs. */
 export interface JobOutput extends ApiResponse {
   /** `value` is null if it is too large to display. */
-  readonly entries: readonly { readonly attempt: number; readonly value: unknown; readonly isTooLong?: true }[]
+  readonly entries: readonly {
+    readonly attempt: number
+    readonly value: unknown
+    readonly isTooLong?: true
+    readonly step?: string
+    readonly withdrawn?: readonly string[]
+  }[]
   /** Pass this cursor as `after` to get the next values. */
   readonly after: string | null
   /** True if more values are stored already. */

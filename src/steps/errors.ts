@@ -4,7 +4,7 @@ import type { InvokeMethod } from '../core/steps/invoke-arguments.ts'
 import type { SubJobsHead } from './checkpoint.ts'
 
 export type StepMistake =
-  'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry' | 'inputs' | 'entity'
+  'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry' | 'inputs' | 'entity' | 'agent'
 
 export const badStep = (reason: StepMistake, name: string, problem: string): HoldfastError =>
   new HoldfastError('BAD_STEP', problem, { details: { reason, step: name } })

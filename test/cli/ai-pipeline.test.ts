@@ -1,5 +1,5 @@
-/** Drives examples/ai-pipeline in Chromium. The test can pause the mock model, so no assertion depends on timing. */
-import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+/** Drives examples/ai-pipeline in Chromium. The test can pause the mocks, so no assertion depends on timing. */
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
@@ -8,77 +8,96 @@ import { type CliProcess, startNode, temporaryFolder } from '../support/cli.ts'
 import { installExamples } from '../support/examples.ts'
 import { freePort } from '../support/servers/free-port.ts'
 
-const MARKUP = '<img src=x onerror=alert(1)>'
-const FIRST_WORDS = 'Everyone in the harbour had '
-/** Pauses the text after five tokens, and every picture but the first, while a file of that name exists. */
-const PAUSABLE_MODEL = `
-import { existsSync } from 'node:fs'
+/** Records each call. Pauses the tool, or an answer after three tokens, while the matching file exists. */
+const PAUSABLE_MOCKS = `
+import { appendFileSync, existsSync, writeFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import * as model from './original-model.mjs'
+import * as mocks from './original-mocks.mjs'
 
-async function pause(file, signal) {
-  while (existsSync(file)) await setTimeout(10, undefined, { signal })
+writeFileSync('worker.pid', String(process.pid))
+const record = (line) => appendFileSync('calls', line + '\\n')
+async function pause(name, signal) {
+  while (existsSync('pause-' + name) && !signal?.aborted) await setTimeout(10)
+  if (signal?.aborted) record('aborted')
 }
-export async function* streamStory(topic, signal) {
+export async function refundOrder(order, key) {
+  record('refund ' + key)
+  await pause('refund')
+  return mocks.refundOrder(order, key)
+}
+async function* answer(options) {
+  const name = 'after-' + options.prompt.at(-1).role
+  record(name)
   let count = 0
-  for await (const token of model.streamStory(topic, signal)) {
-    if (count++ === 5) await pause('pause-text', signal)
-    yield token
+  for await (const part of (await mocks.model.doStream(options)).stream) {
+    if (count++ === 4) await pause(name, options.abortSignal)
+    yield part
   }
 }
-export async function planPicture(paragraph, signal) {
-  if (!paragraph.startsWith('Everyone')) await pause('pause-pictures', signal)
-  return model.planPicture(paragraph, signal)
-}`
+export const model = { ...mocks.model, doStream: async (options) => ({ stream: ReadableStream.from(answer(options)) }) }`
 
+const OFFER = 'I can refund that order as soon as you approve.'
+const CLOSING = 'Is there anything else that I can do for you?'
 const project = temporaryFolder()
 const problems: string[] = []
 let browser: Browser
 let page: Page
 let server: CliProcess
-let port: number
 let base: string
 
 async function startServer(): Promise<void> {
-  server = startNode(['examples/ai-pipeline/server.mjs'], { cwd: project, env: { PORT: String(port), TOKEN_MS: '0' } })
-  await server.said(base)
+  const env = { PORT: new URL(base).port, TOKEN_MS: '0', TOKEN_BUDGET: '100' }
+  server = startNode(['examples/ai-pipeline/server.mjs'], { cwd: project, env })
+  await server.said('The worker is ready')
 }
 
-/** Returns the function that resumes the model. */
-function pauseModel(part: 'text' | 'pictures'): () => void {
-  const file = join(project, `pause-${part}`)
+/** Returns the function that ends the pause. */
+function pause(name: 'after-user' | 'after-tool' | 'refund'): () => void {
+  const file = join(project, `pause-${name}`)
   writeFileSync(file, '')
-  return () => renameSync(file, join(project, 'resumed'))
+  return () => rmSync(file)
 }
 
-/** Returns the story's folder. */
-async function startStory(topic: string): Promise<string> {
-  await page.goto(base)
-  await page.getByLabel('Write a story about').fill(topic)
-  await click('Start')
-  await page.waitForURL(/id=/)
-  return join(project, 'ai-pipeline-data', new URL(page.url()).searchParams.get('id')?.replace('/', '-') ?? '')
+async function open(chat: string): Promise<void> {
+  writeFileSync(join(project, 'calls'), '')
+  await Promise.all([page.waitForResponse(/stream$/), page.goto(`${base}/?chat=${chat}`)])
 }
 
-const click = (name: string) => page.getByRole('button', { name }).click()
-const waitForStatus = (hasText: string) => page.getByRole('status').filter({ hasText }).waitFor()
-const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 })
-const readText = () => page.locator('#text').textContent()
-const readTiles = () => page.locator('#pictures li').allTextContents()
+async function send(text: string): Promise<void> {
+  await page.getByLabel('Message').fill(text)
+  await button('Send').click()
+}
+
+async function expectTranscript(...lines: string[]): Promise<void> {
+  await poll(() => page.getByRole('log').locator('p').allTextContents()).toEqual(lines)
+}
+
+async function expectFinalTranscript(...lines: string[]): Promise<void> {
+  for (const reloads of [false, true]) {
+    if (reloads) await Promise.all([page.waitForResponse(/stream$/), page.reload()])
+    await expectTranscript(...lines)
+    await poll(() => button('Send').isEnabled()).toBe(true)
+    await expectTranscript(...lines)
+  }
+}
+
+const button = (name: string) => page.getByRole('button', { name })
+const poll = <T>(read: () => T | Promise<T>) => expect.poll(read, { timeout: 30_000 })
+const readCalls = () => readFileSync(join(project, 'calls'), 'utf8').trim().split('\n')
+const killWorker = () => process.kill(Number(readFileSync(join(project, 'worker.pid'), 'utf8')), 'SIGKILL')
 
 beforeAll(async () => {
   installExamples(project)
   const example = join(project, 'examples/ai-pipeline')
-  renameSync(join(example, 'model.mjs'), join(example, 'original-model.mjs'))
-  writeFileSync(join(example, 'model.mjs'), PAUSABLE_MODEL)
-  port = await freePort()
-  base = `http://127.0.0.1:${port}`
+  renameSync(join(example, 'mocks.mjs'), join(example, 'original-mocks.mjs'))
+  writeFileSync(join(example, 'mocks.mjs'), PAUSABLE_MOCKS)
+  base = `http://127.0.0.1:${await freePort()}`
   ;[browser] = await Promise.all([launchChromium(), startServer()])
   const context = await browser.newContext()
   watchRequests(context, base, (problem) => problems.push(problem))
   page = await context.newPage()
   page.on('pageerror', (error) => problems.push(error.message))
-})
+}, 90_000)
 
 afterEach(() => expect(problems.splice(0)).toEqual([]))
 
@@ -87,60 +106,82 @@ afterAll(async () => {
   await browser?.close()
 })
 
-test('streams a story across a reload, illustrates each paragraph, and publishes it after approval', async () => {
-  const resume = pauseModel('text')
-  const folder = await startStory(MARKUP)
-  await poll(readText).toBe(FIRST_WORDS)
+test('repeats no finished call when the worker is killed during an approval, a tool and a model stream', async () => {
+  const [resumeTool, resumeModel] = [pause('refund'), pause('after-tool')]
+  const question = 'Refund order 17 <img src=x onerror=alert(1)>'
+  await open('crashes.one')
+  await send(question)
+  await button('Approve').waitFor()
+  killWorker()
   await page.reload()
-  await poll(readText).toBe(FIRST_WORDS)
+  await button('Approve').click()
+
+  await poll(readCalls).toHaveLength(2)
+  killWorker()
+  resumeTool()
+  const finished = [question, OFFER, 'refund({"order":17}) Order 17 is refunded.']
+  await expectTranscript(...finished, 'Order 17 is ')
+  killWorker()
+  resumeModel()
+
+  await expectFinalTranscript(...finished, `Order 17 is refunded. ${CLOSING}`)
+  const refund = readCalls()[1]
+  expect(refund).toMatch(/^refund [\w-]{43}$/)
+  expect(readCalls()).toEqual(['after-user', refund, refund, 'after-tool', 'after-tool'])
+}, 120_000)
+
+test('continues after a reload, and Stop ends the stream and aborts the model call', async () => {
+  const resume = pause('after-user')
+  await open('stops.one')
+  await send('Hello')
+  await expectTranscript('Hello', 'I am a ')
+  await page.reload()
+  await expectTranscript('Hello', 'I am a ')
+  expect(readCalls()).toEqual(['after-user'])
+  await button('Stop').click()
+  await expectFinalTranscript('Hello', 'I am a ')
+  await poll(readCalls).toEqual(['after-user', 'aborted'])
   resume()
-  await click('Approve')
-  await waitForStatus('Published')
-
-  const text = readFileSync(join(folder, 'story.txt'), 'utf8')
-  expect(text).toContain(MARKUP)
-  await poll(readText).toBe(text)
-  const readWidths = () =>
-    page.locator('img').evaluateAll((images) => images.map((image) => Reflect.get(image, 'naturalWidth')))
-  await poll(readWidths).toEqual(text.split('\n\n').map(() => 320))
-
-  await page.getByRole('link', { name: 'Open in the dashboard' }).click()
-  await page.getByText('create-draft').first().waitFor()
 })
 
-test('cancels the sub-jobs with the story, and the hook deletes the draft', async () => {
-  const resume = pauseModel('pictures')
-  const folder = await startStory('whales')
-  await poll(readTiles).toEqual(['', 'Rendering', 'Rendering', 'Waiting'])
-  expect(readdirSync(folder)).toEqual(['0.bmp'])
-  await click('Cancel')
-  await waitForStatus('The onCancelled hook deleted the draft and its 1 file.')
-  await poll(readTiles).toEqual(['Deleted', 'Cancelled', 'Cancelled', 'Cancelled'])
-  expect(existsSync(folder)).toBe(false)
-  resume()
+test("denies a tool, runs another in a thread, and then refuses the tenant's other chats", async () => {
+  await open('spends.one')
+  await send('Refund order 5')
+  await button('Deny').click()
+  await page.getByText('nothing has changed').waitFor()
+  await send('Count the primes below 1000')
+  const result = 'There are 168 primes below 1000.'
+  await expectFinalTranscript(
+    ...['Refund order 5', OFFER, 'refund({"order":5}) The tool call was denied.'],
+    ...['That did not go through, so nothing has changed.', 'Count the primes below 1000'],
+    ...['Let me count them for you.', `countPrimes({"below":1000}) ${result}`, `${result} ${CLOSING}`],
+  )
+  await open('spends.two')
+  await page.getByText(/^0 tokens left/).waitFor()
+  await send('Hello')
+  await page.getByRole('alert').getByText('budget for today is used up').waitFor()
 })
 
-test('refuses an invalid topic, an unknown story and a request from another website', async () => {
-  const post = async (path: string, headers = {}) => (await fetch(base + path, { method: 'POST', headers })).status
-  expect(await post('/start?topic=+')).toBe(400)
-  expect(await post(`/start?topic=${'a'.repeat(101)}`)).toBe(400)
-  expect(await post('/cancel?id=unknown')).toBe(404)
-  expect(await post('/cancel')).toBe(404)
-  expect(await post('/start?topic=whales', { origin: 'null' })).toBe(403)
+test('refuses an invalid message, an unknown chat and a request from another website', async () => {
+  const post = async (chat: string, init = {}) =>
+    (await fetch(`${base}/api/chat/${chat}`, { method: 'POST', ...init })).status
+  expect(await post('a.b', { body: '{' })).toBe(400)
+  expect(await post('a.b', { body: '{"message":{"id":"other","role":"assistant","parts":[]}}' })).toBe(404)
+  expect(await post('unknown')).toBe(404)
+  expect(await post('a.b', { headers: { origin: 'null' } })).toBe(403)
 })
 
-test('continues a story after the server is killed, and exits cleanly on SIGINT', async () => {
-  const resume = pauseModel('text')
-  const folder = await startStory('whales')
-  await poll(readText).toBe(FIRST_WORDS)
-  server.child.kill('SIGKILL')
-  await server.ended
-  resume()
-  await startServer()
-  await click('Reject')
-  await waitForStatus('Not approved')
-  await poll(readText).toMatch(/^Everyone in the harbour had a theory about whales\..*better question\.$/s)
-  expect(existsSync(folder)).toBe(false)
+test('exits cleanly on SIGINT, and the open page continues after the restart', async () => {
+  const resume = pause('after-user')
+  await open('restarts.one')
+  await send('Hello')
+  await expectTranscript('Hello', 'I am a ')
   server.child.kill('SIGINT')
   expect(await server.ended).toMatchObject({ code: 0 })
-})
+  resume()
+  await startServer()
+  await expectFinalTranscript(
+    'Hello',
+    'I am a mock model. Ask me to refund order 17, or to count the primes below 9000000.',
+  )
+}, 90_000)

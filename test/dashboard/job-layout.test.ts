@@ -86,6 +86,17 @@ describe('the transcript of live output', () => {
     })
   })
 
+  test('separates parallel steps, and marks only the withdrawn text', () => {
+    const from = (step: string, value: string) => ({ attempt: 1, step, value })
+    const withdrawal = { attempt: 1, value: null, withdrawn: ['b'] }
+    const entries = [from('a', '1'), from('b', 'old'), from('a', '2'), withdrawal, from('b', 'new')]
+    expect(appendValues(EMPTY_TRANSCRIPT, entries).attempts).toEqual([
+      { attempt: 1, step: 'a', text: '12' },
+      { attempt: 1, step: 'b', text: 'old', isWithdrawn: true },
+      { attempt: 1, step: 'b', text: 'new' },
+    ])
+  })
+
   test('retains only the newest text', () => {
     const filler = 'x'.repeat(TRANSCRIPT_CHARS_MAX)
     const { attempts, isCut } = appendValues(EMPTY_TRANSCRIPT, [...emitted(1, 'old'), ...emitted(2, filler, 'end')])

@@ -89,6 +89,8 @@ export interface EmittedOutput {
   readonly hasUnsent: boolean
   /** Called when `RunningSteps.callEvents` has grown. */
   onCallEvent(): void
+  /** Withdraws the values that a failed step has emitted in this run, if any. */
+  withdraw(step: string): void
   take(): readonly OutputChunk[]
   onWriteStored(): void
   /** `finalError` is null if the write will be retried. */

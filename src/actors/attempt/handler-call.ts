@@ -9,6 +9,7 @@ import type { InContext } from '../../core/async-context.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, Payload } from '../../core/job.ts'
+import { callMonitored } from '../../core/steps/failure-monitor.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
@@ -157,8 +158,13 @@ export class HandlerCall {
     const call = async (): Promise<unknown> => {
       // The time limit may have passed while a hook was blocking the event loop.
       if (!owner.begin()) throw owner.abortedBy
-      if (handler.kind === 'inline')
-        return await this.inlineFunction(handler)(input, new HandlerContext(new InlineTransport(owner)))
+      if (handler.kind === 'inline') {
+        const ctx = new HandlerContext(new InlineTransport(owner))
+        return await callMonitored(
+          () => this.inlineFunction(handler)(input, ctx),
+          () => HandlerContext.monitorOf(ctx),
+        )
+      }
       outcome = await middleware.startInPool((inHooks) => this.startInPool(handler, input, inHooks))
       if (outcome.kind === 'succeeded') return outcome.output
       throw middleware.toError(outcome.failure)
@@ -175,16 +181,23 @@ export class HandlerCall {
 
   private runInline(handler: InlineHandler<unknown>, input: unknown): void {
     try {
-      const output = callInline(this.owner, this.inlineFunction(handler), input)
+      const ctx = new HandlerContext(new InlineTransport(this.owner))
+      const output = callInline(this.owner, this.inlineFunction(handler), input, ctx)
       if (isThenable(output)) {
         this.inlineResult = output.then(
-          (value) => this.onHandlerReturned(value, null),
-          (error: unknown) => this.owner.endWithError(error),
+          (value) => this.onInlineReturned(value, ctx),
+          (error: unknown) => this.owner.endWithError(HandlerContext.monitorOf(ctx)?.afterThrow(error) ?? error),
         )
-      } else this.onHandlerReturned(output, null)
+      } else this.onInlineReturned(output, ctx)
     } catch (error) {
       this.owner.endWithError(error)
     }
+  }
+
+  private onInlineReturned(output: unknown, ctx: HandlerContext): void {
+    const failure = HandlerContext.monitorOf(ctx)?.afterReturn()
+    if (failure === undefined) this.onHandlerReturned(output, null)
+    else this.owner.endWithError(failure)
   }
 
   private runInPool(handler: ThreadHandler, input: unknown): void {
@@ -272,10 +285,14 @@ export class HandlerCall {
 }
 
 /** Calls the handler in the async context in which its worker was created, and inside the job's trace span. */
-function callInline(owner: AttemptOwner, run: InlineHandler<unknown>['run'], input: unknown): unknown {
+function callInline(
+  owner: AttemptOwner,
+  run: InlineHandler<unknown>['run'],
+  input: unknown,
+  ctx: HandlerContext,
+): unknown {
   const { env, job } = owner
   const { on } = env.spans
-  const ctx = new HandlerContext(new InlineTransport(owner))
   if (on === null) return env.inContext(run, input, ctx)
   on.begin(job)
   return env.inContext(() => on.within(job, () => run(input, ctx)))

@@ -6,6 +6,7 @@
 
 import type { JobId } from '../../core/job.ts'
 import { race } from '../../core/steps/awaited.ts'
+import { type FailureMonitor, monitorOf } from '../../core/steps/failure-monitor.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import type { JobContext, JobLogger } from '../../definitions/job-context.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
@@ -47,13 +48,19 @@ export class HandlerContext implements Context {
   readonly #transport: ContextTransport
   #pendingCalls: PendingCalls | null = null
   #patches: Map<string, Promise<unknown>> | null = null
+  /** Null until the handler reads it, because the signal is created on first use. */
+  #signal: AbortSignal | null = null
+
+  static monitorOf(context: HandlerContext): FailureMonitor | undefined {
+    return context.#signal === null ? undefined : monitorOf(context.#signal)
+  }
 
   constructor(transport: ContextTransport) {
     this.#transport = transport
   }
 
   get #pending(): PendingCalls {
-    this.#pendingCalls ??= new PendingCalls(this.#transport)
+    this.#pendingCalls ??= new PendingCalls(this.#transport, () => HandlerContext.monitorOf(this)?.beforeCall())
     return this.#pendingCalls
   }
 
@@ -100,7 +107,8 @@ export class HandlerContext implements Context {
     return this.#transport.job.traceId
   }
   get signal(): AbortSignal {
-    return this.#transport.signal
+    this.#signal ??= this.#transport.signal
+    return this.#signal
   }
   get context(): unknown {
     return this.#transport.context

@@ -14,7 +14,7 @@ import type { StepEnqueue } from '../../steps/key.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
 import { OutputBuffer } from '../live-output/output-buffer.ts'
 import type { JobInfo } from '../pool/run-message.ts'
-import { enqueueFrom, isInsideStep, runInStep, warnIfInTransaction } from '../steps/step-call.ts'
+import { currentScope, enqueueFrom, runInStep, warnIfInTransaction } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
 import { prepareNow } from '../steps/sub-job-call.ts'
 import { attemptsAfterError } from './attempt.ts'
@@ -83,7 +83,7 @@ export class InlineTransport implements ContextTransport {
   }
 
   emit(value: unknown): Promise<void> {
-    return this.output.emit(value, isInsideStep(this.#owner))
+    return this.output.emit(value, currentScope(this.#owner))
   }
 
   enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions | null): Promise<Enqueued> {

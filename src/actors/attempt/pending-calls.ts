@@ -16,13 +16,16 @@ interface Transport {
 
 export class PendingCalls {
   readonly #transport: Transport
+  readonly #blockedBy: () => Error | undefined
   #requests = 0
   #steps = 0
   #tooManyRequests: HoldfastError | null = null
   #tooManySteps: HoldfastError | null = null
   #hasWarned = false
 
-  constructor(transport: Transport) {
+  /** Calls are rejected for as long as `blockedBy` returns an error. */
+  constructor(transport: Transport, blockedBy: () => Error | undefined) {
+    this.#blockedBy = blockedBy
     this.#transport = transport
   }
 
@@ -37,7 +40,7 @@ export class PendingCalls {
       )
       return this.#refuse(this.#tooManyRequests)
     }
-    const promise = rejectOnThrow(call)
+    const promise = this.#start(call)
     this.#requests += 1
     promise.then(this.#onRequestSettled, this.#onRequestFailed)
     return promise
@@ -53,10 +56,15 @@ export class PendingCalls {
       )
       return this.#refuse(this.#tooManySteps)
     }
-    const promise = rejectOnThrow(call)
+    const promise = this.#start(call)
     this.#steps += 1
     outcomeOf(promise).then(this.#onStepSettled, this.#onStepSettled)
     return promise
+  }
+
+  #start<T>(call: () => Promise<T>): Promise<T> {
+    const failure = this.#blockedBy()
+    return failure === undefined ? rejectOnThrow(call) : rejection(failure)
   }
 
   readonly #onStepSettled = (): void => {

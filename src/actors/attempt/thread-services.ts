@@ -42,7 +42,7 @@ export class AttemptServices implements ThreadServices {
   async emit(values: readonly EmittedValue[]): Promise<void> {
     const { output } = this.#inline
     let whenRoom: Promise<void> | undefined
-    for (const [value, isInStep] of values) whenRoom = output.emit(fromCloneable(value), isInStep)
+    for (const [value, step] of values) whenRoom = output.emit(fromCloneable(value), step && this.steps.emitterOf(step))
     await whenRoom
   }
 

@@ -18,6 +18,14 @@ export interface ChunkHeader {
   readonly totalBytes: number
   /** Set if the chunk's values were emitted inside steps. */
   readonly isInStep?: true
+  /** The names of those steps. Workers of 0.6.1 and earlier store none. */
+  readonly steps?: readonly string[]
+  /** For each value, the index of its step in `steps`. Omitted if there is only one step. */
+  readonly stepIndexes?: readonly number[]
+  /** The position from which this run has stored values of steps. After a crash, the next run checks only those. */
+  readonly stepsFrom?: number
+  /** Set if the chunk withdraws all earlier values of these steps. It has no values, but uses one value number. */
+  readonly withdrawn?: readonly string[]
   /** Set if the chunk is a *mark*, which records a suspension. A mark has no values, but uses one value number. */
   readonly resumeAt?: ResumePoint
   /** In a mark: the number of values outside steps that the handler had emitted. */
@@ -43,6 +51,15 @@ export function encodeLine(value: unknown, limitBytes: number): string {
 
 export function decodeLine(line: string): unknown {
   return decodeValue(line.startsWith(BINARY_PREFIX) ? new Uint8Array(Buffer.from(line.slice(1), 'base64')) : line)
+}
+
+/** Returns the header fields for values with these steps. Parallel steps share a chunk, however they interleave. */
+export function stepFields(stepOfEachLine: readonly string[]): Partial<ChunkHeader> {
+  if (stepOfEachLine.length === 0) return {}
+  const steps = [...new Set(stepOfEachLine)]
+  if (steps.length === 1) return { isInStep: true, steps }
+  const indexes = new Map(steps.map((step, index) => [step, index]))
+  return { isInStep: true, steps, stepIndexes: stepOfEachLine.map((step) => indexes.get(step) ?? 0) }
 }
 
 export function formatChunk(header: ChunkHeader, lines: readonly string[]): string {

@@ -1,5 +1,5 @@
 /** Reads what earlier runs of a job have stored, so that a new run can continue its live output. */
-import type { OutputPage } from '../../backends/protocol/index.ts'
+import type { OutputPage, StoredCheckpoint } from '../../backends/protocol/index.ts'
 import { LIVE_OUTPUT_BYTES_MAX } from '../../core/live-output.ts'
 import { headOf } from '../../steps/checkpoint.ts'
 import { type ResumePoint, resumePointAfter } from '../../steps/resume-point.ts'
@@ -26,13 +26,31 @@ export async function readLastChunk(owner: AttemptOwner): Promise<ParsedChunk | 
 }
 
 /** Returns where the handler stopped when its job was suspended, or null if the chunk does not mark a suspension. */
-export async function readResumePoint({ env, job }: AttemptOwner, chunk: ParsedChunk): Promise<ResumePoint | null> {
+export async function readResumePoint(owner: AttemptOwner, chunk: ParsedChunk): Promise<ResumePoint | null> {
   if (chunk.resumeAt !== undefined) return chunk.resumeAt
   if (chunk.suspendedAfter === undefined) return null
   // Workers of 0.6.1 and earlier store only a count of results, so rebuild the point from earlier runs' checkpoints.
+  return resumePointAfter(chunk.suspendedAfter, await readEarlierCheckpoints(owner))
+}
+
+async function readEarlierCheckpoints({ env, job }: AttemptOwner): Promise<readonly StoredCheckpoint[]> {
   const checkpoints = await readSteps(job.id, env.backend)
-  const earlier = checkpoints.filter((step) => headOf(step).leaseEpoch !== leaseEpochOf(job))
-  return resumePointAfter(chunk.suspendedAfter, earlier)
+  return checkpoints.filter((step) => headOf(step).leaseEpoch !== leaseEpochOf(job))
+}
+
+/** Returns the steps whose values the previous run has left without a checkpoint or a withdrawal. */
+export async function findInterruptedSteps(owner: AttemptOwner, last: ParsedChunk): Promise<readonly string[]> {
+  const names = new Set<string>()
+  for (let after = last.stepsFrom ?? last.end; after < last.end; ) {
+    const chunks = (await readPage(owner, after))?.chunks ?? []
+    after = chunks.at(-1)?.end ?? last.end
+    for (const { steps = [], withdrawn = [] } of chunks.map(parseChunk)) {
+      for (const name of steps) names.add(name)
+      for (const name of withdrawn) names.delete(name)
+    }
+  }
+  if (names.size > 0) for (const step of await readEarlierCheckpoints(owner)) names.delete(headOf(step).name)
+  return [...names]
 }
 
 /**

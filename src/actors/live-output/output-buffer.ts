@@ -15,8 +15,8 @@ import { retentionOf } from '../../definitions/retention.ts'
 import { type ResultNumberOf, type ResumePoint, receivedInEither } from '../../steps/resume-point.ts'
 import { type AttemptOwner, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type Deferred, type EmittedOutput, newDeferred } from '../attempt/attempt-updates.ts'
-import { type ChunkHeader, encodeLine, formatChunk, PackedLines, type ParsedChunk } from './chunk.ts'
-import { countStoredValues, readLastChunk, readResumePoint } from './earlier-output.ts'
+import { type ChunkHeader, encodeLine, formatChunk, PackedLines, type ParsedChunk, stepFields } from './chunk.ts'
+import { countStoredValues, findInterruptedSteps, readLastChunk, readResumePoint } from './earlier-output.ts'
 import { needsPin, OUTPUT_TRIGGER } from './output-pin.ts'
 import { ReplayFilter } from './replay-filter.ts'
 import { ValueShapes } from './value-shapes.ts'
@@ -41,10 +41,19 @@ interface SealedChunk {
 /** Consecutive values that wait for the buffer to open, or for the filter. */
 interface QueuedValues {
   readonly lines: PackedLines
-  readonly isInStep: boolean
+  readonly step: string | null
+  /** Set if the step failed after these values. */
+  isWithdrawn?: true
   /** The number of call events that preceded the values. */
   readonly eventCount: number
   bytes: number
+}
+
+/** One call of a step's function. */
+export interface EmittingStep {
+  readonly name: string
+  /** A call that has timed out may still be running. Its values would mix with those of the next call. */
+  readonly hasFailed?: boolean
 }
 
 const lineBytes = (line: string): number => Buffer.byteLength(line) + 1
@@ -71,7 +80,11 @@ export class OutputBuffer implements EmittedOutput {
   #valueCount = 0
   #shapes = new ValueShapes([])
   #lines: string[] = []
-  #areLinesInStep = false
+  /** The step of each value in `#lines`. Empty if they were emitted outside steps. */
+  #lineSteps: string[] = []
+  #stepsFrom: number | null = null
+  /** The steps that have emitted values in this run, and have not withdrawn them. */
+  readonly #emittingSteps = new Set<string>()
   #unsealedBytes = 0
   #sealed: SealedChunk[] = []
   #inFlightCount = 0
@@ -93,8 +106,10 @@ export class OutputBuffer implements EmittedOutput {
   }
 
   /** Throws BAD_EMIT, which also fails the attempt: a handler that does not await `emit` must not lose values silently. */
-  emit(value: unknown, isInStep: boolean): Promise<void> {
+  emit(value: unknown, from: EmittingStep | null): Promise<void> {
     if (this.error !== null) throw this.error
+    if (from?.hasFailed === true) return RESOLVED
+    const step = from?.name ?? null
     const { env } = this.#owner
     let line: string
     try {
@@ -102,12 +117,21 @@ export class OutputBuffer implements EmittedOutput {
     } catch (error) {
       throw this.reject(unstorableValue(error as HoldfastError))
     }
-    if (this.#isBusy || this.#resumed !== null) this.#enqueue(line, isInStep)
-    else this.#append(line, isInStep)
+    if (step !== null) this.#emittingSteps.add(step)
+    if (this.#isBusy || this.#resumed !== null) this.#enqueue(line, step)
+    else this.#append(line, step)
     if (this.error !== null) throw this.error
     if (this.#hasRoom) return RESOLVED
     this.#whenRoom ??= newDeferred()
     return this.#whenRoom.promise
+  }
+
+  withdraw(step: string): void {
+    const { isOver, abortedBy } = this.#owner
+    // Nothing replaces the values of a cancelled job, so its viewers keep them.
+    if (isOver || abortedBy?.code === 'JOB_CANCELLED' || !this.#emittingSteps.delete(step)) return
+    if (this.#isBusy) this.#lastQueued(step).isWithdrawn = true
+    else this.#addWithdrawal([step])
   }
 
   onCallEvent(): void {
@@ -191,16 +215,22 @@ export class OutputBuffer implements EmittedOutput {
   }
 
   get #header(): ChunkHeader {
-    return { attempt: this.#attempt, totalBytes: this.#totalBytes }
+    const stepsFrom = this.#stepsFrom
+    return { attempt: this.#attempt, totalBytes: this.#totalBytes, ...(stepsFrom !== null && { stepsFrom }) }
   }
 
-  #enqueue(line: string, isInStep: boolean): void {
+  #lastQueued(step: string | null): QueuedValues {
     const eventCount = this.#owner.updates.steps?.callEvents.length ?? 0
     let last = this.#queued.at(-1)
-    if (last === undefined || last.isInStep !== isInStep || last.eventCount !== eventCount) {
-      last = { lines: new PackedLines(), isInStep, eventCount, bytes: 0 }
+    if (last === undefined || last.step !== step || last.isWithdrawn || last.eventCount !== eventCount) {
+      last = { lines: new PackedLines(), step, eventCount, bytes: 0 }
       this.#queued.push(last)
     }
+    return last
+  }
+
+  #enqueue(line: string, step: string | null): void {
+    const last = this.#lastQueued(step)
     const bytes = lineBytes(line)
     last.lines.push(line)
     last.bytes += bytes
@@ -210,7 +240,7 @@ export class OutputBuffer implements EmittedOutput {
     if (!this.#isBusy) void this.#processQueue()
   }
 
-  #append(line: string, isInStep: boolean): void {
+  #append(line: string, step: string | null): void {
     if (this.#isFull || this.#isStopped) return
     const bytes = lineBytes(line)
     if (this.#totalBytes + bytes > LIVE_OUTPUT_BYTES_MAX) {
@@ -218,9 +248,11 @@ export class OutputBuffer implements EmittedOutput {
       this.reject(liveOutputFull())
       return
     }
-    if (isInStep !== this.#areLinesInStep) this.#seal()
-    this.#areLinesInStep = isInStep
-    if (!isInStep) {
+    if ((step === null) !== (this.#lineSteps.length === 0)) this.#seal()
+    if (step !== null) {
+      this.#stepsFrom ??= this.#lastNumber
+      this.#lineSteps.push(step)
+    } else {
       this.#valueCount += 1
       this.#shapes.onStored(line)
     }
@@ -233,7 +265,16 @@ export class OutputBuffer implements EmittedOutput {
   }
 
   #seal(): void {
-    if (this.#lines.length > 0) this.#addChunk({ ...this.#header, ...(this.#areLinesInStep && { isInStep: true }) })
+    if (this.#lines.length > 0) this.#addChunk({ ...this.#header, ...stepFields(this.#lineSteps) })
+  }
+
+  #addWithdrawal(withdrawn: readonly string[]): void {
+    if (this.#isStopped || this.#isFull || withdrawn.length === 0) return
+    this.#seal()
+    this.#unsealedBytes = lineBytes(withdrawn.join())
+    this.#bufferedBytes += this.#unsealedBytes
+    this.#addChunk({ ...this.#header, withdrawn })
+    this.#owner.updates.onEmitted()
   }
 
   /** Appends a mark: a chunk without values that tells the next run where this one was suspended. */
@@ -264,6 +305,7 @@ export class OutputBuffer implements EmittedOutput {
     const chunk = { end: this.#lastNumber, data: formatChunk(header, this.#lines) }
     this.#sealed.push({ chunk, bytes: this.#unsealedBytes })
     this.#lines = []
+    this.#lineSteps = []
     this.#unsealedBytes = 0
   }
 
@@ -305,7 +347,12 @@ export class OutputBuffer implements EmittedOutput {
   async #open(): Promise<void> {
     await this.#read(async () => {
       const [lastChunk] = await Promise.all([readLastChunk(this.#owner), this.#pin()])
-      if (lastChunk !== null) this.#continueAfter(lastChunk, await readResumePoint(this.#owner, lastChunk))
+      if (lastChunk === null) return
+      const point = await readResumePoint(this.#owner, lastChunk)
+      // No step is running when a job is suspended.
+      const interrupted = point === null ? await findInterruptedSteps(this.#owner, lastChunk) : []
+      this.#continueAfter(lastChunk, point)
+      this.#addWithdrawal(interrupted)
     })
     await this.#processQueue()
   }
@@ -329,7 +376,7 @@ export class OutputBuffer implements EmittedOutput {
       point,
       resultNumberOf: this.#resultNumberOf,
       countStored: async () => (await this.#read(() => countStoredValues(this.#owner, lastChunk))) ?? new Map(),
-      accept: (line) => this.#append(line, false),
+      accept: (line) => this.#append(line, null),
       onIgnored: (line) => this.#shapes.onIgnored(line),
     })
     this.#resumed = { mark: lastChunk, point, filter }
@@ -350,9 +397,10 @@ export class OutputBuffer implements EmittedOutput {
         await filter?.follow(event)
       } else if (values !== undefined) {
         this.#queued.shift()
-        if (filter !== null) await (values.isInStep ? filter.decideHeld() : filter.add(values.lines, values.bytes))
+        if (filter !== null) await (values.step !== null ? filter.decideHeld() : filter.add(values.lines, values.bytes))
         // The filter has taken the values outside steps.
-        values.lines.drain((line) => this.#append(line, values.isInStep))
+        values.lines.drain((line) => this.#append(line, values.step))
+        if (values.isWithdrawn && values.step !== null) this.#addWithdrawal([values.step])
         this.#queuedBytes -= values.bytes
       } else if (this.#needsDecision && filter?.isHolding === true) await filter.decideHeld()
       else break

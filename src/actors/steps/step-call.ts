@@ -25,6 +25,8 @@ export interface StepScope {
   readonly name: string
   /** Created by the first enqueue. */
   keys?: EnqueueKeys
+  /** Set when the call has thrown or timed out. */
+  hasFailed?: boolean
 }
 
 /** The step in whose function the current code runs. */
@@ -36,7 +38,10 @@ export function requireNotNested(owner: AttemptOwner, name: string): void {
   if (outer?.owner === owner) throw nestedStepError(name, outer.name)
 }
 
-export const isInsideStep = (owner: AttemptOwner): boolean => currentStep.getStore()?.owner === owner
+export function currentScope(owner: AttemptOwner): StepScope | null {
+  const scope = currentStep.getStore()
+  return scope?.owner === owner ? scope : null
+}
 
 export const inScope = <T>(scope: StepScope, call: () => T): T => currentStep.run(scope, call)
 
@@ -113,10 +118,13 @@ export class StepCall {
   async runToOutcome(): Promise<StepOutcome> {
     const { owner, name } = this.#parts
     for (let attempt = 1; ; attempt += 1) {
+      const scope: StepScope = { owner, name }
       let value: unknown
       try {
-        value = await owner.env.steps.observer.call(owner, { name, attempt }, () => this.#tryOnce(attempt))
+        value = await owner.env.steps.observer.call(owner, { name, attempt }, () => this.#tryOnce(scope, attempt))
       } catch (error) {
+        scope.hasFailed = true
+        owner.updates.output?.withdraw(name)
         const failure = failureOf(error, owner.env.clock)
         const delayMs = this.#backoffAfter(failure, attempt)
         if (delayMs === null) throw error
@@ -160,13 +168,13 @@ export class StepCall {
     })
   }
 
-  #tryOnce(attempt: number): Promise<unknown> {
+  #tryOnce(scope: StepScope, attempt: number): Promise<unknown> {
     const { owner, name, run, settings } = this.#parts
     const timeoutController = new AbortController()
     const combineSignals = (): AbortSignal =>
       AbortSignal.any([owner.signal(), this.#stopController.signal, timeoutController.signal])
     const info = new LazyStepInfo({ name, key: stepKey(owner.job.id, name), attempt }, combineSignals)
-    const result = promiseOf(() => currentStep.run({ owner, name }, run, info))
+    const result = promiseOf(() => currentStep.run(scope, run, info))
     const { timeoutMs } = settings
     return timeoutMs === null ? result : this.#withTimeout(result, timeoutMs, timeoutController)
   }

@@ -350,6 +350,7 @@ export class StepRun implements RunningSteps {
   }
 
   #onStepThrew(name: string): void {
+    this.#owner.updates.output?.withdraw(name)
     this.#checkpoints.cache.free(name)
     this.#suspender.wasCutShort ||= this.#isInterrupted
   }

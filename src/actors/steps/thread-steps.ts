@@ -22,8 +22,9 @@ import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/st
 import type { StepEnqueue } from '../../steps/key.ts'
 import type { MarkerMethod } from '../../steps/markers.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
+import type { EmittingStep } from '../live-output/output-buffer.ts'
 import { ThreadError } from '../pool/thread-error.ts'
-import { inScope, runInStep, type StepScope } from './step-call.ts'
+import { currentScope, inScope, runInStep, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 import type { Commit } from './step-transaction.ts'
 import type { PreparedSubJobs } from './sub-job-service.ts'
@@ -45,6 +46,8 @@ export class ThreadSteps {
   readonly #waits = new Map<number, Promise<unknown>>()
   readonly #subJobReceivers = new Map<number, (subJobs: ThreadSubJobs) => void>()
   readonly #scopes = new Map<number, StepScope>()
+  /** The main thread's scope of each try, by `StepCallRef.tryId`. */
+  readonly #tries = new Map<string | undefined, StepScope | null>()
   #requestTick: () => void = () => undefined
   #afterTick: (() => void) | null = null
 
@@ -75,6 +78,7 @@ export class ThreadSteps {
     const run = (info: StepInfo): Promise<unknown> =>
       new Promise((resolve, reject) => {
         this.#running.set(call, { resolve, reject })
+        this.#tries.set(`${call}/${info.attempt}`, currentScope(this.#owner))
         info.signal.addEventListener('abort', () => {
           const { code, message } = info.signal.reason as HoldfastError
           post({ type: 'late', call, reason: { code, message } })
@@ -111,6 +115,10 @@ export class ThreadSteps {
     const scope = this.#scopes.get(id) ?? { owner: this.#owner, name }
     this.#scopes.set(id, scope)
     return inScope(scope, work)
+  }
+
+  emitterOf(step: StepCallRef): EmittingStep {
+    return this.#tries.get(step.tryId) ?? step
   }
 
   /** Records a step that the handler never awaited, which only the thread can detect. */

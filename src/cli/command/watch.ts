@@ -21,11 +21,16 @@ async function follow(context: CommandContext, store: Holdfast, id: JobId, stop:
   const { flags, output, warn } = context
   let after = textFlag(flags, 'after')
   let previousAttempt: number | null = null
-  const watch = store.watch(id, { after, signal: stop })
+  const watch = store.watch(id, { after, signal: stop, withdrawals: true })
   const text = output.textStream()
   try {
-    for await (const { value, cursor, attempt } of watch) {
-      output.result({ value: value ?? null, cursor, attempt }, () => {
+    for await (const { value, cursor, attempt, step, withdrawn } of watch) {
+      if (withdrawn !== undefined) {
+        text.endLine()
+        for (const name of withdrawn) warn(`the step ${toJson(name)} did not finish, and has withdrawn its values`)
+        continue
+      }
+      output.result({ value: value ?? null, cursor, attempt, ...(step !== undefined && { step }) }, () => {
         if (previousAttempt !== null && attempt !== previousAttempt) {
           text.endLine()
           warn(`attempt ${attempt} has started`)

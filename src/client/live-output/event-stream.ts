@@ -1,18 +1,17 @@
 /** Serves the live output of a job as Server-Sent Events. */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { invalidArgument, isHoldfastError } from '../../core/errors.ts'
-import { COMMENT, EVENT_STREAM_HEADERS, NO_STORE, reconnectResponse } from '../../core/http.ts'
+import { COMMENT, EVENT_STREAM_HEADERS, KEEP_ALIVE_MS, NO_STORE, reconnectResponse } from '../../core/http.ts'
 import type { JobId } from '../../core/job.ts'
-import { show } from '../../core/options/config.ts'
+import { refuseUnknown, show } from '../../core/options/config.ts'
 import { toJson } from '../../core/values/json-value.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { parseCursor } from './cursor.ts'
 import type { OutputReader } from './output-reader.ts'
-import { type OutputEntry, Watch } from './output-watch.ts'
+import { type OutputEntry, Watch, type WatchOptions } from './output-watch.ts'
 import type { WatchEnd } from './watched-job.ts'
 
-/** Proxies commonly close a connection that has been idle for 30 or 60 s. */
-const KEEP_ALIVE_MS = 15_000
+const OPTIONS = new Set(['withdrawals'])
 /** The id of the final event. An EventSource reconnects when a stream ends, and then sends this id. */
 const END_ID = 'end'
 /** The events that are available at once share a write of about this length. */
@@ -31,7 +30,13 @@ export interface WatchRequest {
   readonly signal?: AbortSignal | undefined
 }
 
-export async function eventStreamResponse(reader: OutputReader, id: JobId, request: WatchRequest): Promise<Response> {
+export async function eventStreamResponse(
+  reader: OutputReader,
+  id: JobId,
+  request: WatchRequest,
+  options: Pick<WatchOptions, 'withdrawals'>,
+): Promise<Response> {
+  refuseUnknown(options, OPTIONS, 'options')
   if (typeof request?.headers?.get !== 'function')
     throw invalidArgument(
       'request',
@@ -46,10 +51,15 @@ export async function eventStreamResponse(reader: OutputReader, id: JobId, reque
     const position = parseCursor(lastEventId)
     // The viewer's last entry is read again, because the next event depends on its attempt.
     const after = String(Math.max(0, position - 1))
-    watch = new Watch(reader, { id, mayAppear: false, wasSeen: false }, { after, signal })
+    watch = new Watch(reader, { id, mayAppear: false, wasSeen: false }, { ...options, after, signal })
     const verified = watch.verify(position)
     await waitUnlessUnavailable(verified, reader)
-    const source = new EventWriter({ watch, verified }, lastEventId, request, reader.options.timers)
+    const source = new EventWriter(
+      { watch, verified, namesSteps: options.withdrawals === true },
+      lastEventId,
+      request,
+      reader.options.timers,
+    )
     return new Response(new ReadableStream(source, { highWaterMark: 0 }), { headers: EVENT_STREAM_HEADERS })
   } catch (error) {
     await watch?.return()
@@ -87,6 +97,7 @@ interface OpenedWatch {
   readonly watch: Watch
   /** The check of the job and the cursor. It is still pending if the store is unavailable. */
   readonly verified: Promise<void>
+  readonly namesSteps: boolean
 }
 
 /** Reads the watch only when the connection asks for more, so a slow connection buffers nothing here. */
@@ -97,12 +108,21 @@ class EventWriter {
   /** The whole request is kept, because its signal stops following the connection once it is garbage-collected. */
   readonly #request: WatchRequest
   readonly #timers: Timers
+  readonly #namesSteps: boolean
+  /** Undefined until this connection has sent a `step` event. */
+  #step: string | null | undefined
   #attempt: number | null = null
   #keepAliveTimer: TimerHandle = null
   #isCancelled = false
 
-  constructor({ watch, verified }: OpenedWatch, lastEventId: string | null, request: WatchRequest, timers: Timers) {
+  constructor(
+    { watch, verified, namesSteps }: OpenedWatch,
+    lastEventId: string | null,
+    request: WatchRequest,
+    timers: Timers,
+  ) {
     this.#watch = watch
+    this.#namesSteps = namesSteps
     this.#verified = verified
     verified.catch(() => watch.return())
     this.#lastEventId = lastEventId
@@ -158,12 +178,20 @@ class EventWriter {
   }
 
   /** JSON text has no line breaks, so a value cannot end its event. */
-  #format({ value, cursor, attempt }: OutputEntry): string {
+  #format({ value, cursor, attempt, step, withdrawn }: OutputEntry): string {
     const isNewAttempt = attempt !== this.#attempt
     this.#attempt = attempt
     if (cursor === this.#lastEventId) return ''
     const attemptEvent = isNewAttempt ? `event: attempt\ndata: {"attempt":${attempt}}\n\n` : ''
-    return `${attemptEvent}id: ${cursor}\ndata: ${toJson(value)}\n\n`
+    if (withdrawn !== undefined)
+      return `${attemptEvent}event: withdraw\nid: ${cursor}\ndata: ${toJson({ withdrawn })}\n\n`
+    return `${attemptEvent}${this.#stepEvent(step ?? null)}id: ${cursor}\ndata: ${toJson(value)}\n\n`
+  }
+
+  #stepEvent(step: string | null): string {
+    if (!this.#namesSteps || step === this.#step) return ''
+    this.#step = step
+    return `event: step\ndata: ${toJson({ step })}\n\n`
   }
 }
 

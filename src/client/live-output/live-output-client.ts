@@ -4,20 +4,20 @@ import type { TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import { parseChunk } from '../../actors/live-output/chunk.ts'
 import { PIN_GRACE_MS } from '../../actors/live-output/output-pin.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
-import { parseInteger, refuseUnknown } from '../../core/options/config.ts'
+import { parseFlag, parseInteger, refuseUnknown } from '../../core/options/config.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
 import { invalidCursor, parseCursor } from './cursor.ts'
 import { eventStreamResponse, type WatchRequest } from './event-stream.ts'
 import type { OutputReader } from './output-reader.ts'
-import { entryAfter, type OutputEntry, type OutputWatch, Watch, type WatchOptions } from './output-watch.ts'
+import { entryAfter, hasEntries, type OutputEntry, type OutputWatch, Watch, type WatchOptions } from './output-watch.ts'
 
-const PAGE_OPTIONS = new Set(['after', 'limit'])
+const PAGE_OPTIONS = new Set(['after', 'limit', 'withdrawals'])
 const PAGE_ENTRIES = 1_000
 const PAGE_ENTRIES_MAX = 10_000
 
 /** Options of `liveOutput()`. */
-export interface LiveOutputOptions extends Pick<WatchOptions, 'after'> {
+export interface LiveOutputOptions extends Pick<WatchOptions, 'after' | 'withdrawals'> {
   /** The maximum number of entries, from 1 to 10,000. Default 1,000. */
   readonly limit?: number | undefined
 }
@@ -49,9 +49,9 @@ export interface LiveOutputClient {
    * `Last-Event-ID` header. The status is 404 if the job does not exist, 400 if the header is invalid, and 204 if the
    * viewer has already received the final event. During a store outage, the stream starts without these checks. A
    * closed client returns an empty stream, so that the viewer reconnects. Check that the user may see the job before
-   * you call this method.
+   * you call this method. With `withdrawals`, the stream also has `step` and `withdraw` events.
    */
-  watchResponse(id: JobId, request: WatchRequest): Promise<Response>
+  watchResponse(id: JobId, request: WatchRequest, options?: Pick<WatchOptions, 'withdrawals'>): Promise<Response>
 }
 
 export function liveOutputCalls(reader: OutputReader): LiveOutputClient {
@@ -62,7 +62,7 @@ export function liveOutputCalls(reader: OutputReader): LiveOutputClient {
     },
     liveOutput: <Value>(id: JobId, options: LiveOutputOptions = {}) =>
       readPage(reader, id, options) as Promise<LiveOutputPage<Value>>,
-    watchResponse: (id, request) => eventStreamResponse(reader, id, request),
+    watchResponse: (id, request, options = {}) => eventStreamResponse(reader, id, request, options),
   }
 }
 
@@ -70,6 +70,7 @@ async function readPage(reader: OutputReader, id: JobId, options: LiveOutputOpti
   const { backend, namespace } = reader.options
   refuseUnknown(options, PAGE_OPTIONS, 'options')
   const limit = parseInteger(options.limit ?? PAGE_ENTRIES, 'limit', 1, PAGE_ENTRIES_MAX)
+  const withdrawals = parseFlag(options.withdrawals, 'withdrawals')
   let position = parseCursor(options.after)
   const [page] = isJobId(id) ? (await backend.ask('job.liveOutput', { queries: [{ id, after: position }] })).pages : []
   if (!page) throw notFound(id, namespace)
@@ -77,8 +78,7 @@ async function readPage(reader: OutputReader, id: JobId, options: LiveOutputOpti
   const entries: OutputEntry[] = []
   for (const stored of page.chunks) {
     const chunk = parseChunk(stored)
-    // A chunk without values marks a suspension of the job, and still takes one position.
-    if (chunk.lines.length === 0) position = chunk.end
+    if (!hasEntries(chunk, withdrawals)) position = chunk.end
     while (position < chunk.end && entries.length < limit) entries.push(entryAfter(position++, chunk))
     if (position < chunk.end) break
   }

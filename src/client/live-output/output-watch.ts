@@ -2,13 +2,13 @@
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
 import { decodeLine, type ParsedChunk } from '../../actors/live-output/chunk.ts'
 import { invalidArgument } from '../../core/errors.ts'
-import { refuseUnknown, show } from '../../core/options/config.ts'
+import { parseFlag, refuseUnknown, show } from '../../core/options/config.ts'
 import { COMMIT_WAIT_MS, type Followed } from '../results/progress-feed.ts'
 import { parseCursor } from './cursor.ts'
 import type { OutputReader } from './output-reader.ts'
 import type { Waiter, WatchEnd, WatchedJob } from './watched-job.ts'
 
-const OPTIONS = new Set(['after', 'signal'])
+const OPTIONS = new Set(['after', 'signal', 'withdrawals'])
 
 /** One value that a handler passed to `ctx.emit`. */
 export interface OutputEntry<Value = unknown> {
@@ -18,16 +18,25 @@ export interface OutputEntry<Value = unknown> {
   readonly cursor: string
   /**
    * Increases when the handler starts again after a failure, a crash, a snooze or an interruption by a shutdown. A UI
-   * should then discard the earlier entries. It stays the same when a job resumes after a wait, or after a shutdown
-   * between two steps.
+   * should then discard the earlier entries that have no `step`. It stays the same when a job resumes after a wait, or
+   * after a shutdown between two steps.
    */
   readonly attempt: number
+  /** The name of the step that emitted the value. Not set outside steps. */
+  readonly step?: string
+  /**
+   * Set only with the `withdrawals` option, in an entry whose `value` is undefined. These steps failed or were
+   * interrupted, so discard their earlier entries.
+   */
+  readonly withdrawn?: readonly string[]
 }
 
 /** Options of `watch()`. */
 export interface WatchOptions {
   /** Starts after the entry with this cursor. By default, the iteration starts at the first entry. */
   readonly after?: string | null | undefined
+  /** Adds an entry with `withdrawn` whenever steps withdraw their values. Default false. */
+  readonly withdrawals?: boolean | undefined
   /** Stops the iteration, which then rejects with `signal.reason`. */
   readonly signal?: AbortSignal | undefined
 }
@@ -46,15 +55,25 @@ type Next = IteratorResult<OutputEntry, void>
 const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
 
 /** Returns the entry that follows `position` in the chunk. */
-export function entryAfter(position: number, { start, lines, attempt }: ParsedChunk): OutputEntry {
-  return { value: decodeLine(lines[position - start] as string), cursor: String(position + 1), attempt }
+export function entryAfter(position: number, chunk: ParsedChunk): OutputEntry {
+  const { start, lines, attempt, steps, stepIndexes, withdrawn } = chunk
+  const cursor = String(position + 1)
+  if (withdrawn !== undefined) return { value: undefined, cursor, attempt, withdrawn: [...withdrawn] }
+  const value = decodeLine(lines[position - start] as string)
+  const step = steps?.[stepIndexes?.[position - start] ?? 0]
+  return step === undefined ? { value, cursor, attempt } : { value, cursor, attempt, step }
 }
+
+/** False for the mark of a suspension, and for a withdrawal that the viewer has not asked for. Each takes a position. */
+export const hasEntries = ({ lines, withdrawn }: ParsedChunk, withdrawals: boolean): boolean =>
+  lines.length > 0 || (withdrawals && withdrawn !== undefined)
 
 export class Watch implements OutputWatch {
   state: WatchEnd | null = null
   readonly #reader: OutputReader
   readonly #followed: Followed
   readonly #signal: AbortSignal | undefined
+  readonly #withdrawals: boolean
   /** The number of the last value that this viewer has, or 0 at the start. */
   #position: number
   #chunk: ParsedChunk | null = null
@@ -73,12 +92,13 @@ export class Watch implements OutputWatch {
     this.#reader = reader
     this.#followed = followed
     this.#signal = signal
+    this.#withdrawals = parseFlag(options.withdrawals, 'withdrawals')
     this.#position = parseCursor(after)
   }
 
   /** True if `next()` can return an entry without a read. */
   get hasEntry(): boolean {
-    return this.#chunk !== null && this.#position < this.#chunk.start + this.#chunk.lines.length
+    return this.#chunk !== null && this.#position < this.#chunk.end
   }
 
   /** Checks that the job exists and that its output reaches `position`, without waiting for a new value. */
@@ -150,12 +170,12 @@ export class Watch implements OutputWatch {
     })
   }
 
-  /** Applies the job's final state or the next chunk. A chunk without values marks a suspension, and is skipped. */
+  /** Applies the job's final state or the next chunk. */
   #accept(next: ParsedChunk | WatchEnd): void {
     if (typeof next === 'string') {
       this.state = next
       this.#end()
-    } else if (next.lines.length === 0) this.#position = next.end
+    } else if (!hasEntries(next, this.#withdrawals)) this.#position = next.end
     else this.#chunk = next
   }
 

@@ -52,9 +52,15 @@ export interface ClientMethods {
   subJobs(id: JobId): Promise<readonly SubJobGroup[]>
   liveOutput(
     id: JobId,
-    options?: { readonly after?: string | null; readonly limit?: number },
+    options?: { readonly after?: string | null; readonly limit?: number; readonly withdrawals?: boolean },
   ): Promise<{
-    readonly entries: readonly { readonly value: unknown; readonly cursor: string; readonly attempt: number }[]
+    readonly entries: readonly {
+      readonly value: unknown
+      readonly cursor: string
+      readonly attempt: number
+      readonly step?: string
+      readonly withdrawn?: readonly string[]
+    }[]
     readonly more: boolean
     readonly isFinished: boolean
   }>

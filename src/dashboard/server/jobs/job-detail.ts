@@ -168,13 +168,18 @@ export async function showOutput(ctx: RouteContext): Promise<JobOutput> {
   requireInputs(ctx)
   const after = query.get('after') || null
   const job = await requireLinkedJob(ctx)
-  const { entries, more, isFinished } = await source.liveOutput(job.id, { after, limit: OUTPUT_PAGE_SIZE })
+  const { entries, more, isFinished } = await source.liveOutput(job.id, {
+    after,
+    limit: OUTPUT_PAGE_SIZE,
+    withdrawals: true,
+  })
   return {
     nowMs: source.now(),
-    entries: entries.map(({ value, attempt }) => {
+    entries: entries.map(({ value, cursor: _cursor, ...entry }) => {
+      if (entry.withdrawn !== undefined) return { ...entry, value: null }
       const redacted = jsonable(redact(value, { type: job.type, part: 'output' })) ?? null
       const isTooLong = Buffer.byteLength(toJson(redacted)) > DISPLAY_BYTES_MAX
-      return isTooLong ? { attempt, value: null, isTooLong } : { attempt, value: redacted }
+      return isTooLong ? { ...entry, value: null, isTooLong } : { ...entry, value: redacted }
     }),
     after: entries.at(-1)?.cursor ?? after,
     more,

@@ -47,14 +47,25 @@ function Stream({ job: { id, state } }: Pick<Job, 'job'>) {
     return isRunning.current || entries.length > 0 ? RUNNING_EVERY_MS : WAITING_EVERY_MS
   })
   const { attempts, values, isCut } = transcript.value
-  const showsAttempts = attempts.length > 1 || attempts[0]?.attempt !== 1
+  const showsAttempts = attempts.some(({ attempt }) => attempt !== 1)
   return (
     <>
       <FollowingBox label="Emitted values">
-        {attempts.map(({ attempt, text }, index) => (
+        {attempts.map(({ attempt, step, text, isWithdrawn }, index) => (
           <div key={index} class="attempt-output">
-            {showsAttempts && <h3 class="muted">Attempt {attempt}</h3>}
-            <Text>{text}</Text>
+            {showsAttempts && attempt !== attempts[index - 1]?.attempt && <h3 class="muted">Attempt {attempt}</h3>}
+            {step !== undefined && (
+              <h3 class="muted">
+                <Text>{`Step ${step}${isWithdrawn ? ' (withdrawn)' : ''}`}</Text>
+              </h3>
+            )}
+            {isWithdrawn ? (
+              <del class="muted">
+                <Text>{text}</Text>
+              </del>
+            ) : (
+              <Text>{text}</Text>
+            )}
             {isRunning.current && index === attempts.length - 1 && <i class="caret" />}
           </div>
         ))}

@@ -1,0 +1,150 @@
+/**
+ * The state that the models and tools of one run of a handler share. The SDK turns a tool's error into a result, and
+ * `streamText` ends normally after a model's error. The run therefore records both, and fails the attempt itself.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { invalidArgument } from '../core/errors.ts'
+import { show } from '../core/options/config.ts'
+import { attachMonitor, type FailureMonitor, monitorOf } from '../core/steps/failure-monitor.ts'
+import type { JobContext } from '../definitions/job-context.ts'
+import { badStep } from '../steps/errors.ts'
+import { asError, findControlError } from './errors.ts'
+import type { Tool } from './sdk.ts'
+import { StepNames } from './step-names.ts'
+
+/** A model call that has not been repeated yet. A retry or a fallback takes over its step. */
+export interface FailedCall {
+  readonly request: string
+  readonly step: string
+  /** Undefined if the SDK throws the error to its caller, which may then handle it. */
+  readonly swallowed: Error | undefined
+}
+
+/** The handler, or the step of one tool call. Steps cannot be nested, so the calls inside a tool are part of its step. */
+export class CallScope {
+  readonly names = new StepNames()
+  readonly failedCalls: FailedCall[] = []
+  /** The error that has ended the agent, if a call in this scope has met it. */
+  fatalError: Error | undefined
+
+  /** `key` is the idempotency key of the tool call, or null for the handler. */
+  constructor(
+    readonly signal: AbortSignal,
+    readonly key: string | null,
+  ) {}
+
+  get swallowed(): Error | undefined {
+    return this.fatalError ?? this.failedCalls.find(({ swallowed }) => swallowed !== undefined)?.swallowed
+  }
+}
+
+/** A tool call in the live output whose result the model has not received yet. */
+export interface OpenToolCall {
+  readonly toolName: string
+  /** `valid` means that the SDK has accepted the input. */
+  state: 'announced' | 'valid' | 'started'
+}
+
+const toolScopes = new AsyncLocalStorage<CallScope>()
+
+export class AgentRun implements FailureMonitor {
+  readonly tools = new Map<string, Tool>()
+  readonly toolCalls = new Map<string, OpenToolCall>()
+  hasModel = false
+  /** The SDK inspects a model as soon as it receives it, and calls it later. */
+  modelUse: 'inspected' | 'called' | null = null
+  readonly #handlerScope: CallScope
+  readonly #pendingSteps = new Set<string>()
+  #isOwnCall = false
+
+  static of(ctx: JobContext<unknown>): AgentRun {
+    if (typeof ctx?.step !== 'function' || typeof ctx.signal?.aborted !== 'boolean')
+      throw invalidArgument('ctx', `expected the context of a handler as the first argument; got ${show(ctx)}`)
+    return (monitorOf(ctx.signal) as AgentRun | undefined) ?? new AgentRun(ctx)
+  }
+
+  private constructor(readonly ctx: JobContext<unknown>) {
+    this.#handlerScope = new CallScope(ctx.signal, null)
+    attachMonitor(ctx.signal, this)
+  }
+
+  get scope(): CallScope {
+    const scope = toolScopes.getStore()
+    return scope?.signal === this.ctx.signal ? scope : this.#handlerScope
+  }
+
+  inScope<T>(scope: CallScope, call: () => T): T {
+    return toolScopes.run(scope, call)
+  }
+
+  /** Makes a `ctx` call for a model or a tool. It may start while the SDK is waiting to retry another call. */
+  async call<T>(step: string, start: (ctx: JobContext<unknown>) => Promise<T>): Promise<T> {
+    this.requireNotFailed()
+    this.#pendingSteps.add(step)
+    try {
+      return await this.#startOwnCall(start)
+    } finally {
+      this.#pendingSteps.delete(step)
+    }
+  }
+
+  #startOwnCall<T>(start: (ctx: JobContext<unknown>) => T): T {
+    this.#isOwnCall = true
+    try {
+      return start(this.ctx)
+    } finally {
+      this.#isOwnCall = false
+    }
+  }
+
+  /** Ends the agent: no further model call or tool starts, and the attempt fails. */
+  fail(error: unknown): Error {
+    this.#handlerScope.fatalError ??= asError(error)
+    this.scope.fatalError = this.#handlerScope.fatalError
+    return this.#handlerScope.fatalError
+  }
+
+  requireNotFailed(): void {
+    const { fatalError } = this.#handlerScope
+    if (fatalError !== undefined) throw this.fail(fatalError)
+  }
+
+  get #failure(): Error | undefined {
+    return this.#handlerScope.swallowed
+  }
+
+  beforeCall(): Error | undefined {
+    return this.#isOwnCall || this.scope.key !== null ? undefined : this.#failure
+  }
+
+  afterReturn(): Error | undefined {
+    // This is no error, because the SDK's middleware may have answered from a cache.
+    if (this.modelUse === 'inspected')
+      this.ctx.log.warn(
+        { code: 'MODEL_NOT_CALLED' },
+        'the handler returned before the AI SDK had called its model. Await the result, such as result.text, and serve it with chatResponse',
+      )
+    // The SDK also ends a stream normally when its `abortSignal` fires.
+    const { aborted, reason } = this.ctx.signal
+    return this.#failure ?? (aborted ? asError(reason) : this.#findUnfinishedWork())
+  }
+
+  /** Replaces only the SDK's own errors, such as "No output generated", which hide the reason. */
+  afterThrow(error: unknown): Error | undefined {
+    return String(Object(error).name).startsWith('AI_') ? (this.#failure ?? findControlError(error)) : undefined
+  }
+
+  #findUnfinishedWork(): Error | undefined {
+    const [step] = this.#pendingSteps
+    if (step !== undefined)
+      return badStep(
+        'agent',
+        step,
+        `the handler returned while '${step}' was running. Await the result, such as result.text`,
+      )
+    const name = [...this.toolCalls.values()].find(({ state }) => state === 'valid')?.toolName
+    if (name === undefined) return undefined
+    const problem = `the SDK did not run the tool '${name}'. Its toolApproval setting cannot suspend a job; use durableTools(ctx, tools, { ${name}: { needsApproval: true } })`
+    return badStep('agent', name, problem)
+  }
+}

@@ -1,0 +1,117 @@
+/** `durableTools`, which wraps the tools of an agent. */
+import { invalidArgument } from '../core/errors.ts'
+import { parseFlag, refuseUnknown, show } from '../core/options/config.ts'
+import { type Duration, parseDuration } from '../core/time/duration.ts'
+import type { JobContext } from '../definitions/job-context.ts'
+import { badStep } from '../steps/errors.ts'
+import { AgentRun, type OpenToolCall } from './agent-run.ts'
+import { checkArguments } from './errors.ts'
+import type { ExecuteOptions, Tool } from './sdk.ts'
+import { ToolCall, type ToolSettings } from './tool-call.ts'
+
+const OPTIONS = new Set(['job', 'needsApproval', 'approvalTimeout'])
+
+/** The options of one tool in `durableTools()`. */
+export interface DurableToolOptions<Input = unknown> {
+  /** A job definition or job type. Each call runs as a sub-job with the tool's input, instead of calling `execute`. */
+  readonly job?: string | { readonly type: string; readonly queue: string }
+  /** Suspends the job until the call is approved or denied. Default: the tool's own `needsApproval`. */
+  readonly needsApproval?: boolean | ((input: Input) => boolean | PromiseLike<boolean>)
+  /** A call that has no answer after this time is denied. Default 1 day. */
+  readonly approvalTimeout?: Duration
+}
+
+/** The input type of a tool. */
+export type ToolInput<Definition> = Definition extends { onInputAvailable?: (options: infer Options) => unknown }
+  ? Options[keyof Options & 'input']
+  : unknown
+
+/**
+ * Wraps tools so that each call is a step. A finished call is not repeated, even if it threw. `options` has an entry
+ * for each tool that needs an approval or runs as a sub-job. Use the tools with a model from `durableModel`.
+ */
+export function durableTools<Tools extends Readonly<Record<string, object>>>(
+  ctx: JobContext<unknown>,
+  tools: Tools,
+  options: { readonly [Name in keyof NoInfer<Tools>]?: DurableToolOptions<ToolInput<Tools[Name]>> } = {},
+): Tools {
+  return checkArguments(() => {
+    const run = AgentRun.of(ctx)
+    if (typeof tools !== 'object' || tools === null || Array.isArray(tools) || tools instanceof Promise)
+      throw invalidArgument('tools', `expected an object with a tool for each name; got ${show(tools)}`)
+    refuseUnknown(options, new Set(Object.keys(tools)), 'options')
+    const optionsByName = new Map(Object.entries(options as Readonly<Record<string, DurableToolOptions>>))
+    const wrapped = Object.entries(tools).map(
+      ([name, tool]) => [name, wrapTool(parseSettings(run, name, tool, optionsByName.get(name)))] as const,
+    )
+    for (const [name, tool] of wrapped) run.tools.set(name, tool)
+    return Object.fromEntries(wrapped) as Tools
+  })
+}
+
+/** Returns the idempotency key of a durable tool call, which is the same in every attempt. Pass the second argument of `execute`. */
+export function toolCallKey(options: { readonly toolCallId: string }): string {
+  const { idempotencyKey } = Object(options)
+  if (typeof idempotencyKey === 'string') return idempotencyKey
+  throw invalidArgument('options', 'expected the second argument of execute, in a tool that durableTools has wrapped')
+}
+
+function parseSettings(run: AgentRun, name: string, tool: Tool, options: DurableToolOptions = {}): ToolSettings {
+  if (typeof tool !== 'object' || tool === null)
+    throw invalidArgument(`tools.${name}`, `expected a tool; got ${show(tool)}`)
+  const field = `options.${name}`
+  refuseUnknown(options, OPTIONS, field)
+  const { job, approvalTimeout = '1d' } = options
+  const needsApproval = options.needsApproval ?? tool.needsApproval
+  if (typeof needsApproval !== 'function') parseFlag(needsApproval, `${field}.needsApproval`)
+  if (needsApproval && job === undefined && tool.execute === undefined)
+    throw invalidArgument(
+      `${field}.needsApproval`,
+      'the job does not run this tool. Give it an execute function or a job',
+    )
+  return {
+    run,
+    name,
+    tool,
+    job,
+    needsApproval,
+    approvalTimeoutMs: parseDuration(approvalTimeout, `${field}.approvalTimeout`),
+  }
+}
+
+function wrapTool(settings: ToolSettings): Tool {
+  const { run, tool, job } = settings
+  // The page or the provider runs such a tool.
+  if (tool.execute === undefined && job === undefined) return tool
+  const setState = ({ toolCallId }: ExecuteOptions, state: OpenToolCall['state']): void => {
+    const call = run.toolCalls.get(toolCallId)
+    if (call !== undefined && call.state !== 'started') call.state = state
+  }
+  return {
+    ...tool,
+    // The SDK's own approval would end the agent's loop.
+    needsApproval: false,
+    onInputAvailable(options) {
+      setState(options, 'valid')
+      return tool.onInputAvailable?.(options)
+    },
+    execute(input, options) {
+      setState(options, 'started')
+      return execute(settings, input, options)
+    },
+  }
+}
+
+/** The SDK turns any error into a tool result. After `run.fail`, the model refuses the call that would deliver it. */
+async function execute(settings: ToolSettings, input: unknown, options: ExecuteOptions): Promise<unknown> {
+  const { run, name } = settings
+  if (!run.hasModel) {
+    const problem = `the tool '${name}' was called by a model that is not durable, so a retry would run it again. Use durableModel(ctx, model)`
+    throw run.fail(badStep('agent', name, problem))
+  }
+  const { output, error } = await new ToolCall(settings, input, options).run().catch((thrown: unknown) => {
+    throw run.fail(thrown)
+  })
+  if (error === undefined) return output
+  throw Object.assign(new Error(error.message), { name: error.name })
+}

@@ -1,0 +1,292 @@
+/** Tests `durableModel` and `durableTools` with both versions of the AI SDK. */
+import { readFileSync } from 'node:fs'
+import { defineJob, handle, inThread, type JobContext, PermanentError, RetryAfter } from 'holdfast'
+import { durableModel, durableTools, toolCallKey } from 'holdfast/ai'
+import { rehearse } from 'holdfast/testing'
+import { describe, expect, test, vi } from 'vitest'
+import { z } from 'zod'
+import { eventually, gate } from '../support/event.ts'
+import { answer as durableAnswer } from './durable-agent.mjs'
+import { answer as plainAnswer } from './plain-agent.mjs'
+import { agentJob, finish, hasToolResult, openStore, SDKS, startAgent, toolCall, usingTools } from './sdks.ts'
+
+const inputSchema = z.object({})
+const raise = (error: unknown): never => {
+  throw error
+}
+const failOnce = <T>(ctx: JobContext, value: T): T => (ctx.attempt === 1 ? raise(new Error('run again')) : value)
+const look = () => ({ inputSchema, execute: vi.fn(() => 'seen') })
+
+describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
+  type Model = ReturnType<typeof mockModel>
+  const settings = (ctx: JobContext, model: Model, tools = {}, options = {}) => ({
+    ...defaults,
+    model: durableModel(ctx, model),
+    tools: durableTools(ctx, tools, options),
+  })
+  const httpError = (statusCode: number, responseHeaders: Record<string, string>) =>
+    new ai.APICallError({
+      message: `status ${statusCode}`,
+      url: '',
+      requestBodyValues: {},
+      statusCode,
+      responseHeaders,
+    })
+  const promptsOf = (model: Model) =>
+    [...model.doStreamCalls, ...model.doGenerateCalls].map(({ prompt }) => JSON.stringify(prompt))
+
+  describe.each(['streamText', 'generateText'] as const)('%s', (method) => {
+    const ask = async (options: object) => (await ai[method](options as never)).text
+
+    test('repeats no finished call, even with new instructions, and stores joined text', async () => {
+      const [model, tools] = [mockModel(usingTools(toolCall('look'))), { look: look() }]
+      const { hf, job } = await startAgent(async (ctx) =>
+        failOnce(ctx, await ask({ ...settings(ctx, model, tools), system: `Version ${ctx.attempt}` })),
+      )
+      expect(await job.result()).toBe('All done.')
+      expect([promptsOf(model).length, tools.look.execute.mock.calls.length]).toEqual([2, 1])
+      const stored = JSON.stringify(await hf.steps(job.id))
+      expect(stored).toContain('One moment.')
+      expect(stored).not.toMatch(/HTTP body|Version/)
+    })
+
+    test('replays the error of a tool exactly as the model first saw it', async () => {
+      const script = usingTools(toolCall('look'))
+      const model = mockModel((options, call) => (call === 2 ? raise(new Error('down')) : script(options, call)))
+      const execute = vi.fn(() => raise(new RangeError('no such city')))
+      const { job } = await startAgent((ctx) => ask(settings(ctx, model, { look: { inputSchema, execute } })))
+      expect(await job.result()).toBe('All done.')
+      const [, first, second] = promptsOf(model)
+      expect(first).toContain('no such city')
+      expect(second).toBe(first)
+      expect(execute).toHaveBeenCalledOnce()
+    })
+
+    test.each([
+      ['BAD_STEP', (ctx: JobContext) => ctx.sleep('nested', '1d')],
+      ['BAD_EMIT', () => 'x'.repeat(2_000_000)],
+    ])('fails the job with %s instead of telling the model', async (code, run) => {
+      const model = mockModel(usingTools(toolCall('look')))
+      const { failure } = await startAgent((ctx) =>
+        ask(settings(ctx, model, { look: { inputSchema, execute: () => run(ctx) } })).catch(() => 'ignored'),
+      )
+      expect(await failure()).toContain(`dlq ${code}`)
+      expect(promptsOf(model)).toHaveLength(1)
+    })
+
+    test('runs a tool again with the same key after RetryAfter', async () => {
+      const keys: string[] = []
+      const execute = (_: unknown, options: never) =>
+        keys.push(toolCallKey(options)) === 1 ? raise(new RetryAfter(1)) : 'ok'
+      const model = mockModel(usingTools(toolCall('pay')))
+      const { job } = await startAgent((ctx) => ask(settings(ctx, model, { pay: { inputSchema, execute } })))
+      expect(await job.result()).toBe('All done.')
+      expect(keys).toEqual([expect.stringMatching(/^.{43}$/), keys[0]])
+      expect(promptsOf(model)).toHaveLength(2)
+    })
+
+    test("uses one step for the SDK's own retries", async () => {
+      const model = mockModel((_, call) =>
+        call < 3 ? raise(httpError(503, { 'retry-after-ms': '1' })) : ['ok', finish()],
+      )
+      const { job } = await startAgent(async (ctx) => failOnce(ctx, await ask(settings(ctx, model))))
+      expect(await job.result()).toBe('ok')
+      expect(promptsOf(model)).toHaveLength(3)
+    })
+
+    test('turns a 429 into RateLimited, also after a retry and for middleware', async () => {
+      const model = mockModel((_, call) =>
+        raise(call === 1 ? httpError(503, { 'retry-after-ms': '1' }) : httpError(429, { 'Retry-After': '120' })),
+      )
+      const hf = await openStore()
+      const errors: unknown[] = []
+      await hf.worker({
+        handlers: [handle(agentJob, (_, ctx) => ask(settings(ctx, model)))],
+        middleware: [{ run: (_, next) => next().catch((error) => void errors.push(error)) }],
+      })
+      await hf.enqueue(agentJob, null)
+      await eventually(() => errors.length > 0, 'the error')
+      expect(errors).toMatchObject([{ name: 'RateLimited', delay: 120_000 }])
+    })
+
+    test('replays structured output', async () => {
+      const model = mockModel(() => ['{"n"', ':7}', finish()])
+      const output = ai.Output.object({ schema: z.object({ n: z.number() }) })
+      const { job } = await startAgent(async (ctx) =>
+        failOnce(ctx, await (await ai[method]({ ...settings(ctx, model), output })).output),
+      )
+      expect(await job.result()).toEqual({ n: 7 })
+      expect(promptsOf(model)).toHaveLength(1)
+    })
+
+    test('matches concurrent calls that start in another order, or fails if it cannot', async () => {
+      const model = mockModel(({ prompt }) => [JSON.stringify(prompt).includes('left') ? 'L' : 'R', finish()])
+      const vary = (field: string) =>
+        startAgent(async (ctx) => {
+          const texts = ctx.attempt === 1 ? ['left', 'right'] : ['right', 'left']
+          return failOnce(ctx, await Promise.all(texts.map((text) => ask({ ...settings(ctx, model), [field]: text }))))
+        })
+      expect(await (await vary('prompt')).job.result()).toEqual(['R', 'L'])
+      expect(promptsOf(model)).toHaveLength(2)
+      expect(await (await vary('system')).failure()).toMatch(/^dlq BAD_STEP.*another order/)
+    })
+
+    test('replays the answer of a fallback model', async () => {
+      const [primary, fallback] = [
+        mockModel(() => raise(new Error('down'))),
+        mockModel(() => ['ok', finish()], 'other'),
+      ]
+      const { job } = await startAgent(async (ctx) => {
+        const askWith = (model: Model) => ask({ ...defaults, model: durableModel(ctx, model, { name: 'plan' }) })
+        return failOnce(ctx, await askWith(primary).catch(() => askWith(fallback)))
+      })
+      expect(await job.result()).toBe('ok')
+      expect([promptsOf(primary).length, promptsOf(fallback).length]).toEqual([1, 1])
+    })
+
+    test('runs tools as sub-jobs, and gives the model their outputs and failures', async () => {
+      const model = mockModel(usingTools(toolCall('good', { n: 21 }), toolCall('bad', { n: 0 })))
+      const double = defineJob<{ n: number }>('double', { queue: 'tools' })
+      const tool = { inputSchema: z.object({ n: z.number() }) }
+      const { hf, job } = await startAgent((ctx) =>
+        ask(settings(ctx, model, { good: tool, bad: tool }, { good: { job: double }, bad: { job: double } })),
+      )
+      await hf.worker({ handlers: [handle(double, ({ n }) => 2 * n || raise(new PermanentError('zero')))] })
+      expect(await job.result()).toBe('All done.')
+      expect(promptsOf(model)).toEqual([expect.any(String), expect.stringMatching(/"value":42.*zero/)])
+    })
+  })
+
+  test.each([
+    ['an error part', [{ type: 'error', error: { message: 'overloaded' } }, finish()], 'overloaded'],
+    ['a broken connection', [() => raise(new Error('reset'))], 'reset'],
+    ['no finish part', [], 'truncated'],
+    ['no finish reason', [{ type: 'finish', finishReason: { unified: 'other' }, usage: {} }], 'truncated'],
+    ['the finish reason error', [finish('error')], 'with an error'],
+  ])('stores nothing and runs no tool after a stream with %s', async (_, ending, message) => {
+    const [model, tools] = [mockModel(() => ['partial', toolCall('look'), ...ending]), { look: look() }]
+    const { hf, job, failure } = await startAgent(async (ctx) => {
+      const text = await ai.streamText(settings(ctx, model, tools)).text
+      return ctx.attempt === 1 ? text : ctx.step('save', () => text)
+    })
+    expect(await failure()).toMatch(new RegExp(`^dlq .*${message}`))
+    expect(await hf.steps(job.id)).toEqual([])
+    expect(tools.look.execute).not.toHaveBeenCalled()
+  })
+
+  test("runs a model inside a tool of an agent, and retries the tool if that model's stream fails", async () => {
+    const outer = mockModel(usingTools(toolCall('research')))
+    const inner = mockModel((_, call) => (call === 1 ? ['partial'] : ['whole', finish()]))
+    const { hf, job } = await startAgent(async (ctx) => {
+      const research = { inputSchema, execute: () => ai.streamText(settings(ctx, inner)).text }
+      const { prompt, ...options } = settings(ctx, outer, { research })
+      return (await new ai.ToolLoopAgent(options).stream({ prompt })).text
+    })
+    expect(await job.result()).toBe('All done.')
+    expect(promptsOf(outer)).toEqual([expect.any(String), expect.stringContaining('whole')])
+    expect(await hf.steps(job.id)).toHaveLength(3)
+  })
+
+  test('rejects durable tools with a model that is not durable', async () => {
+    const model = mockModel(usingTools(toolCall('look')))
+    const { failure } = await startAgent(
+      (ctx) => ai.streamText({ ...defaults, model, tools: durableTools(ctx, { look: look() }) }).text,
+    )
+    expect(await failure()).toMatch(/^dlq BAD_STEP.*durableModel/)
+  })
+
+  test('warns of a handler that returns before the model is called', async () => {
+    const { hf, job } = await startAgent(
+      (ctx) =>
+        void ai.streamText(
+          settings(
+            ctx,
+            mockModel(() => [finish()]),
+          ),
+        ),
+    )
+    await job.result()
+    expect(await hf.logs(job.id)).toMatchObject([{ fields: { code: 'MODEL_NOT_CALLED' } }])
+  })
+
+  test('fails a handler that returns in the middle of a stream', async () => {
+    const returned = gate()
+    const model = mockModel(() => ['first', () => returned.passed, finish()])
+    const { failure } = await startAgent((ctx) =>
+      ai
+        .streamText(settings(ctx, model))
+        .textStream.getReader()
+        .read()
+        .then(() => returned.open()),
+    )
+    expect(await failure()).toMatch(/^dlq BAD_STEP.*Await the result/)
+  })
+})
+
+const [{ ai, mockModel, defaults }] = SDKS
+
+test('an existing agent becomes durable with four changed lines and one that registers it', async () => {
+  const linesOf = (name: string) => readFileSync(new URL(`./${name}-agent.mjs`, import.meta.url), 'utf8').split('\n')
+  expect(linesOf('durable').filter((line) => !linesOf('plain').includes(line))).toHaveLength(4)
+  const setUp = () => ({ model: mockModel(usingTools(toolCall('look'))), tools: { look: look() }, prompt: 'Hi' })
+  const [plain, durable] = [setUp(), setUp()]
+  const { job } = await startAgent(async (ctx) => failOnce(ctx, await durableAnswer(durable, ctx)))
+  expect(await job.result()).toBe(await plainAnswer(plain))
+  expect(durable.model.doStreamCalls.map(({ prompt }) => prompt)).toEqual(
+    plain.model.doStreamCalls.map(({ prompt }) => prompt),
+  )
+  expect(durable.tools.look.execute).toHaveBeenCalledOnce()
+})
+
+test('rehearse runs an agent, and reports its failed stream', async () => {
+  const run = (model: ReturnType<typeof mockModel>) =>
+    rehearse(
+      handle(
+        agentJob,
+        (_, ctx) =>
+          ai.streamText({ ...defaults, model: durableModel(ctx, model), tools: durableTools(ctx, { look: look() }) })
+            .text,
+      ),
+      null,
+      { crash: 'everywhere' },
+    )
+  expect((await run(mockModel(usingTools(toolCall('look'))))).output).toBe('All done.')
+  await expect(run(mockModel(() => ['partial']))).rejects.toThrow('truncated')
+})
+
+test.each(['thread', 'process'] as const)('an agent in a %s is retried after a truncated stream', async (isolation) => {
+  const hf = await openStore()
+  await hf.worker({
+    handlers: [inThread(agentJob, new URL('./thread-agent.mjs', import.meta.url), { isolation })],
+    concurrency: 1,
+  })
+  expect(await (await hf.enqueue(agentJob, null)).result()).toBe('tool of attempt 1, answer of attempt 2')
+})
+
+test("rejects the SDK's toolApproval setting by name", async () => {
+  const model = mockModel((options) => (hasToolResult(options) ? [finish()] : [toolCall('look'), finish()]))
+  const { failure } = await startAgent((ctx) => {
+    const tools = durableTools(ctx, { look: look() })
+    return ai.streamText({
+      ...defaults,
+      model: durableModel(ctx, model),
+      tools,
+      toolApproval: { look: 'user-approval' },
+    }).text
+  })
+  expect(await failure()).toMatch(/^dlq BAD_STEP.*toolApproval/)
+})
+
+test.each<[string, (ctx: JobContext) => unknown]>([
+  ['ctx', () => durableModel({} as never, 'x')],
+  ['model', (ctx) => durableModel(ctx, 'openai/gpt-5')],
+  ['name', (ctx) => durableModel(ctx, mockModel(usingTools()), { name: 'x'.repeat(151) })],
+  ['tools', (ctx) => durableTools(ctx, [] as never)],
+  ['options.lok', (ctx) => durableTools(ctx, { look: look() }, { lok: { needsApproval: true } } as never)],
+  [
+    'options.look.needsApproval',
+    (ctx) => durableTools(ctx, { look: { inputSchema } }, { look: { needsApproval: true } }),
+  ],
+])('rejects an invalid %s', async (field, run) => {
+  expect(await (await startAgent(run)).failure()).toContain(`dlq INVALID_ARGUMENT: ${field}:`)
+})
