@@ -35,7 +35,7 @@ import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
 import { setHost } from './job-context.ts'
 import { Journal } from './journal.ts'
 import type { FittedState } from './migration.ts'
-import { aftersOf, invokesOf, kindOf, resolveValue } from './structure.ts'
+import { aftersOf, invokesOf, kindOf, requireConsistentValue, resolveValue } from './structure.ts'
 import { MachineTimers, numberedName } from './timers.ts'
 
 export class MachineRunner {
@@ -193,6 +193,7 @@ export class MachineRunner {
 
   #toMachineActor(actor: AnyActorRef): MachineActor {
     const snapshot: AnyMachineSnapshot = actor.getSnapshot()
+    if (snapshot.status === 'active') requireConsistentValue(snapshot)
     const nodes = activeNodesOf(snapshot).toSorted((left, right) => left.order - right.order)
     const states = nodes.filter(({ parent }) => parent !== undefined).map(({ id }) => id)
     return {

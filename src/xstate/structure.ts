@@ -2,7 +2,7 @@
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, AnyStateNode, StateValue } from 'xstate'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Declaration } from '../entities/machine-state.ts'
-import { isPromiseLogic, spawnedBy } from './internals.ts'
+import { activeNodesOf, isPromiseLogic, spawnedBy } from './internals.ts'
 
 /** `reducer` is a logic without a running part, such as `fromTransition`. */
 export type LogicKind = 'machine' | 'promise' | 'reducer' | 'unsupported'
@@ -39,6 +39,20 @@ export const statesOf = memoize(
 /** Completes a state value with initial states. Higher-order logic is a copy of a machine without this method. */
 export const resolveValue = ({ root }: AnyStateMachine, value: StateValue): AnyMachineSnapshot =>
   root.machine.resolveState({ value, context: {} })
+
+/**
+ * If a state targets the history of its own ancestor, XState can leave a state active without its parent. The state
+ * value may then name other states, in which a restored instance would continue.
+ */
+export function requireConsistentValue(snapshot: AnyMachineSnapshot): void {
+  const nodes = activeNodesOf(snapshot)
+  const orphan = nodes.find(({ parent }) => parent !== undefined && !nodes.includes(parent))
+  if (orphan === undefined) return
+  const restored = activeNodesOf(resolveValue(snapshot.machine, snapshot.value))
+  if (restored.every((node) => nodes.includes(node) || Object.keys(node.states).length > 0)) return
+  const problem = `XState has entered the state '${orphan.id}' without its parent, so the state value ${JSON.stringify(snapshot.value)} is wrong. Target a history state only from outside of its parent`
+  throw new HoldfastError('INVALID_STATE', problem)
+}
 
 /** True if the name was generated from the position of an inline logic, and so changes when its state is renamed. */
 export const isGeneratedName = (src: string): boolean => src.startsWith('xstate.')

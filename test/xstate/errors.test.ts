@@ -115,6 +115,12 @@ describe('an event fails and changes nothing', () => {
     )
   })
 
+  test('if XState reaches a wrong state value through the history of an ancestor', async () => {
+    const regions = { left: { on: { GO: 'last' } }, right: {}, last: { type: 'history' } }
+    const instance = await start(states({ first: { always: 'both' }, both: { type: 'parallel', states: regions } }))
+    await expect(instance.send({ type: 'GO' })).rejects.toEqual(errorWith('INVALID_STATE', 'without its parent'))
+  })
+
   test('if its type is reserved', async () => {
     await expect((await start({})).send({ type: 'xstate.done.actor.charge' })).rejects.toThrow('reserved')
   })

@@ -1,7 +1,7 @@
 /** A real worker on a memory store in virtual time. Its process is killed at each write, and then replaced. */
 import type { Backend } from '#dist/src/backends/backend.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
-import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
+import type { MessageType, Reply, Request, StoredJob } from '#dist/src/backends/protocol/index.js'
 import { openClient } from '#dist/src/client/client.js'
 import type { JobState } from '#dist/src/core/job.js'
 import type { InlineHandler } from '#dist/src/definitions/handler.js'
@@ -17,7 +17,7 @@ export type CrashMode = 'never' | 'before' | 'after'
 const LEASE_MS = 5_000
 const POLL_MS = 1_000
 const ROUNDS_MAX = 200
-const READS = /\.(get|list|states|history|steps|kinds|stats)$/
+const READS = /\.(get|list|states|history|steps|kinds|stats|due)$/
 const JOB_IDS = /\b[0-9A-HJKMNP-TV-Z]{26}\b/g
 const UNFINISHED: readonly JobState[] = ['waiting', 'scheduled', 'queued', 'running', 'retry_wait']
 
@@ -61,11 +61,13 @@ export class CrashingWorker {
       await this.world.run(this.world.time + (this.mode === 'never' ? POLL_MS : 10 * LEASE_MS))
       const job = await this.findJobDueBy(this.clock.now() + horizonMs)
       if (job === undefined) return
-      if (round > ROUNDS_MAX) throw new Error(`the worker never finished this job: ${JSON.stringify(job)}`)
+      if (round < ROUNDS_MAX) continue
+      const { logs } = await this.store.call('job.logs', { queries: [{ id: job.id, after: null, limit: 1 }] })
+      throw new Error(`a job of ${job.type} never finished: ${job.lastFailure?.message ?? logs[0]?.[0]?.text}`)
     }
   }
 
-  private async findJobDueBy(time: number): Promise<object | undefined> {
+  private async findJobDueBy(time: number): Promise<StoredJob | undefined> {
     const query = { queue: null, type: null, states: UNFINISHED, limit: 100_000, cursor: null }
     const { jobs } = await this.store.call('job.list', query)
     return jobs.find(({ state, runAt }) => state === 'running' || runAt <= time)
