@@ -37,6 +37,8 @@ export async function countInstances(source: DataSource, kind: EntityKind): Prom
   scansBySource.set(source, scans.set(key, scan))
   for (const oldest of scans.keys()) if (scans.size > KINDS_MAX) scans.delete(oldest)
   const { current, lastComplete } = (await scan.latest()).value
+  // A viewer is waiting for the first result, so only later scans pause between their steps.
+  if (lastComplete === null) scan.invalidate()
   return lastComplete ?? current
 }
 

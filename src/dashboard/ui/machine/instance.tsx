@@ -154,7 +154,10 @@ function eventNamer({ chart }: MachineInstance): (type: string) => string {
     .flatMap((state) => state.transitions)
   const labels = new Map(transitions.map((each) => [each.on, eventLabel(each)]))
   labels.set('', 'always').set('xstate.init', 'started').set('$idle', 'delete when idle')
-  return (type) => labels.get(type) ?? type
+  return (on) => {
+    const delay = /^xstate\.after\.(\d+)\./.exec(on)?.[1]
+    return labels.get(on) ?? eventLabel({ on, targets: [], ...(delay && { delay: Number(delay) }) })
+  }
 }
 
 const JobName = ({ id, name }: { id: string; name: string }) => (
