@@ -99,7 +99,7 @@ class MachineHandler {
     return { isHandled, value: state.snapshot.value, status: state.snapshot.status }
   }
 
-  /** Returns null if a deployment has removed the invocation. The runner ignores the result of a missing actor. */
+  /** Returns null if this machine lacks the invocation. A runner whose machine has it then starts a new task. */
   async #runTask(
     stored: MachineState,
     context: JobContext<unknown>,

@@ -43,6 +43,7 @@ export async function runInvocation(actor: AnyActorRef, run: InvocationRun): Pro
   const relayJob = messageJob(definition, tree.root.id, MACHINE_MESSAGES.relay)
   let relayed: Promise<unknown> = Promise.resolve()
   divertEvents(actor, (_, receiver, event) => {
+    if (context.signal.aborted) return
     const [source, target] = [tree.numberOf(actor), tree.numberOf(receiver)]
     const message: RelayedEvent = { startedBy, source, target, event: values.mark(event) }
     relayed = relayed.then(() => context.enqueue(relayJob, message))
@@ -52,6 +53,8 @@ export async function runInvocation(actor: AnyActorRef, run: InvocationRun): Pro
   let outcome: PromiseOutcome
   try {
     outcome = { isRejected: false, data: values.mark(await callPromise(actor, context.signal)) }
+    // XState ignores the result of an aborted promise, so a promise may answer a shutdown with a partial result.
+    context.signal.throwIfAborted()
   } catch (error) {
     if (isInterruption(error, context)) throw error
     outcome = { isRejected: true, data: values.mark(error) }

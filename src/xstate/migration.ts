@@ -39,6 +39,8 @@ export interface Addition extends Declaration {
 export interface FittedState {
   readonly state: MachineState
   readonly additions: readonly Addition[]
+  /** The pending timers and running invocations that the machine no longer declares. */
+  readonly removals: readonly Declaration[]
   /** The numbers of the machines that have a newly active state with an `always` transition. */
   readonly movedActors: readonly number[]
 }
@@ -145,6 +147,7 @@ class Fitting {
   #timers: readonly MachineTimer[]
   #lastNumber: number
   readonly #additions: Addition[] = []
+  readonly #removals: Declaration[] = []
   readonly #movedActors: number[] = []
 
   constructor(
@@ -159,7 +162,7 @@ class Fitting {
     const snapshot = this.#fitMachine(this.definition.machine, root, ROOT_ACTOR)
     const timers = this.#timers.toSorted((left, right) => left.dueAt - right.dueAt)
     const state = { ...this.stored, snapshot, timers, lastNumber: this.#lastNumber }
-    return { state, additions: this.#additions, movedActors: this.#movedActors }
+    return { state, additions: this.#additions, removals: this.#removals, movedActors: this.#movedActors }
   }
 
   #fitMachine(machine: AnyStateMachine, snapshot: StoredSnapshot, actor: number): StoredSnapshot {
@@ -207,7 +210,10 @@ class Fitting {
       const declaration = timer.source === actor ? stored.find(({ id }) => id === timer.id) : undefined
       if (declaration === undefined) return timer
       const successor = successors.get(declaration)
-      if (successor === undefined) return []
+      if (successor === undefined) {
+        this.#removals.push(declaration)
+        return []
+      }
       const { id } = successor
       const shift = Math.ceil(delayChange(declaration, successor)) || 0
       // A new name makes the entity replace its timer.
@@ -235,6 +241,7 @@ class Fitting {
       const declaration = stored.find((each) => each.id === id)
       if (declaration === undefined) return [[id, child]]
       const successor = successors.get(declaration)
+      if (successor === undefined && child.snapshot.status === 'active') this.#removals.push(declaration)
       return successor === undefined ? [] : [[successor.id, continueChild(child, declaration, successor, comparison)]]
     })
     for (const each of added)

@@ -9,6 +9,7 @@ import { toFailure } from '../core/failure.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import type { Delivery, TaskResult } from '../entities/exchange.ts'
 import {
+  type Declaration,
   type Invocation,
   MACHINE_MESSAGES,
   type MachineActor,
@@ -44,6 +45,8 @@ export class MachineRunner {
   #journal: Journal
   #stored: MachineState | null = null
   readonly #asyncActions: Promise<PromiseSettledResult<unknown>[]>[] = []
+  /** A promise that was not called, because its task ran on a worker whose machine does not invoke it. */
+  #skipped: AnyActorRef | null = null
   /** The rejection of a promise that this message has delivered. */
   #rejection: { readonly error: unknown } | null = null
   /** An error that the machine's own code has thrown, and that no `onError` has handled. */
@@ -71,11 +74,12 @@ export class MachineRunner {
   }
 
   /** Throws ENTITY_MISMATCH. */
-  resume({ state, additions, movedActors }: FittedState): void {
+  resume({ state, additions, movedActors, removals }: FittedState): void {
     const { tree, timers } = this
     this.#stored = state
     this.#journal = new Journal(this.delivery.now, state)
     tree.restore(state)
+    if (state.version === this.definition.version) for (const removal of removals) this.#warnOfRemoval(removal)
     // A deployment may have removed the actor that set a timer.
     timers.pending = state.timers.filter(({ source }) => tree.find(source)?.getSnapshot().status === 'active')
     // A starting child reports its snapshot to its parent, which has already seen it.
@@ -107,6 +111,10 @@ export class MachineRunner {
   settle(result: TaskResult): void {
     const actor = this.#findRunning(this.#stored?.invocations.find(({ name }) => name === result.task)?.actor)
     if (actor === undefined) return
+    if ('value' in result && result.value === null) {
+      this.#skipped = actor
+      return
+    }
     const { values } = this.tree
     const { isRejected, data } =
       'failure' in result
@@ -145,6 +153,14 @@ export class MachineRunner {
       lastNumber: tree.lastNumber,
       ...this.#journal.entries(),
     }
+  }
+
+  /** Without a new version, a worker cannot tell a removal from an addition that only newer workers have. */
+  #warnOfRemoval({ id, state }: Declaration): void {
+    this.context.log.warn(
+      { code: 'MACHINE_CHANGED', key: this.delivery.key },
+      `cancelled '${id}', because the state '${state}' does not have it on this worker. If this worker is outdated, send the instance any event after the deployment. Raise the version when you change a machine`,
+    )
   }
 
   #findRunning(number: number | undefined): AnyActorRef | undefined {
@@ -211,6 +227,9 @@ export class MachineRunner {
 
   #toInvocation(promise: AnyActorRef): Invocation {
     const [actor, src] = [this.tree.numberOf(promise), this.tree.sourceOf(promise)]
+    // A new name makes the entity start another task.
+    if (promise === this.#skipped)
+      return { name: numberedName(++this.tree.lastNumber, src), startedAt: this.delivery.now, actor, src }
     const stored = this.#stored?.invocations.find((each) => each.actor === actor)
     return { name: numberedName(actor, src), startedAt: this.delivery.now, ...stored, actor, src }
   }

@@ -98,6 +98,7 @@ export class EntityCall extends HandlerCall {
         'this worker has one slot, so it handles no event or timer while a promise runs. Set concurrency to at least 2',
       )
     if (!(await entities.taskSlots.acquire(owner))) return this.#snooze(entities.nextDelay())
+    void entities.taskLimits.check(owner.job, entities.taskSlots.jobs, warnOnce)
     // Messages run beside a task, so the record may have changed since the claim.
     await this.#load(entities.read(owner.job) ?? read)
   }

@@ -8,6 +8,7 @@ import type { ActorServices } from '../kernel/backend-actor.ts'
 import { batched } from '../kernel/merger.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { Commit, PrepareMessage } from './commit.ts'
+import { TaskLimitCheck } from './task-limit-check.ts'
 import { TaskSlots } from './task-slots.ts'
 
 /** A state can be as large as a payload. */
@@ -56,6 +57,7 @@ export interface RecordRead extends Pick<ReadBatch, 'records'> {
 
 export class EntityService {
   readonly taskSlots: TaskSlots
+  readonly taskLimits: TaskLimitCheck
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
@@ -71,6 +73,7 @@ export class EntityService {
   ) {
     this.#services = services
     this.taskSlots = new TaskSlots(services, services.concurrency)
+    this.taskLimits = new TaskLimitCheck(services)
   }
 
   async #readRecords(queries: readonly EntityAddress[]): Promise<Records> {

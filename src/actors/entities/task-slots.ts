@@ -2,6 +2,7 @@
  * Keeps one slot of a worker free of tasks. Otherwise long promises could take every slot, and the events and timeouts
  * that would cancel them could not run. A claim cannot tell tasks from messages, so a surplus task is postponed.
  */
+import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { delay } from '../../core/clock.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 
@@ -10,6 +11,7 @@ const STALLED_AFTER_MS = 500
 const CHECK_INTERVAL_MS = 5
 
 interface Attempt {
+  readonly job: ClaimedJob
   readonly isOver: boolean
 }
 
@@ -26,6 +28,10 @@ export class TaskSlots {
   /** True if the worker has a single slot, which tasks and messages must share. */
   get isShared(): boolean {
     return this.concurrency() === 1
+  }
+
+  get jobs(): readonly ClaimedJob[] {
+    return this.#attempts.map(({ job }) => job)
   }
 
   /** Resolves to false if the task must be postponed. The slot is free again when the attempt is over. */

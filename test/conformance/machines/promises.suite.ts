@@ -1,9 +1,10 @@
 /** Tests the tasks that run the promises of a machine. */
+import { once } from 'node:events'
 import { defineJob, type HookInput, handle, inThread, PermanentError, retry, Snooze } from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { defineMachine, durableActor, fromJob, handleMachine } from 'holdfast/xstate'
 import { describe, expect, it } from 'vitest'
-import { createMachine, fromPromise, spawnChild } from 'xstate'
+import { type AnyActorRef, createMachine, fromPromise, spawnChild } from 'xstate'
 import { HOUR } from '../../support/deduplication.ts'
 import {
   ERRAND_MODULE,
@@ -21,6 +22,8 @@ import type { SuiteContext } from '../harness.ts'
 
 const OUTPUT = { secret: new Date(0) }
 const snoozing = fromPromise(() => Promise.reject(new Snooze('1d')))
+const bareErrand = createMachine({ initial: 'idle', states: { idle: {}, waiting: {}, working: {} } })
+const withoutWork = (version: number) => handleMachine(defineMachine('errand', bareErrand, { version }))
 
 export function promisesSuite({ harness }: SuiteContext): void {
   describe('a promise', () => {
@@ -63,6 +66,61 @@ export function promisesSuite({ harness }: SuiteContext): void {
       await worker.stop({ deadline: 0 })
       await harness().worker(hf, { handlers: [withWork(async () => 'again')] })
       expect(await logWhenIdle(actor)).toEqual(['again'])
+    })
+
+    it('runs again if it answers a shutdown with an event and a partial result', async () => {
+      const hf = await harness().connect()
+      const started = gate<void>()
+      const partial = fromPromise<string, { parent: AnyActorRef }>(async ({ input, signal }) => {
+        started.open()
+        await once(signal, 'abort')
+        input.parent.send({ type: 'NOTE', note: 'aborted' })
+        return 'partial'
+      })
+      const worker = await harness().worker(hf, { handlers: [withWork(partial)], killGrace: '1m' })
+      const actor = await startErrand(hf, 'report')
+      await started.passed
+      await worker.stop({ deadline: 0 })
+      await harness().worker(hf, { handlers: [withWork(async () => 'whole')] })
+      expect(await logWhenIdle(actor)).toEqual(['whole'])
+    })
+
+    it('starts again if a worker whose machine lacks the invoke has skipped it', async () => {
+      const hf = await harness().connect()
+      const actor = await startErrand(hf, 'resolve')
+      // The delay leaves the result to the last worker.
+      await actor.send({ type: 'NOTE', note: 1 }, { delay: '2d' })
+      for (const handler of [withWork(snoozing), withoutWork(1), ...handlers]) {
+        await hf.runUntilEmpty({ handlers: [handler] })
+        await harness().advance(25 * HOUR)
+      }
+      expect((await actor.getSnapshot())?.context.log).toEqual([1, OUTPUT])
+    })
+
+    it.each([
+      [1, 2],
+      [2, 0],
+    ])('is dropped, like a timer, by another machine of version %i with %i warnings', async (version, count) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ logger })
+      await startErrand(hf, '')
+      const waiting = durableActor(hf, errand, 'waiting')
+      await waiting.start()
+      await waiting.send({ type: 'WAIT' })
+      await hf.runUntilEmpty({ handlers: [withWork(snoozing)] })
+      await harness().advance(25 * HOUR)
+      await hf.runUntilEmpty({ handlers: [withoutWork(version)] })
+      expect(withCode('MACHINE_CHANGED')).toHaveLength(count)
+    })
+
+    it.each(['maxPerKey', 'maxInFlight'])('causes a warning if it leaves events no room under %s', async (limit) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ logger })
+      await hf.setPolicy('default', { [limit]: 1 })
+      const keyed = defineMachine('errand', errand.machine, { concurrencyKey: (key) => key })
+      await startErrand(hf, 'resolve', 'k', keyed)
+      await hf.runUntilEmpty({ handlers: [handleMachine(keyed)] })
+      expect(await eventually(() => withCode('TASK_BLOCKS_EVENTS')[0], 'the warning')).toMatchObject({ limit })
     })
 
     it('leaves a slot for events while other promises hang', async () => {
