@@ -9,24 +9,33 @@ export interface ChartTransition {
   readonly label?: string
   /** State ids. */
   readonly targets: readonly string[]
+  /** The name of the guard. */
   readonly guard?: string
   /** Set if the transition has neither a target nor an action. It only hides the event from the state's ancestors. */
   readonly isForbidden?: true
 }
 
 export interface ChartState {
+  /** Unique within the machine. */
   readonly id: string
+  /** The name of the state within its parent. */
   readonly key: string
+  /** The type of the state, as in XState. */
   readonly type: 'atomic' | 'compound' | 'parallel' | 'final' | 'history'
+  /** Set on the initial state of its parent. */
   readonly isInitial?: true
+  /** Set on a deep history state. */
   readonly isDeep?: true
   /** The names of the invoked actors. */
   readonly invokes: readonly string[]
+  /** The transitions that start at this state. */
   readonly transitions: readonly ChartTransition[]
+  /** The child states, in document order. */
   readonly states: readonly ChartState[]
 }
 
 export interface ChartMachine {
+  /** The state that contains all others. */
   readonly root: ChartState
   /** The child machines, each with the name of its logic and its index in the chart. */
   readonly children: readonly { readonly src: string; readonly index: number }[]

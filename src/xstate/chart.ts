@@ -59,7 +59,7 @@ function labelOf(node: AnyStateNode, on: string): string | null {
 }
 
 /** `and`, `or` and `not` return functions that list their operands. */
-function guardName(guard: unknown): string {
+export function guardName(guard: unknown): string {
   if (typeof guard === 'string') return guard
   const { type, name, guards } = Object(guard)
   return Array.isArray(guards) ? `${name}(${guards.map(guardName).join(', ')})` : String(type ?? (name || 'guard'))

@@ -2,8 +2,9 @@
 import { join } from 'node:path'
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { createMachine } from 'xstate'
+import { type AnyStateNode, createMachine } from 'xstate'
 import { TRANSITIONS } from '#dist/src/core/job-machine.js'
+import { MARKUP, order, tangle } from '../support/chart-machines.mjs'
 import { runInProcess, temporaryFolder } from '../support/cli.ts'
 import { silent } from '../support/silent.ts'
 
@@ -58,5 +59,70 @@ describe('machine', () => {
     const { code, stderr } = await runInProcess(['machine', '--format', 'png'])
     expect(code).toBe(2)
     expect(stderr).toContain('mermaid, svg, xstate; got png')
+  })
+})
+
+describe('machine --module', () => {
+  const MODULE = ['--module', 'test/support/chart-machines.mjs']
+  const exported = (name: string, format: string) => printed(...MODULE, '--export', name, '--format', format)
+  const structureOf = (node: AnyStateNode): object => ({
+    ...{ id: node.id, type: node.type, history: node.history, initial: node.config.initial },
+    invokes: node.invoke.map(({ id, src }) => [id, src]),
+    transitions: [...node.transitions.values(), node.always ?? []]
+      .flat()
+      .map(({ eventType, target, guard, actions }) => [eventType, target?.map(({ id }) => id), !guard, actions.length]),
+    states: Object.values(node.states).map(structureOf),
+  })
+
+  it.each([order, tangle])(
+    '--format xstate has the structure of $name, without its context',
+    async ({ name, machine }) => {
+      const text = await exported(name, 'xstate')
+      expect(structureOf(createMachine(JSON.parse(text)).root)).toEqual(structureOf(machine.root))
+      expect(text).not.toContain('private-name')
+    },
+  )
+
+  it('prints nested and parallel states as Mermaid, and finds the only machine of a module', async () => {
+    const text = await printed('--module', 'examples/order-machine/order.mjs')
+    expect(text).toContain(`
+  state "preparing" as s3 {
+    state "parcel" as s4 {
+      state "packing" as s5
+      [*] --> s5
+      state "packed" as s6
+      s6 --> [*]
+    }
+    --
+    state "invoice" as s7 {`)
+    expect(text).toContain('\n  s5 --> s6: PACK\n')
+  })
+
+  it.each([
+    ['mermaid', '"last (deep history)"', '#60;img src'],
+    ['svg', '>H* last</text>', '&#60;img src'],
+  ])('--format %s shows history states and guards, and escapes names', async (format, history, escaped) => {
+    const text = await exported('tangle', format)
+    for (const part of [history, escaped, '[not(isLocked)]']) expect(text).toContain(part)
+    expect(text).not.toContain(MARKUP.slice(0, 4))
+  })
+
+  it('gives Mermaid a visible start for a transition from a state to its descendant', async () => {
+    expect(await exported('tangle', 'mermaid')).toMatch(/"\(all of editing\)" as s1_all\n.*s1_all --> s2: RESTART/s)
+  })
+
+  it('accepts the handler of a machine', async () => {
+    expect(await exported('default', 'svg')).toBe(await exported('order', 'svg'))
+  })
+
+  it.each([
+    [MODULE, /--export: expected one of .*tangle.*; got nothing/],
+    [[...MODULE, '--export', 'MARKUP'], /got MARKUP/],
+    [[...MODULE, 'some-id'], /either a job ID or --module/],
+    [['--export', 'order'], /--export needs --module/],
+    [['--module', 'examples/order-machine/services.mjs'], /expected an export from createMachine/],
+    [['--module', 'absent.mjs'], /does not exist/],
+  ])('rejects %j', async (args, message) => {
+    expect(await runInProcess(['machine', ...args])).toMatchObject({ code: 2, stderr: expect.stringMatching(message) })
   })
 })

@@ -1,4 +1,4 @@
-/** `holdfast machine` exports the job state machine, optionally with the path of one job highlighted. */
+/** `holdfast machine` exports the job state machine, optionally with the path of one job, or a user's XState machine. */
 import { transitionsOf } from '../../dashboard/server/jobs/job-path.ts'
 import {
   DIAGRAM,
@@ -11,6 +11,7 @@ import {
 import { JOB_STATES, type JobState, jobMachine } from '../../index.ts'
 import { type Command, type CommandContext, withJob } from '../command.ts'
 import { textFlag, UsageError } from '../input/arguments.ts'
+import { invalidModule, loadModule } from '../input/user-module.ts'
 
 type Transitions = ReturnType<typeof transitionsOf>
 
@@ -99,9 +100,13 @@ const FORMATS = Object.keys(MACHINE_FORMATS) as MachineFormat[]
 
 export const machineCommand: Command = {
   name: 'machine',
-  usage: 'machine [ID] [--format mermaid|svg|xstate]',
-  summary: 'export the job state diagram; with an ID, highlight the path of that job',
-  options: { format: { type: 'string', meaning: `${FORMATS.join(', ')}; default mermaid` } },
+  usage: 'machine [ID | --module PATH] [--format mermaid|svg|xstate]',
+  summary: 'export the job state diagram, with the path of one job, or your own XState machine',
+  options: {
+    format: { type: 'string', meaning: `${FORMATS.join(', ')}; default mermaid` },
+    module: { type: 'string', meaning: 'a module that exports an XState machine or its definition' },
+    export: { type: 'string', meaning: 'the name of the export, if the module has several machines' },
+  },
   words: [0, 1],
   wordFlag: 'id',
   async run(context) {
@@ -109,12 +114,26 @@ export const machineCommand: Command = {
     const requested = textFlag(flags, 'format')?.trim().toLowerCase() ?? 'mermaid'
     const format = FORMATS.find((name) => name === requested)
     if (format === undefined) throw new UsageError(`--format: expected one of ${FORMATS.join(', ')}; got ${requested}`)
+    const [path, name] = [textFlag(flags, 'module'), textFlag(flags, 'export')]
+    if (path === undefined && name !== undefined) throw new UsageError('--export needs --module PATH')
+    if (path !== undefined && words.length > 0) throw new UsageError('pass either a job ID or --module, not both')
     const transitions = words.length === 0 ? [] : await loadTransitions(context)
-    const text = MACHINE_FORMATS[format](transitions)
+    const text = path === undefined ? MACHINE_FORMATS[format](transitions) : await exportModule(path, name, format)
     output.result({ format, text, way: transitions }, () => {
       for (const line of text.split('\n')) output.line(line)
     })
   },
+}
+
+async function exportModule(path: string, name: string | undefined, format: MachineFormat): Promise<string> {
+  const { EXPORTERS, machinesOf } = await import('../../xstate/export/formats.ts')
+  const machines = machinesOf(await loadModule(path))
+  if (machines.size === 0) throw invalidModule(path, 'expected an export from createMachine() or defineMachine()')
+  const [machine, ...others] = name === undefined ? machines.values() : [machines.get(name)]
+  // A machine, its definition and its handler share one config.
+  if (machine === undefined || others.some((other) => other?.config !== machine.config))
+    throw new UsageError(`--export: expected one of ${[...machines.keys()].join(', ')}; got ${name ?? 'nothing'}`)
+  return EXPORTERS[format](machine)
 }
 
 const loadTransitions = (context: CommandContext): Promise<Transitions> =>
