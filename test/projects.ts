@@ -23,7 +23,7 @@ const CORE_STORES = ['sqlite', 'postgres', 'redis']
 const SLOW = [
   /^test\/(bundle|chaos|importer|lua|package|postgres|redis|servers|sqlite|support|transactional)\//,
   /^test\/dashboard\/.*(page|operation)\.test\.ts$/,
-  /^test\/cli\/(ai-pipeline|demo-kill)\.test\.ts$/,
+  /^test\/cli\/(ai-pipeline|demo-kill|order-machine)\.test\.ts$/,
   /^test\/released\/rolling-deploy\.test\.ts$/,
   /^test\/operations\//,
 ]

@@ -13,6 +13,16 @@ export function installExamples(project: string): void {
   mkdirSync(join(modules, 'holdfast'), { recursive: true })
   cpSync(join(ROOT, 'package.json'), join(modules, 'holdfast/package.json'))
   symlinkSync(dirname(dirname(dirname(MAIN))), join(modules, 'holdfast/dist'))
-  for (const name of ['better-sqlite3', '@statelyai', 'ai', '@ai-sdk', 'esbuild', 'react', 'react-dom', 'zod'])
+  for (const name of [
+    'better-sqlite3',
+    '@statelyai',
+    'xstate',
+    'ai',
+    '@ai-sdk',
+    'esbuild',
+    'react',
+    'react-dom',
+    'zod',
+  ])
     symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
 }
