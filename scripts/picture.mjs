@@ -1,4 +1,5 @@
 // Takes the dashboard screenshots for README.md and docs/guides/dashboard.md, in both themes: node scripts/picture.mjs
+// Pass names, such as `machine`, to take only those pictures.
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -8,17 +9,24 @@ import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
 import { toNodeHandler } from '../dist/src/adapters/node.js'
 import { connect } from '../dist/src/index.js'
+import { durableActor, handleMachine } from '../dist/src/xstate/index.js'
+import { order } from '../examples/order-machine/order.mjs'
 import { openShop } from './picture-shop.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const BYTES_MAX = 75_000
 const WINDOW = { viewport: { width: 1120, height: 580 }, deviceScaleFactor: 1.5, reducedMotion: 'reduce' }
+const SCENES = {
+  demo: openDemo,
+  dashboard: async () => ({ ...(await openShop()), path: '/', readySelector: '.chart canvas' }),
+  machine: openOrder,
+}
 
 const { module: support } = await runnerImport(`${root}test/support/chromium.ts`, { logLevel: 'error' })
 const browser = await support.launchChromium()
 try {
-  await takePictures('demo', await openDemo())
-  await takePictures('dashboard', { ...(await openShop()), path: '/', readySelector: '.chart canvas' })
+  for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(SCENES))
+    await takePictures(name, await SCENES[name]())
 } finally {
   await browser.close()
 }
@@ -38,18 +46,39 @@ async function openDemo() {
   }
 }
 
-async function takePictures(name, scene) {
+/** Returns the page of an order of the example. No worker renders its invoice, so the order stays in that state. */
+async function openOrder() {
+  const hf = await connect('memory:')
+  await hf.worker({ handlers: [handleMachine(order)] })
+  const actor = durableActor(hf, order, 'order-17')
+  await actor.start({ number: '17', total: 48, payBy: Date.now() + 3_600_000 })
+  await actor.send({ type: 'PAY', card: 'valid' })
+  await actor.waitFor((snapshot) => snapshot.matches('preparing'))
+  await (await actor.send({ type: 'PACK' })).result()
+  return {
+    path: '/entities/default/order/entity?key=order-17',
+    readySelector: '.statechart',
+    window: { viewport: { width: 1200, height: 1150 }, deviceScaleFactor: 1 },
+    cropSelector: '.machine',
+    bytesMax: 50_000,
+    dashboard: hf.dashboard({ authorize: () => 'act' }),
+    close: () => hf.close({ deadline: '1s' }),
+  }
+}
+
+async function takePictures(name, { bytesMax = BYTES_MAX, ...scene }) {
   const server = createServer(toNodeHandler(scene.dashboard))
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
   try {
-    const page = await browser.newPage(WINDOW)
+    const page = await browser.newPage({ ...WINDOW, ...scene.window })
     await page.goto(`http://127.0.0.1:${server.address().port}${scene.path}`)
     await page.locator(scene.readySelector).first().waitFor()
     for (const colorScheme of ['light', 'dark']) {
       await page.emulateMedia({ colorScheme })
-      const packed = await toWebp(await page.screenshot())
-      if (packed.length > BYTES_MAX)
-        throw new Error(`the ${colorScheme} picture has ${packed.length} bytes; the limit is ${BYTES_MAX}`)
+      const area = scene.cropSelector === undefined ? page : page.locator(scene.cropSelector)
+      const packed = await toWebp(await area.screenshot())
+      if (packed.length > bytesMax)
+        throw new Error(`the ${colorScheme} picture has ${packed.length} bytes; the limit is ${bytesMax}`)
       writeFileSync(`${root}docs/images/${name}-${colorScheme}.webp`, packed)
     }
   } finally {

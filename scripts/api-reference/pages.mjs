@@ -50,6 +50,7 @@ const PAGES = [
     /^(client\/deduplication\/|definitions\/deduplication)/,
   ],
   ['entities', 'Entities', 'A stored state per key', /^((client\/)?entities\/|definitions\/entity)/],
+  ['machines', 'Machines', 'Durable XState machines with `holdfast/xstate`', /^(xstate\/|entities\/machine)/],
   ['topics', 'Topics', 'Jobs that run in order by key', /^(client\/topics\/|definitions\/topic)/],
   [
     'streams',

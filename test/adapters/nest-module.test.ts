@@ -36,7 +36,9 @@ import {
   JobHandler,
 } from 'holdfast/nest'
 import { rehearse } from 'holdfast/testing'
+import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { createMachine, fromPromise } from 'xstate'
 import { codeOf, eventually, gate, rejection, within } from '../support/event.ts'
 
 const double = defineJob<number, number>('double', { retry: retry.none() })
@@ -473,4 +475,21 @@ describe('entities', () => {
   ])('rejects conflicting methods with %s', async (code, other) => {
     expect(await codeOf(start({ imports: [forRoot()], providers: [provider('add'), other] }))).toBe(code)
   })
+})
+
+it('runs a machine whose actor uses an injected provider', async () => {
+  const onDone = { target: 'right', guard: ({ event }: { event: { output: unknown } }) => event.output === 42 }
+  const states = { asking: { invoke: { src: 'ask', onDone } }, right: {} }
+  const quiz = defineMachine('quiz', createMachine({ initial: 'asking', states }))
+  const root = HoldfastModule.forRootAsync({
+    imports: [createModule({ providers: [Doubler], exports: [Doubler] })],
+    inject: [Doubler],
+    useFactory: (doubler: Doubler) => ({
+      url: 'memory:',
+      handlers: [handleMachine(quiz, { actors: { ask: fromPromise(async () => doubler.run(21)) } })],
+    }),
+  })
+  const actor = durableActor((await start({ imports: [root] })).hf, quiz, 'k')
+  await actor.start()
+  expect((await actor.waitFor(({ value }) => value !== 'asking')).value).toBe('right')
 })

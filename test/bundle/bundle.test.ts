@@ -45,6 +45,10 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
     60_000,
   )
 
+  it('runs an XState machine, minified', async () => {
+    expect(await runBundle(app, { JOBS: 'machine', STORE: 'memory:' })).toEqual({ value: 'finished' })
+  })
+
   it('contains no path of the build machine', () => {
     for (const file of readdirSync(join(home, format))) {
       const text = readFileSync(join(home, format, file), 'utf8')

@@ -32,6 +32,7 @@ export function makeProject(folder: string): string {
   mkdirSync(join(modules, 'holdfast'), { recursive: true })
   cpSync(join(ROOT, 'package.json'), join(modules, 'holdfast/package.json'))
   symlinkSync(DIST, join(modules, 'holdfast/dist'))
+  symlinkSync(join(ROOT, 'node_modules/xstate'), join(modules, 'xstate'))
   cpSync(APP, join(folder, 'src'), { recursive: true })
   return folder
 }

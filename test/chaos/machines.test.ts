@@ -10,6 +10,7 @@ import { CHAOS_STORES } from './stores.ts'
 const ORDER_MODULE = new URL('../support/handlers/machines/crashing-order.mjs', import.meta.url)
 const order: MachineDefinition = (await import(ORDER_MODULE.href)).order
 
+// Guarantees: Y7
 it.concurrent.for(Object.entries(CHAOS_STORES))(
   'an order on %s survives SIGKILL during a promise, during after and inside a child machine',
   { timeout: 180_000 },

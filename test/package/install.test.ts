@@ -166,6 +166,29 @@ describe.each(NODES)('installed by %s', (node) => {
     }
   }, 90_000)
 
+  it('infers the types of an XState machine and runs it, in both module formats', async () => {
+    const source = `import { connect } from 'holdfast'
+      import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
+      import { setup } from 'xstate'
+      const types = { events: {} as { type: 'OPEN' } }
+      const door = defineMachine('door', setup({ types }).createMachine({ initial: 'shut', states: { shut: {} } }))
+      void connect('memory:').then(async (hf) => {
+        const actor = durableActor(hf, door, 'front')
+        await actor.start()
+        // @ts-expect-error
+        await actor.send({ type: 'KICK' })
+        await hf.runUntilEmpty({ handlers: [handleMachine(door)] })
+        console.log((await actor.getSnapshot())?.value)
+        await hf.close()
+      })`
+    for (const file of ['door.cts', 'door.mts']) writeFileSync(join(project, file), source)
+    const flags = '--strict --skipLibCheck --target es2022 --types node --module nodenext'.split(' ')
+    const options = { cwd: project, env: environment(node) }
+    const compiled = await run(node, [OWN_COMPILER, ...flags, 'door.cts', 'door.mts'], options).catch((error) => error)
+    expect(compiled.stdout).toBe('')
+    for (const file of ['door.cjs', 'door.mjs']) expect((await run(node, [file], options)).stdout).toBe('shut\n')
+  }, 90_000)
+
   it('has its types and runs in a CommonJS project', async () => {
     const source = [
       `import { connect, type Holdfast, HoldfastError } from 'holdfast'`,

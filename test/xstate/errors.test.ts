@@ -55,6 +55,7 @@ describe('definitions', () => {
   })
 })
 
+// Guarantees: Y9
 describe('an event fails and changes nothing', () => {
   const cycle: Record<string, unknown> = {}
   cycle.self = cycle

@@ -2,7 +2,9 @@
  * The application to bundle. It runs a job inline, in a thread and in a process on the store in STORE, and prints the
  * outputs or the error as one JSON line. JOBS selects the jobs; if it is empty, the application only enqueues.
  */
-import { connect, defineJob, handle, inThread, isHoldfastError, VERSION } from 'holdfast'
+import { connect, defineJob, type Holdfast, handle, inThread, isHoldfastError, VERSION } from 'holdfast'
+import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
+import { createMachine, fromPromise } from 'xstate'
 
 const { STORE = '', HANDLER = '', JOBS = 'inline' } = process.env
 const contracts = {
@@ -25,10 +27,28 @@ function handlerOf(kind: keyof typeof contracts) {
   return inThread(contracts[kind], new URL(HANDLER, import.meta.url), { isolation: kind })
 }
 
+async function runMachine(hf: Holdfast): Promise<object> {
+  const machine = createMachine({
+    initial: 'waiting',
+    states: {
+      waiting: { after: { 1: 'working' } },
+      working: { invoke: { src: fromPromise(async () => 1), onDone: 'finished' } },
+      finished: {},
+    },
+  })
+  const definition = defineMachine('machine', machine)
+  await hf.worker({ handlers: [handleMachine(definition)] })
+  const actor = durableActor(hf, definition, 'key')
+  await actor.start()
+  const { value } = await actor.waitFor((snapshot) => snapshot.matches('finished'), { timeout: '30s' })
+  return { value }
+}
+
 async function work(): Promise<object> {
   const kinds = JOBS.split(',').filter(isKind)
   const hf = await connect(STORE, { namespace: `bundle-${process.pid}` })
   try {
+    if (JOBS === 'machine') return await runMachine(hf)
     if (kinds.length === 0) return { state: (await hf.enqueue(contracts.inline, 41)).state }
     const worker = await hf.worker({ handlers: kinds.map(handlerOf) })
     const outputs: unknown[] = []

@@ -43,6 +43,7 @@ export function promisesSuite({ harness }: SuiteContext): void {
       expect(await logWhenIdle(actor)).toEqual([OUTPUT, ...failures, 1, 2, 3, 'reported'])
     })
 
+    // Guarantees: Y8
     it('has its late result ignored, even if its state was entered again', async () => {
       const hf = await harness().connect()
       const first = gate<string>()

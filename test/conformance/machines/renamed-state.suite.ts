@@ -33,6 +33,7 @@ const migrate: NonNullable<MachineOptions['migrate']> = (snapshot) =>
   snapshot.value === 'paying' ? { ...snapshot, value: 'charging' } : snapshot
 
 export function renamedStateSuite({ harness }: SuiteContext): void {
+  // Guarantees: Y10
   it.each(['at once', 'later'])('continues every instance when migrate is deployed %s', async (when) => {
     const { logger, withCode } = captureWarnings()
     const hf = await harness().connect({ logger })

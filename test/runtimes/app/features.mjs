@@ -9,6 +9,8 @@ import { createRequire } from 'node:module'
 import { connect, defineJob, handle, handleBatch, inThread, isHoldfastError, retry } from 'holdfast'
 import { dashboard } from 'holdfast/node'
 import { rehearse } from 'holdfast/testing'
+import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
+import { createMachine, fromPromise } from 'xstate'
 
 const HANDLER = new URL('./handler.mjs', import.meta.url)
 const CLI = 'node_modules/holdfast/dist/src/cli/main.js'
@@ -111,6 +113,21 @@ const FEATURES = {
     const values = []
     for await (const { value } of hf.watch((await hf.enqueue(job, 'token')).id)) values.push(value)
     assert.deepEqual(values, ['token'])
+  },
+  async machines(hf) {
+    const machine = createMachine({
+      initial: 'waiting',
+      states: {
+        waiting: { after: { 1: 'working' } },
+        working: { invoke: { src: fromPromise(async () => 1), onDone: 'finished' } },
+        finished: {},
+      },
+    })
+    const definition = defineMachine('machine', machine)
+    await hf.worker({ handlers: [handleMachine(definition)] })
+    const actor = durableActor(hf, definition, 'key')
+    await actor.start()
+    await actor.waitFor((snapshot) => snapshot.matches('finished'), { timeout: '30s' })
   },
   async schedules(hf) {
     await hf.schedule('tick', job, null, { cron: '* * * * * *', timeZone: 'Europe/Berlin' })

@@ -102,6 +102,7 @@ const atLeast = (minimum: number, events: readonly string[]): Record<string, num
 beforeEach(() => void vi.spyOn(console, 'warn').mockReturnValue())
 afterEach(() => void vi.restoreAllMocks())
 
+// Guarantees: Y11
 test('generated machines have the same snapshots as in XState', TIMEOUT, async () => {
   expectReached(await compare(seeds(200), 'never'), { ...atLeast(20, FEATURES), ...atLeast(3, RARE_FEATURES) })
 })

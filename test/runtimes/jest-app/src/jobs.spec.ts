@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, HoldfastError, handle, inThread, retry } from 'holdfast'
 import { dashboard } from 'holdfast/nest'
 import { rehearse } from 'holdfast/testing'
+import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
+import { createMachine, fromPromise } from 'xstate'
 
 const HANDLER = join(__dirname, '../handler.mjs')
 const VALUE = {
@@ -105,6 +107,24 @@ it('rehearses a handler with crashes', async () => {
     return ctx.step('echo', () => input)
   })
   expect((await rehearse(handler, VALUE, { crash: 'everywhere' })).output).toStrictEqual(VALUE)
+})
+
+it('runs an XState machine', async () => {
+  const hf = await connect('memory:')
+  const machine = createMachine({
+    initial: 'waiting',
+    states: {
+      waiting: { after: { 1: 'working' } },
+      working: { invoke: { src: fromPromise(async () => 1), onDone: 'finished' } },
+      finished: {},
+    },
+  })
+  const definition = defineMachine('machine', machine)
+  await hf.worker({ handlers: [handleMachine(definition)] })
+  const actor = durableActor(hf, definition, 'key')
+  await actor.start()
+  expect((await actor.waitFor((snapshot) => snapshot.matches('finished'), { timeout: '30s' })).value).toBe('finished')
+  await hf.close()
 })
 
 it('loads the modules that are imported on demand', async () => {
