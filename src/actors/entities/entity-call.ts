@@ -271,7 +271,8 @@ export class EntityCall extends HandlerCall {
 
   #warn(code: string, text: string): void {
     const { env, job } = this.owner
-    env.warn({ code, job_id: job.id, type: job.type, queue: job.queue }, text)
+    const { warn } = code === 'ENTITY_MISMATCH' ? env.entities.mismatchLog : env
+    warn({ code, job_id: job.id, type: job.type, queue: job.queue }, text)
     this.#log('warn', { code }, text)
   }
 

@@ -54,7 +54,7 @@ export function renamedStateSuite({ harness }: SuiteContext): void {
       await deploy(broken)
       const { code, message } = await rejection(durableActor(hf, broken, 0).getSnapshot())
       expect([code, message]).toEqual(['ENTITY_MISMATCH', expect.stringMatching(/no state 'paying'.*migrate/)])
-      expect(withCode('ENTITY_MISMATCH')[0]?.msg).toContain(message)
+      expect(withCode('ENTITY_MISMATCH').map(({ msg }) => msg)).toEqual([expect.stringContaining(message)])
     }
 
     const fixed = defineOrder('charging', charges, { version: 2, migrate })
