@@ -21,7 +21,7 @@ export async function route(request) {
 
   const conversation = hf.entity(chat, id)
   // The oldest unfinished turn blocks the later ones, so that is the turn to resume, approve or stop.
-  const { jobs } = await conversation.messages({ limit: 20 })
+  const jobs = (await conversation.messages({ limit: 20 })).jobs.filter(({ entity }) => entity.message === 'ask')
   const turn = jobs.findLast(({ finishedAt }) => finishedAt === null) ?? jobs[0]
   if (stream) return chatResponse(hf, turn?.id, request)
   if (request.method !== 'POST')
@@ -38,7 +38,7 @@ export async function route(request) {
   return chatResponse(hf, job.id, request, options)
 }
 
-/** The state has only the completed turns. The question of the current turn is the input of its job. */
+/** The state has only the finished turns. The question of the current turn is the input of its job. */
 async function readHistory(conversation, turn) {
   const { messages = [] } = (await conversation.state()) ?? {}
   if (turn === undefined || messages.some(({ id }) => id === turn.id)) return messages

@@ -50,6 +50,12 @@ const toolScopes = new AsyncLocalStorage<CallScope>()
 export class AgentRun implements FailureMonitor {
   readonly tools = new Map<string, Tool>()
   readonly toolCalls = new Map<string, OpenToolCall>()
+  /** The calls of models with `emit: false`. */
+  readonly hiddenToolCalls = new Map<string, OpenToolCall>()
+  /** The digests of the user messages that have an answer in this run. */
+  readonly answeredMessages = new Set<string>()
+  /** The model calls that have started, and that no checkpoint mentions yet. */
+  readonly unrecordedCalls = new Set<string>()
   hasModel = false
   /** The SDK inspects a model as soon as it receives it, and calls it later. */
   modelUse: 'inspected' | 'called' | null = null
@@ -142,7 +148,8 @@ export class AgentRun implements FailureMonitor {
         step,
         `the handler returned while '${step}' was running. Await the result, such as result.text`,
       )
-    const name = [...this.toolCalls.values()].find(({ state }) => state === 'valid')?.toolName
+    const calls = [...this.toolCalls.values(), ...this.hiddenToolCalls.values()]
+    const name = calls.find(({ state }) => state === 'valid')?.toolName
     if (name === undefined) return undefined
     const problem = `the SDK did not run the tool '${name}'. Its toolApproval setting cannot suspend a job; use durableTools(ctx, tools, { ${name}: { needsApproval: true } })`
     return badStep('agent', name, problem)

@@ -84,7 +84,7 @@ function wrapTool(settings: ToolSettings): Tool {
   // The page or the provider runs such a tool.
   if (tool.execute === undefined && job === undefined) return tool
   const setState = ({ toolCallId }: ExecuteOptions, state: OpenToolCall['state']): void => {
-    const call = run.toolCalls.get(toolCallId)
+    const call = run.toolCalls.get(toolCallId) ?? run.hiddenToolCalls.get(toolCallId)
     if (call !== undefined && call.state !== 'started') call.state = state
   }
   return {

@@ -1,5 +1,7 @@
 /** Runs one call of a model as a step, and emits its answer. A failed or truncated answer gets no checkpoint. */
 import { isHoldfastError } from '../core/errors.ts'
+import type { StepInfo } from '../definitions/step.ts'
+import { type ModelCheckpoint, NEW_PROMPT } from '../steps/model-steps.ts'
 import type { AgentRun, CallScope } from './agent-run.ts'
 import { toModelError } from './errors.ts'
 import {
@@ -11,7 +13,7 @@ import {
   type Part,
   partsOf,
 } from './sdk.ts'
-import { digestOf, modelStepName } from './step-names.ts'
+import { digestOf, modelStepName, userMessageDigest } from './step-names.ts'
 import { appendJoined, errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
 
 export interface ModelSettings {
@@ -62,12 +64,30 @@ export class ModelCall {
   async #runStep(step: string, request: string, ask: Ask): Promise<readonly Part[]> {
     const { run, model } = this.#settings
     const digest = digestOf(request, model.provider, model.modelId)
-    const stored = await run.call(step, (ctx) =>
-      ctx.step(step, async ({ signal }) => ({ digest, parts: await this.#collect(ask, signal) })),
-    )
+    const message = userMessageDigest(this.#options.prompt)
+    const answer = async ({
+      signal,
+    }: StepInfo): Promise<ModelCheckpoint & { digest: string; parts: readonly Part[] }> => {
+      run.unrecordedCalls.add(step)
+      const parts = await this.#collect(ask, signal)
+      return { digest, parts, ...this.#recordOtherCalls(step) }
+    }
+    const options = run.answeredMessages.has(message) ? {} : NEW_PROMPT
+    const stored = await run.call(step, (ctx) => ctx.step(step, answer, options))
+    run.answeredMessages.add(message)
     this.#scope.names.verify(step, digest, stored.digest)
     this.#trackToolCalls(stored.parts)
     return stored.parts.map(restoreUrl)
+  }
+
+  /** The worker reads only the checkpoints of unnamed calls. */
+  #recordOtherCalls(step: string): ModelCheckpoint {
+    const { run, name } = this.#settings
+    run.unrecordedCalls.delete(step)
+    if (name !== undefined || run.unrecordedCalls.size === 0) return {}
+    const alongside = [...run.unrecordedCalls]
+    run.unrecordedCalls.clear()
+    return { alongside }
   }
 
   async #collect(ask: Ask, signal: AbortSignal): Promise<readonly Part[]> {
@@ -113,11 +133,15 @@ export class ModelCall {
   }
 
   #trackToolCalls(parts: readonly Part[]): void {
-    const { toolCalls } = this.#settings.run
-    for (const { toolCallId = '' } of this.#toolResults) toolCalls.delete(toolCallId)
+    const { run } = this.#settings
+    const toolCalls = this.#emits ? run.toolCalls : run.hiddenToolCalls
+    for (const { toolCallId = '' } of this.#toolResults) {
+      run.toolCalls.delete(toolCallId)
+      run.hiddenToolCalls.delete(toolCallId)
+    }
     const reason = finishReasonOf(parts.findLast(({ type }) => type === 'finish'))
     // The SDK runs no tool of an answer that was cut off.
-    if (!this.#emits || (reason !== 'tool-calls' && reason !== 'stop')) return
+    if (reason !== 'tool-calls' && reason !== 'stop') return
     for (const { toolCallId = '', toolName = '' } of parts.filter(isLocalToolCall))
       toolCalls.set(toolCallId, { toolName, state: 'announced' })
   }

@@ -26,6 +26,9 @@ export function digestOf(...values: readonly unknown[]): string {
   return hash.digest('hex').slice(0, DIGEST_CHARS)
 }
 
+export const userMessageDigest = (prompt: readonly PromptMessage[]): string =>
+  digestOf(prompt.findLast(({ role }) => role === 'user')?.content)
+
 /** A call is identified by the last user message, or by `name`, and by the tool call that it follows. */
 export function modelStepName(prompt: readonly PromptMessage[], name: string | undefined): string {
   const start = prompt.findLastIndex(({ role }) => role === 'user')

@@ -263,13 +263,63 @@ test.each(['thread', 'process'] as const)('an agent in a %s is retried after a t
   expect(await (await hf.enqueue(agentJob, null)).result()).toBe('tool of attempt 1, answer of attempt 2')
 })
 
-test("rejects the SDK's toolApproval setting by name", async () => {
+describe('a user message that differs between runs', () => {
+  const ask = async (ctx: JobContext, model: ReturnType<typeof mockModel>, prompt: string, options = {}) =>
+    (await ai.generateText({ prompt, model: durableModel(ctx, model, options) })).text
+
+  test('fails the job before a finished call or tool is repeated', async () => {
+    const [model, tools] = [mockModel(usingTools(toolCall('look'))), { look: look() }]
+    const { failure } = await startAgent(async (ctx) =>
+      failOnce(ctx, await durableAnswer({ model, tools, prompt: `Run ${ctx.attempt}` }, ctx)),
+    )
+    expect(await failure()).toMatch(/^dlq BAD_STEP.*user message has changed/)
+    expect([model.doStreamCalls.length, tools.look.execute.mock.calls.length]).toEqual([2, 1])
+  })
+
+  test('is reported by rehearse', async () => {
+    const model = mockModel(() => ['ok', finish()])
+    let runs = 0
+    const handler = handle(agentJob, async (_, ctx) => {
+      await ask(ctx, model, `Run ${++runs}`)
+      await ctx.sleep('pause', '1d')
+    })
+    await expect(rehearse(handler, null)).rejects.toThrow('user message has changed')
+  })
+
+  test('is accepted if the call has a name, or had not finished', async () => {
+    const model = mockModel((_, call) => (call === 2 ? raise(new Error('down')) : [`${call}`, finish()]))
+    const { job } = await startAgent(async (ctx) => [
+      await ask(ctx, model, `Plan ${ctx.attempt}`, { name: 'plan' }),
+      await ask(ctx, model, `Write ${ctx.attempt}`),
+    ])
+    expect(await job.result()).toEqual(['1', '3'])
+  })
+
+  test('is not confused with a call whose error was caught', async () => {
+    const model = mockModel((_, call) => (call === 1 ? raise(new Error('down')) : [`${call}`, finish()]))
+    const { job } = await startAgent(async (ctx) =>
+      failOnce(ctx, [await ask(ctx, model, 'Title').catch(() => ''), await ask(ctx, model, 'Body')]),
+    )
+    expect(await job.result()).toEqual(['3', '2'])
+  })
+
+  test('is not confused with a new call that overtakes a concurrent branch', async () => {
+    const model = mockModel((_, call) => [`${call}`, finish()])
+    const { job } = await startAgent(async (ctx) => {
+      if (ctx.attempt === 1) return failOnce(ctx, await ask(ctx, model, 'Slow'))
+      return Promise.all([ask(ctx, model, 'New'), ctx.sleep('lag', 50).then(() => ask(ctx, model, 'Slow'))])
+    })
+    expect(await job.result()).toEqual(['2', '1'])
+  })
+})
+
+test.each([true, false])("rejects the SDK's toolApproval setting by name (emit: %s)", async (emit) => {
   const model = mockModel((options) => (hasToolResult(options) ? [finish()] : [toolCall('look'), finish()]))
   const { failure } = await startAgent((ctx) => {
     const tools = durableTools(ctx, { look: look() })
     return ai.streamText({
       ...defaults,
-      model: durableModel(ctx, model),
+      model: durableModel(ctx, model, { emit }),
       tools,
       toolApproval: { look: 'user-approval' },
     }).text

@@ -130,7 +130,7 @@ test('repeats no finished call when the worker is killed during an approval, a t
   expect(readCalls()).toEqual(['after-user', refund, refund, 'after-tool', 'after-tool'])
 }, 120_000)
 
-test('continues after a reload, and Stop ends the stream and aborts the model call', async () => {
+test('continues after a reload, and Stop aborts the model call but stores and charges the turn', async () => {
   const resume = pause('after-user')
   await open('stops.one')
   await send('Hello')
@@ -142,6 +142,13 @@ test('continues after a reload, and Stop ends the stream and aborts the model ca
   await expectFinalTranscript('Hello', 'I am a ')
   await poll(readCalls).toEqual(['after-user', 'aborted'])
   resume()
+  await page.getByText(/^[1-9]\d tokens left/).waitFor()
+  await send('Count the primes below 10')
+  const result = 'There are 4 primes below 10.'
+  await expectFinalTranscript(
+    ...['Hello', 'I am a ', 'Count the primes below 10', 'Let me count them for you.'],
+    ...[`countPrimes({"below":10}) ${result}`, `${result} ${CLOSING}`],
+  )
 })
 
 test("denies a tool, runs another in a thread, and then refuses the tenant's other chats", async () => {

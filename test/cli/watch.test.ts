@@ -4,7 +4,7 @@ import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
 import { runInProcess, startCli, temporaryFolder } from '../support/cli.ts'
-import { runTalk, runVideo, startTalk } from '../support/pipeline.ts'
+import { runRedraft, runTalk, runVideo, startTalk } from '../support/pipeline.ts'
 import { silent } from '../support/silent.ts'
 
 const folder = temporaryFolder()
@@ -24,6 +24,15 @@ describe('watch', () => {
       stdout: 'Hel\nHello\n{"done":1}\n2\n\u001b[1m\r',
       stderr: 'holdfast: attempt 2 has started\n',
     })
+  })
+
+  it('announces a withdrawal on stderr, and keeps it out of the JSON lines', async () => {
+    const { hf, holdfast } = await open()
+    const id = await runRedraft(hf)
+    const stderr = expect.stringContaining('the step "draft" did not finish, and has withdrawn its values')
+    expect(await holdfast('watch', id)).toEqual({ code: 0, stdout: 'Wrong\nRight', stderr })
+    const lines = (await holdfast('watch', id, '--json')).stdout.trimEnd().split('\n')
+    expect(lines.map((line) => JSON.parse(line).value)).toEqual(['Wrong', 'Right'])
   })
 
   it('prints one JSON object per line, and continues after a cursor', async () => {

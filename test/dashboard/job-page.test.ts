@@ -9,7 +9,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
-import { runVideo, startTalk } from '../support/pipeline.ts'
+import { runRedraft, runVideo, startTalk } from '../support/pipeline.ts'
 import { silent } from '../support/silent.ts'
 import { runOrders, stepped } from '../support/stepped.ts'
 
@@ -328,6 +328,15 @@ test('draws the sub-jobs of a job, and reaches a folded dead letter with the key
   expect(await page.evaluate('document.documentElement.scrollWidth > innerWidth')).toBe(false)
   await deadLetter.press('Enter')
   await graph.getByText('Caller of encode').waitFor()
+})
+
+test('strikes through only the withdrawn live output', async () => {
+  const { own, url } = await openOwnStore()
+  await page.goto(`${url}/jobs/${await runRedraft(own)}`)
+  await page.getByRole('button', { name: 'Show live output' }).click()
+  const output = page.getByRole('log', { name: 'Emitted values' })
+  await output.getByText('Right').waitFor()
+  expect(await output.locator('del').allTextContents()).toEqual(['Wrong'])
 })
 
 test('appends live output as text, and updates the graph when the job finishes', async () => {

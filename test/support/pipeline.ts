@@ -55,6 +55,20 @@ export async function runTalk(hf: Holdfast, ...attempts: readonly (readonly unkn
   return job.id
 }
 
+/** Runs a job whose step `draft` emits 'Wrong' and fails, and then emits 'Right'. */
+export async function runRedraft(hf: Holdfast): Promise<JobId> {
+  const handler = handle(talk, (_input, ctx) =>
+    ctx.step('draft', async () => {
+      await ctx.emit(ctx.attempt === 1 ? 'Wrong' : 'Right')
+      if (ctx.attempt === 1) throw new Error('the model is overloaded')
+    }),
+  )
+  await hf.worker({ handlers: [handler] })
+  const job = await hf.enqueue(talk, [])
+  await job.result()
+  return job.id
+}
+
 /** Starts a job that emits `first`. It emits the value that is passed to `finish`, and then completes. */
 export async function startTalk(hf: Holdfast, first: unknown) {
   let finish = (_last: unknown): void => {}

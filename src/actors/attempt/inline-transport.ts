@@ -29,7 +29,6 @@ export class InlineTransport implements ContextTransport {
   #job: JobInfo | null = null
   #log: JobLogger | null = null
   #steps: StepTransport | null = null
-  #output: OutputBuffer | null = null
 
   constructor(owner: AttemptOwner) {
     this.#owner = owner
@@ -74,12 +73,7 @@ export class InlineTransport implements ContextTransport {
 
   /** The buffer for the values of `ctx.emit`. Throws LEASE_LOST if the lease is lost or the attempt has ended. */
   get output(): OutputBuffer {
-    const owner = this.#requireLease()
-    if (this.#output === null) {
-      this.#output = new OutputBuffer(owner)
-      owner.updates.output = this.#output
-    }
-    return this.#output
+    return OutputBuffer.of(this.#requireLease())
   }
 
   emit(value: unknown): Promise<void> {

@@ -30,6 +30,8 @@ const ACK_BYTES_MAX = 16 * 1024
 /** `emit` waits while more than this is buffered. */
 const BUFFER_BYTES = 256 * 1024
 const RETRY_DELAY_MS = 250
+/** Precedes the step name of a value that a try emits after it has failed, which keeps it apart from the next try. */
+const LATE_STEP_PREFIX = '~late/'
 
 const RESOLVED = Promise.resolve()
 
@@ -97,6 +99,19 @@ export class OutputBuffer implements EmittedOutput {
   #isStopped = false
   #isFull = false
 
+  /** Returns the attempt's buffer, and opens it on first use. */
+  static of(owner: AttemptOwner): OutputBuffer {
+    owner.updates.output ??= new OutputBuffer(owner)
+    return owner.updates.output as OutputBuffer
+  }
+
+  /** Opens the buffer if a crashed run has emitted values in steps, because this run may never emit. Never rejects. */
+  static async withdrawAfterCrash(owner: AttemptOwner): Promise<void> {
+    // A job without live output must not depend on this read. The first `emit` repeats it.
+    const lastChunk = await readLastChunk(owner).catch(() => null)
+    if (lastChunk?.stepsFrom !== undefined && !owner.isOver) OutputBuffer.of(owner)
+  }
+
   constructor(owner: AttemptOwner) {
     const { env, job } = owner
     this.#owner = owner
@@ -108,7 +123,7 @@ export class OutputBuffer implements EmittedOutput {
   /** Throws BAD_EMIT, which also fails the attempt: a handler that does not await `emit` must not lose values silently. */
   emit(value: unknown, from: EmittingStep | null): Promise<void> {
     if (this.error !== null) throw this.error
-    if (from?.hasFailed === true) return RESOLVED
+    if (from?.hasFailed === true) return this.#emitLate(value, LATE_STEP_PREFIX + from.name)
     const step = from?.name ?? null
     const { env } = this.#owner
     let line: string
@@ -124,6 +139,13 @@ export class OutputBuffer implements EmittedOutput {
     if (this.#hasRoom) return RESOLVED
     this.#whenRoom ??= newDeferred()
     return this.#whenRoom.promise
+  }
+
+  /** The value must be stored: it may come from a connection that the failed try opened and the next try still uses. */
+  #emitLate(value: unknown, name: string): Promise<void> {
+    const whenRoom = this.emit(value, { name })
+    this.withdraw(name)
+    return whenRoom
   }
 
   withdraw(step: string): void {

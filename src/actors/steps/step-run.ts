@@ -16,6 +16,7 @@ import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
 import type { EnqueueKey } from '../../steps/key.ts'
 import { isCallbackName, isPatchMarker, type MarkerMethod } from '../../steps/markers.ts'
+import { isNewPrompt } from '../../steps/model-steps.ts'
 import {
   parseCallbackOptions,
   parseMarkerName,
@@ -33,6 +34,7 @@ import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owne
 import { type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { PendingInvocations } from './pending-invocations.ts'
+import { requireAnswersRead } from './prompt-check.ts'
 import { ReplayedProgress, type Report, SHUTDOWN_HEAD } from './replayed-progress.ts'
 import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepCallbacks } from './step-callbacks.ts'
@@ -126,10 +128,14 @@ export class StepRun implements RunningSteps {
     const result = this.#trackCall(name, async () => {
       parseStepName(name)
       requireFunction('step', name, run)
-      const settings = reportAsMisuse('step', name, () => parseStepOptions(name, options))
+      const settings = reportAsMisuse('step', name, () => parseStepOptions(name, isNewPrompt(options) ? {} : options))
       const earlier = await this.#lookUpStep(name, 'step', false)
       // `end` is the checkpoint with the result, if an earlier run has finished the step.
       if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
+      if (isNewPrompt(options)) {
+        await requireAnswersRead(this.#owner, this.#checkpoints.cache, name)
+        await this.#requireRunnable()
+      }
       return this.#runStep(new StepCall({ owner: this.#owner, name, run, settings }), name)
     })
     return tagWithStep(name, result)

@@ -26,8 +26,11 @@ async function follow(context: CommandContext, store: Holdfast, id: JobId, stop:
   try {
     for await (const { value, cursor, attempt, step, withdrawn } of watch) {
       if (withdrawn !== undefined) {
-        text.endLine()
-        for (const name of withdrawn) warn(`the step ${toJson(name)} did not finish, and has withdrawn its values`)
+        // Each late value has its own withdrawal, and the failure of its step has already been announced.
+        for (const name of withdrawn.filter((each) => !each.startsWith('~late/'))) {
+          text.endLine()
+          warn(`the step ${toJson(name)} did not finish, and has withdrawn its values`)
+        }
         continue
       }
       output.result({ value: value ?? null, cursor, attempt, ...(step !== undefined && { step }) }, () => {

@@ -12,28 +12,42 @@ export function withdrawalSuite({ harness }: SuiteContext): void {
   const inline = async () => handle(emits, (await import(MODULE.href)).default)
 
   describe('live output: withdrawals', () => {
-    it.each(['inline', 'thread'])('withdraws a failed try, and drops its late values (%s)', async (where) => {
-      const hf = await harness().connect()
-      await harness().worker(hf, { handlers: [where === 'inline' ? await inline() : inThread(emits, MODULE)] })
-      const { id } = await hf.enqueue(emits, 'retries')
-      const entries = await collect(hf.watch(id, { withdrawals: true }))
-      expect(entries.map(toText)).toEqual([
-        ':outside',
-        'flaky:try 1',
-        '-flaky',
-        'flaky:try 2',
-        'caught:lost',
-        '-caught',
-      ])
-      for (const [index, { cursor: after }] of entries.entries())
-        expect((await hf.liveOutput(id, { after, withdrawals: true })).entries).toEqual(entries.slice(index + 1))
-      expect(await collectValues(hf.watch(id))).toEqual(['outside', 'try 1', 'try 2', 'lost'])
+    it.each(['inline', 'thread'])(
+      'withdraws a failed try and its late values, which other viewers still receive (%s)',
+      async (where) => {
+        const hf = await harness().connect()
+        await harness().worker(hf, { handlers: [where === 'inline' ? await inline() : inThread(emits, MODULE)] })
+        const { id } = await hf.enqueue(emits, 'retries')
+        const entries = await collect(hf.watch(id, { withdrawals: true }))
+        expect(entries.map(toText)).toEqual([
+          ':outside',
+          'flaky:try 1',
+          '-flaky',
+          'flaky:try 2',
+          '~late/flaky:too late',
+          '-~late/flaky',
+          'caught:lost',
+          '-caught',
+        ])
+        for (const [index, { cursor: after }] of entries.entries())
+          expect((await hf.liveOutput(id, { after, withdrawals: true })).entries).toEqual(entries.slice(index + 1))
+        expect(await collectValues(hf.watch(id))).toEqual(['outside', 'try 1', 'try 2', 'too late', 'lost'])
 
-      const request = { headers: new Headers({ 'last-event-id': '2' }) }
-      expect(await (await hf.watchResponse(id, request, { withdrawals: true })).text()).toContain(
-        'event: withdraw\nid: 3\ndata: {"withdrawn":["flaky"]}\n\nevent: step\ndata: {"step":"flaky"}\n\nid: 4\n',
-      )
-      expect(await (await hf.watchResponse(id, request)).text()).not.toMatch(/withdraw|step/)
+        const request = { headers: new Headers({ 'last-event-id': '2' }) }
+        expect(await (await hf.watchResponse(id, request, { withdrawals: true })).text()).toContain(
+          'event: withdraw\nid: 3\ndata: {"withdrawn":["flaky"]}\n\nevent: step\ndata: {"step":"flaky"}\n\nid: 4\n',
+        )
+        expect(await (await hf.watchResponse(id, request)).text()).not.toMatch(/withdraw|step/)
+      },
+    )
+
+    it('withdraws the values of a crashed step if the next run emits nothing', async () => {
+      const hf = await harness().connect()
+      await harness().worker(hf, { handlers: [await inline()], concurrency: 4, lease: '10m', reap: 100 })
+      const { id } = await hf.enqueue(emits, 'silent')
+      await eventually(async () => (await hf.liveOutput(id)).entries.length === 1, 'the value')
+      await harness().advance(3_600_000)
+      expect((await collect(hf.watch(id, { withdrawals: true }))).map(toText)).toEqual(['draft:half', '-draft'])
     })
 
     it('withdraws only the unfinished one of two parallel steps, after each lost lease', async () => {

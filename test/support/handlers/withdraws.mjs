@@ -7,15 +7,19 @@ const scenes = {
     let wakeFirstTry
     const flaky = async ({ attempt }) => {
       await ctx.emit(`try ${attempt}`)
-      if (attempt > 1) return wakeFirstTry()
-      await new Promise((resolve) => {
+      if (attempt > 1) return new Promise(wakeFirstTry)
+      const finishSecondTry = await new Promise((resolve) => {
         wakeFirstTry = resolve
       })
       await ctx.emit('too late')
+      finishSecondTry()
     }
     await ctx.emit('outside')
     await ctx.step('flaky', flaky, { timeout: 500, retry: retry.immediate(2) })
     await ctx.step('caught', () => ctx.emit('lost').then(() => Promise.reject(new Error('no')))).catch(() => {})
+  },
+  async silent(ctx) {
+    if (ctx.attempt === 1) await ctx.step('draft', () => ctx.emit('half').then(() => new Promise(() => {})))
   },
   async parallel(ctx) {
     const write = (name) =>
