@@ -9,6 +9,7 @@ import type { JobId, Payload } from '../core/job.ts'
 import type { StepKind } from '../definitions/step.ts'
 import { headOf, headText, isReceipts, type StepHead } from './checkpoint.ts'
 import { badStep, duplicateNameError, kindChangedError } from './errors.ts'
+import { isPatchMarker } from './markers.ts'
 
 export const RECORDS_MAX = 10_000
 /** The limit on the total size of a job's checkpoints, as a multiple of the maximum payload size. */
@@ -47,6 +48,14 @@ export class CheckpointCache {
   readonly receipts = new Map<string, JobId>()
   /** True if the last checkpoint that was read marks a worker shutdown. */
   endsWithShutdown = false
+  /** The stored steps and waits with their first checkpoint numbers, in ascending order. */
+  readonly calls: { readonly name: string; readonly number: number }[] = []
+  /** How many of `calls` this run has made. */
+  usedCalls = 0
+  readonly patchMarkers: string[] = []
+  /** By patch marker, the checkpoint number from which code without that guard has continued the job. */
+  readonly ignoredPatches = new Map<string, number>()
+  #firstUnusedCall = 0
   readonly #payloadBytesMax: number
   readonly #checkpointsByName = new Map<string, NamedCheckpoints>()
   readonly #usedNames = new Set<string>()
@@ -92,12 +101,12 @@ export class CheckpointCache {
       this.#lastNumber = step.number
       this.endsWithShutdown = head.isShutdown === true
       if (isReceipts(head)) {
-        for (const [key, id] of decodeValue(step.value) as [string, JobId][]) this.receipts.set(key, id)
-        this.#countBookkeeping(step.value)
+        this.#readBookkeeping({ step, head })
         continue
       }
       const { name, kind, outcome } = head
       const stored = this.#checkpointsByName.get(name)
+      if (stored === undefined) this.#addName(name, step.number)
       if (stored !== undefined && head.lost !== undefined) {
         this.#checkpointsByName.set(name, {
           ...stored,
@@ -120,6 +129,32 @@ export class CheckpointCache {
     }
   }
 
+  #readBookkeeping({ step, head: { patch } }: ParsedCheckpoint): void {
+    for (const [key, id] of decodeValue(step.value) as [string, JobId][]) this.receipts.set(key, id)
+    if (patch?.isIgnored === true) this.ignoredPatches.set(patch.marker, step.number)
+    else if (patch !== undefined) this.ignoredPatches.delete(patch.marker)
+    this.#countBookkeeping(step.value)
+  }
+
+  #addName(name: string, number: number): void {
+    if (isPatchMarker(name)) this.patchMarkers.push(name)
+    else this.calls.push({ name, number })
+  }
+
+  /** True if this run has skipped a call that was stored before the checkpoint `number`. */
+  hasUnusedBefore(number: number): boolean {
+    for (; ; this.#firstUnusedCall += 1) {
+      const call = this.calls[this.#firstUnusedCall]
+      if (call === undefined) return false
+      if (!this.isUsed(call.name)) return call.number < number
+    }
+  }
+
+  *unusedCallsAfter(number: number): Generator<string> {
+    for (const call of this.calls.slice(this.#firstUnusedCall))
+      if (call.number > number && !this.isUsed(call.name)) yield call.name
+  }
+
   /**
    * Marks a name as used and returns its checkpoints, or null if it has none. Throws BAD_STEP if this run has already
    * used the name, or if it was stored for a different kind of call.
@@ -131,6 +166,7 @@ export class CheckpointCache {
     if (stored !== null && stored.kind !== kind) throw kindChangedError(name, stored.kind, kind)
     if (stored?.end == null && this.#records >= RECORDS_MAX) throw tooManyError(name)
     this.#usedNames.add(name)
+    if (stored !== null && !isPatchMarker(name)) this.usedCalls += 1
     if (stored !== null && stored.end !== null) this.#unreadResults -= 1
     return stored
   }

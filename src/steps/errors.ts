@@ -2,9 +2,20 @@
 import { HoldfastError } from '../core/errors.ts'
 import type { InvokeMethod } from '../core/steps/invoke-arguments.ts'
 import type { SubJobsHead } from './checkpoint.ts'
+import { nameInMarker } from './markers.ts'
 
 export type StepMistake =
-  'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry' | 'inputs' | 'entity' | 'agent'
+  | 'name'
+  | 'name_taken'
+  | 'nested'
+  | 'kind'
+  | 'too_many'
+  | 'too_large'
+  | 'retry'
+  | 'inputs'
+  | 'entity'
+  | 'agent'
+  | 'patch'
 
 export const badStep = (reason: StepMistake, name: string, problem: string): HoldfastError =>
   new HoldfastError('BAD_STEP', problem, { details: { reason, step: name } })
@@ -28,6 +39,20 @@ export const kindChangedError = (name: string, storedKind: string, currentKind: 
     'kind',
     name,
     `'${name}' was stored as a ${storedKind} by an earlier run but is now a ${currentKind}; rename the new call and replay the job`,
+  )
+
+export const unconfirmedPatchError = (marker: string, stored: string): HoldfastError =>
+  badStep(
+    'patch',
+    marker,
+    `ctx.patched('${nameInMarker(marker)}') returned false because the job has stored '${stored}', but the handler went on without that call. Restore the call if you have removed it, or move the guard before any I/O outside a step, then replay with fromStep: '${marker}'. To accept false, replay with resume: true`,
+  )
+
+export const bypassedPatchError = (marker: string, reached: string): HoldfastError =>
+  badStep(
+    'patch',
+    marker,
+    `ctx.patched('${nameInMarker(marker)}') returned true, but code without that guard has since taken the job to '${reached}'. To run the remaining steps out of order, replay with resume: true. To repeat that call, replay with fromStep: '${reached}'`,
   )
 
 export const missingInvokeNameError = (method: InvokeMethod): HoldfastError =>

@@ -58,7 +58,7 @@ export interface RunningSteps {
   drainSteps(failure: Failure): Promise<unknown> | null
   /**
    * Called when the handler has returned. Resolves when the sub-jobs of its detached calls are stored, and rejects if
-   * the attempt is aborted first. Returns null if there is nothing to wait for.
+   * the attempt is aborted first or an answer of `ctx.patched` is unconfirmed. Null if there is nothing to wait for.
    */
   storeDetached(): Promise<unknown> | null
   /** The handler's error, once `drainSteps` was called. */

@@ -26,7 +26,6 @@ import {
   parseWaitFor,
   type WaitEnd,
 } from '../../steps/options.ts'
-import { keepsOldPath, positionAfter } from '../../steps/patch-decision.ts'
 import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
 import { requireListedSignal } from '../../steps/signal-validation.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
@@ -38,6 +37,7 @@ import { requireAnswersRead } from './prompt-check.ts'
 import { ReplayedProgress, type Report, SHUTDOWN_HEAD } from './replayed-progress.ts'
 import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepCallbacks } from './step-callbacks.ts'
+import { StepPatches } from './step-patches.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
@@ -83,8 +83,8 @@ export class StepRun implements RunningSteps {
   #invocations: PendingInvocations | null = null
   #hasReturned = false
   #stepCallbacks: StepCallbacks | null = null
-  /** How far the code that is running has come in the checkpoints of earlier runs. */
-  #position = 0
+  /** Null unless the job has resumed. */
+  readonly #patches: StepPatches | null
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
@@ -93,6 +93,7 @@ export class StepRun implements RunningSteps {
     this.#suspender = new Suspender(this.#checkpoints, this.#waits, () => this.failure !== null)
     this.#receipts = new StepReceipts(this.#checkpoints)
     this.#progress = owner.job.resumed === true ? new ReplayedProgress(this.#checkpoints) : null
+    this.#patches = owner.job.resumed === true ? new StepPatches(this.#checkpoints) : null
     owner.updates.steps = this
   }
 
@@ -205,16 +206,16 @@ export class StepRun implements RunningSteps {
   }
 
   async #patched(name: string): Promise<unknown> {
-    const [checkpoints, position] = [this.#checkpoints, this.#position]
+    const [checkpoints, position] = [this.#checkpoints, this.#patches?.guardPosition ?? 0]
     const head = { name, kind: 'step', outcome: 'done', durationMs: 0 } as const
     await this.whenLoaded()
-    if (!checkpoints.isLoaded || !keepsOldPath(checkpoints.cache, name, position))
+    if (!checkpoints.isLoaded || this.#patches?.decide(name, position) !== false)
       return this.#recordOnce(name, false, () => checkpoints.record(head, 'true'))
     // The old path must replay as if this call were absent, or a race could get another winner. The answer therefore
     // precedes all stored results, and does not wait for its write. If that is lost, the next run decides the same.
     if (checkpoints.cache.use(name, 'step') === null) checkpoints.store(head, 'false').catch(() => undefined)
     await checkpoints.order.whenNext(0)
-    this.#position = position
+    this.#patches.moveTo(position)
     return false
   }
 
@@ -275,6 +276,15 @@ export class StepRun implements RunningSteps {
   storeDetached(): Promise<unknown> | null {
     this.#hasReturned = true
     this.#progress?.flush()
+    if (this.#patches?.needsCheck(true) !== true) return this.#storeInvocations()
+    this.onOutlivesHandler()
+    return Promise.resolve().then(() => {
+      this.#patches?.verify()
+      return this.#storeInvocations()
+    })
+  }
+
+  #storeInvocations(): Promise<unknown> | null {
     const stored = this.#invocations?.storeDetached() ?? null
     if (stored === null) return null
     this.onOutlivesHandler()
@@ -299,11 +309,16 @@ export class StepRun implements RunningSteps {
     const earlier = cache.use(name, kind)
     if (earlier !== null) this.#progress?.onStoredCall()
     if (earlier?.end) return earlier
+    const needsCheck = earlier?.isLost !== true && this.#patches?.needsCheck(earlier === null) === true
     try {
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
-      if (earlier === null && (cache.isReplaying || !order.isEmpty)) await order.whenEmpty()
-      return this.#requireRunnable() ?? earlier
+      if (needsCheck || (earlier === null && (cache.isReplaying || !order.isEmpty))) await order.whenEmpty()
+      const stopped = this.#requireRunnable()
+      if (stopped !== null) return stopped
+      if (needsCheck) this.#patches?.verify()
+      if (earlier === null) this.#patches?.onNewCall()
+      return earlier
     } catch (error) {
       cache.free(name)
       throw error
@@ -438,7 +453,7 @@ export class StepRun implements RunningSteps {
    * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
    */
   async #trackCall(name: string, call: () => Promise<unknown>): Promise<unknown> {
-    const position = this.#position
+    const position = this.#patches?.position ?? 0
     this.#suspender.onCalled(name)
     this.#addCallEvent(name, false)
     try {
@@ -449,7 +464,7 @@ export class StepRun implements RunningSteps {
       if (isOver && willResume) await neverSettles()
       throw error
     } finally {
-      this.#position = positionAfter(this.#checkpoints.cache, name, position)
+      this.#patches?.onReturned(name, position)
       this.#suspender.onReturned(name)
       this.#addCallEvent(name, true)
       this.#progress?.onReturned(name)
@@ -524,6 +539,7 @@ export class StepRun implements RunningSteps {
     this.#suspender.stop()
     env.timers.clear(this.#drainTimer)
     if (hasReturned) this.#warnOfUnmatchedSteps()
+    this.#patches?.attemptEnded()
     const unawaited = hasReturned ? this.unawaited.names : []
     if (unawaited.length > 0)
       env.warn(

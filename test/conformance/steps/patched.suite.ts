@@ -1,12 +1,14 @@
 /** `ctx.patched` sends a job down the old path only if the job has passed the guard under the old code. */
-import { defineJob, type Holdfast, handle, inThread, type JobContext, PermanentError } from 'holdfast'
-import { expect, it } from 'vitest'
+import { defineJob, type Holdfast, handle, inThread, type JobContext, PermanentError, retry } from 'holdfast'
+import { expect, it, vi } from 'vitest'
 import { pollFor } from '../../support/poll.ts'
 import { recordWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const MODULE = new URL('../../support/handlers/steps/patched.mjs', import.meta.url)
 const { before, default: after } = await import(MODULE.href)
+const CONFLICTS = new URL('patch-conflicts.mjs', MODULE)
+const conflicts = await import(CONFLICTS.href)
 const job = defineJob<string>('order')
 const DAY = { timeout: '1d' } as const
 
@@ -87,6 +89,52 @@ export function patchedSuite({ harness }: SuiteContext): void {
     for (const name of ['a', 'a:end', 'b:end']) await hf.signal(order.id, name)
     await deploy(hf, branches(true))
     expect(await order.result({ timeout: 0 })).toEqual([true, false])
+  })
+
+  it.each(['inline', 'thread', 'process'] as const)(
+    'answers correctly or fails after a removed step or I/O outside a step (%s)',
+    async (isolation) => {
+      const hf = await harness().connect({ logger: recordWarnings().logger })
+      const unclear = [await hf.enqueue(job, 'removed'), await hf.enqueue(job, 'removedLast')]
+      const [earlier, parallel] = [await hf.enqueue(job, 'removedEarlier'), await hf.enqueue(job, 'parallel')]
+      await deploy(hf, conflicts.before)
+      for (const each of [...unclear, earlier]) await each.signal('go')
+      const handler = isolation === 'inline' ? handle(job, conflicts.default) : inThread(job, CONFLICTS, { isolation })
+      await harness().worker(hf, { handlers: [handler], concurrency: 1 })
+      expect(await earlier.result()).toBe(true)
+      expect(await (await hf.replay(parallel.id, { resume: true })).result()).toBe(false)
+      for (const each of unclear) {
+        await expect(each.result()).rejects.toThrow("returned false because the job has stored 'go'")
+        expect((await hf.steps(each.id)).map(({ name }) => name)).toEqual(['go', '~patched/fraud'])
+        expect(await (await hf.replay(each.id, { resume: true })).result()).toBe(false)
+        expect(await (await hf.replay(each.id, { fromStep: 'go' })).result()).toBe(true)
+      }
+    },
+  )
+
+  it.each(['step', 'wait'])('fails a job that old code has taken past an unfinished guarded %s', async (kind) => {
+    const { logger, warnings } = recordWarnings()
+    const hf = await harness().connect({ logger })
+    const order = await hf.enqueue(job, '', { retry: retry.fixed(3, '1h') })
+    const check = vi.fn().mockRejectedValueOnce(new Error('unavailable'))
+    const version = (hasGuard: boolean) => async (_: string, ctx: JobContext) => {
+      if (hasGuard && (await ctx.patched('fraud')))
+        await (kind === 'step' ? ctx.step('check', check) : ctx.waitFor('check', DAY))
+      await ctx.step('charge', () => 1)
+      return ctx.waitFor('shipped', DAY)
+    }
+    await deploy(hf, version(true))
+    await (kind === 'step' ? hf.retryNow(order.id) : order.signal('check'))
+    await deploy(hf, version(false))
+    expect(JSON.stringify(warnings)).toContain('PATCH_CONFLICT')
+    await order.signal('shipped', 'done')
+    check.mockClear()
+    await deploy(hf, version(true))
+    await expect(order.result({ timeout: 0 })).rejects.toThrow("has since taken the job to 'charge'")
+    expect(check).not.toHaveBeenCalled()
+    const replay = await hf.replay(order.id, { resume: true })
+    await deploy(hf, version(true))
+    expect(await replay.result({ timeout: 0 })).toBe('done')
   })
 
   it.each([true, false])('survives a rollback, without warnings (the guard remains: %s)', async (hasGuard) => {
