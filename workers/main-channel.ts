@@ -9,6 +9,7 @@ import type { AbortReason } from '../src/actors/pool/run-message.ts'
 import { systemTimers } from '../src/core/clock.ts'
 import { HoldfastError, PermanentError } from '../src/core/errors.ts'
 import type { Failure } from '../src/core/job.ts'
+import { Continuation } from '../src/core/steps/continuation.ts'
 import { type FailureMonitor, monitorOf } from '../src/core/steps/failure-monitor.ts'
 import type { ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
 import { type Line, LogWindow } from './log-window.ts'
@@ -98,6 +99,7 @@ interface Call {
 }
 
 export class MainChannel {
+  readonly continuation = new Continuation()
   readonly #port: MainPort
   readonly #calls = new Map<number, Call>()
   readonly #earlyAborts = new Map<number, AbortReason>()
@@ -234,6 +236,7 @@ export class MainChannel {
 
   #takeCall(id: number): Call | undefined {
     const call = this.#calls.get(id)
+    if (call?.onInstruction !== undefined) this.continuation.begin()
     this.#calls.delete(id)
     return call
   }

@@ -115,10 +115,11 @@ export class ThreadSteps implements StepTransport {
   }
 
   marker(method: MarkerMethod, name: string, options?: unknown): Promise<unknown> {
+    const argument = method === 'patched' ? this.#channel.continuation.isDirect : options
     const fields = {
       task: this.#scope.task,
       method,
-      ...reportAsMisuse(method, name, () => toStepArguments(name, options)),
+      ...reportAsMisuse(method, name, () => toStepArguments(name, argument)),
     }
     return this.#channel.call(this.#scope, (call) => ({ type: 'marker', call, ...fields }), IGNORE_INSTRUCTIONS)
   }

@@ -4,6 +4,7 @@
  */
 import { decodeValue } from '../../backends/codec.ts'
 import type { HoldfastError } from '../../core/errors.ts'
+import { Continuation } from '../../core/steps/continuation.ts'
 import { RECEIPTS_HEAD } from '../../steps/checkpoint.ts'
 import type { CheckpointCache } from '../../steps/checkpoint-cache.ts'
 import { bypassedPatchError, unconfirmedPatchError } from '../../steps/errors.ts'
@@ -19,9 +20,7 @@ export class StepPatches {
   position = 0
   readonly #checkpoints: Checkpoints
   readonly #cache: CheckpointCache
-  #returnedCalls = 0
-  /** True once the handler has reacted to the last result. Code that runs then may belong to any branch. */
-  #isPositionStale = false
+  readonly #continuation = new Continuation()
   readonly #oldPathChecks: Check[] = []
   readonly #bypassChecks: Check[] = []
   /** The marker that this run has started new work without. Undefined until the first new call. */
@@ -34,9 +33,9 @@ export class StepPatches {
     this.#cache = checkpoints.cache
   }
 
-  /** The position of a guard that is called now. */
-  get guardPosition(): number {
-    return this.#isPositionStale ? 0 : this.position
+  /** Returns the position of a guard that is called now. After I/O, it may belong to any branch. */
+  guardPosition(isDirect: boolean = this.#continuation.isDirect): number {
+    return isDirect ? this.position : 0
   }
 
   /** A wait that was still open is past all checkpoints. A call without a checkpoint may have been added anywhere. */
@@ -47,14 +46,8 @@ export class StepPatches {
 
   moveTo(position: number): void {
     this.position = position
-    this.#isPositionStale = false
-    this.#returnedCalls += 1
-    // Only a run that has skipped a checkpoint pays for the extra tick.
-    if (!this.#cache.hasUnusedBefore(position)) return
-    const returnedCalls = this.#returnedCalls
-    void this.#checkpoints.order.whenEmpty().then(() => {
-      if (returnedCalls === this.#returnedCalls) this.#isPositionStale = true
-    })
+    // Unless the run has skipped a checkpoint, position 0 gives the same answer.
+    if (this.#cache.hasUnusedBefore(position)) this.#continuation.begin()
   }
 
   /** Returns the stored answer, or false if the job has stored a call after `position` that this run has yet to make. */

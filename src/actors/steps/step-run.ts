@@ -188,7 +188,7 @@ export class StepRun implements RunningSteps {
   async marker(method: MarkerMethod, name: string, options: unknown): Promise<unknown> {
     const marker = parseMarkerName(method, name)
     requireNotNested(this.#owner, name)
-    if (method === 'patched') return this.#patched(marker)
+    if (method === 'patched') return this.#patched(marker, typeof options === 'boolean' ? options : undefined)
     const end = reportAsMisuse(method, name, () => parseCallbackOptions(options))
     return this.#recordOnce(marker, true, () => this.#callbacks.create(name, end))
   }
@@ -205,8 +205,9 @@ export class StepRun implements RunningSteps {
     })
   }
 
-  async #patched(name: string): Promise<unknown> {
-    const [checkpoints, position] = [this.#checkpoints, this.#patches?.guardPosition ?? 0]
+  /** A handler thread passes `isDirect` from its own `Continuation`. */
+  async #patched(name: string, isDirect: boolean | undefined): Promise<unknown> {
+    const [checkpoints, position] = [this.#checkpoints, this.#patches?.guardPosition(isDirect) ?? 0]
     const head = { name, kind: 'step', outcome: 'done', durationMs: 0 } as const
     await this.whenLoaded()
     if (!checkpoints.isLoaded || this.#patches?.decide(name, position) !== false)

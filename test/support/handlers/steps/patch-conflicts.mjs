@@ -3,14 +3,6 @@ import { PermanentError } from 'holdfast'
 
 const DAY = { timeout: '1d' }
 
-/** Takes many ticks of the handler's event loop, and of the worker's. */
-async function readOutsideStep(ctx) {
-  for (let round = 0; round < 20; round += 1) {
-    await ctx.parents()
-    await new Promise(setImmediate)
-  }
-}
-
 const check = async (ctx, isNew) => isNew && (await ctx.patched('fraud')) && ctx.step('check', () => true)
 
 const workflows = {
@@ -29,8 +21,9 @@ const workflows = {
     return check(ctx, isNew)
   },
   async parallel(ctx, isNew) {
-    const pay = async () => {
-      if (isNew) await readOutsideStep(ctx)
+    const pay = async (packed) => {
+      // The I/O ends as soon as possible after the last result of the other branch.
+      if (isNew) await packed.then(() => new Promise(setImmediate))
       const answer = await check(ctx, isNew)
       await ctx.step('charge', () => 1)
       return answer
@@ -39,7 +32,8 @@ const workflows = {
       for (const name of ['pick', 'pack']) await ctx.step(name, () => 1)
     }
     await ctx.step('reserve', () => 1)
-    const [answer] = await Promise.all([pay(), pack()])
+    const packed = pack()
+    const [answer] = await Promise.all([pay(packed), packed])
     if (!isNew) throw new PermanentError('stopped')
     return answer
   },
