@@ -22,7 +22,7 @@ import { type MachineDefinition, requireMachineDefinition } from './definition.t
 import { type PromiseOutcome, type RelayedEvent, runInvocation } from './invocation.ts'
 import { fitState } from './migration.ts'
 import { MachineRunner } from './runner.ts'
-import { requireDurableActors } from './structure.ts'
+import { hasEvent, requireDurableActors } from './structure.ts'
 
 /** The result of the job of an event. */
 export interface EventResult {
@@ -90,6 +90,7 @@ class MachineHandler {
     if (stored !== null) {
       runner.resume(await fitState(definition, stored))
       isHandled = deliver(runner, delivery, message)
+      if (!isHandled) this.#warnIfUnknown(delivery.type, context)
     } else if (delivery.type === MACHINE_MESSAGES.start) runner.start(message)
     else throw notStarted(definition, delivery)
     await runner.awaitActions()
@@ -114,6 +115,16 @@ class MachineHandler {
     const outcome = await runInvocation(actor, { definition, tree, context, startedBy: stored.startedBy })
     this.#warnOfLostClasses(tree, context)
     return outcome
+  }
+
+  /** XState ignores such an event too. Here it can mean that the sender has a newer deployment than the worker. */
+  #warnIfUnknown(type: string, { log }: JobContext<unknown>): void {
+    const { name, machine } = this.definition
+    if (type === MACHINE_MESSAGES.start || hasEvent(machine, type)) return
+    log.warn(
+      { code: 'MACHINE_EVENT_UNKNOWN' },
+      `ignored the event ${show(type)}, which no state of the machine '${name}' handles. If the event is new, raise the version and replay this job`,
+    )
   }
 
   #warnOfLostClasses({ values }: ActorTree, { log }: JobContext<unknown>): void {

@@ -123,3 +123,9 @@ export const aftersOf = memoize((node: AnyStateNode): readonly Declaration[] =>
 
 export const invokesOf = (node: AnyStateNode): readonly Declaration[] =>
   node.invoke.map(({ id, src }) => ({ id, state: node.id, subject: String(src) }))
+
+/** True if any state lists the event type, or a wildcard that matches it. */
+export const hasEvent = (machine: AnyStateMachine, type: string): boolean =>
+  [...statesOf(machine).values()]
+    .flatMap((node) => [...node.transitions.keys()])
+    .some((listed) => (listed.endsWith('*') ? `${type}.`.startsWith(listed.slice(0, -1)) : listed === type))

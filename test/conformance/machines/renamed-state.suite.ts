@@ -68,4 +68,16 @@ export function renamedStateSuite({ harness }: SuiteContext): void {
     expect(charges.sort((left, right) => left - right)).toEqual([...EXPECTED.keys()])
     expect((await hf.stats()).counts).toMatchObject({ dlq: 0, scheduled: 0, waiting: 0 })
   })
+
+  it('warns only of an ignored event that no state of the deployed machine handles', async () => {
+    const { logger, withCode } = captureWarnings()
+    const hf = await harness().connect({ logger })
+    const states = { closed: {}, open: { on: { CLOSE: 'closed', 'lock.*': 'closed' } } }
+    const door = defineMachine('door', createMachine({ initial: 'closed', states }))
+    const actor = durableActor(hf, door, 'front')
+    await Promise.all([actor.start(), actor.start()])
+    for (const type of ['CLOSE', 'lock.twice', 'RING']) await actor.send({ type })
+    await hf.runUntilEmpty({ handlers: [handleMachine(door)] })
+    expect(withCode('MACHINE_EVENT_UNKNOWN')).toMatchObject([{ msg: expect.stringContaining('RING') }])
+  })
 }
