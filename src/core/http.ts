@@ -25,7 +25,10 @@ export const COMMENT = ':\n\n'
 /** An empty stream, after which an EventSource reconnects. An error status would stop it permanently. */
 export const reconnectResponse = (): Response => new Response(COMMENT, { headers: EVENT_STREAM_HEADERS })
 
-/** The request header that has a `BodyForm`. A client that sends it only makes the checks of its own body stricter. */
+/**
+ * An adapter sets this request header to a `BodyForm` if the framework had already read the body, so that the adapter
+ * had to rebuild it. Forging the header gains a client nothing: it only makes the checks of its own body stricter.
+ */
 export const BODY_FORM_HEADER = 'x-holdfast-body'
 
 /**

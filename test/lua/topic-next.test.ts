@@ -15,7 +15,7 @@ const topic = new QueueKeys('lua', 'default', true)
 const ackAndClaim = loadTopicCatalog().get('job_ack_and_claim') as LuaScript
 const slow: LuaScript = {
   ...ackAndClaim,
-  source: ackAndClaim.source.replace('local reply = next_heads()', 'local reply = nil'),
+  source: ackAndClaim.source.replace('local reply = try_fast_path()', 'local reply = nil'),
 }
 
 let clock: ServerClock

@@ -38,6 +38,9 @@
 -- start with the namespace are partial.
 @lookup_namespace(job, {row}) AND job.id = {row}.id
 
+-- fragment: is_job_id_free(row)
+NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id({row}))
+
 -- fragment: job_by_seq(row)
 @lookup(job.seq, {row}.seq) AND @in_namespace(job)
 

@@ -339,7 +339,7 @@ CREATE INDEX job_emitter_check ON holdfast.job_emitter (namespace_id, check_at);
 -- Queues and limits
 -- =================
 -- A rate limit allows `rate_limit` jobs per `rate_per_ms`. It is a token bucket, of which `rate_debt` was used up at
--- the time `rate_at`. In a fair queue, the concurrency keys take turns.
+-- the time `rate_at`. Each job adds `rate_per_ms` to it. In a fair queue, the concurrency keys take turns.
 
 -- The pause and the claim limits of a queue. A queue without a pause, limits or parked jobs needs no row.
 CREATE TABLE holdfast.queue_policy (

@@ -9,6 +9,7 @@
 -- the partition queues 0 to 3, and new jobs go to 256 to 261. Partition 5 waits for the old partitions 1 and 3.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- The header `arrays` makes the driver return each row as an array instead of an object.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@each_option` repeats its argument for each column that stores a job option.
 -- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
@@ -42,8 +43,9 @@ ON CONFLICT DO NOTHING
 
 -- name: topic_close
 -- Keeps plain jobs out of a topic. Every enqueue checks the queue's rate limiter, so the topic gets a limiter that
--- admits nothing: its one job per period is used up (`rate_debt`), and it refills only from `rate_at` on. The topic's
--- real rate limit is in its own row. NOT EXISTS avoids a write if the limiter is already closed.
+-- admits nothing: it allows one job per period, that job is used up, and it refills only from `rate_at` on. Each job
+-- adds `rate_per_ms` to `rate_debt`, so a debt of one period stands for one job. The topic's real rate limit is in its
+-- own row. NOT EXISTS avoids a write if the limiter is already closed.
 --! rows: queue text
 INSERT INTO holdfast.enqueue_limiter (namespace_id, queue, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
 SELECT
@@ -65,30 +67,36 @@ ON CONFLICT (namespace_id, queue) DO UPDATE SET
   rate_at = excluded.rate_at,
   topic = excluded.topic
 
--- fragment: old_range_start(topic)
--- The first partition queue of the range before the current one.
-{topic}.first_partition_queue - @partition_range_size
+-- fragment: old_partition_has_later_job
+-- Whether a job with a greater position than `input` is in an old partition that can share keys with its new partition.
+-- Two partitions can share keys if their numbers are equal modulo the greatest common divisor of the two counts. From 4
+-- to 6 partitions, that divisor is 2: an odd hash was in partition 1 or 3, and is now in 1, 3 or 5.
+EXISTS (
+  SELECT
+  FROM holdfast.job AS other
+  WHERE other.namespace_id = :ns AND other.queue = input.queue
+    AND other.partition_queue >= input.first_partition_queue - @partition_range_size
+    AND other.partition_queue < input.first_partition_queue
+    AND (@partition_of(other) - input.key_hash) % gcd(input.partitions, input.partitions_before) = 0
+    AND coalesce(other.position, other.seq) > input.position
+)
 
 -- fragment: partition_of(job)
 {job}.partition_queue % @partition_range_size
 
--- fragment: old_partition_has_later_job(row)
--- Whether a job with a greater position is in one of the old partitions that the new job's partition waits for. Those
--- are the ones that can share keys with it: their number equals the key's hash modulo the greatest common divisor of
--- the two partition counts.
-EXISTS (
-  SELECT
-  FROM holdfast.job AS other
-  WHERE other.namespace_id = :ns AND other.queue = {row}.queue
-    AND other.partition_queue >= @old_range_start({row})
-    AND other.partition_queue < {row}.first_partition_queue
-    AND (@partition_of(other) - {row}.key_hash) % gcd({row}.partitions, {row}.partitions_before) = 0
-    AND coalesce(other.position, other.seq) > {row}.position
-)
+-- fragment: old_partition_queue
+-- The partition queue of the job `input` before the partition count changed.
+input.first_partition_queue - @partition_range_size + (key_hash % partitions_before)::integer
+
+-- fragment: current_partition_queue
+first_partition_queue + (key_hash % partitions)::integer
 
 -- name: topic_enqueue
--- Inserts topic jobs, unless their id or idempotency key (`key`) is taken. `admitted` is 1 for a job that has passed
--- the enqueue rate limit.
+-- Inserts topic jobs, unless their id or idempotency key is taken. `admitted` is 1 for a job that has passed the
+-- enqueue rate limit. A job has up to three unrelated keys:
+-- - `key` is its idempotency key, which the table `holdfast.key` reserves.
+-- - `key_hash` is the hash of its partition key.
+-- - `concurrency_key` limits how many jobs run at once. A topic job stores it in the column `own_key`.
 --
 -- `position` is set only for a replay, which reruns a finished job in that job's place. If a later job is still in the
 -- old range, the replay joins that range too. Otherwise the two jobs could wait for each other.
@@ -107,12 +115,12 @@ input AS MATERIALIZED (
   WHERE input.admitted <> 0 OR topic.rate_limit = 0
 ),
 -- Takes the idempotency keys of the jobs whose id is free. The sorted order prevents deadlocks.
-inserted_keys AS (
+reserved_idempotency_keys AS (
   INSERT INTO holdfast.key (namespace_id, queue, key, id)
   SELECT :ns, queue, key, id
   FROM input
   WHERE key IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id(input))
+    AND @is_job_id_free(input)
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
@@ -132,13 +140,12 @@ inserted_jobs AS (
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END AS has_dependencies,
     concurrency_key AS own_key, true AS parked, key_hash, input.position,
     CASE
-      WHEN input.position IS NOT NULL AND @old_partition_has_later_job(input)
-        THEN @old_range_start(input) + (key_hash % partitions_before)::integer
-      ELSE first_partition_queue + (key_hash % partitions)::integer
+      WHEN input.position IS NOT NULL AND @old_partition_has_later_job THEN @old_partition_queue
+      ELSE @current_partition_queue
     END AS partition_queue
   FROM input
   WHERE key IS NULL
-    OR input.id IN (SELECT id FROM inserted_keys)
+    OR input.id IN (SELECT id FROM reserved_idempotency_keys)
   ORDER BY i
   ON CONFLICT (namespace_id, id) DO NOTHING
   RETURNING id
@@ -182,11 +189,11 @@ WHERE topic.namespace_id = :ns AND topic.queue = input.queue
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint
 --! args: types text[], bytes bigint
--- Starts the WITH clause. `clock` has the time in milliseconds (`now`) and microseconds (`now_us`).
+-- WITH clock: one row with the time in milliseconds (`now`) and microseconds (`now_us`).
 --@include precise_clock,
+-- fence: always empty, but reading it takes a lock that makes a concurrent policy change wait.
 --@include fence,
--- Has a row if the topic is paused or has limits. `fence` is always empty, but reading it takes a lock that makes a
--- concurrent policy change wait.
+-- Has a row if the topic is paused or has limits.
 policy AS MATERIALIZED (
   SELECT policy.paused
   FROM holdfast.queue_policy AS policy
@@ -235,17 +242,16 @@ claimed AS (
   WHERE @unindexed(job.state) = 'queued' AND @job_by_seq(input)
   RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
--- One row per claimed job. jobs/claim/result.sql defines the columns and the kinds of row.
+-- Returns one row per job in `claimed`, and one summary row. jobs/claim/result.sql defines their columns.
 --@include claimed_jobs
 UNION ALL
--- One summary row, padded with NULLs to the width of a job row.
-SELECT
-  @summary_row_kind AS kind, NULL AS i, NULL AS seq,
-  json_build_object(
-    'isBlocked', EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused),
-    'more', (SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed)
-  )::text AS summary,
-  NULL AS member_list, @claim_padding
+--@include summary_row(@head_claim_summary)
+
+-- fragment: head_claim_summary
+json_build_object(
+  'isBlocked', EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused),
+  'more', (SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed)
+)
 
 -- name: partition_head_list
 -- Returns the head of each partition queue: the job that has already started, or else the first by position.

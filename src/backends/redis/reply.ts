@@ -58,7 +58,7 @@ export function optionalNumber(reply: RedisReply | undefined): number | null {
 }
 
 /** Looks up the outcome that a script returned as a single letter. */
-export function meaningOf<T>(meanings: Readonly<Record<string, T>>, letter: string | undefined): T {
+export function decodeLetter<T>(meanings: Readonly<Record<string, T>>, letter: string | undefined): T {
   const meaning = letter === undefined ? undefined : meanings[letter]
   if (meaning === undefined)
     throw new HoldfastError('INTERNAL', `a Redis script returned the unknown code '${String(letter)}'`)
@@ -71,4 +71,4 @@ export const hasGoneFlag = (reply: RedisReply): boolean => textOf(reply).include
 /** For scripts that finish jobs: whether a job which waited for a deduplication key can now run. */
 export const hasReleased = (letters: string): boolean => letters.endsWith(ReplySuffix.FOLLOW_UP_RELEASED)
 /** For scripts that return a list: a nil entry means that a job was not found. */
-export const hasNone = (reply: RedisReply): boolean => listOf(reply).includes(null)
+export const hasMissingEntry = (reply: RedisReply): boolean => listOf(reply).includes(null)

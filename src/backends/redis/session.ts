@@ -173,20 +173,20 @@ export async function serverTimeMs(
 }
 
 /** A job id split into its queue and its name within that queue. An id without a slash matches no job. */
-export interface LocalId {
+export interface SplitJobId {
   readonly queue: string
-  readonly local: string
+  readonly idInQueue: string
 }
 
-export function localId(id: string): LocalId | null {
+export function splitJobId(id: string): SplitJobId | null {
   const slash = id.indexOf('/')
-  return slash <= 0 ? null : { queue: id.slice(0, slash), local: id.slice(slash + 1) }
+  return slash <= 0 ? null : { queue: id.slice(0, slash), idInQueue: id.slice(slash + 1) }
 }
 
 /** The items of one queue, with their original indexes so that replies can be put back in request order. */
 export interface QueueGroup<T> {
   readonly queue: string
-  readonly items: { readonly item: T; readonly local: string; readonly index: number }[]
+  readonly items: { readonly item: T; readonly idInQueue: string; readonly index: number }[]
 }
 
 /** Groups items by queue, and skips items whose id has no queue. */
@@ -198,13 +198,13 @@ export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string):
     const id = idOf(item)
     // Consecutive items are nearly always in the same queue.
     if (group === undefined || !id.startsWith(prefix)) {
-      const name = localId(id)
+      const name = splitJobId(id)
       if (name === null) continue
       prefix = `${name.queue}/`
       group = groups.get(name.queue) ?? { queue: name.queue, items: [] }
       groups.set(name.queue, group)
     }
-    group.items.push({ item, local: id.slice(prefix.length), index })
+    group.items.push({ item, idInQueue: id.slice(prefix.length), index })
   }
   return [...groups.values()]
 }
@@ -212,7 +212,8 @@ export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string):
 /** Yields the jobs in chunks of one queue each, for scripts that change their state. */
 export function* moveBatches(ids: readonly string[]) {
   for (const { queue, items } of groupByQueue(ids, (id) => id))
-    for (const chunk of chunksOf(items, BATCH.moves)) yield { queue, chunk, locals: chunk.map(({ local }) => local) }
+    for (const chunk of chunksOf(items, BATCH.moves))
+      yield { queue, chunk, idsInQueue: chunk.map(({ idInQueue }) => idInQueue) }
 }
 
 interface BatchOptions<T, R> {

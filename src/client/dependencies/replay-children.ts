@@ -1,6 +1,9 @@
 /**
  * `replay({ children: true })`: replays a job and the descendants that were cancelled because it failed.
  *
+ * Jobs are related in two ways. *Parent*, *child* and *descendant* refer to dependencies. The *source* of a replay is
+ * the job that it reruns, and a job's *replay chain* is the job, its source, the source of that job, and so on.
+ *
  * A *join* is a job with several parents. Two rules make it run once, whichever parents are replayed, in any order:
  *
  * 1. The id of a descendant's replay is derived from the descendant. Every caller computes the same id, and the store
@@ -35,6 +38,8 @@ type Context = EnqueueManyContext & ReplayContext & ResumeContext
 const ROUNDS_MAX = 10
 
 const parentIdsOf = ({ metadata }: Pick<StoredJob, 'metadata'>): readonly JobId[] => originOf(metadata)?.parents ?? []
+
+const isJoin = (job: JobDefinition): boolean => parentIdsOf(job).length > 1
 
 const awaitsReplays = ({ metadata }: Pick<StoredJob, 'metadata'>): boolean => originOf(metadata)?.awaitsReplays === true
 
@@ -79,9 +84,68 @@ export async function replayWithChildren(
 }
 
 /** The replay of one job, and the children of that job. */
-interface Planned {
+interface DraftReplay {
   readonly definition: JobDefinition
   readonly children: readonly JobId[]
+}
+
+/** Tracks which jobs have failed, and which replay replaces each job. It knows nothing of dependencies. */
+class ReplayChains {
+  /** The source is null for a failed job that is not a replay. */
+  readonly #sourceByFailedJob = new Map<JobId, JobId | null>()
+  /** A replay is planned or stored. A failed replay has an entry of its own. */
+  readonly #replayByJob = new Map<JobId, JobId>()
+
+  addFailed({ id, replayOf }: StoredJob): void {
+    this.#sourceByFailedJob.set(id, replayOf)
+  }
+
+  /** Adds the failed jobs among `ids`, and the failed jobs in their replay chains. */
+  async loadFailed(ids: readonly JobId[], { backend }: Context): Promise<void> {
+    for (let next = ids; next.length > 0; ) {
+      const unknown = [...new Set(next)].filter((id) => !this.hasFailed(id))
+      const states = await readStates(unknown, backend)
+      const failed = unknown.filter((id) => isFailed(states.get(id)))
+      for await (const job of eachJob(failed, backend)) this.addFailed(job)
+      next = next.flatMap((id) => this.sourceOfFailed(id) ?? [])
+    }
+  }
+
+  setReplay(id: JobId, replay: JobId): void {
+    this.#replayByJob.set(id, replay)
+  }
+
+  hasFailed(id: JobId): boolean {
+    return this.#sourceByFailedJob.has(id)
+  }
+
+  hasReplay(id: JobId): boolean {
+    return this.#replayByJob.has(id)
+  }
+
+  sourceOfFailed(id: JobId): JobId | null {
+    return this.#sourceByFailedJob.get(id) ?? null
+  }
+
+  /** The job's replay chain, newest first. It ends at the first job that has not failed. */
+  chainOf(id: JobId): readonly JobId[] {
+    const chain: JobId[] = []
+    for (let next: JobId | null = id; next !== null; next = this.sourceOfFailed(next)) chain.push(next)
+    return chain
+  }
+
+  /** The replay that replaces this job in the new graph, or undefined if this call does not replay the job. */
+  replacementOf(id: JobId): JobId | undefined {
+    let replay = this.chainOf(id).find((each) => this.hasReplay(each))
+    while (replay !== undefined && this.hasReplay(replay)) replay = this.#replayByJob.get(replay)
+    return replay
+  }
+}
+
+/** The parent that a replay waits for, and the other jobs that must stay stored until that parent is resolved. */
+interface AwaitedParent {
+  readonly id: JobId
+  readonly retained: readonly JobId[]
 }
 
 class ReplayPlan {
@@ -89,18 +153,12 @@ class ReplayPlan {
   readonly #replay: JobDefinition
   readonly #context: Context
   readonly #sizeGuard: BatchSizeGuard
-  /** Maps a job to its replay, which is planned or stored. A failed replay has an entry of its own. */
-  readonly #next = new Map<JobId, JobId>()
-  /** Maps each failed job that was read to the job that it is a replay of. */
-  readonly #failed = new Map<JobId, JobId | null>()
-  readonly #children = new Map<JobId, readonly JobId[]>()
-  readonly #planned: JobDefinition[] = []
-  /** The links from the visited descendants to their parents. A parent past its retention no longer lists its children. */
-  readonly #dependencies: Dependency[] = []
-  /** The replays of jobs with several parents, planned or stored. */
-  readonly #joins: JobId[] = []
-  /** Dependencies that retain the replays through which the parents of a waiting join are resolved. */
-  readonly #pins: Dependency[] = []
+  readonly #chains = new ReplayChains()
+  readonly #childrenByJob = new Map<JobId, readonly JobId[]>()
+  /** A replay for each descendant that was found. */
+  readonly #allReplays: JobDefinition[] = []
+  /** Those of `#allReplays` that are not stored yet. */
+  readonly #newReplays: JobDefinition[] = []
 
   constructor(source: StoredJob, replay: JobDefinition, context: Context) {
     this.#source = source
@@ -112,18 +170,23 @@ class ReplayPlan {
   /** Returns the replay of the source, followed by the replays of descendants that are not stored yet. */
   async build(): Promise<readonly JobDefinition[]> {
     const source = this.#source
-    if (isFailed(source.state)) this.#failed.set(source.id, source.replayOf)
-    await this.#readFailed(source.replayOf === null ? [] : [source.replayOf])
-    const ancestors = source.replayOf === null ? [] : this.#lineage(source.replayOf)
-    for (const id of [source.id, ...ancestors]) this.#next.set(id, this.#replay.id)
-    this.#children.set(source.id, await childrenOf(source, this.#context.backend))
+    if (isFailed(source.state)) this.#chains.addFailed(source)
+    await this.#chains.loadFailed(source.replayOf === null ? [] : [source.replayOf], this.#context)
+    const earlierSources = source.replayOf === null ? [] : this.#chains.chainOf(source.replayOf)
+    for (const id of [source.id, ...earlierSources]) this.#chains.setReplay(id, this.#replay.id)
+    this.#childrenByJob.set(source.id, await childrenOf(source, this.#context.backend))
     for (let level = [source.id]; level.length > 0; ) level = await this.#visitChildren(level)
 
-    const parents = this.#planned.flatMap(parentIdsOf)
-    await this.#readFailed([...parents, ...this.#planned.flatMap(({ replayOf }) => replayOf ?? [])])
-    const resolvedBy = await this.#completedReplays()
-    const descendants = this.#planned.map((job) => this.#withParents(job, resolvedBy))
-    await createDependencies(this.#pins, this.#context.backend)
+    const parents = this.#newReplays.flatMap(parentIdsOf)
+    await this.#chains.loadFailed(
+      [...parents, ...this.#newReplays.flatMap(({ replayOf }) => replayOf ?? [])],
+      this.#context,
+    )
+    const resolvedBy = await this.#registerWithFailedParents()
+    const rewired = this.#newReplays.map((job) => this.#withParents(job, resolvedBy))
+    const pins = rewired.flatMap(({ job, retained }) => retained.map((parent) => ({ parent, child: job.id })))
+    await createDependencies(pins, this.#context.backend) // a job stays stored while a child depends on it
+    const descendants = rewired.map(({ job }) => job)
     const children = this.#childrenByReplay(descendants)
     const withChildren = (job: JobDefinition): JobDefinition =>
       withHookTrigger({ ...job, children: children.get(job.id) ?? [] })
@@ -135,8 +198,11 @@ class ReplayPlan {
    * cancels such a join, so it needs another replay.
    */
   async isOutdated(): Promise<boolean> {
-    const isReplaced = (id: JobId): boolean => this.#failed.has(id) && this.#next.has(id)
-    const joins = this.#joins.filter((id) => !this.#next.has(id))
+    const isReplaced = (id: JobId): boolean => this.#chains.hasFailed(id) && this.#chains.hasReplay(id)
+    const joins = this.#allReplays
+      .filter(isJoin)
+      .map(({ id }) => id)
+      .filter((id) => !this.#chains.hasReplay(id))
     for await (const job of eachJob(joins, this.#context.backend)) {
       const hasNotStarted = job.state === 'waiting' || isCancelledWithParent(job)
       if (hasNotStarted && !awaitsReplays(job) && parentIdsOf(job).some(isReplaced)) return true
@@ -148,77 +214,69 @@ class ReplayPlan {
   async #visitChildren(parents: readonly JobId[]): Promise<JobId[]> {
     const { backend, dependencyResolver } = this.#context
     const dependencies = parents.flatMap((parent) =>
-      (this.#children.get(parent) ?? []).map((child) => ({ parent, child })),
+      (this.#childrenByJob.get(parent) ?? []).map((child) => ({ parent, child })),
     )
-    const ids = [...new Set(dependencies.map(({ child }) => child))].filter((id) => !this.#next.has(id))
+    const ids = [...new Set(dependencies.map(({ child }) => child))].filter((id) => !this.#chains.hasReplay(id))
     const states = await readStates(ids, backend)
-    const missing = dependencies.find(({ parent, child }) => this.#failed.has(parent) && states.get(child) === null)
+    const missing = dependencies.find(
+      ({ parent, child }) => this.#chains.hasFailed(parent) && states.get(child) === null,
+    )
     if (missing !== undefined) warnOfMissingChild(missing, this.#context.warn)
     // Cancellation spreads asynchronously. A child that has not been notified yet would be missed, and then cancelled.
     await dependencyResolver.deliver(dependencies.filter(({ child }) => states.get(child) === 'waiting'))
     const candidates = ids.filter((id) => states.get(id) === 'cancelled' || states.get(id) === 'waiting')
     const visited: JobId[] = []
-    let generation = await this.#read(candidates, isCancelledWithParent)
-    while (generation.length > 0) generation = await this.#visit(generation, visited)
+    let generation = await this.#draftReplays(candidates, isCancelledWithParent)
+    while (generation.length > 0) {
+      for (const { definition } of generation) visited.push(sourceOf(definition))
+      // A stored replay that has failed needs a replay of its own.
+      const failedReplays = await this.#planReplays(generation)
+      generation = await this.#draftReplays(failedReplays, () => true)
+    }
     return visited
   }
 
   /** Plans the replays that do not exist yet. Returns the existing replays that have failed. */
-  async #visit(generation: readonly Planned[], visited: JobId[]): Promise<readonly Planned[]> {
+  async #planReplays(generation: readonly DraftReplay[]): Promise<readonly JobId[]> {
     const states = await readStates(
       generation.map(({ definition }) => definition.id),
       this.#context.backend,
     )
-    // Version 0.2.0 gave these replays random ids, so they are found only through their parents.
-    const bySourceId = new Map(generation.map(({ definition }) => [this.#failed.get(sourceOf(definition)), definition]))
+    // Version 0.2.0 gave replays random ids. Such a replay is found as another cancelled child, next to its source.
+    const ids = generation.map(({ definition }) => sourceOf(definition))
+    const legacyReplayBySource = new Map(ids.map((id) => [this.#chains.sourceOfFailed(id), id]))
     const failed: JobId[] = []
     for (const { definition, children } of generation) {
       const id = sourceOf(definition)
-      const state = states.get(definition.id) ?? null
-      const newer = state === null ? bySourceId.get(id) : undefined
-      this.#next.set(id, newer === undefined ? definition.id : sourceOf(newer))
-      this.#children.set(id, children)
-      this.#dependencies.push(...parentIdsOf(definition).map((parent) => ({ parent, child: id })))
-      visited.push(id)
-      if (state === null && newer === undefined) this.#planned.push(definition)
-      if (parentIdsOf(definition).length > 1) this.#joins.push(definition.id)
-      if (isFailed(state)) failed.push(definition.id)
+      const replayState = states.get(definition.id) ?? null
+      const storedReplay = replayState === null ? legacyReplayBySource.get(id) : definition.id
+      if (storedReplay === undefined) this.#newReplays.push(definition)
+      if (isFailed(replayState)) failed.push(definition.id)
+      this.#chains.setReplay(id, storedReplay ?? definition.id)
+      this.#childrenByJob.set(id, children)
+      this.#allReplays.push(definition)
     }
-    return this.#read(
-      failed.filter((id) => !this.#next.has(id)),
-      () => true,
-    )
+    return failed.filter((id) => !this.#chains.hasReplay(id))
   }
 
-  async #read(ids: readonly JobId[], matches: (job: StoredJob) => boolean): Promise<readonly Planned[]> {
-    const found: Planned[] = []
+  /** Reads the jobs, records those that match as failed, and drafts a replay of each. */
+  async #draftReplays(ids: readonly JobId[], matches: (job: StoredJob) => boolean): Promise<readonly DraftReplay[]> {
+    const found: DraftReplay[] = []
     for await (const job of eachJob(ids, this.#context.backend)) {
       if (job.state === 'waiting' && awaitsReplays(job)) this.#requireSameQueue(job.id, job.blockingParents ?? [])
       if (!matches(job)) continue
       this.#sizeGuard.take(job.payload)
-      this.#failed.set(job.id, job.replayOf)
+      this.#chains.addFailed(job)
       const definition = { ...replayed(job, {}, this.#context), id: sharedReplayId(job) }
       found.push({ definition, children: await childrenOf(job, this.#context.backend) })
     }
     return found
   }
 
-  /** Adds the failed jobs among `ids` to `#failed`, and the failed jobs that they are replays of. */
-  async #readFailed(ids: readonly JobId[]): Promise<void> {
-    const { backend } = this.#context
-    for (let next = ids; next.length > 0; ) {
-      const unknown = [...new Set(next)].filter((id) => !this.#failed.has(id))
-      const states = await readStates(unknown, backend)
-      const failed = unknown.filter((id) => isFailed(states.get(id)))
-      for await (const { id, replayOf } of eachJob(failed, backend)) this.#failed.set(id, replayOf)
-      next = next.flatMap((id) => this.#failed.get(id) ?? [])
-    }
-  }
-
-  /** Maps each failed parent that already has a completed replay to that replay. */
-  async #completedReplays(): Promise<ReadonlyMap<JobId, JobId>> {
-    const dependencies = this.#planned.flatMap((job) =>
-      parentIdsOf(job).flatMap((parent) => (this.#failed.has(parent) ? [{ parent, child: sourceOf(job) }] : [])),
+  /** Stores the dependencies on failed parents. Returns the completed replay of each such parent that has one. */
+  async #registerWithFailedParents(): Promise<ReadonlyMap<JobId, JobId>> {
+    const dependencies = this.#newReplays.flatMap((job) =>
+      parentIdsOf(job).flatMap((parent) => (this.#chains.hasFailed(parent) ? [{ parent, child: sourceOf(job) }] : [])),
     )
     const statuses = await createDependencies(dependencies, this.#context.backend)
     return new Map(
@@ -230,51 +288,48 @@ class ReplayPlan {
   }
 
   /** Makes a replay wait for the replays of its parents, or for the failed parents themselves (rule 2 above). */
-  #withParents(job: JobDefinition, resolvedBy: ReadonlyMap<JobId, JobId>): JobDefinition {
+  #withParents(job: JobDefinition, resolvedBy: ReadonlyMap<JobId, JobId>): { job: JobDefinition; retained: JobId[] } {
     const before = parentIdsOf(job)
-    const isUnresolved = (id: JobId): boolean => this.#failed.has(id) && !resolvedBy.has(id)
-    const mustWait = before.some((id) => isUnresolved(id) && this.#replayIdOf(id) === undefined)
+    const isUnresolved = (id: JobId): boolean => this.#chains.hasFailed(id) && !resolvedBy.has(id)
+    const mustWait = before.some((id) => isUnresolved(id) && this.#chains.replacementOf(id) === undefined)
     if (mustWait) this.#requireSameQueue(sourceOf(job), before)
-    const parents = before.map((id) =>
-      mustWait && isUnresolved(id) ? this.#originalOf(id, job.id) : (this.#replayIdOf(id) ?? resolvedBy.get(id) ?? id),
-    )
+    const awaited = before.map((id): AwaitedParent => {
+      if (mustWait && isUnresolved(id)) return this.#oldestFailure(id)
+      return { id: this.#chains.replacementOf(id) ?? resolvedBy.get(id) ?? id, retained: [] }
+    })
     const metadata = withOrigin(job.metadata, { awaitsReplays: mustWait })
-    return { ...job, metadata, after: { parents, onFailure: mustWait ? 'wait' : 'cancel' } }
+    const after = { parents: awaited.map(({ id }) => id), onFailure: mustWait ? 'wait' : 'cancel' } as const
+    return { job: { ...job, metadata, after }, retained: awaited.flatMap(({ retained }) => retained) }
   }
 
-  /** The oldest failed job that `id` is a replay of. Any completed replay in the same queue resolves that job. */
-  #originalOf(id: JobId, child: JobId): JobId {
-    const isResolvable = (each: JobId): boolean => this.#failed.has(each) && queueOf(each) === queueOf(id)
-    const lineage = this.#lineage(id)
-    const end = lineage.findIndex((each) => !isResolvable(each))
-    const chain = end < 0 ? lineage : lineage.slice(0, end)
-    const replay = this.#replayIdOf(id)
-    const sources = replay === this.#replay.id ? this.#lineage(this.#source.id).filter(isResolvable) : []
-    for (const parent of new Set([...chain.slice(0, -1), ...sources, ...(replay === undefined ? [] : [replay])]))
-      this.#pins.push({ parent, child })
-    return chain.at(-1) ?? id
+  /**
+   * Finds the oldest failed job in a parent's replay chain, which any completed replay in the same queue resolves. If A
+   * and its replay B have failed, and C replays B, a join waits for A. B and C are retained, because they lead to A.
+   */
+  #oldestFailure(parent: JobId): AwaitedParent {
+    const hasFailedInQueue = (id: JobId): boolean => this.#chains.hasFailed(id) && queueOf(id) === queueOf(parent)
+    const retained: JobId[] = []
+    let oldest = parent
+    for (const older of this.#chains.chainOf(parent).slice(1)) {
+      if (!hasFailedInQueue(older)) break
+      retained.push(oldest)
+      oldest = older
+    }
+    const replay = this.#chains.replacementOf(parent)
+    // The job that the caller replays may itself be a later replay of this parent.
+    if (replay === this.#replay.id) retained.push(...this.#chains.chainOf(this.#source.id).filter(hasFailedInQueue))
+    if (replay !== undefined) retained.push(replay)
+    return { id: oldest, retained: [...new Set(retained)] }
   }
 
   /** A replay in another queue does not resolve its source, so a join that waits for replays would never start. */
   #requireSameQueue(join: JobId, parents: readonly JobId[]): void {
-    const parent = parents.find((id) => this.#replayIdOf(id) === this.#replay.id && queueOf(id) !== this.#replay.queue)
+    const parent = parents.find(
+      (id) => this.#chains.replacementOf(id) === this.#replay.id && queueOf(id) !== this.#replay.queue,
+    )
     if (parent === undefined) return
     const problem = `job ${join} has several failed parents, so ${parent} must be replayed in its own queue; pass queue: '${queueOf(parent)}'`
     throw invalidArgument('queue', problem, { jobId: join })
-  }
-
-  /** The job, then the job that it is a replay of, and so on while each has failed. */
-  #lineage(id: JobId): readonly JobId[] {
-    const lineage: JobId[] = []
-    for (let next: JobId | null = id; next !== null; next = this.#failed.get(next) ?? null) lineage.push(next)
-    return lineage
-  }
-
-  /** The replay that replaces this job in the new graph, or undefined if this call does not replay the job. */
-  #replayIdOf(id: JobId): JobId | undefined {
-    let replay = this.#lineage(id).find((each) => this.#next.has(each))
-    while (replay !== undefined && this.#next.has(replay)) replay = this.#next.get(replay)
-    return replay
   }
 
   /**
@@ -282,15 +337,16 @@ class ReplayPlan {
    * replay in `after` are left out, because `storeJobs` creates their dependencies.
    */
   #childrenByReplay(descendants: readonly JobDefinition[]): ReadonlyMap<JobId, readonly JobId[]> {
+    const newIdOf = (id: JobId): JobId => this.#chains.replacementOf(id) ?? id
     const sets = new Map<JobId, Set<JobId>>()
-    for (const [id, children] of this.#children) {
-      const replay = this.#replayIdOf(id) ?? id
-      const set = sets.get(replay) ?? new Set()
-      for (const child of children) set.add(this.#replayIdOf(child) ?? child)
-      sets.set(replay, set)
+    for (const [id, children] of this.#childrenByJob) {
+      const set = sets.get(newIdOf(id)) ?? new Set()
+      for (const child of children) set.add(newIdOf(child))
+      sets.set(newIdOf(id), set)
     }
-    for (const { parent, child } of this.#dependencies)
-      sets.get(this.#replayIdOf(parent) ?? parent)?.add(this.#replayIdOf(child) ?? child)
+    // A parent past its retention no longer lists its children, but they still name it.
+    for (const replay of this.#allReplays)
+      for (const parent of parentIdsOf(replay)) sets.get(newIdOf(parent))?.add(newIdOf(sourceOf(replay)))
     for (const { id, after } of descendants) for (const parent of after?.parents ?? []) sets.get(parent)?.delete(id)
     return new Map([...sets].map(([id, set]) => [id, [...set]]))
   }

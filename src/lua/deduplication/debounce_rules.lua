@@ -30,14 +30,13 @@ local function find_lost_holder(holders)
 end
 
 -- Removes lost holders from those keys of the call that have a follow-up.
-function debounce.repair()
-  for _, field in ipairs(dedupe_keys.with_follow_up) do
+function debounce.repair(fields_with_follow_up)
+  for _, field in ipairs(fields_with_follow_up) do
     local holders = dedupe_keys.holders(field)
     local lost_id = find_lost_holder(holders)
     if lost_id then
       local remaining, is_released = leave_shared_key(field, holders, lost_id)
-      dedupe_keys.records[field] = remaining and format_holders(remaining)
-      dedupe_keys.newest[field] = remaining and remaining.owner
+      dedupe_keys.holder_left(field, remaining)
       if is_released then debounce.should_wake_worker = true end
     end
   end

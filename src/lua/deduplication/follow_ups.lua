@@ -18,9 +18,9 @@ end
 local function release_follow_up(id)
   local header = parse_header(redis.call('HGET', Key.definitions, id) or '')
   if not header or redis.call('ZREM', Key.scheduled, delayed_member(id, header)) == 0 then return false end
-  local job = first_run(header)
-  local run_at = tonumber(job.run_at)
-  redis.call('HSET', Key.runs, id, format_run(job))
+  local run = first_run(header)
+  local run_at = tonumber(run.run_at)
+  redis.call('HSET', Key.runs, id, format_run(run))
   if run_at > now then
     add_delayed(Key.scheduled, id, header, run_at)
   else

@@ -6,7 +6,7 @@
 
 -- `check_keys_and_read_meta` sets the first two fields at the start of the script.
 local dedupe_state = {
-  exists = false, -- whether the queue has unique or debounce keys
+  has_keys = false, -- whether the queue has unique or debounce keys
   has_sequences = false, -- whether it may have sequence keys
   has_released = false, -- whether this call has released a job, so that the client must wake a worker
 }
@@ -19,7 +19,7 @@ local function free_dedupe_keys(ids, are_completed)
 --@include sequences/advance_sequences
     if leave_sequences(ids, are_completed) then dedupe_state.has_released = true end
   end
-  if not dedupe_state.exists then return end
+  if not dedupe_state.has_keys then return end
   -- Defines `parse_holders` and `leave_shared_key` only now, so that queues without such keys do not pay for them.
 --@include deduplication/follow_ups
 

@@ -2,20 +2,23 @@
 -- `split_rule` per job, then `load`, then `take` per job that it creates, and finally `save`. Redis is therefore read
 -- once and written once, and later jobs of the call still see the keys of earlier jobs.
 --
--- Each key is a field of the hash `Key.dedupe`. A unique or debounce key has up to two holders: the job that owns it,
--- and a follow-up, which is a debounced job that waits for the owner to finish.
+-- A unique or debounce key has up to two holders: the job that owns it, and a follow-up, which is a debounced job that
+-- waits for the owner to finish. The hash `Key.dedupe` stores three mappings (see `Holders` in the key map):
+--
+--   the field of a unique or debounce key  ->  its holders
+--   the id of such a holder                ->  that field, so that the job can free its key when it finishes
+--   the field of a throttle key            ->  the end of its period, and the job that started the period
 --@include lib/batch deduplication/key_holders
 
--- There is one table per property instead of one per job, so that a unique job, the common case, allocates nothing.
+-- Only this file writes these tables. A table per job would make every unique job, the common case, allocate.
 local dedupe_keys = {
   fields = {}, -- a job's position in the call -> the field of its key
   rules = {}, -- a job's position in the call -> its throttle or debounce settings, or nil for a unique job
-  newest = {}, -- field -> the id of the newest job that holds the key
-  records = {}, -- field -> its `Holders` record, unless a unique job of this call took the key
-  with_follow_up = {}, -- the fields of the keys that have a follow-up
-  has_claimed_owner = false, -- whether a key without a follow-up has an owner that was claimed or changed
+  newest = {}, -- field -> the id of the newest job that holds the key, or nil if the key is free
 }
--- The arguments of the commands in `save`.
+-- field -> its unparsed holders. Use `dedupe_keys.holders` to read them.
+local holder_records = {}
+-- The arguments of the commands in `save`, which are only appended to.
 local stale_fields, fields_to_write, throttle_entries = {}, {}, {}
 
 -- `#<RuleKind><throttle period or debounce wait> <max wait> <sender> <field length> `, from `packRule` in
@@ -26,7 +29,7 @@ local RULE_PATTERN = '^#(' .. CodePattern.RULE_KIND .. ')(%d+) (%d*) (%w*) (%d+)
 -- that rule for the job at position `index`, and returns the rest of the spec.
 function dedupe_keys.split_rule(spec, index)
   -- A unique job without other options sends only its field.
-  if Holders.is_unique_field(spec) then
+  if Holders.is_unique_or_debounce_field(spec) then
     dedupe_keys.fields[index] = spec
     return ''
   end
@@ -46,64 +49,76 @@ function dedupe_keys.split_rule(spec, index)
   return string.sub(spec, space_after_field + 1)
 end
 
--- Reads the holders of these keys. Returns the fields of the keys that have only an owner.
+-- Caches the holders of these keys. Returns the fields of the keys with only an owner, and of those with a follow-up.
 local function load_holders(fields)
-  local records, newest, with_owner_only = dedupe_keys.records, dedupe_keys.newest, {}
+  local newest, with_owner_only, with_follow_up = dedupe_keys.newest, {}, {}
   for index, record in ipairs(batch_read('HMGET', Key.dedupe, fields)) do
     local field = fields[index]
-    if record and not Holders.is_unique_field(field) then -- a throttle key
+    if record and not Holders.is_unique_or_debounce_field(field) then
       newest[field] = throttled_by(record)
-    elseif record and not records[field] then -- a unique or debounce key, seen for the first time
+    elseif record and not holder_records[field] then -- several jobs of the call can have the same key
       local owner, follow_up = Holders.owner_and_follow_up(record)
       if follow_up == '' then
-        records[field], newest[field] = record, owner
+        holder_records[field], newest[field] = record, owner
         with_owner_only[#with_owner_only + 1] = field
       elseif follow_up then -- nil if the record is malformed
-        records[field], newest[field] = record, follow_up
-        table.insert(dedupe_keys.with_follow_up, field)
+        holder_records[field], newest[field] = record, follow_up
+        with_follow_up[#with_follow_up + 1] = field
       end
     end
   end
-  return with_owner_only
+  return with_owner_only, with_follow_up
 end
 
--- A key is free if its owner has finished or was deleted without freeing it.
-local function forget_stale_owners(fields)
-  local owner_ids = {}
+-- Updates the cache after a holder has left its key. `remaining` has only an owner, or is nil if the key is now free.
+function dedupe_keys.holder_left(field, remaining)
+  holder_records[field] = remaining and format_holders(remaining)
+  dedupe_keys.newest[field] = remaining and remaining.owner
+end
+
+-- Frees each key whose owner has finished or was deleted without freeing it. Returns whether all other owners are
+-- still as they were enqueued: a job gets a run record with its first change, such as a claim or an edit.
+local function free_stale_keys(fields)
+  local owner_ids, are_owners_unchanged = {}, true
   for index = 1, #fields do
     owner_ids[index] = dedupe_keys.newest[fields[index]]
   end
   for index, run_record in ipairs(batch_read('HMGET', Key.runs, owner_ids)) do
     local owner, field = owner_ids[index], fields[index]
     if not is_unfinished(owner, run_record) then
-      add_pair(stale_fields, owner, field) -- both are fields of `Key.dedupe`
-      dedupe_keys.records[field], dedupe_keys.newest[field] = nil, nil
+      add_pair(stale_fields, owner, field) -- deletes the mappings in both directions
+      dedupe_keys.holder_left(field, nil)
     elseif run_record then
-      dedupe_keys.has_claimed_owner = true
+      are_owners_unchanged = false
     end
   end
+  return are_owners_unchanged
 end
 
--- Reads the keys of the call's jobs, and writes nothing. `debounce.repair` checks the keys that have a follow-up.
+-- Reads the keys of the call's jobs, and writes nothing. Returns:
+-- - the fields of the keys that have a follow-up, for `debounce.repair` to check.
+-- - whether every holder is an unchanged owner. The enqueue can then report their states without reading each one.
 function dedupe_keys.load(job_count)
   local fields = {}
   for index = 1, job_count do
     fields[#fields + 1] = dedupe_keys.fields[index] -- adds nothing for a job without a key
   end
   if next(dedupe_keys.rules) then AssertType.sorted_set(Key.throttles) end
-  forget_stale_owners(load_holders(fields))
+  local with_owner_only, with_follow_up = load_holders(fields)
+  local are_owners_unchanged = free_stale_keys(with_owner_only)
+  return with_follow_up, are_owners_unchanged and #with_follow_up == 0
 end
 
 -- Returns the parsed record of a unique or debounce key, or nil if the key is free.
 function dedupe_keys.holders(field)
   local newest = dedupe_keys.newest[field]
-  -- A key that a unique job of this call has taken has no entry in `records`, so build its record here.
-  return newest and parse_holders(dedupe_keys.records[field] or newest .. Holders.UNIQUE_OWNER_SUFFIX)
+  -- A key that a unique job of this call has taken has no cached record, so build it here.
+  return newest and parse_holders(holder_records[field] or newest .. Holders.UNIQUE_OWNER_SUFFIX)
 end
 
 function dedupe_keys.set_holders(field, holders)
-  dedupe_keys.records[field] = format_holders(holders)
-  add_pair(fields_to_write, field, dedupe_keys.records[field])
+  holder_records[field] = format_holders(holders)
+  add_pair(fields_to_write, field, holder_records[field])
 end
 
 -- Makes a new job the newest holder of a key. For a debounced job, the caller must also call `set_holders`.
@@ -116,7 +131,7 @@ function dedupe_keys.take(id, field, rule)
     add_pair(fields_to_write, field, ends_at .. ' ' .. id)
     return add_pair(throttle_entries, ends_at, field)
   end
-  add_pair(fields_to_write, id, field) -- lets the job free its key when it finishes
+  add_pair(fields_to_write, id, field)
   if not rule then add_pair(fields_to_write, field, id .. Holders.UNIQUE_OWNER_SUFFIX) end
 end
 

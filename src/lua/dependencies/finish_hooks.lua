@@ -126,15 +126,15 @@ end
 
 -- Runs before a job is cancelled or dead-lettered. `final` has its last state, error code and retention. This function
 -- changes that retention if it pins the job.
-local function before_job_finished(id, job, final)
-  record_finished(id, final.state, job.attempts, final.code)
+local function before_job_finished(id, run, final)
+  record_finished(id, final.state, run.attempts, final.code)
   local record = redis.call('HGET', Key.parents, id)
   stop_waiting_for_parents({ id })
   if not record then return end
   local has_children = finish_parent(id, record, final.state)
   -- The job would be deleted at once, but its children still need it.
-  if has_children and final.retention_ms == '0' then
-    final.retention_ms = '' -- forever, until the parent is unpinned
+  if has_children and final.retention_ms == Retention.NONE then
+    final.retention_ms = Retention.FOREVER -- until the parent is unpinned
     pin_parent(id, ParentFlag.JOB_EXPIRED)
   end
 end

@@ -151,7 +151,6 @@ export const RunRecord = {
   SEPARATOR_BYTE: '|'.charCodeAt(0),
   TOKEN_START: 2,
   COUNT_DIGITS_MAX: 9, // of the attempts and the crashes
-  FIRST_ATTEMPT_COUNTS: '|1|0|',
   unclaimed: (sequence: string, updated: string, runAt: string): string =>
     `('Q|0|0|' .. ${sequence} .. '|,' .. ${updated} .. ',' .. ${runAt})`,
   fields: capture('^([RXQWCKD])([^|]*)|(%d+)|(%d+)|(%d+)|(%d*),(%d+),(%-?%d+)(.*)$'),
@@ -171,7 +170,13 @@ export const RunRecord = {
 }
 
 /** The fencing token in a `RunRecord`. */
-export const Token = { epoch: capture('^(%d+)'), epoch_and_worker: capture('^%d+:[^:]*') }
+export const Token = {
+  // Without parentheses, Lua builds the token and the record around it in one concatenation.
+  of: (epoch: string, worker: string, nonce: string, ordinal: string): string =>
+    `${epoch} .. ':' .. ${worker} .. ':' .. ${nonce} .. '.' .. ${ordinal}`,
+  epoch: capture('^(%d+)'),
+  epoch_and_worker: capture('^%d+:[^:]*'),
+}
 
 /** The `RunRecord` of a running job ends in fixed-width fields, so a completion can edit it without parsing it. */
 export const RunningRecord = {
@@ -243,7 +248,7 @@ export const Holders = {
   owner: capture('^%S+'),
   owner_and_follow_up: capture('^(%S+) [ud] (%S*) '),
   throttle_end_and_id: capture('^(%d+) (.+)$'),
-  is_unique_field: (text: string): string => `(string.byte(${text}) == ${'u'.charCodeAt(0)})`,
+  is_unique_or_debounce_field: (text: string): string => `(string.byte(${text}) == ${'u'.charCodeAt(0)})`,
 }
 
 /**

@@ -2,7 +2,7 @@
 -- of these keys usually do not exist, and one EXISTS covers them all.
 --
 -- The checks also record which features the queue uses, so that later code can skip the others: `has_steps` below, and
--- in `dedupe_state` (free_keys.lua), `exists` for deduplication keys and `has_sequences` for sequences. A sequence is a
+-- in `dedupe_state` (free_keys.lua), `has_keys` for deduplication and `has_sequences` for sequences. A sequence is a
 -- group of jobs that run one at a time, in order.
 --@include lib/check_claim_keys lib/permissions deduplication/free_keys
 
@@ -15,12 +15,12 @@ local OPTIONAL_SETS =
 -- Whether any job has checkpoints, signals or live output.
 local has_steps = false
 
--- `command` reads the size of a key, and fails for a key of another type. Sets `dedupe_state.exists` and `has_steps`.
+-- `command` reads the size of a key, and fails for a key of another type. Sets `dedupe_state.has_keys` and `has_steps`.
 local function check_optional_keys(command, keys)
   if redis.call('EXISTS', unpack(keys)) == 0 then return end
   for _, key in ipairs(keys) do
     local exists = redis.call(command, key) > 0
-    if exists and key == Key.dedupe then dedupe_state.exists = true end
+    if exists and key == Key.dedupe then dedupe_state.has_keys = true end
     if exists and key == Key.steps then has_steps = true end
   end
 end
@@ -41,7 +41,7 @@ local function check_keys_and_read_meta()
     dedupe_state.has_sequences = true
   end
   -- Finishing a job can release the job that waits for its deduplication key, or the next job of its sequence.
-  if dedupe_state.exists or meta.has_sequences then check_permissions(Key.meta, MOVE_COMMANDS) end
+  if dedupe_state.has_keys or meta.has_sequences then check_permissions(Key.meta, MOVE_COMMANDS) end
 --@if dependencies
   -- Finishing a parent can move its children, so this variant may send any command that moves a job.
   if meta.has_dependencies then check_permissions(Key.meta, MOVE_COMMANDS) end

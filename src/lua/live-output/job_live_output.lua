@@ -16,7 +16,6 @@
 --@include jobs/read/read_states live-output/output_header
 
 page_chunks, page_bytes = tonumber(page_chunks), tonumber(page_bytes)
-local reply_chunks, reply_bytes = 0, 0
 
 -- Returns a chunk and its end.
 local function read_chunk(header, number)
@@ -43,34 +42,36 @@ local function find_first_chunk(header, after)
   return low
 end
 
--- Returns one job's page, and adds its size to the reply's totals. Chunks are read one by one, because each can be as
--- large as a page.
+-- Returns one job's page and its size. Chunks are read one by one, because each can be as large as a page.
 local function read_chunks(header, after)
   local chunks, bytes = {}, 0
-  if after >= header.last_value then return chunks end
+  if after >= header.last_value then return chunks, bytes end
   for number = find_first_chunk(header, after), header.chunk_count do
     chunks[#chunks + 1] = read_chunk(header, number)
     bytes = bytes + #chunks[#chunks]
     if #chunks >= page_chunks or bytes >= page_bytes then break end
   end
-  reply_chunks, reply_bytes = reply_chunks + #chunks, reply_bytes + bytes
-  return chunks
+  return chunks, bytes
 end
 
+-- Returns a job's part of the reply, and the number of chunks and bytes in it.
 local function read_page(id, after)
   local state = read_states({ id })[1]
-  if state == StateCode.NOT_FOUND then return false end
+  if state == StateCode.NOT_FOUND then return false, 0, 0 end
   local header = parse_output_header(id, redis.call('HGET', Key.steps, output_header_field(id)))
   -- Output with another sequence number belongs to an earlier job with the same id.
   local is_own = header and header.sequence == RunRecord.unpadded_sequence(redis.call('HGET', Key.runs, id) or '')
-  if not is_own then return { state, 0, {} } end
-  return { state, header.last_value, read_chunks(header, after) }
+  if not is_own then return { state, 0, {} }, 0, 0 end
+  local chunks, bytes = read_chunks(header, after)
+  return { state, header.last_value, chunks }, #chunks, bytes
 end
 
-local reply = {}
+local reply, reply_chunks, reply_bytes = {}, 0, 0
 for arg_index = args_read + 1, #ARGV, 2 do
   local id, after = ARGV[arg_index], tonumber(ARGV[arg_index + 1])
-  reply[#reply + 1] = read_page(id, after)
+  local page, chunk_count, bytes = read_page(id, after)
+  reply[#reply + 1] = page
+  reply_chunks, reply_bytes = reply_chunks + chunk_count, reply_bytes + bytes
   if reply_chunks >= page_chunks or reply_bytes >= page_bytes then break end
 end
 return reply

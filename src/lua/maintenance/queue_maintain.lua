@@ -28,7 +28,7 @@ local function read_expired(set, max_count)
 end
 
 -- Returns the expired jobs in `set` whose data may be deleted, and the number of expired jobs that it has read.
-local function select_deletable(set, max_count)
+local function pin_or_select_expired(set, max_count)
   local ids = read_expired(set, max_count)
 --@if dependencies
   -- A parent (a job that others depend on) is pinned instead: it is deleted when its children have finished.
@@ -48,13 +48,13 @@ local function select_deletable(set, max_count)
 end
 
 local function expire_jobs(max_count)
-  local ids, expired_count = select_deletable(Key.job_expiry, max_count)
+  local ids, expired_count = pin_or_select_expired(Key.job_expiry, max_count)
   if expired_count > 0 then remove_finished(ids) end
   return expired_count
 end
 
 local function expire_outputs(max_count)
-  local ids, expired_count = select_deletable(Key.output_expiry, max_count)
+  local ids, expired_count = pin_or_select_expired(Key.output_expiry, max_count)
   batch_write('HDEL', Key.outputs, ids)
   batch_write('ZREM', Key.output_expiry, ids)
   return expired_count
@@ -102,7 +102,7 @@ end
 
 local meta = check_keys_and_read_meta()
 -- The check above records in `dedupe_state` (free_keys.lua) which features the queue uses.
-local uses_deduplication = dedupe_state.exists
+local uses_deduplication = dedupe_state.has_keys
 if uses_deduplication then AssertType.sorted_set(Key.throttles) end
 check_permissions(Key.meta, MOVE_COMMANDS)
 

@@ -44,7 +44,7 @@ local function release_head(changes, id, header, scheduled_member)
     add_pair(changes.scheduled, header.run_at, scheduled_member)
   end
   local run_at = is_due and now_text or header.run_at
-  add_pair(changes.runs, id, RunRecord.unclaimed(header.sequence, now_text, run_at))
+  add_pair(changes.run_fields, id, RunRecord.unclaimed(header.sequence, now_text, run_at))
   if move_feed then move_feed.add_move(id, is_due and FeedState.QUEUED or FeedState.SCHEDULED) end
 end
 
@@ -68,18 +68,18 @@ end
 
 -- Advances each of these sequences once. Returns whether a job was released, and how many lost jobs were dropped.
 local function advance_sequences(digests_or_positions)
-  local changes = { unscheduled = {}, scheduled = {}, ready = {}, runs = {}, lost_count = 0 }
+  local changes = { unscheduled = {}, scheduled = {}, ready = {}, run_fields = {}, lost_count = 0 }
   local is_advanced = {}
   for _, digest_or_position in ipairs(digests_or_positions) do
     local digest = SequenceMember.digest(digest_or_position)
     if not is_advanced[digest] then advance_sequence(changes, digest) end
     is_advanced[digest] = true
   end
-  batch_write('HSET', Key.runs, changes.runs)
+  batch_write('HSET', Key.runs, changes.run_fields)
   batch_write('ZREM', Key.scheduled, changes.unscheduled)
   batch_write('ZADD', Key.scheduled, changes.scheduled)
   batch_write('ZADD', Key.ready, changes.ready)
-  return #changes.runs > 0, changes.lost_count
+  return #changes.run_fields > 0, changes.lost_count
 end
 
 -- Returns the id and the number of the next job that each position names. The number is false if it names none, or if
@@ -107,21 +107,21 @@ local function release_next_jobs(positions)
   -- Unblock the next jobs. If ZREM misses one, that job was deleted, and the definitions must tell which one.
   local is_any_deleted = redis.call('ZREM', Key.scheduled, unpack(blocked)) < #blocked
 
-  local runs, ready, remaining, count = {}, {}, {}, 0
+  local run_fields, ready, remaining, count = {}, {}, {}, 0
   for index = 1, #ids do
     local id, number = ids[index], numbers[index]
     -- Comparing the number also detects a new job that has reused the id.
     local is_deleted = is_any_deleted and Definition.sequence(redis.call('HGET', Key.definitions, id) or '') ~= number
     if number and not is_deleted then
       count = count + 1
-      Pairs.set(runs, count, id, RunRecord.unclaimed(number, now_text, now_text))
+      Pairs.set(run_fields, count, id, RunRecord.unclaimed(number, now_text, now_text))
       Pairs.set(ready, count, Definition.DEFAULT_PRIORITY, now_text .. number .. id)
       if move_feed then move_feed.add_move(id, FeedState.QUEUED) end
     else
       remaining[#remaining + 1] = positions[index]
     end
   end
-  batch_write('HSET', Key.runs, runs)
+  batch_write('HSET', Key.runs, run_fields)
   batch_write('ZADD', Key.ready, ready)
   return remaining
 end

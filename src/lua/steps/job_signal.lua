@@ -48,9 +48,9 @@ local is_seen_in_call = {}
 local function send_signal(id, signal_key, name, value)
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
   if not definition then return SignalCode.NOT_FOUND end
-  local header, job = parse_header(definition), run_record and parse_run(run_record)
-  if not header or (run_record and not job) then return SignalCode.CORRUPT end
-  if job and RunRecord.is_finished(run_record) then return SignalCode.JOB_FINISHED end
+  local header, run = parse_header(definition), run_record and parse_run(run_record)
+  if not header or (run_record and not run) then return SignalCode.CORRUPT end
+  if run and RunRecord.is_finished(run_record) then return SignalCode.JOB_FINISHED end
 
   local step_header, key_digest = store.open(id), redis.sha1hex(signal_key)
   if step_header.is_corrupt then return SignalCode.CORRUPT end
@@ -58,15 +58,15 @@ local function send_signal(id, signal_key, name, value)
   if is_seen_in_call[seen_field] or redis.call('HEXISTS', Key.steps, seen_field) == 1 then return SignalCode.STORED end
   if unconsumed_count(step_header) >= tonumber(unconsumed_max) then return SignalCode.TOO_MANY end
 
-  local was_claimed = job and job.token ~= ''
+  local was_claimed = run and run.token ~= ''
   if step_header.is_new and step_header.signal_count == 0 and not was_claimed then mark_resumed(id, definition) end
   is_seen_in_call[seen_field] = true
   store.signal(step_header, name .. '\n' .. value, key_digest)
 
-  if not (job and awaits(step_header, name)) then return SignalCode.STORED end
+  if not (run and awaits(step_header, name)) then return SignalCode.STORED end
   local was_suspended = redis.call('ZREM', Key.scheduled, delayed_member(id, header)) == 1
   if not was_suspended then return SignalCode.STORED end
-  make_due(id, header, job)
+  make_due(id, header, run)
   return SignalCode.WOKE_JOB
 end
 

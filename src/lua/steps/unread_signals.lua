@@ -2,25 +2,22 @@
 -- because they would otherwise be lost without a warning.
 --@include lib/batch
 
--- Returns `{ position of the ack from 0, signal name as JSON }` per unread signal. It reads the arguments of
--- job_ack_and_claim.lua, in which these acks follow position `args_read`:
--- - `unretained_count` acks of jobs that are deleted on completion.
--- - `retained_groups` groups of acks of jobs that stay stored. Each group starts with a header.
-local function find_unread_signals()
-  local ids, header_fields, offset = {}, {}, args_read
-  -- Collects the job id, which is the first argument, of the next `count` acks, and advances `offset` past them.
-  local function collect_ids(count, args_per_ack)
-    for _ = 1, tonumber(count) do
-      local id = ARGV[offset + 1]
+-- Returns `{ position of the ack from 0, signal name as JSON }` per unread signal. `offsets` locates the completions in
+-- the arguments of job_ack_and_claim.lua: first those that delete their job, then groups of those that retain it.
+local function find_unread_signals(offsets, unretained_count)
+  local ids, header_fields = {}, {}
+  -- Collects the job id, which is the first argument, of the `count` acks after position `offset`.
+  local function collect_ids(offset, count, args_per_ack)
+    for first_arg = offset + 1, offset + count * args_per_ack, args_per_ack do
+      local id = ARGV[first_arg]
       ids[#ids + 1] = id
       header_fields[#ids] = StepField.HEADER .. id
-      offset = offset + args_per_ack
     end
   end
-  collect_ids(unretained_count, ArgCount.UNRETAINED_ACK)
-  for _ = 1, tonumber(retained_groups) do
-    offset = offset + ArgCount.GROUP_HEADER
-    collect_ids(ARGV[offset], ArgCount.RETAINED_ACK) -- a group's header ends with its number of jobs
+  collect_ids(offsets.unretained, unretained_count, ArgCount.UNRETAINED_ACK)
+  for _, offset in ipairs(offsets.retained_groups) do
+    local header_end = offset + ArgCount.GROUP_HEADER
+    collect_ids(header_end, ARGV[header_end], ArgCount.RETAINED_ACK) -- a group's header ends with its number of jobs
   end
 
   local signals = {}

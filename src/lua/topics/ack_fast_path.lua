@@ -2,7 +2,7 @@
 --
 -- A topic runs the jobs of each partition one at a time. Usually a worker completes the first job (the head) of some
 -- partitions, and then starts the next job of each. This file handles only that case, with a third of the usual
--- commands. In any other case it changes nothing, and the general script runs. `next_heads` is the entry point.
+-- commands. In any other case it changes nothing, and the general script runs. `try_fast_path` is the entry point.
 --
 -- That script's arguments `update_count`, `unretained_count`, `retained_groups` and `other_count` give the size of
 -- each section of the call. `limit`, `worker`, `nonce`, `ordinal` and `lease_ms` describe the claim.
@@ -100,16 +100,15 @@ local function prepare_leases(ids, type_list)
   if #ids > 0 and has_any_field(Key.runs, ids) then return nil end
   local definitions, run_fields, lease_members = read_definitions(ids), {}, {}
   local expires_at = Format.integer(now + lease_ms)
-  -- The parts of the `RunRecord` that are the same for all jobs.
-  local state_and_token = RunState.RUNNING .. Format.integer(now_us) .. ':' .. worker .. ':' .. nonce .. '.'
-  local times = '|' .. now_text .. ',' .. now_text .. ','
+  local epoch, started, updated = Format.integer(now_us), now_text, now_text
   for index, id in ipairs(ids) do
     -- These fields are nil if the job has a deadline or a run time. `type_line` ends with a newline.
     local created, sequence, type_line = Definition.fields_if_default(definitions[index] or '')
     if not created then return nil end
     if type_list ~= '\n' and not string.find(type_list, '\n' .. type_line, 1, true) then return nil end
-    local token_number = ordinal + index - 1
-    local run_record = state_and_token .. token_number .. RunRecord.FIRST_ATTEMPT_COUNTS .. sequence .. times .. created
+    -- The `RunRecord` of attempt 1, with 0 crashes. The job's run time is its creation time.
+    local run_record = RunState.RUNNING .. Token.of(epoch, worker, nonce, ordinal + index - 1)
+      .. '|1|0|' .. sequence .. '|' .. started .. ',' .. updated .. ',' .. created
     Pairs.set(run_fields, index, id, run_record)
     Pairs.set(lease_members, index, expires_at, id)
   end
@@ -139,7 +138,7 @@ local function complete_and_lease(completed, completed_members, claimed)
   if completed.is_retained then
     -- Defines `ack_retained`. It is included here, so that the other branch does not pay for creating its functions.
 --@include jobs/ack/ack_retained
-    ack_retained()
+    ack_retained(args_read, {}) -- every lease was checked, so the ack codes are known
   else
     redis.call('HDEL', Key.definitions, unpack(completed.ids))
     redis.call('HDEL', Key.runs, unpack(completed.ids))
@@ -156,7 +155,7 @@ local function complete_and_lease(completed, completed_members, claimed)
 end
 
 -- Returns the reply, or nil if the general script must run.
-local function next_heads()
+local function try_fast_path()
   local completed = read_completions()
   -- `limit` is a count, then `,<hex number>` per partition of the worker, then `\n<name>` per job type.
   local max_jobs, partition_list, type_list = string.match(limit, '^(%d+)([,%x]*)(.*)$')
@@ -180,5 +179,5 @@ local function next_heads()
   return { ack_codes, Format.integer(now_us), flags, '', claimed.ids, claimed.definitions, {}, {} }
 end
 
-local reply = next_heads()
+local reply = try_fast_path()
 if reply then return reply end

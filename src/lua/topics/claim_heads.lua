@@ -129,7 +129,7 @@ local function claim_heads(request, limits, result)
   local allowance = read_allowance(limits, request.max_jobs, #completed_leases)
   local picked = pick_heads(heads, allowance.max_jobs, request.types, limits.per_key)
   -- `lease_jobs` removes `ready_ids` from the index of waiting jobs, and calls `update_indexes` among its writes.
-  picked.ready_ids, picked.runs = picked.ids, batch_read('HMGET', Key.runs, picked.ids)
+  picked.ready_ids, picked.run_records = picked.ids, batch_read('HMGET', Key.runs, picked.ids)
   if #picked.ids + #picked.unhandled > 0 then picked.update_indexes = update_heads end
   local placeholder_count = 0 -- only `Key.fifo` has placeholders, and a topic does not use it
   result.ids, result.definitions, result.previous_runs, result.retry_settings = lease_jobs(picked, placeholder_count)

@@ -127,9 +127,9 @@ dedupe_keys.load(count) -- reads which jobs hold the batch's deduplication keys
 local admission = begin_admission(batch)
 for index = 1, count do
 --@if deduplication
-  local key = dedupe_keys.fields[index]
-  local is_new = admit(admission, batch, index, dedupe_keys.newest[key])
-  if is_new and key then dedupe_keys.take(batch.ids[index], key, dedupe_keys.rules[index]) end
+  local field = dedupe_keys.fields[index]
+  local is_new = admit(admission, batch, index, dedupe_keys.newest[field])
+  if is_new and field then dedupe_keys.take(batch.ids[index], field, dedupe_keys.rules[index]) end
 --@else
   local is_new = admit(admission, batch, index)
 --@end

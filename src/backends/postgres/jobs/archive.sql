@@ -162,6 +162,7 @@ archive.seq, archive.namespace_id, archive.queue, archive.state, archive.id, arc
 -- fragment: clean_up_deleted
 -- For the records in the CTE `deleted`: deletes their live output (chunks), decrements the counters and frees their
 -- idempotency keys.
+-- `orphaned` lists the records that have live output, and `deleted_chunks` deletes it (see live-output.sql).
 --@include orphan_chunks,
 --@include delete_chunks,
 counter_changes AS (
@@ -185,6 +186,7 @@ freed_keys AS (
 WITH deleted AS (
   DELETE FROM holdfast.archive AS archive
   USING :input_rows
+  -- The first condition is always true. It only keeps the planner from scanning a whole index.
   WHERE @no_index_only_scan(archive) AND @archive_by_id(input)
   RETURNING @deleted_columns, input.i
 ),

@@ -5,6 +5,7 @@
 -- lost its lease changes nothing. `has_history` marks a job that has rows in other tables, such as attempts or logs.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- `@each_option` repeats its argument for each column that stores a job option.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
 
@@ -20,14 +21,14 @@
 -- Finishes jobs, which go from state `from` to state `to`.
 -- - `keep_ms` is how long the job is retained in the archive. NULL means no expiry, and 0 means not at all.
 -- - `outcome` and `attempt_failure` describe an unsuccessful last attempt, and are otherwise NULL.
--- - `has_dependencies` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
+-- - `caller_follows_up` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
 --   that needs such work is skipped (see `finishes_alone`).
 -- - `failure` replaces the job's last failure, while `failure_if_none` applies only to a job that has none.
 -- - `keeps_token` is 1 to archive the token, by which a resent ack is recognized.
 -- - `if_expired` is 1 to skip the job unless its lease has expired (`passes_expiry_check`).
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float
 --! rows: failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint
---! rows: keeps_token integer, if_expired integer, has_dependencies integer
+--! rows: keeps_token integer, if_expired integer, caller_follows_up integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 -- `feed` has a row if job events are published. `fence` keeps that setting from changing during the statement.
 --@include fence,
@@ -40,7 +41,7 @@ finished AS (
     -- @guard postgres-finish-checks-token
     AND job.token IS NOT DISTINCT FROM input.token
     AND @passes_expiry_check(input, clock.now)
-    AND (input.has_dependencies = 1 OR @finishes_alone(input))
+    AND (input.caller_follows_up = 1 OR @finishes_alone(input))
     AND @job_by_id(input)
   -- Each row has the job's columns and its parameters, which is all that the later steps read.
   RETURNING

@@ -8,6 +8,7 @@
 -- `batch_leased_jobs` lists all such jobs.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- `@each_option` repeats its argument for each column that stores a job option.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
 

@@ -170,9 +170,9 @@ SELECT
   ((@first_ready_job) IS NOT NULL)::integer AS has_ready,
   ((@first_hint) IS NOT NULL)::integer AS has_hints,
   -- This range holds the labels of deferred jobs.
-  ((@first_key_value(key, key > E'\x01' AND key < E'\x02', key)) IS NOT NULL)::integer AS has_deferred,
-  (@first_key_value(wake_at, wake_at IS NOT NULL, wake_at)) AS wake_at,
-  (@first_key_value(limited_until, limited_until IS NOT NULL, limited_until DESC)) AS limited_until,
+  ((@first_state_value(key, key > E'\x01' AND key < E'\x02', key)) IS NOT NULL)::integer AS has_deferred,
+  (@first_state_value(wake_at, wake_at IS NOT NULL, wake_at)) AS wake_at,
+  (@first_state_value(limited_until, limited_until IS NOT NULL, limited_until DESC)) AS limited_until,
   @now_ms AS now
 
 -- fragment: first_ready_job
@@ -181,7 +181,7 @@ SELECT seq FROM holdfast.job AS job WHERE @is_ready_in(:queue) ORDER BY @claim_o
 -- fragment: first_hint
 SELECT key FROM holdfast.key_hint WHERE namespace_id = :ns AND queue = :queue ORDER BY key LIMIT 1
 
--- fragment: first_key_value(column, condition, order)
+-- fragment: first_state_value(column, condition, order)
 SELECT {column} FROM holdfast.key_state
 WHERE namespace_id = :ns AND queue = :queue AND {condition}
 ORDER BY {order}

@@ -8,6 +8,7 @@
 --
 -- Each column of a `rows` header is sent as an array, and `:rows` lists them all. `is_not_being_replaced` skips a
 -- debounced job that an open transaction is replacing.
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_lock

@@ -2,6 +2,7 @@
 --
 -- A worker expires `forget_ms` after its last heartbeat. A `series` row is a bucket: the counters (`numbers`) of one
 -- queue and job type for the `every_ms` milliseconds that start at `at`.
+-- Each column of a `rows` header is sent as an array, and `:rows` lists them all.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- DELETE has no LIMIT or SKIP LOCKED, so a subquery selects the rows by their address (`ctid`).
 

@@ -1,10 +1,10 @@
 -- Adds schedules, which enqueue jobs at recurring times.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names.
 CREATE TABLE holdfast.schedule (
-  ns integer NOT NULL,
+  ns integer NOT NULL, -- now `namespace_id`
   id text COLLATE "C" NOT NULL,
   revision text COLLATE "C" NOT NULL,
-  look_at bigint,
+  look_at bigint, -- now `check_at`
   body text NOT NULL,
   PRIMARY KEY (ns, id)
 );

@@ -1,23 +1,23 @@
 -- Adds dependencies, which make a child job wait for its parent jobs.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
-ALTER TABLE holdfast.job ADD COLUMN linked boolean;
-ALTER TABLE holdfast.archive ADD COLUMN made_good_by text COLLATE "C";
+-- schema.sql describes the columns under their current names.
+ALTER TABLE holdfast.job ADD COLUMN linked boolean; -- now `has_dependencies`
+ALTER TABLE holdfast.archive ADD COLUMN made_good_by text COLLATE "C"; -- now `resolved_by`
 
 CREATE TABLE holdfast.child (
-  ask_at bigint NOT NULL,
-  ns integer NOT NULL,
-  asked integer NOT NULL,
+  ask_at bigint NOT NULL, -- now `poll_at`
+  ns integer NOT NULL, -- now `namespace_id`
+  asked integer NOT NULL, -- now `polls`
   id text COLLATE "C" NOT NULL,
-  lane text COLLATE "C" NOT NULL,
+  lane text COLLATE "C" NOT NULL, -- now `queue`
   waits json NOT NULL,
   PRIMARY KEY (id, ns)
 );
 CREATE INDEX child_ask ON holdfast.child (ns, ask_at);
 CREATE INDEX child_lane ON holdfast.child (ns, lane);
 
-CREATE TABLE holdfast.link (
-  ns integer NOT NULL,
-  told integer NOT NULL,
+CREATE TABLE holdfast.link ( -- the table is now `dependency`
+  ns integer NOT NULL, -- now `namespace_id`
+  told integer NOT NULL, -- now `notified_version`
   parent text COLLATE "C" NOT NULL,
   child text COLLATE "C" NOT NULL,
   PRIMARY KEY (parent, child, ns)
@@ -25,16 +25,16 @@ CREATE TABLE holdfast.link (
 
 CREATE TABLE holdfast.parent (
   seq bigint,
-  ended_at bigint,
+  ended_at bigint, -- now `finished_at`
   keep_until bigint,
   output_until bigint,
-  look_at bigint,
-  ns integer NOT NULL,
-  news integer NOT NULL DEFAULT 0,
-  looks integer NOT NULL DEFAULT 0,
-  telling boolean NOT NULL DEFAULT false,
+  look_at bigint, -- now `check_at`
+  ns integer NOT NULL, -- now `namespace_id`
+  news integer NOT NULL DEFAULT 0, -- now `outcome_version`
+  looks integer NOT NULL DEFAULT 0, -- now `checks`
+  telling boolean NOT NULL DEFAULT false, -- now `is_notifying`
   id text COLLATE "C" NOT NULL,
-  lane text COLLATE "C",
+  lane text COLLATE "C", -- now `queue`
   state text COLLATE "C",
   PRIMARY KEY (id, ns)
 );

@@ -1,3 +1,3 @@
 -- Indexes scheduled and retrying jobs by state, so that counting one state does not read the other.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`, and `lane` is now `queue`.
 CREATE INDEX job_timed ON holdfast.job (ns, state, lane) WHERE state IN ('scheduled', 'retry_wait');

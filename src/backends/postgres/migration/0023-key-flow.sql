@@ -1,6 +1,6 @@
 -- Adds fair scheduling, limits per concurrency key, and pauses that end by themselves.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
-ALTER TABLE holdfast.lane
+-- schema.sql describes the columns under their current names.
+ALTER TABLE holdfast.lane -- the table is now `queue_policy`
   ADD COLUMN pause_until bigint,
   ADD COLUMN fair boolean NOT NULL DEFAULT false,
   ADD COLUMN key_rate_limit bigint,
@@ -11,7 +11,7 @@ ALTER TABLE holdfast.lane
   ADD COLUMN scan_after text COLLATE "C" NOT NULL DEFAULT '',
   ADD COLUMN is_rescanning boolean NOT NULL DEFAULT false;
 
-ALTER TABLE holdfast.gate ADD COLUMN fair boolean;
+ALTER TABLE holdfast.gate ADD COLUMN fair boolean; -- the table is now `enqueue_limiter`
 
 CREATE TABLE holdfast.key_state (
   rank_priority bigint,
@@ -22,8 +22,8 @@ CREATE TABLE holdfast.key_state (
   limited_until bigint,
   rate_debt bigint,
   rate_at bigint,
-  ns integer NOT NULL,
-  lane text COLLATE "C" NOT NULL,
+  ns integer NOT NULL, -- now `namespace_id`
+  lane text COLLATE "C" NOT NULL, -- now `queue`
   key text COLLATE "C" NOT NULL,
   rate_of text,
   settings text,
@@ -36,8 +36,8 @@ CREATE INDEX key_state_limited ON holdfast.key_state (ns, lane, limited_until) W
 
 CREATE TABLE holdfast.key_hint (
   seq bigint NOT NULL,
-  ns integer NOT NULL,
-  lane text COLLATE "C" NOT NULL,
+  ns integer NOT NULL, -- now `namespace_id`
+  lane text COLLATE "C" NOT NULL, -- now `queue`
   key text COLLATE "C" NOT NULL,
   PRIMARY KEY (ns, lane, key, seq)
 );

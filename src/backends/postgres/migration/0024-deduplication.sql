@@ -1,11 +1,11 @@
 -- Adds unique and debounced jobs.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names.
 ALTER TABLE holdfast.job ADD COLUMN deduplication text;
 ALTER TABLE holdfast.archive ADD COLUMN deduplication text;
 
 CREATE TABLE holdfast.deduplication (
   expires_at bigint,
-  ns integer NOT NULL,
+  ns integer NOT NULL, -- now `namespace_id`
   name text COLLATE "C" NOT NULL,
   owner_id text COLLATE "C" NOT NULL,
   follow_up_id text COLLATE "C",
@@ -17,7 +17,7 @@ CREATE INDEX deduplication_expiry ON holdfast.deduplication (ns, expires_at) WHE
 
 CREATE TABLE holdfast.deduplication_deferred (
   seq bigint GENERATED ALWAYS AS IDENTITY,
-  ns integer NOT NULL,
+  ns integer NOT NULL, -- now `namespace_id`
   name text COLLATE "C" NOT NULL,
   PRIMARY KEY (ns, seq)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 1000);

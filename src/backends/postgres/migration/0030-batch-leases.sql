@@ -1,5 +1,5 @@
 -- Adds batch leases, which lease all jobs of a large claim with one row.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names.
 CREATE TABLE holdfast.batch_lease (
   epoch bigint NOT NULL,
   started_at bigint NOT NULL,
@@ -8,7 +8,7 @@ CREATE TABLE holdfast.batch_lease (
   last_run_at bigint NOT NULL,
   last_seq bigint NOT NULL,
   last_priority integer NOT NULL,
-  ns integer NOT NULL,
+  ns integer NOT NULL, -- now `namespace_id`
   last_queue text COLLATE "C" NOT NULL,
   token text COLLATE "C" NOT NULL,
   worker_id text COLLATE "C" NOT NULL,

@@ -6,6 +6,8 @@
 -- Assigning an offset locks the partition until commit. An event from an application's transaction therefore goes to
 -- `event_waiting` without an offset, and the next reader or publisher moves it to `event`.
 --
+-- The header `arrays` makes the driver return each row as an array instead of an object.
+-- Each column of a `rows` header is sent as an array, and `:rows` lists them all.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
 -- The `join_` fragments (streams.sql) add the table `stream` or `stream_partition`, and check its namespace.

@@ -3,6 +3,7 @@
 -- `partition` is a partition's number in its stream, and `partition_id` is unique in the store. `first` and `last` are
 -- the offsets of its oldest retained event and its newest event.
 -- Feed events and events from application transactions are in `event_waiting` until they get their offsets.
+-- Each column of a `rows` header is sent as an array, and `:rows` lists them all.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and makes the planner use an index on `a`.
 

@@ -4,8 +4,8 @@ import type { Reply, Request } from '../../protocol/index.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { unlessCorrupt } from '../jobs/control.ts'
 import { valueArgument } from '../jobs/update.ts'
-import { meaningOf, textOf } from '../reply.ts'
-import { localId, type RedisSession } from '../session.ts'
+import { decodeLetter, textOf } from '../reply.ts'
+import { type RedisSession, splitJobId } from '../session.ts'
 
 const OUTCOMES: Readonly<Record<string, 'edited' | 'started' | 'not_found' | 'damaged'>> = {
   [EditCode.EDITED]: 'edited',
@@ -21,11 +21,11 @@ export async function edit(
   { id, payload, priority, runAt, delayMs, metadata }: Request<'job.edit'>,
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.edit'>> {
-  const parsedId = localId(id)
+  const parsedId = splitJobId(id)
   if (parsedId === null) return { outcome: 'not_found' }
   // An empty argument leaves its field unchanged.
   const args = [
-    parsedId.local,
+    parsedId.idInQueue,
     payload === undefined ? '' : valueArgument(payload),
     priority ?? '',
     runAt ?? '',
@@ -35,8 +35,8 @@ export async function edit(
   const [letter, stateLetter] = textOf(
     await session.runOnJobs('job_edit', parsedId.queue, args, (reply) => textOf(reply) === EditCode.NOT_FOUND),
   )
-  const outcome = unlessCorrupt(meaningOf(OUTCOMES, letter), id)
-  const state = outcome === 'not_found' ? null : meaningOf(STATES, stateLetter)
+  const outcome = unlessCorrupt(decodeLetter(OUTCOMES, letter), id)
+  const state = outcome === 'not_found' ? null : decodeLetter(STATES, stateLetter)
   if (outcome === 'not_found' || state === null) return { outcome: 'not_found' }
   if (letter === EditCode.MOVED && state !== 'waiting') onReady(parsedId.queue)
   return { outcome, state }

@@ -18,8 +18,8 @@ import {
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { readJobs } from '../jobs/read.ts'
 import type { QueueListener } from '../notify/wake.ts'
-import { hasGoneFlag, hasReleased, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, localId, mapInBatches, type RedisSession } from '../session.ts'
+import { decodeLetter, hasGoneFlag, hasReleased, listOf, numberOf, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession, splitJobId } from '../session.ts'
 import type { DependencyContext } from './due-dependencies.ts'
 
 /** Job states by the letters that the Lua scripts return. */
@@ -42,13 +42,13 @@ export async function createDependencies(
   const parents: (ParentStatus | null)[] = dependencies.map(() => null)
   const calls = groupByQueue(dependencies, ({ parent }) => parent).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.claimJobs)) {
-      const args = chunk.flatMap(({ item, local }) => [local, item.child])
+      const args = chunk.flatMap(({ item, idInQueue }) => [idInQueue, item.child])
       const isUnknown = (reply: RedisReply): boolean => listOf(reply).map(textOf).includes(StateCode.NOT_FOUND)
       const replies = listOf(await session.runOnJobs('dependency_create', queue, args, isUnknown)).map(textOf)
       chunk.forEach(({ index }, position) => {
         // The parent's state letter, followed by the id of the replay that resolved its failure, if any.
         const code = replies[position] ?? ''
-        const state = meaningOf(STATES, code[0])
+        const state = decodeLetter(STATES, code[0])
         const replay = code.length > 1 && { resolvedBy: `${queue}/${code.slice(1)}` }
         parents[index] = state === null ? null : { state, isResolvedByReplay: replay !== false, ...replay }
       })
@@ -99,12 +99,12 @@ export async function notifyChildren(
   const outcomes: NotificationOutcome[] = notifications.map(() => 'gone')
   const calls = groupByQueue(notifications, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.notifications, ({ item }) => bytesOf(item))) {
-      const args = chunk.flatMap(({ item, local }) => [local, ...notificationArguments(item)])
+      const args = chunk.flatMap(({ item, idInQueue }) => [idInQueue, ...notificationArguments(item)])
       const notifying = session.runOnJobs('dependency_notify', queue, [lostAfterMs, ...args], hasGoneFlag)
       queues.soon(queue)
       const letters = textOf(await notifying)
       chunk.forEach(({ index }, position) => {
-        outcomes[index] = meaningOf(OUTCOMES, letters[position])
+        outcomes[index] = decodeLetter(OUTCOMES, letters[position])
       })
       const hasFinished = letters.includes(NotifyCode.CANCELLED) || letters.includes(NotifyCode.DEAD)
       if (letters.includes(NotifyCode.RELEASED) || hasReleased(letters) || (hasFinished && session.isTopic(queue)))
@@ -138,8 +138,8 @@ export function dependencyArguments(jobs: readonly JobDefinition[]): readonly Re
   jobs.forEach((job, index) => {
     if (!hasDependencies(job)) return
     const { after, children = [], replayOf, queue, priority, delayMs, runAt } = job
-    const source = replayOf === null ? null : localId(replayOf)
-    const replayed = source?.queue === queue ? source.local : ''
+    const source = replayOf === null ? null : splitJobId(replayOf)
+    const replayed = source?.queue === queue ? source.idInQueue : ''
     const parents = after?.parents ?? []
     if (replayed === '' && parents.length + children.length === 0) return
     // A job with one child and no parents has a short form.
@@ -166,7 +166,7 @@ export async function getJobs(
   const page = childrenAfter === undefined ? [CHILDREN_PREVIEW, '', Flag.OFF] : [CHILDREN_MAX, childrenAfter, Flag.ON]
   const batching = { idOf: ({ id }: StoredJob) => id, maxItems: BATCH.values, fallback: null }
   const replies = await mapInBatches(withDependencies, batching, async (queue, chunk) =>
-    listOf(await session.run('dependency_read', queue, [...page, ...chunk.map(({ local }) => local)])),
+    listOf(await session.run('dependency_read', queue, [...page, ...chunk.map(({ idInQueue }) => idInQueue)])),
   )
   const found = new Map(withDependencies.map((job, index) => [job.id, addDependencies(job, listOf(replies[index]))]))
   return { jobs: jobs.map((job) => job && (found.get(job.id) ?? job)) }

@@ -8,7 +8,7 @@ import { VariantNeed } from '../../../lua/key-map/codes.ts'
 import { ParentFlag, ParentState } from '../../../lua/key-map/records.ts'
 import type { FinishedParent, WithFinishedParents } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
-import { listOf, meaningOf, textOf } from '../reply.ts'
+import { decodeLetter, listOf, textOf } from '../reply.ts'
 
 export const TERMINAL_STATE_CODES: Readonly<Record<string, TerminalState>> = {
   [ParentState.COMPLETED]: 'completed',
@@ -22,7 +22,7 @@ export function readFinishedParents(queue: string, reply: RedisReply | undefined
     const [id = '', state = '', ...children] = listOf(each).map(textOf)
     return {
       parent: `${queue}/${id}`,
-      state: meaningOf(TERMINAL_STATE_CODES, state[0]),
+      state: decodeLetter(TERMINAL_STATE_CODES, state[0]),
       isResolvedByReplay: state.endsWith(ParentFlag.RESOLVED_BY_REPLAY),
       children,
     }

@@ -59,7 +59,7 @@ export async function dependenciesDue(
     if (left.every((count) => count <= 0)) break
     const [finished, duePolls, dueExpiring, now, hasMore] = listOf(await session.run('dependency_due', queue, left))
     if (numberOf(hasMore) === 1) queues.push(queue)
-    const nameOf = (local: RedisReply | undefined): JobId => `${queue}/${textOf(local)}`
+    const nameOf = (idInQueue: RedisReply | undefined): JobId => `${queue}/${textOf(idInQueue)}`
     pendingParents.push(...readFinishedParents(queue, finished))
     for (const entry of listOf(duePolls)) {
       const [child, ...parents] = listOf(entry)
@@ -81,7 +81,7 @@ async function markNotified(session: RedisSession, notified: Request<'dependency
   const pairs = notified.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
   const calls = groupByQueue(pairs, ({ parent }) => parent).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.claimJobs).map((chunk) => {
-      const args = chunk.flatMap(({ item, local }) => [local, item.child])
+      const args = chunk.flatMap(({ item, idInQueue }) => [idInQueue, item.child])
       return session.run('dependency_notified', queue, args)
     }),
   )
@@ -100,7 +100,7 @@ async function unregisterChildren(
   const entries = parents.map((id, index) => ({ id, finishedCount: counts[index] ?? Number.MAX_SAFE_INTEGER }))
   for (const { queue, items } of groupByQueue(entries, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.leases)) {
-      const args = chunk.flatMap(({ local, item }) => [local, item.finishedCount])
+      const args = chunk.flatMap(({ idInQueue, item }) => [idInQueue, item.finishedCount])
       while (numberOf(await session.run('dependency_forget', queue, args)) >= FORGET_MAX);
     }
   }

@@ -20,7 +20,7 @@ import { typesIn } from '../../shared/claim-limits.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
 import { asUnknownOutcome, isNotDone } from '../combined-call.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { decodeLetter, listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 import {
   AckSections,
@@ -178,7 +178,7 @@ export class AckAndClaimCall {
     const reply = await this.session.runOnJobs('job_ack_and_claim', queue, argsOf, isGone)
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, position) => {
-      this.ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
+      this.ackResults[index] = decodeLetter(ACK_RESULTS, letters[position])
     })
     // The tenth value of the reply lists the signals that completed jobs never read.
     for (const [position, name] of listOf(listOf(reply)[9] ?? []).map(listOf)) {
@@ -220,7 +220,7 @@ export class AckAndClaimCall {
   private async deadLetterCorrupt(queue: string, corruptJobs: ClaimReply['corruptJobs']): Promise<void> {
     const failure = { code: 'STORE_CORRUPT', message: 'The stored record of the job is corrupt' }
     const dead = { kind: 'dead', durationMs: 0, retentionMs: null, code: failure.code, failure, crashes: 0 } as const
-    const acks = corruptJobs.map(({ local, token }) => ({ ...dead, id: `${queue}/${local}`, token }))
+    const acks = corruptJobs.map(({ idInQueue, token }) => ({ ...dead, id: `${queue}/${idInQueue}`, token }))
     await sendOtherAcks(this.session, queue, acks)
   }
 
@@ -322,7 +322,7 @@ function topicLimitArgument(queueClaim: QueueClaim | null): string {
 
 /** A script compares all tokens before it writes, so two acks for the same job need separate calls. */
 function splitRepeatedJobs(items: readonly LocalAck[]): readonly (readonly LocalAck[])[] {
-  if (new Set(items.map(({ local }) => local)).size === items.length) return items.length === 0 ? [] : [items]
+  if (new Set(items.map(({ idInQueue }) => idInQueue)).size === items.length) return items.length === 0 ? [] : [items]
   return items.map((item) => [item])
 }
 
@@ -335,7 +335,7 @@ const REASONS: Readonly<Record<string, ThrottleReason>> = {
 /** Parses a throttle reason: a letter, followed by the milliseconds until the next start if that is known. */
 function parseThrottle(queue: string, text: string | null): Throttle | null {
   if (text === null) return null
-  return { queue, reason: meaningOf(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }
+  return { queue, reason: decodeLetter(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }
 }
 
 /** A damaged name is returned as stored, because it must not fail the acks that Redis has already applied. */

@@ -12,10 +12,10 @@ import { BATCH, type RedisSession } from '../session.ts'
 import { outcomeOf, termsText } from './record.ts'
 import { updateArguments, updateBytes, valueArgument } from './update.ts'
 
-/** An ack with its job's id within the queue (`local`), and its index in the request. */
+/** An ack with its job's id within the queue (`idInQueue`), and its index in the request. */
 export interface LocalAck {
   readonly item: Ack
-  readonly local: string
+  readonly idInQueue: string
   readonly index: number
 }
 
@@ -45,7 +45,7 @@ export function ackBytes({ item }: LocalAck): number {
 interface RetainedGroup {
   readonly retentionMs: number | null
   readonly outputRetentionMs: number | null
-  readonly items: { readonly ack: Completion; readonly local: string; readonly index: number }[]
+  readonly items: { readonly ack: Completion; readonly idInQueue: string; readonly index: number }[]
 }
 
 /** Sorts acks into the script's sections. `order` gives the index in the request of each result. */
@@ -64,18 +64,18 @@ export class AckSections {
     acks: readonly LocalAck[],
     readonly hasDependencies: boolean,
   ) {
-    for (const { item, local, index } of acks) {
+    for (const { item, idInQueue, index } of acks) {
       if (item.update !== undefined) {
-        this.updates.push(...updateArguments(item.update, { local, token: item.token }))
+        this.updates.push(...updateArguments(item.update, { idInQueue, token: item.token }))
         this.updateCount += 1
       }
       if (item.kind !== 'complete') {
-        this.others.push(...otherAckArguments(item, local))
+        this.others.push(...otherAckArguments(item, idInQueue))
         this.othersOrder.push(index)
       } else if (item.retentionMs === 0 && !hasDependencies) {
-        this.unretained.push(local, item.token)
+        this.unretained.push(idInQueue, item.token)
         this.order.push(index)
-      } else this.addRetained(item, local, index)
+      } else this.addRetained(item, idInQueue, index)
     }
     for (const { items } of this.retained.values()) for (const { index } of items) this.order.push(index)
     this.order.push(...this.othersOrder)
@@ -84,7 +84,7 @@ export class AckSections {
         for (const arg of effectArguments(item.id, item.effects, this.order.indexOf(index) + 1)) this.effects.push(arg)
   }
 
-  private addRetained(ack: Completion, local: string, index: number): void {
+  private addRetained(ack: Completion, idInQueue: string, index: number): void {
     const { retentionMs, outputRetentionMs } = ack
     const key = `${retentionMs} ${outputRetentionMs}`
     let group = this.retained.get(key)
@@ -92,7 +92,7 @@ export class AckSections {
       group = { retentionMs, outputRetentionMs, items: [] }
       this.retained.set(key, group)
     }
-    group.items.push({ ack, local, index })
+    group.items.push({ ack, idInQueue, index })
   }
 
   /** The size of each section: updates, unretained completions, groups of retained completions, other acks. */
@@ -106,8 +106,8 @@ export class AckSections {
       retentionMs ?? '',
       outputRetentionMs ?? '',
       items.length,
-      ...items.flatMap(({ ack: { token, durationMs, output }, local }) => [
-        local,
+      ...items.flatMap(({ ack: { token, durationMs, output }, idInQueue }) => [
+        idInQueue,
         token,
         durationMs,
         output === null || (outputRetentionMs === 0 && !this.hasDependencies) ? '' : valueArgument(output, '='),
@@ -140,7 +140,7 @@ export function ackAndClaimArguments(claim: ClaimArguments, acks: AckSections): 
 
 /** Applies acks that come from the backend and not from a worker, and ignores their results. */
 export async function sendOtherAcks(session: RedisSession, queue: string, acks: readonly OtherAck[]): Promise<void> {
-  const items = acks.map((item, index) => ({ item, local: item.id.slice(queue.length + 1), index }))
+  const items = acks.map((item, index) => ({ item, idInQueue: item.id.slice(queue.length + 1), index }))
   const args = ackAndClaimArguments(NO_CLAIM, new AckSections(items, false))
   await session.runFinishing('job_ack_and_claim', queue, args)
 }
@@ -171,11 +171,11 @@ function delayOrCode(item: OtherAck): RedisArgument {
 }
 
 /** Encodes an ack other than a completion as the ten arguments that `ack_other.lua` decodes. */
-export function otherAckArguments(item: OtherAck, local: string): readonly RedisArgument[] {
+export function otherAckArguments(item: OtherAck, idInQueue: string): readonly RedisArgument[] {
   const failure = item.kind === 'release' || item.kind === 'wait' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
   return [
     item.kind,
-    local,
+    idInQueue,
     item.token,
     item.retentionMs ?? '',
     item.durationMs,

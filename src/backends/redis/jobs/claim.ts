@@ -63,7 +63,7 @@ function toClaimedJob(definition: ClaimedDefinition, lease: LeaseDetails): Claim
 export interface ClaimReply {
   readonly jobs: readonly ClaimedJob[]
   /** Leased jobs whose records could not be decoded. */
-  readonly corruptJobs: readonly { readonly local: string; readonly token: string }[]
+  readonly corruptJobs: readonly { readonly idInQueue: string; readonly token: string }[]
   readonly nowMs: number
   /** Any number of `ClaimFlag`. */
   readonly flags: string
@@ -79,18 +79,18 @@ export function readClaimReply(reply: readonly RedisReply[], claimant: Claimant)
   const nowUs = numberOf(time)
   const nowMs = Math.floor(nowUs / 1000)
   const jobs: ClaimedJob[] = []
-  const corruptJobs: { local: string; token: string }[] = []
+  const corruptJobs: { idInQueue: string; token: string }[] = []
   ids.forEach((id, index) => {
     const previous = optionalText(previousRuns?.[index])
     // `previous` is a run record, or only a run time for a job that was moved before its first claim.
     const runAt = previous ? Number(previous) : null
     const run = previous && Number.isNaN(runAt) ? parseRun(previous) : null
     const token = leaseToken(nextEpochUs(run?.leaseEpoch ?? 0, nowUs), workerId, nonce, ordinal + index)
-    const local = textOf(id)
+    const idInQueue = textOf(id)
     try {
       jobs.push(
         toClaimedJob(unpackClaimed(bufferOf(definitions?.[index])), {
-          id: `${queue}/${local}`,
+          id: `${queue}/${idInQueue}`,
           queue,
           token,
           attempt: (run?.attempts ?? 0) + 1,
@@ -103,7 +103,7 @@ export function readClaimReply(reply: readonly RedisReply[], claimant: Claimant)
         }),
       )
     } catch {
-      corruptJobs.push({ local, token })
+      corruptJobs.push({ idInQueue, token })
     }
   })
   const dueAt = optionalNumber(nextDue)

@@ -21,7 +21,7 @@ import { KEYSPACE_VERSION } from '../keyspace.ts'
 import { maintainKeys } from '../limits/maintain-keys.ts'
 import { maintainTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { hasMissing, hasReleased, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { decodeLetter, hasMissing, hasReleased, listOf, numberOf, textOf } from '../reply.ts'
 import { maintainSequences } from '../sequences/sequences.ts'
 import { BATCH, chunksOf, groupByQueue, moveBatches, type RedisSession, serverTimeMs } from '../session.ts'
 import { expireDeadlines } from './ack.ts'
@@ -59,12 +59,14 @@ export async function cancel(
   // `1=CODE` makes `job_cancel.lua` dead-letter the jobs by force, with that error code.
   const mode = dead === undefined ? (force ? Flag.ON : Flag.OFF) : `1=${dead.code}`
   const cancelArguments = [mode, retentionMs ?? '', JSON.stringify(dead ?? FORCE_CANCEL_FAILURE)]
-  for (const { queue, chunk, locals } of moveBatches(ids)) {
-    const letters = textOf(await session.runOnJobs('job_cancel', queue, [...cancelArguments, ...locals], hasMissing))
+  for (const { queue, chunk, idsInQueue } of moveBatches(ids)) {
+    const letters = textOf(
+      await session.runOnJobs('job_cancel', queue, [...cancelArguments, ...idsInQueue], hasMissing),
+    )
     if (((force || session.isTopic(queue)) && letters.includes(CancelCode.CANCELLED)) || hasReleased(letters))
       onReady(queue)
     for (const [position, { item, index }] of chunk.entries())
-      outcomes[index] = unlessCorrupt(meaningOf(CANCEL_OUTCOMES, letters[position]), item)
+      outcomes[index] = unlessCorrupt(decodeLetter(CANCEL_OUTCOMES, letters[position]), item)
   }
   return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
@@ -76,11 +78,11 @@ export async function promote(
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.promote'>> {
   const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
-  for (const { queue, chunk, locals } of moveBatches(ids)) {
-    const letters = textOf(await session.runOnJobs('job_promote', queue, locals, hasMissing))
+  for (const { queue, chunk, idsInQueue } of moveBatches(ids)) {
+    const letters = textOf(await session.runOnJobs('job_promote', queue, idsInQueue, hasMissing))
     if (letters.includes(PromoteCode.PROMOTED)) onReady(queue)
     for (const [position, { item, index }] of chunk.entries())
-      outcomes[index] = unlessCorrupt(meaningOf(PROMOTE_OUTCOMES, letters[position]), item)
+      outcomes[index] = unlessCorrupt(decodeLetter(PROMOTE_OUTCOMES, letters[position]), item)
   }
   return { outcomes }
 }
@@ -221,11 +223,11 @@ export async function remove(
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
     let isReleased = false
     for (const chunk of chunksOf(items, BATCH.moves)) {
-      const args = [states === undefined ? '*' : lettersOf(states), ...chunk.map(({ local }) => local)]
+      const args = [states === undefined ? '*' : lettersOf(states), ...chunk.map(({ idInQueue }) => idInQueue)]
       const letters = textOf(await session.runOnJobs('job_remove', queue, args, hasMissing))
       isReleased ||= hasReleased(letters)
       chunk.forEach(({ index }, position) => {
-        outcomes[index] = meaningOf(REMOVE_OUTCOMES, letters[position])
+        outcomes[index] = decodeLetter(REMOVE_OUTCOMES, letters[position])
       })
     }
     onRemoved(queue, isReleased)
@@ -258,7 +260,7 @@ export async function purge(
   )
   if (numberOf(removed) > 0) onRemoved(queue, isReleased === 1)
   const next = textOf(lastSequence) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(lastSequence) }
-  const pending = listOf(pendingIds).map((local) => `${queue}/${textOf(local)}`)
+  const pending = listOf(pendingIds).map((idInQueue) => `${queue}/${textOf(idInQueue)}`)
   return {
     removed: numberOf(removed),
     ...(pending.length > 0 && { pending }),

@@ -13,8 +13,8 @@ import { packRule } from '../deduplication/keys.ts'
 import { dependencyArguments, hasDependencies, hasParents, STATES } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
-import { BATCH, chunksOf, localId, type QueueGroup, type RedisSession } from '../session.ts'
+import { decodeLetter, listOf, numberOf, optionalText, textOf } from '../reply.ts'
+import { BATCH, chunksOf, type QueueGroup, type RedisSession, splitJobId } from '../session.ts'
 import { packDefinition, packSpec } from './definition.ts'
 
 export interface EnqueueContext {
@@ -92,12 +92,12 @@ export async function enqueueMany(
 function groupJobs(jobs: readonly JobDefinition[]): readonly QueueGroup<JobDefinition>[] {
   const groups = new Map<string, Items>()
   jobs.forEach((item, index) => {
-    const name = localId(item.id)
+    const name = splitJobId(item.id)
     if (name === null || name.queue !== item.queue)
       throw new HoldfastError('INTERNAL', `the id ${item.id} does not belong to queue ${item.queue}`, {
         details: { outcome: 'refused' },
       })
-    const entry = { item, local: name.local, index }
+    const entry = { item, idInQueue: name.idInQueue, index }
     const items = groups.get(item.queue)
     if (items === undefined) groups.set(item.queue, [entry])
     else items.push(entry)
@@ -177,7 +177,7 @@ class QueueWriter {
     const { session, registry } = this.context
     // A loop, because `flatMap` took a tenth of the time of a bulk enqueue.
     const args: RedisArgument[] = []
-    for (const { local, spec, body } of chunk) args.push(local, spec, body)
+    for (const { idInQueue, spec, body } of chunk) args.push(idInQueue, spec, body)
     args.push(...topicArguments)
     const jobs = chunk.map(({ job }) => job)
     let variant: Variant = { deduplication: jobs.some(({ deduplication }) => deduplication !== undefined) }
@@ -207,10 +207,10 @@ class QueueWriter {
     const [codeText, ownerIds, flags, retryAfterMs, ownerStates] = listOf(reply)
     const codes = textOf(codeText)
     const states = optionalText(ownerStates)
-    const owners = listOf(ownerIds).map((local, position): PendingResult => {
-      const id = `${this.queue}/${textOf(local)}`
+    const owners = listOf(ownerIds).map((idInQueue, position): PendingResult => {
+      const id = `${this.queue}/${textOf(idInQueue)}`
       if (states === null) return { outcome: 'unread', id }
-      return { outcome: 'deduplicated', id, state: meaningOf(STATES, states[position]) ?? 'completed' }
+      return { outcome: 'deduplicated', id, state: decodeLetter(STATES, states[position]) ?? 'completed' }
     })
     chunk.forEach(({ index, job }, position) => {
       const code = codes[position]
@@ -262,7 +262,7 @@ async function withExistingJobs(
 interface PackedJob {
   readonly job: JobDefinition
   readonly index: number
-  readonly local: string
+  readonly idInQueue: string
   readonly spec: string
   readonly body: Payload
 }
@@ -283,10 +283,10 @@ type Items = QueueGroup<JobDefinition>['items']
 const hasSequence = ({ sequence }: JobDefinition): boolean => sequence !== undefined
 const hasDebounce = ({ deduplication }: JobDefinition): boolean => deduplication?.kind === 'debounce'
 
-const packJob = ({ item, local, index }: Items[number], mayBeResent: boolean): PackedJob => ({
+const packJob = ({ item, idInQueue, index }: Items[number], mayBeResent: boolean): PackedJob => ({
   job: item,
   index,
-  local,
+  idInQueue,
   spec:
     item.deduplication === undefined
       ? packSpec(item)

@@ -7,7 +7,7 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { bufferOf, hasGoneFlag, hasReleased, listOf, meaningOf, numberOf, optionalNumber, textOf } from '../reply.ts'
+import { bufferOf, decodeLetter, hasGoneFlag, hasReleased, listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 import { otherAckArguments } from './ack.ts'
 import type { ControlContext } from './control.ts'
@@ -28,18 +28,18 @@ export async function renew(
 ): Promise<Reply<'lease.renew'>> {
   const batching = { idOf: ({ id }: (typeof leases)[number]) => id, maxItems: BATCH.leases, fallback: 'gone' } as const
   const outcomes = await mapInBatches(leases, batching, async (queue, chunk): Promise<RenewOutcome[]> => {
-    const args = chunk.flatMap(({ item, local }) => [local, item.token])
+    const args = chunk.flatMap(({ item, idInQueue }) => [idInQueue, item.token])
     const letters = textOf(await session.runOnJobs('lease_renew', queue, [leaseMs, ...args], hasGoneFlag))
-    return chunk.map((_lease, position) => meaningOf(RENEW_OUTCOMES, letters[position]))
+    return chunk.map((_lease, position) => decodeLetter(RENEW_OUTCOMES, letters[position]))
   })
   return { outcomes }
 }
 
-type Decision = { readonly item: Request<'lease.reap'>['decisions'][number]; readonly local: string }
+type Decision = { readonly item: Request<'lease.reap'>['decisions'][number]; readonly idInQueue: string }
 
 /** Encodes the arguments of `lease_reap.lua`: how many expired leases to return, and the decisions to apply first. */
 function reapArguments(limit: number, decisions: readonly Decision[]): readonly RedisArgument[] {
-  return [limit, decisions.length, ...decisions.flatMap(({ item, local }) => otherAckArguments(item, local))]
+  return [limit, decisions.length, ...decisions.flatMap(({ item, idInQueue }) => otherAckArguments(item, idInQueue))]
 }
 
 /** Applies the reaper's decisions, then finds expired leases in all queues of the namespace. */
@@ -53,7 +53,7 @@ export async function reap(
       const reply = listOf(await session.runFinishing('lease_reap', queue, reapArguments(0, chunk)))
       const letters = textOf(reply[0])
       chunk.forEach(({ index }, position) => {
-        ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
+        ackResults[index] = decodeLetter(ACK_RESULTS, letters[position])
       })
       // The job has freed its slot, and may be runnable again.
       if (letters.includes(AckCode.APPLIED) || letters.includes(AckCode.CANCELLED)) onReady(queue)

@@ -63,6 +63,6 @@ export async function releaseJobs(session: RedisSession, queue: string, jobs: re
 
 /** Refunds the rate limit tokens that a claim took for jobs that its worker has no handler for. */
 export async function refundTokens(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
-  const locals = jobs.map(({ id }) => id.slice(queue.length + 1))
-  await session.run('key_refund', queue, locals)
+  const idsInQueue = jobs.map(({ id }) => id.slice(queue.length + 1))
+  await session.run('key_refund', queue, idsInQueue)
 }

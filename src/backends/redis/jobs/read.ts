@@ -7,8 +7,17 @@ import { Entry, RunState } from '../../../lua/key-map/records.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import { NEWEST_ATTEMPTS, trimHistory } from '../../shared/retention.ts'
 import type { RedisReply } from '../connection/servers.ts'
-import { bufferOf, hasNone, listOf, numberOf, optionalNumber, optionalText, storedValue, textOf } from '../reply.ts'
-import { BATCH, localId, mapInBatches, type RedisSession } from '../session.ts'
+import {
+  bufferOf,
+  hasMissingEntry,
+  listOf,
+  numberOf,
+  optionalNumber,
+  optionalText,
+  storedValue,
+  textOf,
+} from '../reply.ts'
+import { BATCH, mapInBatches, type RedisSession, splitJobId } from '../session.ts'
 import { NEVER, unpackDefinition } from './definition.ts'
 import { parseAttempts, parseFailure, parseRun, type Run, readTerms } from './record.ts'
 
@@ -164,9 +173,9 @@ export function readJobs(
 ): Promise<readonly (JobView | null)[]> {
   const { letter, count } = READS[detail]
   return mapInBatches(ids, { idOf: (id) => id, maxItems: count, sizeOf, fallback: null }, async (queue, chunk) => {
-    const locals = chunk.map(({ local }) => local)
+    const idsInQueue = chunk.map(({ idInQueue }) => idInQueue)
     const readRows = async (): Promise<readonly RedisReply[]> =>
-      listOf(await session.runOnJobs('job_read', queue, [letter, ...locals], hasNone))
+      listOf(await session.runOnJobs('job_read', queue, [letter, ...idsInQueue], hasMissingEntry))
     let rows = await readRows()
     const placements = session.isTopic(queue) ? await readFields(session, queue, Key.placements, chunk) : []
     // A job that was deleted between the two reads must not be returned, because its replay would have no position.
@@ -198,10 +207,10 @@ export async function readFields(
   session: RedisSession,
   queue: string,
   role: string,
-  jobs: readonly { readonly local: string }[],
+  jobs: readonly { readonly idInQueue: string }[],
 ): Promise<readonly RedisReply[]> {
   const key = session.keys(queue).key(role)
-  return listOf(await session.servers.command('HMGET', key, [key, ...jobs.map(({ local }) => local)]))
+  return listOf(await session.servers.command('HMGET', key, [key, ...jobs.map(({ idInQueue }) => idInQueue)]))
 }
 
 // Finds the queue position of a job. Only the front of the queue is read, so the cost is bounded.
@@ -232,13 +241,13 @@ export async function readPositions(
 }
 
 async function queuePosition(session: RedisSession, id: JobId, limit: number): Promise<number | null> {
-  const name = localId(id)
+  const name = splitJobId(id)
   if (name === null) return null
   // In a fair queue, the position depends on the other keys.
   const meta = session.keys(name.queue).key(Key.meta)
   if (numberOf(await session.servers.command('HEXISTS', meta, [meta, Meta.FAIR_SINCE])) === 1) return null
   const front = await readQueueFront(session, name.queue, limit)
-  const position = front.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.local)
+  const position = front.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.idInQueue)
   if (position !== -1) return Math.min(position, limit)
   // A job that was parked for another worker's handler is in neither list.
   return front.length < limit ? null : limit

@@ -11,7 +11,16 @@ import { Encoding } from '../../../lua/key-map/records.ts'
 import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
-import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
+import {
+  decodeLetter,
+  hasGoneFlag,
+  hasMissing,
+  hasMissingEntry,
+  listOf,
+  optionalText,
+  storedValue,
+  textOf,
+} from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 import { readFields, readOutputs } from './read.ts'
 
@@ -44,11 +53,11 @@ const EARLIER_BYTES_PER_LINE = 40
 /** Encodes one update as the arguments that `apply_updates.lua` decodes. */
 export function updateArguments(
   { progress, lines, maxLogLines, steps = [], emitted = [] }: JobUpdate,
-  { local, token }: { readonly local: string; readonly token: string },
+  { idInQueue, token }: { readonly idInQueue: string; readonly token: string },
 ): readonly RedisArgument[] {
   const epoch = token.slice(0, token.indexOf(':'))
   const args: RedisArgument[] = [
-    local,
+    idInQueue,
     token,
     progress === null ? '' : valueArgument(progress),
     maxLogLines,
@@ -88,10 +97,10 @@ export async function applyUpdates(
     chunksOf(items, BATCH.updates, ({ item }) => updateBytes(item)).map(async (chunk) => {
       // Every step takes this path, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
-      for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
+      for (const { item, idInQueue } of chunk) args.push(...updateArguments(item, { idInQueue, token: item.token }))
       const letters = textOf(await session.runOnJobs('job_update', queue, args, hasGoneFlag))
       chunk.forEach(({ index }, position) => {
-        ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
+        ackResults[index] = decodeLetter(ACK_RESULTS, letters[position])
       })
     }),
   )
@@ -105,8 +114,8 @@ const LOG_LINE = /^(\d+) (\d+) ([\s\S]*)$/
 export async function logs(session: RedisSession, { queries }: Request<'job.logs'>): Promise<Reply<'job.logs'>> {
   const batching = { idOf: ({ id }: LogQuery) => id, maxItems: BATCH.values, fallback: [] }
   const logsByQuery = await mapInBatches(queries, batching, async (queue, chunk) => {
-    const ids = chunk.map(({ local }) => local)
-    const texts = listOf(await session.runOnJobs('job_logs', queue, ids, hasNone))
+    const ids = chunk.map(({ idInQueue }) => idInQueue)
+    const texts = listOf(await session.runOnJobs('job_logs', queue, ids, hasMissingEntry))
     return chunk.map(({ item }, position) => parseLog(optionalText(texts[position]), item))
   })
   return { logs: logsByQuery }
@@ -141,9 +150,9 @@ export async function states(
 ): Promise<Reply<'job.states'>> {
   const batching = { idOf: (id: JobId) => id, maxItems: BATCH.leases, fallback: null }
   const jobStates = await mapInBatches(ids, batching, async (queue, chunk): Promise<(JobState | null)[]> => {
-    const args = chunk.map(({ local }) => local)
+    const args = chunk.map(({ idInQueue }) => idInQueue)
     const letters = textOf(await session.runOnJobs('job_states', queue, args, hasMissing))
-    return chunk.map((_job, position) => meaningOf(STATES, letters[position]))
+    return chunk.map((_job, position) => decodeLetter(STATES, letters[position]))
   })
   return {
     states: jobStates,

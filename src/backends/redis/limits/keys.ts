@@ -6,7 +6,7 @@ import type { KeyBlocker, KeyChange, KeyOverride, KeyUsage, Reply, Request } fro
 import { KEY_WAITING_MAX } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import type { ControlContext } from '../jobs/control.ts'
-import { listOf, meaningOf, numberOf, optionalNumber, textOf } from '../reply.ts'
+import { decodeLetter, listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 import { parseNumbers, parsePauseNote, pauseArguments, rateArgument, settingArgument, toRateLimit } from './settings.ts'
 
@@ -81,7 +81,7 @@ function parseKeyUsage(row: readonly RedisReply[], now: number): KeyUsage {
     waiting: numberOf(waiting),
     running: numberOf(running),
     oldestReadyMs: oldest === null ? null : Math.max(0, now - oldest),
-    blockedBy: textOf(blocker) === '' ? null : meaningOf(BLOCKERS, textOf(blocker)),
+    blockedBy: textOf(blocker) === '' ? null : decodeLetter(BLOCKERS, textOf(blocker)),
     blockedForMs: until === null ? null : until - now,
     pause: since === null ? null : { ...parsePauseNote(textOf(note)), since, ...(until !== null && { until }) },
     override: parseOverride(textOf(override)),

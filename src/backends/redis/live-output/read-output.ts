@@ -10,7 +10,7 @@ import {
 } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
-import { bufferOf, hasNone, listOf, meaningOf, numberOf, storedValue, textOf } from '../reply.ts'
+import { bufferOf, decodeLetter, hasMissingEntry, listOf, numberOf, storedValue, textOf } from '../reply.ts'
 import { BATCH, mapInBatches, type RedisSession } from '../session.ts'
 
 export async function readLiveOutput(
@@ -22,9 +22,10 @@ export async function readLiveOutput(
     const batchPages: (OutputPage | null)[] = []
     // The script stops when its reply is as large as one full page.
     while (batchPages.length < batch.length) {
-      const positions = batch.slice(batchPages.length).flatMap(({ item, local }) => [local, item.after])
+      const positions = batch.slice(batchPages.length).flatMap(({ item, idInQueue }) => [idInQueue, item.after])
       const args = [OUTPUT_PAGE_CHUNKS, OUTPUT_PAGE_BYTES, ...positions]
-      batchPages.push(...listOf(await session.runOnJobs('job_live_output', queue, args, hasNone)).map(decodePage))
+      const reply = await session.runOnJobs('job_live_output', queue, args, hasMissingEntry)
+      batchPages.push(...listOf(reply).map(decodePage))
     }
     return batchPages
   })
@@ -33,12 +34,12 @@ export async function readLiveOutput(
 
 function decodePage(reply: RedisReply): OutputPage | null {
   if (reply === null) return null
-  const [letter, last, chunks] = listOf(reply)
-  const state = meaningOf(STATES, textOf(letter))
-  return state === null ? null : { state, last: numberOf(last), chunks: listOf(chunks).map(decodeChunk) }
+  const [stateLetter, lastValueNumber, chunks] = listOf(reply)
+  const state = decodeLetter(STATES, textOf(stateLetter))
+  return state === null ? null : { state, last: numberOf(lastValueNumber), chunks: listOf(chunks).map(decodeChunk) }
 }
 
-/** A stored chunk is its end, a space and the encoded data. */
+/** A job's emitted values are numbered. A chunk is stored as `<end> <data>`, where `end` numbers its last value. */
 function decodeChunk(reply: RedisReply): OutputChunk {
   const bytes = bufferOf(reply)
   const space = bytes.indexOf(' ')

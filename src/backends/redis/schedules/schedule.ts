@@ -21,7 +21,7 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { decodeJobs, encodeJobs } from '../jobs/job-json.ts'
 import { valueArgument } from '../jobs/update.ts'
-import { bufferOf, listOf, meaningOf, numberOf, optionalNumber, storedValue, textOf } from '../reply.ts'
+import { bufferOf, decodeLetter, listOf, numberOf, optionalNumber, storedValue, textOf } from '../reply.ts'
 import { chunksOf } from '../session.ts'
 
 export interface ScheduleContext extends EnqueueContext {
@@ -70,7 +70,7 @@ async function applyBatch(
   const startedAt = context.clock.monotonic()
   const args = packed.flatMap((each) => each.args)
   const letters = textOf(await context.session.runShared('schedule_change', [RETRY_MS, ...args]))
-  for (const [index, { change }] of packed.entries()) outcomes.set(change, meaningOf(OUTCOMES, letters[index]))
+  for (const [index, { change }] of packed.entries()) outcomes.set(change, decodeLetter(OUTCOMES, letters[index]))
   const pendingLists = packed.flatMap(({ change }, index) =>
     letters[index] === ScheduleCode.MUST_ENQUEUE ? [pendingJobsOf(change)] : [],
   )

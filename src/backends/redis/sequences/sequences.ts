@@ -4,15 +4,15 @@
  */
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
 import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
-import { BATCH, localId, type RedisSession } from '../session.ts'
+import { BATCH, type RedisSession, splitJobId } from '../session.ts'
 
 export async function readSequence(session: RedisSession, query: SequenceQuery): Promise<StoredSequence> {
   const { queue, key, limit, id = '' } = query
-  const job = localId(id)
-  const args = [key, limit, job?.queue === queue ? job.local : '']
+  const job = splitJobId(id)
+  const args = [key, limit, job?.queue === queue ? job.idInQueue : '']
   const [ids, length, position] = listOf(await session.run('sequence_read', queue, args))
   return {
-    ids: listOf(ids).map((local) => `${queue}/${textOf(local)}`),
+    ids: listOf(ids).map((idInQueue) => `${queue}/${textOf(idInQueue)}`),
     length: numberOf(length),
     position: optionalNumber(position),
   }

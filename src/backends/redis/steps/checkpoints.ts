@@ -20,8 +20,8 @@ import { unlessCorrupt } from '../jobs/control.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { parseJson } from '../jobs/record.ts'
 import { stepArguments, stepBytes, valueArgument } from '../jobs/update.ts'
-import { bufferOf, hasMissing, hasNone, listOf, meaningOf, numberOf, storedValue, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, localId, type RedisSession } from '../session.ts'
+import { bufferOf, decodeLetter, hasMissing, hasMissingEntry, listOf, numberOf, storedValue, textOf } from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, type RedisSession, splitJobId } from '../session.ts'
 
 export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
   const jobs: (JobSteps | null)[] = queries.map(() => null)
@@ -29,8 +29,8 @@ export async function steps(session: RedisSession, { queries }: Request<'job.ste
   const calls = groupByQueue(queries, ({ id }) => id).map(async ({ queue, items }) => {
     for (let readCount = 0; readCount < items.length; ) {
       const batch = items.slice(readCount, readCount + BATCH.reads)
-      const args = [STEPS_PAGE, BATCH.bytes, ...batch.flatMap(({ item, local }) => [local, item.after])]
-      const [now, ...pages] = listOf(await session.runOnJobs('job_steps', queue, args, hasNone))
+      const args = [STEPS_PAGE, BATCH.bytes, ...batch.flatMap(({ item, idInQueue }) => [idInQueue, item.after])]
+      const [now, ...pages] = listOf(await session.runOnJobs('job_steps', queue, args, hasMissingEntry))
       batch.slice(0, pages.length).forEach(({ index }, position) => {
         jobs[index] = pages[position] === null ? null : decodePage(listOf(pages[position]))
       })
@@ -101,13 +101,13 @@ export async function signal(
   const outcomes: SignalOutcome[] = signals.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(signals, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, ({ item }) => item.value.length)) {
-      const args = chunk.flatMap(({ item, local }) => [local, ...signalArguments(item)])
+      const args = chunk.flatMap(({ item, idInQueue }) => [idInQueue, ...signalArguments(item)])
       const letters = textOf(await session.runOnJobs('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
       if (letters.includes(SignalCode.WOKE_JOB)) onReady(queue)
-      for (const [position, { item, local, index }] of chunk.entries()) {
-        const outcome = unlessCorrupt(meaningOf(SIGNAL_OUTCOMES, letters[position]), item.id)
+      for (const [position, { item, idInQueue, index }] of chunk.entries()) {
+        const outcome = unlessCorrupt(decodeLetter(SIGNAL_OUTCOMES, letters[position]), item.id)
         outcomes[index] =
-          outcome === 'already_terminal' ? await signalFinished(session, queue, local, item.key) : outcome
+          outcome === 'already_terminal' ? await signalFinished(session, queue, idInQueue, item.key) : outcome
       }
     }
   }
@@ -126,10 +126,10 @@ const signalArguments = ({ key, name, value }: Omit<NewSignal, 'id'>): readonly 
 async function signalFinished(
   session: RedisSession,
   queue: string,
-  local: string,
+  idInQueue: string,
   key: string,
 ): Promise<SignalOutcome> {
-  const [isDuplicate, replays] = listOf(await session.run('signal_finished', queue, [local, key]))
+  const [isDuplicate, replays] = listOf(await session.run('signal_finished', queue, [idInQueue, key]))
   return outcomeWhenFinished(listOf(replays).map(textOf), isDuplicate === 1)
 }
 
@@ -147,22 +147,22 @@ export async function enqueueWithSteps(
   const replays = groupByQueue(request.jobs, ({ id }) => id).flatMap(({ queue, items }) =>
     items.filter(({ item }) => inheritsSteps(item)).map((each) => ({ queue, ...each })),
   )
-  for (const { queue, local, item } of replays) {
+  for (const { queue, idInQueue, item } of replays) {
     if (!(await session.detectTopic(queue))) await registry.register(queue)
     for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
-      await session.run('job_inherit', queue, [local, chunk.length, ...chunk.flatMap(stepArguments)])
+      await session.run('job_inherit', queue, [idInQueue, chunk.length, ...chunk.flatMap(stepArguments)])
     for (const chunk of chunksOf(item.signals ?? [], BATCH.moves, ({ value }) => value.length))
-      await session.run('job_inherit', queue, [local, 0, ...chunk.flatMap(signalArguments)])
+      await session.run('job_inherit', queue, [idInQueue, 0, ...chunk.flatMap(signalArguments)])
     // Set up forwarding first, so that a running replay gets its signals. A replay that is never stored is ignored.
-    const source = item.replayOf === null ? null : localId(item.replayOf)
+    const source = item.replayOf === null ? null : splitJobId(item.replayOf)
     if (source !== null)
-      await session.runOnJobs('signal_forward', source.queue, [source.local, item.id], (reply) => reply === 0)
+      await session.runOnJobs('signal_forward', source.queue, [source.idInQueue, item.id], (reply) => reply === 0)
   }
   const reply = await enqueue(context, request)
-  for (const { queue, local, index } of replays) {
+  for (const { queue, idInQueue, index } of replays) {
     // Delete the unused checkpoints. A failure must not hide the enqueue's result, and maintenance cleans up later.
     if (reply.results[index]?.outcome !== 'created')
-      await session.run('job_inherit', queue, [local, 0]).catch(() => null)
+      await session.run('job_inherit', queue, [idInQueue, 0]).catch(() => null)
   }
   return reply
 }

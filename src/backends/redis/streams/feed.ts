@@ -16,7 +16,7 @@ import { coalesced } from '../combined-call.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { TERMINAL_STATE_CODES } from '../dependencies/dependency-queues.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { decodeLetter, listOf, numberOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 import { packEvent, partitionQueueName } from './stream-partition.ts'
 import type { StreamRecords } from './stream-record.ts'
@@ -184,7 +184,7 @@ interface EncodedChange {
 /** Converts the text of an outbox event. `entryId` is the entry's stream id, which starts with the timestamp. */
 function encodeChange(queue: string, text: string, entryId: string): EncodedChange {
   const [stateAndAttempt = '', code = '', type = ''] = text.split('\n')
-  const state = meaningOf(STATES, stateAndAttempt[0])
+  const state = decodeLetter(STATES, stateAndAttempt[0])
   const [attempt, at] = [Number(stateAndAttempt.slice(1)), Number.parseInt(entryId, 10)]
   const change: Omit<JobChange, 'id' | keyof LaneAlias> = {
     queue,

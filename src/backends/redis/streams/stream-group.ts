@@ -12,7 +12,7 @@ import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, Reply, Reque
 import { isJoining, missingGroupOutcome, type PartitionChange } from '../../shared/group-changes.ts'
 import { awaitAll } from '../combined-call.ts'
 import type { RedisArgument } from '../connection/servers.ts'
-import { listOf, meaningOf, textOf } from '../reply.ts'
+import { decodeLetter, listOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 import { partitionQueueName, partitionQueueNames, positionOf, readView } from './stream-partition.ts'
 import { type Member, START_CODES, type StreamRecord, StreamRecords } from './stream-record.ts'
@@ -218,7 +218,7 @@ export class GroupCall {
       const position = positionOf(member, view, view.positionFields)
       const outcomeCodes = textOf(reply[4]).slice(mustReacquire ? 1 : 0)
       for (const [sentIndex, { change, index }] of sent.entries()) {
-        const outcome = meaningOf(OUTCOMES, outcomeCodes[sentIndex])
+        const outcome = decodeLetter(OUTCOMES, outcomeCodes[sentIndex])
         this.outcomes[index] = outcome
         if (change.kind === 'hold' && outcome === 'done') {
           leasedEpochs.set(cacheKey, position.epoch)

@@ -169,7 +169,7 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
     // @guard sql-retention-keeps-needed-parent
     finishes.map((jobFinish) =>
       finishRow(isPinned(jobFinish) ? { ...jobFinish, retentionMs: null, outputRetentionMs: null } : jobFinish, {
-        hasDependents: true,
+        callerFollowsUp: true,
       }),
     ),
   )

@@ -157,7 +157,7 @@ function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
   const copies = yield* findResent('archive_find', created)
   const withdrawal = { ...FINISH_DEFAULTS, token: null, to: 'cancelled', retentionMs: 0 } as const
   const rows = [...copies.keys()].flatMap(({ id }) =>
-    ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, { hasDependents: true })),
+    ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, { callerFollowsUp: true })),
   )
   // @guard sql-enqueue-withdraws-duplicate
   yield* write('job_finish', rows)

@@ -57,10 +57,10 @@ export const retainedOutput = (
 ): Payload | null => (jobFinish.retentionMs === 0 || jobFinish.outputRetentionMs === 0 ? null : jobFinish.output)
 
 /**
- * Returns the parameters of `job_finish`. Without `hasDependents`, the statement skips jobs whose outcome affects other
- * jobs (see `parent.ts`).
+ * Returns the parameters of `job_finish`. Without `callerFollowsUp`, the statement skips jobs whose outcome affects
+ * other jobs (see `parent.ts`).
  */
-export function finishRow({ attempt, ...jobFinish }: JobFinish, { hasDependents = false } = {}): Row {
+export function finishRow({ attempt, ...jobFinish }: JobFinish, { callerFollowsUp = false } = {}): Row {
   const isRetained = jobFinish.retentionMs === null || jobFinish.retentionMs > 0
   return {
     id: jobFinish.id,
@@ -81,6 +81,6 @@ export function finishRow({ attempt, ...jobFinish }: JobFinish, { hasDependents 
     keep_output_ms: jobFinish.outputRetentionMs,
     keeps_token: jobFinish.keepsToken ? 1 : 0,
     if_expired: jobFinish.ifExpired ? 1 : 0,
-    has_dependencies: hasDependents ? 1 : 0,
+    caller_follows_up: callerFollowsUp ? 1 : 0,
   }
 }

@@ -21,14 +21,14 @@ namespace_id = :ns
   -- @guard sqlite-finish-checks-token
   AND token IS :token
   AND @passes_expiry_check
-  AND (:has_dependencies = 1 OR @finishes_alone)
+  AND (:caller_follows_up = 1 OR @finishes_alone)
 
 -- name: job_finish
 -- Finishes a job, which goes from state `from` to state `to`. Every step checks `may_finish`, so all apply or none.
 -- - `keep_ms` is how long the job is retained in the archive. NULL means no expiry, and 0 means not at all.
 --   `is_retained` and its opposite, `is_deleted`, follow from it.
 -- - `outcome` and `attempt_failure` describe an unsuccessful last attempt, and are otherwise NULL.
--- - `has_dependencies` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
+-- - `caller_follows_up` is 1 if the caller does the follow-up work, such as notifying dependent jobs. If it is 0, a job
 --   that needs such work is skipped (see `finishes_alone`).
 -- - `failure` replaces the job's last failure, while `failure_if_none` applies only to a job that has none.
 -- - `keeps_token` is 1 to archive the token, by which a resent ack is recognized.

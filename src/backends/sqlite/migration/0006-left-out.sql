@@ -1,4 +1,4 @@
 -- Counts the attempts that were trimmed from a job's history.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
-ALTER TABLE holdfast_job ADD COLUMN left_out INTEGER;
-ALTER TABLE holdfast_archive ADD COLUMN left_out INTEGER;
+-- schema.sql describes the columns under their current names.
+ALTER TABLE holdfast_job ADD COLUMN left_out INTEGER; -- now `trimmed_attempts`
+ALTER TABLE holdfast_archive ADD COLUMN left_out INTEGER; -- now `trimmed_attempts`

@@ -1,5 +1,6 @@
 -- Adds topics, which are queues whose jobs run in order within each partition.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`, and `lane` is now `queue`.
+-- Today `first_line` is `first_partition_queue`.
 CREATE TABLE holdfast_topic (
   ns INTEGER NOT NULL,
   lane TEXT NOT NULL,
@@ -13,13 +14,13 @@ CREATE TABLE holdfast_topic (
   PRIMARY KEY (ns, lane)
 ) STRICT, WITHOUT ROWID;
 
-ALTER TABLE holdfast_gate ADD COLUMN topic INTEGER;
+ALTER TABLE holdfast_gate ADD COLUMN topic INTEGER; -- the table is now `holdfast_enqueue_limiter`
 
-ALTER TABLE holdfast_job ADD COLUMN line INTEGER;
-ALTER TABLE holdfast_job ADD COLUMN place INTEGER;
+ALTER TABLE holdfast_job ADD COLUMN line INTEGER; -- now `partition_queue`
+ALTER TABLE holdfast_job ADD COLUMN place INTEGER; -- now `position`
 ALTER TABLE holdfast_job ADD COLUMN key_hash INTEGER;
-ALTER TABLE holdfast_archive ADD COLUMN line INTEGER;
-ALTER TABLE holdfast_archive ADD COLUMN place INTEGER;
+ALTER TABLE holdfast_archive ADD COLUMN line INTEGER; -- now `partition_queue`
+ALTER TABLE holdfast_archive ADD COLUMN place INTEGER; -- now `position`
 ALTER TABLE holdfast_archive ADD COLUMN key_hash INTEGER;
 
 CREATE INDEX holdfast_job_line ON holdfast_job (ns, lane, line, place) WHERE line IS NOT NULL;

@@ -1,5 +1,6 @@
 -- Adds schedules, which enqueue jobs at recurring times.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`.
+-- Today `look_at` is `check_at`.
 CREATE TABLE holdfast_schedule (
   ns INTEGER NOT NULL,
   id TEXT NOT NULL,

@@ -1,8 +1,9 @@
 -- Adds dependencies, which make a child job wait for its parent jobs.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
-ALTER TABLE holdfast_job ADD COLUMN linked INTEGER;
-ALTER TABLE holdfast_archive ADD COLUMN made_good_by TEXT;
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`, and `lane` is now `queue`.
+ALTER TABLE holdfast_job ADD COLUMN linked INTEGER; -- now `has_dependencies`
+ALTER TABLE holdfast_archive ADD COLUMN made_good_by TEXT; -- now `resolved_by`
 
+-- Today `ask_at` is `poll_at`, `asked` is `polls`.
 CREATE TABLE holdfast_child (
   ns INTEGER NOT NULL,
   id TEXT NOT NULL,
@@ -15,6 +16,7 @@ CREATE TABLE holdfast_child (
 CREATE INDEX holdfast_child_ask ON holdfast_child (ns, ask_at);
 CREATE INDEX holdfast_child_lane ON holdfast_child (ns, lane);
 
+-- Today the table is `holdfast_dependency`, `told` is `notified_version`.
 CREATE TABLE holdfast_link (
   ns INTEGER NOT NULL,
   parent TEXT NOT NULL,
@@ -23,6 +25,8 @@ CREATE TABLE holdfast_link (
   PRIMARY KEY (ns, parent, child)
 ) STRICT, WITHOUT ROWID;
 
+-- Today `news` is `outcome_version`, `telling` is `is_notifying`, `ended_at` is `finished_at`, `look_at` is `check_at`,
+-- `looks` is `checks`.
 CREATE TABLE holdfast_parent (
   ns INTEGER NOT NULL,
   id TEXT NOT NULL,

@@ -1,5 +1,5 @@
 -- Adds the time series behind the charts of the dashboard.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`, and `lane` is now `queue`.
 CREATE TABLE holdfast_series (
   ns INTEGER NOT NULL,
   every_ms INTEGER NOT NULL,

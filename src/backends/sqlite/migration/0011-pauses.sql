@@ -1,5 +1,5 @@
 -- Records who paused a queue, when and why.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
-ALTER TABLE holdfast_lane ADD COLUMN pause_since INTEGER;
+-- schema.sql describes the columns under their current names.
+ALTER TABLE holdfast_lane ADD COLUMN pause_since INTEGER; -- the table is now `holdfast_queue_policy`
 ALTER TABLE holdfast_lane ADD COLUMN pause_by TEXT;
 ALTER TABLE holdfast_lane ADD COLUMN pause_reason TEXT;

@@ -1,5 +1,5 @@
 -- Adds event streams, with their partitions and consumer groups.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`.
 CREATE TABLE holdfast_stream (
   stream_id INTEGER PRIMARY KEY,
   ns INTEGER NOT NULL,
@@ -10,6 +10,7 @@ CREATE TABLE holdfast_stream (
   UNIQUE (ns, stream)
 ) STRICT;
 
+-- Today the table is `holdfast_stream_partition`, `part` is `partition_id`.
 CREATE TABLE holdfast_part (
   part INTEGER PRIMARY KEY,
   stream_id INTEGER NOT NULL,
@@ -27,6 +28,7 @@ CREATE TABLE holdfast_event (
   payload ANY NOT NULL
 ) STRICT;
 
+-- Today the table is `holdfast_publish_receipt`, `firsts` is `first_offsets`.
 CREATE TABLE holdfast_sent (
   stream_id INTEGER NOT NULL,
   nonce TEXT NOT NULL,
@@ -36,6 +38,7 @@ CREATE TABLE holdfast_sent (
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX holdfast_sent_at ON holdfast_sent (at);
 
+-- Today `place` is `acked_offset`, `held_until` is `lease_expires_at`.
 CREATE TABLE holdfast_stream_group (
   stream_id INTEGER NOT NULL,
   name TEXT NOT NULL,

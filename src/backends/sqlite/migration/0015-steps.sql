@@ -1,5 +1,5 @@
 -- Adds the step checkpoints and the signals of jobs.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names.
 CREATE TABLE holdfast_job_step (
   seq INTEGER PRIMARY KEY,
   at INTEGER NOT NULL,

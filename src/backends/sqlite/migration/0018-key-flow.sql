@@ -1,6 +1,6 @@
 -- Adds fair scheduling, limits per concurrency key, and pauses that end by themselves.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
-ALTER TABLE holdfast_lane ADD COLUMN pause_until INTEGER;
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`, and `lane` is now `queue`.
+ALTER TABLE holdfast_lane ADD COLUMN pause_until INTEGER; -- the table is now `holdfast_queue_policy`
 ALTER TABLE holdfast_lane ADD COLUMN fair INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE holdfast_lane ADD COLUMN key_rate_limit INTEGER;
 ALTER TABLE holdfast_lane ADD COLUMN key_rate_per_ms INTEGER;
@@ -10,7 +10,7 @@ ALTER TABLE holdfast_lane ADD COLUMN last_turn INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE holdfast_lane ADD COLUMN scan_after TEXT NOT NULL DEFAULT '';
 ALTER TABLE holdfast_lane ADD COLUMN is_rescanning INTEGER NOT NULL DEFAULT 0;
 
-ALTER TABLE holdfast_gate ADD COLUMN fair INTEGER;
+ALTER TABLE holdfast_gate ADD COLUMN fair INTEGER; -- the table is now `holdfast_enqueue_limiter`
 CREATE INDEX holdfast_gate_fair ON holdfast_gate (ns) WHERE fair = 1;
 
 CREATE TABLE holdfast_key_state (

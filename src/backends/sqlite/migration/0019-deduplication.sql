@@ -1,5 +1,5 @@
 -- Adds unique and debounced jobs.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`.
 ALTER TABLE holdfast_job ADD COLUMN deduplication TEXT;
 ALTER TABLE holdfast_archive ADD COLUMN deduplication TEXT;
 

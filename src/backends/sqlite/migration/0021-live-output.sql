@@ -1,5 +1,5 @@
 -- Adds live output, the values that a running job writes with `ctx.emit`.
--- schema.sql describes the columns, under the names that they have after the migration `glossary-names`.
+-- schema.sql describes the columns under their current names. `ns` is now `namespace_id`.
 CREATE TABLE holdfast_job_chunk (
   job_seq INTEGER NOT NULL,
   job_created_at INTEGER NOT NULL,

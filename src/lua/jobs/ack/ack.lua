@@ -1,10 +1,8 @@
 -- An ack reports how an attempt ended. It is applied only if its fencing token, which the claim issued, still holds the
--- job's lease. This file has what all kinds of ack share: their results, and the reason why one was not applied. It
+-- job's lease. This file has what all kinds of ack share: the reason why one was not applied. It
 -- also applies the simplest kind, a completion that deletes its job.
 --@include lib/batch jobs/lease/lease_token jobs/ack/finish
 
--- The `AckCode` of each ack so far.
-local ack_results = {}
 -- The ids of the completed jobs. job_ack_and_claim.lua removes their leases after its claim.
 local completed_leases = {}
 
@@ -43,32 +41,32 @@ local function unapplied_result(id, run_record, token, kind)
 end
 
 -- Completes and deletes jobs that are not retained. These are the first acks of a call. Their arguments are pairs of
--- id and token that follow position `args_read`, which this function advances.
-local function ack_unretained(count)
-  local args, ids = ARGV, {} -- a local is faster than the global
+-- id and token that follow position `offset`. Returns a list with an `AckCode` per job.
+local function ack_unretained(offset, count)
+  local args, ids, codes = ARGV, {}, {} -- a local is faster than the global
   for index = 1, count do
-    ids[index] = args[args_read + index * ArgCount.UNRETAINED_ACK - 1] -- the first of the pair
+    ids[index] = args[offset + index * ArgCount.UNRETAINED_ACK - 1] -- the first of the pair
   end
   local run_records = batch_read('HMGET', Key.runs, ids)
   local completed_runs, completed_count = {}, 0
   for index = 1, count do
-    args_read = args_read + ArgCount.UNRETAINED_ACK
-    local id, token, run_record = ids[index], args[args_read], run_records[index]
+    local id, token, run_record = ids[index], args[offset + index * ArgCount.UNRETAINED_ACK], run_records[index]
     if run_record and holds_lease(run_record, token) then
-      ack_results[index] = AckCode.APPLIED
+      codes[index] = AckCode.APPLIED
       completed_count = completed_count + 1
       completed_leases[completed_count] = id
 --@if dependencies
       completed_runs[completed_count] = run_record
 --@end
     else
-      ack_results[index] = unapplied_result(id, run_record, token, 'complete')
+      codes[index] = unapplied_result(id, run_record, token, 'complete')
     end
   end
-  if completed_count == 0 then return end
+  if completed_count == 0 then return codes end
 --@if dependencies
   record_completed(completed_leases, completed_runs) -- for the job event feed
 --@end
   -- No other ack has run yet, so `completed_leases` has exactly the jobs that were completed above.
   delete_records(completed_leases, true) -- true: the jobs have completed
+  return codes
 end

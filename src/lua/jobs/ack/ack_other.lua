@@ -50,12 +50,12 @@ local APPLY = {}
 
 -- Suspends a job that sleeps or waits for a signal, and resets its attempt and crash counts.
 function APPLY.wait(ack, run, header)
-  local checkpoints = get_step_store().open(ack.id)
-  checkpoints.awaited_names = ack.awaited_names
+  local step_header = get_step_store().open(ack.id)
+  step_header.awaited_names = ack.awaited_names
   step_store.save()
   run.attempts, run.crashes = 0, '0'
   -- @guard redis-suspend-checks-signals
-  if ack.awaited_names ~= '' and checkpoints.signal_count > tonumber(ack.signals_seen) then
+  if ack.awaited_names ~= '' and step_header.signal_count > tonumber(ack.signals_seen) then
     -- A signal arrived after the run read its signals. Nothing else would wake the job, so queue it now.
     run.state, run.run_at = RunState.QUEUED, now_text
     add_ready(ack.id, header, now)

@@ -8,24 +8,23 @@
 --@include dependencies/completion_hook
 --@end
 
--- Reads the group that follows position `args_read`, and advances `args_read` past it. Its arguments are:
+-- Reads the group that follows position `offset`. Its arguments are:
 -- - retention_ms: how long to retain the jobs. Empty means forever.
 -- - output_retention_ms: how long to retain their outputs. Empty means as long as the job.
 -- - count, and then per job: id, token, duration and output. The output is `=<value>`, or empty if there is none.
-local function read_retained_group()
-  local retention_ms, output_retention_ms, count = unpack(ARGV, args_read + 1, args_read + ArgCount.GROUP_HEADER)
-  args_read = args_read + ArgCount.GROUP_HEADER
+local function read_retained_group(offset)
+  local retention_ms, output_retention_ms, count = unpack(ARGV, offset + 1, offset + ArgCount.GROUP_HEADER)
+  local first_arg = offset + ArgCount.GROUP_HEADER + 1
   local group = {
     ids = {},
-    first_arg = args_read + 1,
+    first_arg = first_arg,
     is_retained = retention_ms ~= Retention.NONE,
     is_output_retained = output_retention_ms ~= Retention.NONE,
     expires_at = retention_ms ~= Retention.FOREVER and Format.integer(now + retention_ms),
     output_expires_at = output_retention_ms ~= '' and Format.integer(now + output_retention_ms),
   }
   for index = 1, tonumber(count) do
-    group.ids[index] = ARGV[args_read + 1]
-    args_read = args_read + ArgCount.RETAINED_ACK
+    group.ids[index] = ARGV[first_arg + (index - 1) * ArgCount.RETAINED_ACK]
   end
   return group
 end
@@ -50,9 +49,9 @@ local function add_completed(writes, group, id, run_record, duration, output)
   if group.expires_at then Pairs.set(writes.job_expiry, writes.count, group.expires_at, id) end
 end
 
--- Applies the next group of acks, and appends to `ack_results` and `completed_leases` (see ack.lua).
-local function ack_retained()
-  local group = read_retained_group()
+-- Applies one group. Appends an `AckCode` per job to `codes`, and the completed jobs to `completed_leases` (ack.lua).
+local function ack_retained(offset, codes)
+  local group = read_retained_group(offset)
 --@if dependencies
   -- A parent and its output are stored until its children have finished, even if its retention is 0.
   if not group.is_retained then group.expires_at = false end
@@ -70,7 +69,7 @@ local function ack_retained()
     local id, token, duration, output = unpack(ARGV, next_arg, next_arg + ArgCount.RETAINED_ACK - 1)
     next_arg = next_arg + ArgCount.RETAINED_ACK
     if run_record and holds_lease(run_record, token) and RunningRecord.is_valid(run_record) then
-      ack_results[#ack_results + 1] = AckCode.APPLIED
+      codes[#codes + 1] = AckCode.APPLIED
       completed_ids[#completed_ids + 1] = id
       completed_leases[#completed_leases + 1] = id
 --@if dependencies
@@ -82,7 +81,7 @@ local function ack_retained()
       add_completed(writes, group, id, run_record, duration, output)
 --@end
     else
-      ack_results[#ack_results + 1] = unapplied_result(id, run_record, token, 'complete')
+      codes[#codes + 1] = unapplied_result(id, run_record, token, 'complete')
     end
   end
 

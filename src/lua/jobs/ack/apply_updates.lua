@@ -34,14 +34,14 @@ local function read_update(offset)
   return update, last_arg
 end
 
--- Decodes the updates after position `args_read`, which it advances. Also returns whether any writes to `Key.steps`.
-local function read_updates(count)
+-- Decodes the updates after position `offset`. Also returns where they end, and whether any writes to `Key.steps`.
+local function read_updates(offset, count)
   local updates, writes_steps = {}, false
   for index = 1, count do
-    updates[index], args_read = read_update(args_read)
+    updates[index], offset = read_update(offset)
     if updates[index].checkpoints or updates[index].chunks then writes_steps = true end
   end
-  return updates, writes_steps
+  return updates, offset, writes_steps
 end
 
 -- Appends lines to a job's log, and drops the oldest lines over the limit. A line is identified by its epoch, which is

@@ -27,93 +27,90 @@
 --! flags: allow-oom
 --@include lib/now lib/batch jobs/ack/apply_updates jobs/ack/ack_retained jobs/ack/ack_other lib/check_keys
 --@include steps/unread_signals
+-- Both files define `claim_and_reply`. The loader builds one variant of this script per kind of queue.
 --@if topic
 --@include topics/claim_heads
 --@else
 --@include jobs/claim/claim_and_reply
 --@end
 
--- The state that this script shares with its includes, by owner:
--- - The loader: `args_read` is the position of the last argument read. Reading updates or completions advances it.
--- - ack.lua: each ack adds its code to `ack_results`, and each completion adds its job's id to `completed_leases`.
--- - check_keys.lua: `has_ready`, `has_secondary_sets` and `has_steps` are false if those keys are empty, which lets
---   later steps skip them.
--- - free_keys.lua: `dedupe_state.has_released` becomes true if a finished job unblocks the next job with its key.
-
--- Returns the position of the last argument of the completions, which follow position `offset`.
-local function skip_completions(offset)
-  offset = offset + unretained_count * ArgCount.UNRETAINED_ACK
-  for _ = 1, tonumber(retained_groups) do
-    offset = offset + ArgCount.GROUP_HEADER
-    local job_count = ARGV[offset] -- the last field of the header
-    offset = offset + job_count * ArgCount.RETAINED_ACK
+-- Returns the offset of each section after the updates. An offset is the position in `ARGV` before the first argument.
+local function locate_sections(updates_end)
+  local offset, group_offsets = updates_end + unretained_count * ArgCount.UNRETAINED_ACK, {}
+  for index = 1, tonumber(retained_groups) do
+    group_offsets[index] = offset
+    local job_count = ARGV[offset + ArgCount.GROUP_HEADER] -- the last field of the header
+    offset = offset + ArgCount.GROUP_HEADER + job_count * ArgCount.RETAINED_ACK
   end
-  return offset
+  local effects_offset = offset + other_count * ArgCount.OTHER_ACK
+  return { unretained = updates_end, retained_groups = group_offsets, others = offset, effects = effects_offset }
 end
 
--- Returns an `AckCode` per ack. The completions read their own arguments, and add their codes to `ack_results`.
-local function apply_acks(other_acks)
-  local had_ready = has_ready
-  if unretained_count ~= '0' then ack_unretained(tonumber(unretained_count)) end
-  for _ = 1, tonumber(retained_groups) do
-    ack_retained()
+-- Returns a function that applies the effects. The include is in here so that calls without effects do not run it.
+local function load_effects(offset)
+--@include entities/completion_effects
+  return prepare_effects(offset + 1)
+end
+
+-- Returns a list with an `AckCode` per ack. The completed jobs are also added to `completed_leases` (ack.lua).
+local function apply_acks(offsets, other_acks)
+  local codes = unretained_count ~= '0' and ack_unretained(offsets.unretained, tonumber(unretained_count)) or {}
+  for _, offset in ipairs(offsets.retained_groups) do
+    ack_retained(offset, codes)
   end
   for _, ack in ipairs(other_acks) do
-    ack_results[#ack_results + 1] = ack_other(ack)
+    codes[#codes + 1] = ack_other(ack)
   end
-  -- An unblocked job normally wakes an idle worker. With sequences (jobs that run one at a time per key), nearly every
-  -- call unblocks a job, so the wake-up is skipped if jobs were ready before: those have woken the workers already.
-  dedupe_state.needs_wake_up = dedupe_state.has_released and not (dedupe_state.has_sequences and had_ready)
-  -- Jobs may have been put back into the queue, so the claim cannot skip the keys that were empty before.
-  if #other_acks > 0 or dedupe_state.has_released then
-    has_secondary_sets, has_ready = true, true
-  end
-  return table.concat(ack_results)
+  return codes
 end
 
--- Decode the arguments.
-local updates = read_updates(tonumber(update_count))
-local completions_end = skip_completions(args_read)
-local effects_offset = completions_end + other_count * ArgCount.OTHER_ACK
-if #ARGV < effects_offset or (#ARGV - effects_offset) % ArgCount.EFFECT ~= 0 then
+-- 1. Decode the arguments. `args_read` is the number of named arguments in the header above.
+local updates, updates_end = read_updates(args_read, tonumber(update_count))
+local offsets = locate_sections(updates_end)
+if #ARGV < offsets.effects or (#ARGV - offsets.effects) % ArgCount.EFFECT ~= 0 then
   return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim')
 end
-local other_acks = read_other_acks(completions_end, effects_offset)
+local other_acks = read_other_acks(offsets.others, offsets.effects)
 
--- Check the queue.
+-- 2. Check the queue. This sets the hints `has_ready`, `has_secondary_sets` and `has_steps` (check_keys.lua), which are
+-- false if those keys are empty, so that later steps can skip them.
 local meta = check_keys_and_read_meta()
 --@if dependencies
--- This variant serves queues with dependencies, and also queues that only write the job event feed. A client that knows
--- only of the feed still sends unretained completions, which carry no output. A parent must store its output for its
--- children, so if the queue has dependencies, this error makes the client resend the completions with their outputs.
+-- This variant also serves queues that only write the job event feed. A client that knows only of the feed still
+-- sends unretained completions, which carry no output. A parent must store its output for its children, so if the
+-- queue has dependencies, this error makes the client resend the completions with their outputs.
 -- @guard redis-feed-ack-refuses-dependencies
 if unretained_count ~= '0' and redis.call('EXISTS', Key.parents, Key.blocked_children) > 0 then
   return redis.error_reply(ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies')
 end
 --@end
-local apply_effects = nil
-if #ARGV > effects_offset then
-  -- Included here, so that other calls do not pay for creating its functions.
---@include entities/completion_effects
-  apply_effects = prepare_effects(effects_offset + 1)
-end
+local apply_effects = #ARGV > offsets.effects and load_effects(offsets.effects)
 if meta.limits_text then check_limits(meta.limits_text) end
 -- Each permission check takes time, so completions in a plain FIFO queue check only the commands that they need.
 local is_plain_fifo = not (has_secondary_sets or has_ready or meta.placeholder_count > 0 or meta.limits_text)
 check_permissions(Key.meta, is_plain_fifo and #other_acks == 0 and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' } or MOVE_COMMANDS)
 
--- Write. Unread signals are collected after the updates, which consume signals, and before the acks, which delete them.
+-- 3. Ack. Unread signals are collected after the updates, which consume signals, and before the acks delete them.
 if #updates > 0 then apply_updates(updates) end
-local unread_signals = has_steps and find_unread_signals()
-local ack_codes = apply_acks(other_acks)
-if apply_effects then apply_effects(ack_results) end
-local reply = claim_and_reply(ack_codes, meta)
+local unread_signals = has_steps and find_unread_signals(offsets, unretained_count)
+-- With sequences (jobs that run one at a time per key), nearly every call unblocks a job. That needs no wake-up if
+-- other jobs are ready, because those have woken the workers already.
+local are_workers_awake = meta.has_sequences and has_ready
+local ack_codes = apply_acks(offsets, other_acks)
+local needs_wake_up = dedupe_state.has_released and not are_workers_awake -- a job was unblocked (free_keys.lua)
+if apply_effects then apply_effects(ack_codes) end
+
+-- 4. Claim. If the acks may have put jobs into the queue, the claim cannot skip the keys that were empty in step 2.
+if #other_acks > 0 or dedupe_state.has_released then
+  has_secondary_sets, has_ready = true, true
+end
+local reply = claim_and_reply(table.concat(ack_codes), meta)
 -- Remove the old leases only after adding the new ones: Redis rebuilds an emptied sorted set in a slower encoding.
 batch_write('ZREM', Key.leases, completed_leases)
 
--- Add the consequences of the acks to the reply.
+-- 5. Add the consequences of the acks to the reply.
 if meta.awaited_until > now then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED end
-if dedupe_state.needs_wake_up then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
+if needs_wake_up then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
 if unread_signals and #unread_signals > 0 then
   -- Redis cuts a reply off at its first nil, so fill the gap before the signals.
   reply[ReplyIndex.THROTTLE] = reply[ReplyIndex.THROTTLE] or false

@@ -8,8 +8,8 @@
 --! flags: allow-oom
 --@include jobs/ack/apply_updates lib/permissions
 
-local updates, writes_steps = read_updates(tonumber(update_count))
-if #ARGV ~= args_read then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
+local updates, updates_end, writes_steps = read_updates(args_read, tonumber(update_count))
+if #ARGV ~= updates_end then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
 -- Redis does not roll back a script that fails, so check the keys before the first write.
 AssertType.hash(Key.definitions)
 AssertType.hash(Key.runs)

@@ -44,7 +44,8 @@ local function claim_jobs(result, meta, types, claim_within_limits)
     }, result)
   elseif count_text ~= '0' then
     local claimable = read_claimable(tonumber(count_text), meta.placeholder_count)
-    result.ids, result.definitions, result.runs, result.retry_settings = lease_jobs(claimable, meta.placeholder_count)
+    result.ids, result.definitions, result.previous_runs, result.retry_settings =
+      lease_jobs(claimable, meta.placeholder_count)
   end
 end
 
@@ -58,7 +59,7 @@ local function claim_and_reply(ack_codes, meta, types)
   if meta.limits_text or types then
     claim_within_limits, is_limited = prepare_limited_claim(meta.limits_text)
   end
-  local result = { flags = '', throttle = '', ids = {}, definitions = {}, runs = {}, retry_settings = {} }
+  local result = { flags = '', throttle = '', ids = {}, definitions = {}, previous_runs = {}, retry_settings = {} }
   claim_jobs(result, meta, types, claim_within_limits)
   if not claim_within_limits then
     result.has_more = redis.call('EXISTS', Key.fifo, Key.ready) > 0
@@ -79,7 +80,7 @@ local function claim_and_reply(ack_codes, meta, types)
     due_at and Format.integer(due_at) or '',
     result.ids,
     result.definitions,
-    result.runs,
+    result.previous_runs,
     result.retry_settings,
     result.throttle ~= '' and result.throttle or nil,
   }

@@ -28,9 +28,9 @@ end
 
 -- Reads the first runnable jobs without removing them. Returns:
 -- - entries: up to `limit` entries, in claim order.
--- - ready_scores: by position, the scores of the entries that come from `Key.ready`.
--- - fifo_taken: by position, how many entries leave `Key.fifo`, including placeholders, if the claim ends with that
---   job. It is empty if there was nothing to merge or skip, because the number then equals the position.
+-- - ready_scores: by position, set only for the entries that come from `Key.ready`, and thus from outside `Key.fifo`.
+-- - fifo_entries_up_to: by position, how many entries leave `Key.fifo`, including placeholders, if the claim ends with
+--   that job. It is empty if there was nothing to merge or skip, because the number then equals the position.
 -- - taken: how many entries leave `Key.ready` and `Key.fifo` if all are claimed.
 local function first_waiting(limit, placeholder_count)
   local ready_entries = has_ready and redis.call('ZRANGE', Key.ready, 0, limit - 1, 'WITHSCORES') or {}
@@ -42,7 +42,7 @@ local function first_waiting(limit, placeholder_count)
 
   -- Merge the two lists. `ready_entries` alternates entries and scores, which are negated priorities.
   local is_fifo_fully_read = #fifo_entries < fifo_read_max
-  local entries, ready_scores, fifo_taken, ready_index, fifo_index = {}, {}, {}, 1, 1
+  local entries, ready_scores, fifo_entries_up_to, ready_index, fifo_index = {}, {}, {}, 1, 1
   while #entries < limit do
     while fifo_entries[fifo_index] and Entry.is_placeholder(fifo_entries[fifo_index]) do
       fifo_index = fifo_index + 1
@@ -59,7 +59,7 @@ local function first_waiting(limit, placeholder_count)
     else
       break
     end
-    fifo_taken[position] = fifo_index - 1
+    fifo_entries_up_to[position] = fifo_index - 1
   end
-  return entries, ready_scores, fifo_taken, { ready = (ready_index - 1) / 2, fifo = fifo_index - 1 }
+  return entries, ready_scores, fifo_entries_up_to, { ready = (ready_index - 1) / 2, fifo = fifo_index - 1 }
 end

@@ -24,8 +24,10 @@ local function promote_job(id)
   local run = stored_run or first_run(header)
   -- A job that is suspended in a sleep or wait step gets a signal with an empty name, which ends that step.
   local is_suspended = scheduled_at and run.state == RunState.WAITING
-  -- A signal is `<name as JSON>\n<value>`. `get_step_store()` runs first, and creates `step_store`.
-  if is_suspended then get_step_store().signal(step_store.open(id), '""\n' .. Encoding.UNDEFINED) end
+  if is_suspended then
+    local store = get_step_store()
+    store.signal(store.open(id), '""\n' .. Encoding.UNDEFINED) -- a signal is `<name as JSON>\n<value>`
+  end
   make_due(id, header, run)
   return PromoteCode.PROMOTED
 end

@@ -143,11 +143,8 @@ end
 --@if deduplication
 -- Returns the functions of debounce_rules.lua, which are costly to set up. Returns nil if they are not needed, because
 -- no job has options other than `unique` and every owner is known to be queued.
-local function load_debounce(batch)
-  local is_needed = next(batch.specs)
-    or #dedupe_keys.with_follow_up > 0
-    or dedupe_keys.has_claimed_owner
-    or redis.call('EXISTS', Key.scheduled) == 1
+local function load_debounce(batch, are_owners_unchanged)
+  local is_needed = next(batch.specs) or not are_owners_unchanged or redis.call('EXISTS', Key.scheduled) == 1
   if not is_needed then return nil end
   local debounce -- assigned by the include
 --@include deduplication/debounce_rules
@@ -157,29 +154,29 @@ end
 -- Gives the job's input to the owner of its debounce key, or creates the job if that is not possible.
 local function enqueue_debounced(debounce, admission, batch, index)
   local id, spec, definition = batch.ids[index], batch.specs[index], EnqueueArgs.definition(ARGV, index)
-  local key, rule = dedupe_keys.fields[index], dedupe_keys.rules[index]
-  local may_merge = dedupe_keys.newest[key] and not batch.is_stored[id]
-  local owner_id = may_merge and debounce.merge_into_holder(id, spec, definition, key, rule)
+  local field, rule = dedupe_keys.fields[index], dedupe_keys.rules[index]
+  local may_merge = dedupe_keys.newest[field] and not batch.is_stored[id]
+  local owner_id = may_merge and debounce.merge_into_holder(id, spec, definition, field, rule)
   if not admit(admission, batch, index, owner_id) then return end
   local sequence = format_sequence(admission.last_sequence + index)
-  batch.codes[index] = debounce.create(id, spec, definition, key, rule, sequence)
+  batch.codes[index] = debounce.create(id, spec, definition, field, rule, sequence)
 end
 
 -- The variant for a batch with unique, throttled or debounced jobs. `dedupe_keys` tracks the owners of their keys.
 local function enqueue(batch, queue)
-  dedupe_keys.load(#batch.ids)
-  local debounce = load_debounce(batch)
+  local fields_with_follow_up, are_owners_unchanged = dedupe_keys.load(#batch.ids)
+  local debounce = load_debounce(batch, are_owners_unchanged)
   check_permissions(Key.meta, { 'HDEL', 'RPUSH', 'HSET', 'ZADD' })
   local admission = begin_admission(batch)
   -- Free the debounce keys of jobs that were lost, such as by a deletion by hand, before new jobs are matched to them.
-  if debounce then debounce.repair() end
+  if debounce then debounce.repair(fields_with_follow_up) end
   for index = 1, #batch.ids do
-    local key, rule = dedupe_keys.fields[index], dedupe_keys.rules[index]
+    local field, rule = dedupe_keys.fields[index], dedupe_keys.rules[index]
     if rule and rule.is_debounce then
       enqueue_debounced(debounce, admission, batch, index)
-    elseif admit(admission, batch, index, dedupe_keys.newest[key]) then
+    elseif admit(admission, batch, index, dedupe_keys.newest[field]) then
       batch.codes[index] = add_job(batch, queue, index, format_sequence(admission.last_sequence + index))
-      if key then dedupe_keys.take(batch.ids[index], key, rule) end
+      if field then dedupe_keys.take(batch.ids[index], field, rule) end
     end
   end
   local should_wake = store_jobs(batch, queue) or (debounce and debounce.should_wake_worker)

@@ -77,11 +77,12 @@ end
 local decisions = read_other_acks(args_read, #ARGV)
 check_keys_and_read_meta()
 check_permissions(Key.meta, MOVE_COMMANDS)
+local ack_codes = {}
 for index, ack in ipairs(decisions) do
   ack.is_reaped = true -- the ack then applies only if the lease is still expired
-  ack_results[index] = ack_other(ack)
+  ack_codes[index] = ack_other(ack)
 end
 local expired = find_expired_and_repair()
-local codes = table.concat(ack_results) .. released_suffix()
+local codes = table.concat(ack_codes) .. released_suffix()
 local retry_settings = batch_read('HMGET', Key.retry_settings, expired.ids)
 return { codes, now_text, expired.ids, expired.expiries, expired.definitions, expired.runs, retry_settings }

@@ -89,8 +89,8 @@ local function newest_in_queue(first_key, created_before)
 end
 
 local reply = {}
-for first_key = 1, #KEYS, KEYS_PER_QUEUE do
-  args_read = args_read + 1
-  add_pair(reply, newest_in_queue(first_key, tonumber(ARGV[args_read])))
+for index = 1, #KEYS / KEYS_PER_QUEUE do
+  local first_key = (index - 1) * KEYS_PER_QUEUE + 1
+  add_pair(reply, newest_in_queue(first_key, tonumber(ARGV[args_read + index])))
 end
 return reply

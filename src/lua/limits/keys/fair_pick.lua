@@ -45,7 +45,7 @@ local function serve_plain_turn(rotation, pick, key_member)
   local member, has_more, position = members[1], members[2], pick.count + 1
   if member then
     pick.unparked_members[#pick.unparked_members + 1] = member
-    pick.count, pick.may_have_run[position] = position, true
+    pick.count, pick.is_outside_fifo[position] = position, true
     -- `lease_jobs` reads only the run time and sequence of an entry.
     pick.entries[position], pick.ids[position] = Parked.entry_without_id(member), Parked.id(member)
   end

@@ -30,7 +30,7 @@ local function new_pick(request, max_jobs)
     count = 0,
     entries = {},
     ids = {},
-    may_have_run = {}, -- by position: whether to look for an earlier run
+    is_outside_fifo = {}, -- by position: set unless the job comes from `Key.fifo`, which has only new jobs
     taken = { ready = 0, fifo = 0 }, -- how many entries to remove from `Key.ready` and `Key.fifo`
     placeholders_taken = 0, -- how many of those entries were left by removed jobs
   }
@@ -128,9 +128,9 @@ local function skip_if_unhandled(pick, job)
 end
 
 -- Picks a job, and charges it to its key's limits.
-local function take(pick, state, entry, may_have_run)
+local function take(pick, state, entry, is_outside_fifo)
   local position = pick.count + 1
-  pick.count, pick.may_have_run[position] = position, may_have_run
+  pick.count, pick.is_outside_fifo[position] = position, is_outside_fifo
   pick.entries[position], pick.ids[position] = entry, Entry.id(entry)
   -- Only used tokens and the progress of a weighted turn need saving. List the key once, at its first job.
   if state.picked_count == 0 and (state.rate or state.weight) then pick.changed_keys[#pick.changed_keys + 1] = state end
@@ -145,8 +145,7 @@ local function take_parked(pick, state, cursor)
   if pick.request.types and skip_if_unhandled(pick, { order = Parked.order(member), key = state.key }) then
     return false
   end
-  local may_have_run = true -- a member does not show whether its job is new
-  take(pick, state, Parked.entry(member), may_have_run)
+  take(pick, state, Parked.entry(member), true) -- true: a parked job is outside `Key.fifo`
   return true
 end
 

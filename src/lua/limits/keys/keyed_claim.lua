@@ -58,7 +58,7 @@ local function pick_jobs(policy, request, allowance)
     pick.is_truncated = true
   end
   pick.definitions = definitions
-  pick.runs, pick.ready_ids = previous_runs(pick.ids, pick.may_have_run, pick.count)
+  pick.run_records, pick.ready_ids = read_run_records(pick.ids, pick.is_outside_fifo, pick.count)
   return pick
 end
 
@@ -72,7 +72,7 @@ local function start_jobs(policy, request, allowance, result)
   end
   local pick = pick_jobs(policy, request, allowance)
   -- Placeholders are the entries that removed jobs leave in `Key.fifo`. A fair pick does not read that list.
-  result.ids, result.definitions, result.runs, result.retry_settings =
+  result.ids, result.definitions, result.previous_runs, result.retry_settings =
     lease_jobs(pick, policy.is_fair and 0 or request.placeholder_count)
   if pick.has_new_type then result.flags = ClaimFlag.NEW_PARKED_TYPE end
   if has_restored and #result.ids < allowance.max_jobs then

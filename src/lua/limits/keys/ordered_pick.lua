@@ -122,8 +122,8 @@ end
 -- Takes a job that the worker handles, or parks it under its key if the key cannot start a job.
 local function take_or_park(merge, job)
   local pick, state = merge.pick, merge.get_state(job.key)
-  local may_have_run = not job.is_from_fifo or nil -- `Key.fifo` has only new jobs
-  if can_start(pick, state) then return take(pick, state, Order.entry(job.order), may_have_run) end
+  local is_outside_fifo = not job.is_from_fifo or nil
+  if can_start(pick, state) then return take(pick, state, Order.entry(job.order), is_outside_fifo) end
   mark_for_new_head(merge, state)
   job.key_digest = state.digest
   skip(pick, pick.blocked, job)

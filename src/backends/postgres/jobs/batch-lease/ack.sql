@@ -15,6 +15,8 @@
 -- Example: batch T has the `seqs` {7, 8, 9}. To complete job 8, `:batches` is {T}, `batch` is 1 and `member` is 1. The
 -- statement deletes the job's row, and leaves {7, 0, 9}. Completing the other two then deletes the batch.
 --
+-- The header `arrays` makes the driver return each row as an array instead of an object.
+-- `@each_option` repeats its argument for each column that stores a job option.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_ack (PostgreSQL only)

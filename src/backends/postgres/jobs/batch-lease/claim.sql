@@ -6,6 +6,7 @@
 -- A claim leases the jobs that cannot be members in their own rows, as claim/claim.sql does. Members still have the
 -- state `queued`, so every claim must skip them. lease.sql has the fragments for that.
 --
+-- The header `arrays` makes the driver return each row as an array instead of an object.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: batch_claim (PostgreSQL only)

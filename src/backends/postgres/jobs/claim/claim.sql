@@ -10,6 +10,9 @@
 -- always true read the last two.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- The header `arrays` makes the driver return each row as an array instead of an object.
+-- `@each_option` repeats its argument for each column that stores a job option.
+-- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- fragment: claim_parameters
@@ -76,15 +79,15 @@ selected AS MATERIALIZED (
 --@include lease_selected
 --@include claimed_jobs
 UNION ALL
-SELECT
-  @summary_row_kind AS kind, NULL AS i, NULL AS seq,
-  json_build_object(
-    'mixed', CASE WHEN has_parked THEN :queue END,
-    'isBlocked', is_refused,
-    'more', has_more OR (SELECT count(*) FROM claimed) < cardinality(seqs)
-  )::text AS summary,
-  NULL AS member_list, @claim_padding
+--@include summary_row(@shared_claim_summary)
 FROM selected
+
+-- fragment: shared_claim_summary
+json_build_object(
+  'mixed', CASE WHEN has_parked THEN :queue END,
+  'isBlocked', is_refused,
+  'more', has_more OR (SELECT count(*) FROM claimed) < cardinality(seqs)
+)
 
 -- name: job_claim_selected (PostgreSQL only)
 -- Leases the jobs that a claim has already selected under their queue's limits. The result has the same columns as

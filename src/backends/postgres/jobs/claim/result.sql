@@ -68,6 +68,10 @@ SELECT
   (SELECT member_list FROM new_batch) AS member_list, @claim_padding
 FROM status, picked_total, claim_lock, last_taken
 
+-- fragment: summary_row(json)
+-- The summary row of a claim that never adds a batch lease.
+SELECT @summary_row_kind AS kind, NULL AS i, NULL AS seq, {json}::text AS summary, NULL AS member_list, @claim_padding
+
 -- fragment: dead_rows_read
 -- The number of entries of the ready index that this session has read without finding a visible row. The server resets
 -- this counter between transactions, so only the difference within one statement is meaningful.

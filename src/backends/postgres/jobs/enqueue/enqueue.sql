@@ -7,6 +7,7 @@
 -- or is fair (serves its concurrency keys in turn). Jobs with the same `sequence` key run one at a time.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- `@each_option` repeats its argument for each column that stores a job option.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: job_enqueue
@@ -38,12 +39,12 @@ accepted AS MATERIALIZED (
   )
 ),
 -- Step 2: take the idempotency keys, except for jobs that a resent call has already inserted.
-inserted_keys AS (
+reserved_idempotency_keys AS (
   INSERT INTO holdfast.key (namespace_id, queue, key, id)
   SELECT :ns, queue, key, id
   FROM accepted
   WHERE key IS NOT NULL
-    AND NOT EXISTS (SELECT 1 FROM holdfast.job AS job WHERE @no_index_only_scan(job) AND @job_by_id(accepted))
+    AND @is_job_id_free(accepted)
   ORDER BY queue, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
@@ -66,7 +67,7 @@ inserted_jobs AS (
     is_fair AND eligible_at <= now AS parked
   FROM accepted
   WHERE key IS NULL
-    OR id IN (SELECT id FROM inserted_keys)
+    OR id IN (SELECT id FROM reserved_idempotency_keys)
   ORDER BY i
   ON CONFLICT (namespace_id, id) DO NOTHING
   RETURNING id, seq, queue, concurrency_key, parked

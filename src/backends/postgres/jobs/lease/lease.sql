@@ -4,6 +4,7 @@
 -- a job that has rows in other tables, such as attempts.
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
+-- The header `arrays` makes the driver return each row as an array instead of an object.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
 
