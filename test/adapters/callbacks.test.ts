@@ -123,10 +123,11 @@ it('works in Express behind body parsers, and in Fastify', async () => {
   await once(server, 'listening')
   const app = fastify()
   onTestFinished(() => app.close())
-  await app.register(async (scope) => {
+  await app.register((scope, _options, done) => {
     scope.removeAllContentTypeParsers()
     scope.addContentTypeParser('*', async () => null)
     scope.all('/hooks/*', (request, reply) => listener(request.raw, reply.hijack().raw))
+    done()
   })
   const origins = [
     `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
