@@ -14,7 +14,6 @@ import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
 import type { RecordRead } from '../entities/entity-service.ts'
-import { OutputBuffer } from '../live-output/output-buffer.ts'
 import type { ThreadOutcome, ThreadRun, ThreadTask } from '../pool/thread-run.ts'
 import { storedLogLevel } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
@@ -144,15 +143,6 @@ export class HandlerCall {
   }
 
   protected run(input: unknown): void {
-    const { owner } = this
-    if (owner.job.crashes === 0) this.callHandler(input)
-    else
-      void OutputBuffer.withdrawAfterCrash(owner)
-        .then(() => (owner.isOver ? null : owner.renewIfStalled()))
-        .then(() => this.callHandler(input))
-  }
-
-  private callHandler(input: unknown): void {
     if (!this.owner.begin()) return
     if (this.owner.env.middleware.length > 0) this.runWithMiddleware(input)
     else if (this.handler.kind === 'thread') this.runInPool(this.handler, input)

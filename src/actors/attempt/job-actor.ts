@@ -18,6 +18,7 @@ import type { Failure, Payload } from '../../core/job.ts'
 import type { Handler } from '../../definitions/handler.ts'
 import { EntityCall } from '../entities/entity-call.ts'
 import type { RecordRead } from '../entities/entity-service.ts'
+import { OutputBuffer } from '../live-output/output-buffer.ts'
 import { earliestTimeLimit } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
@@ -185,7 +186,10 @@ export class JobActor implements CallOwner, Member {
     }
     warnIfKeyMissing(this.job, handler.contract, this.env.warn)
     this.env.deduplication.check(this.job, handler.contract)
-    const delay = this.hooks.startDelay(this.job)
+    let delay = this.hooks.startDelay(this.job)
+    // This read precedes `prepare`, so that a slow store does not use up the attempt's timeout.
+    if (this.job.crashes > 0 && handler.batch === undefined)
+      delay = Promise.all([delay, OutputBuffer.withdrawAfterCrash(this)]).then(([delayMs]) => delayMs ?? 0)
     if (delay === null) this.prepare(handler, createCall)
     else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))
   }

@@ -58,6 +58,7 @@ export interface EmittingStep {
   readonly hasFailed?: boolean
 }
 
+const isLateStep = (step: string | null | undefined): boolean => step?.startsWith(LATE_STEP_PREFIX) === true
 const lineBytes = (line: string): number => Buffer.byteLength(line) + 1
 
 export class OutputBuffer implements EmittedOutput {
@@ -123,8 +124,8 @@ export class OutputBuffer implements EmittedOutput {
   /** Throws BAD_EMIT, which also fails the attempt: a handler that does not await `emit` must not lose values silently. */
   emit(value: unknown, from: EmittingStep | null): Promise<void> {
     if (this.error !== null) throw this.error
-    if (from?.hasFailed === true) return this.#emitLate(value, LATE_STEP_PREFIX + from.name)
-    const step = from?.name ?? null
+    // A late value must be stored: it may come from a connection that the failed try opened and the next try still uses.
+    const step = from?.hasFailed === true ? LATE_STEP_PREFIX + from.name : (from?.name ?? null)
     const { env } = this.#owner
     let line: string
     try {
@@ -139,13 +140,6 @@ export class OutputBuffer implements EmittedOutput {
     if (this.#hasRoom) return RESOLVED
     this.#whenRoom ??= newDeferred()
     return this.#whenRoom.promise
-  }
-
-  /** The value must be stored: it may come from a connection that the failed try opened and the next try still uses. */
-  #emitLate(value: unknown, name: string): Promise<void> {
-    const whenRoom = this.emit(value, { name })
-    this.withdraw(name)
-    return whenRoom
   }
 
   withdraw(step: string): void {
@@ -271,6 +265,8 @@ export class OutputBuffer implements EmittedOutput {
       return
     }
     if ((step === null) !== (this.#lineSteps.length === 0)) this.#seal()
+    // Late values are withdrawn before the next valid one.
+    if (isLateStep(this.#lineSteps.at(-1)) && !isLateStep(step)) this.#seal()
     if (step !== null) {
       this.#stepsFrom ??= this.#lastNumber
       this.#lineSteps.push(step)
@@ -287,7 +283,10 @@ export class OutputBuffer implements EmittedOutput {
   }
 
   #seal(): void {
-    if (this.#lines.length > 0) this.#addChunk({ ...this.#header, ...stepFields(this.#lineSteps) })
+    if (this.#lines.length === 0) return
+    const lateSteps = new Set(this.#lineSteps.filter(isLateStep))
+    this.#addChunk({ ...this.#header, ...stepFields(this.#lineSteps) })
+    if (lateSteps.size > 0) this.#addChunk({ ...this.#header, withdrawn: [...lateSteps] })
   }
 
   #addWithdrawal(withdrawn: readonly string[]): void {

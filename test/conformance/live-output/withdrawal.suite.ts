@@ -1,5 +1,5 @@
 /** Tests the step names in live output, and the withdrawal of the values of unfinished steps. */
-import { handle, inThread, type OutputEntry } from 'holdfast'
+import { type Holdfast, handle, inThread, type OutputEntry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { eventually } from '../../support/event.ts'
 import { collect, collectValues, emits } from '../../support/live-output.ts'
@@ -10,6 +10,17 @@ const toText = ({ step, value, withdrawn }: OutputEntry) => (withdrawn ? `-${wit
 
 export function withdrawalSuite({ harness }: SuiteContext): void {
   const inline = async () => handle(emits, (await import(MODULE.href)).default)
+
+  /** The worker can renew an expired lease before it is recovered, so one jump of the clock is not enough. */
+  async function expireLease(hf: Holdfast, id: string): Promise<void> {
+    const before = await hf.get(id)
+    await eventually(async () => {
+      await harness().advance(3_600_000)
+      await hf.maintain()
+      const job = await hf.get(id)
+      return job?.state !== 'running' || job.leaseEpoch !== before?.leaseEpoch
+    }, 'the recovery of the lease')
+  }
 
   describe('live output: withdrawals', () => {
     it.each(['inline', 'thread'])(
@@ -43,23 +54,23 @@ export function withdrawalSuite({ harness }: SuiteContext): void {
 
     it('withdraws the values of a crashed step if the next run emits nothing', async () => {
       const hf = await harness().connect()
-      await harness().worker(hf, { handlers: [await inline()], concurrency: 4, lease: '10m', reap: 100 })
+      await harness().worker(hf, { handlers: [await inline()], concurrency: 4, lease: '10m', reap: '1d' })
       const { id } = await hf.enqueue(emits, 'silent')
       await eventually(async () => (await hf.liveOutput(id)).entries.length === 1, 'the value')
-      await harness().advance(3_600_000)
+      await expireLease(hf, id)
       expect((await collect(hf.watch(id, { withdrawals: true }))).map(toText)).toEqual(['draft:half', '-draft'])
     })
 
     it('withdraws only the unfinished one of two parallel steps, after each lost lease', async () => {
       const hf = await harness().connect()
       const handlers = [await inline()]
-      await harness().worker(hf, { handlers, concurrency: 4, lease: '10m', reap: 100 })
+      await harness().worker(hf, { handlers, concurrency: 4, lease: '10m', reap: '1d' })
       const { id } = await hf.enqueue(emits, 'parallel')
       for (const count of [4, 6]) {
         const isStuck = async () =>
           (await hf.liveOutput(id)).entries.length === count && (await hf.steps(id)).length === 1
         await eventually(isStuck, 'the values of the run')
-        await harness().advance(3_600_000)
+        await expireLease(hf, id)
       }
       const output = (await collect(hf.watch(id, { withdrawals: true }))).map(toText)
       expect(output.slice(0, 4).sort()).toEqual(['a:a1', 'a:a2', 'b:b1', 'b:b2'])
