@@ -2,10 +2,12 @@
  * One pass of a rehearsal: runs a job from enqueue to finish on its own memory store. Later passes are compared with
  * the first. With the `crash` option, they simulate a crash after each checkpoint.
  */
+
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual, types } from 'node:util'
 import { isThenable } from '../actors/attempt/user-values.ts'
 import type { Backend } from '../backends/backend.ts'
+import { encodeValue } from '../backends/codec.ts'
 import { MemoryBackend } from '../backends/memory/backend.ts'
 import type { Ack, Request } from '../backends/protocol/index.ts'
 import { connectWith, type Holdfast } from '../client/client.ts'
@@ -157,7 +159,11 @@ export class Pass implements RunWatcher {
       this.#enqueued?.jobs[0] ?? (await hf.enqueue(this.#handler.contract, input, { unique: null, debounce: null }))
     for (const [name, value] of Array.isArray(signals) ? signals : Object.entries(signals))
       await hf.signal(id, name, value, { job: this.#handler.contract })
-    for (const [name, body] of Object.entries(callbacks)) await hf.signal(id, callbackSignal({ jobId: id, name }), body)
+    for (const [name, body] of Object.entries(callbacks)) {
+      // `hf.signal` refuses the names of callbacks.
+      const signal = { id, name: callbackSignal({ jobId: id, name }), key: `=${name}` }
+      await this.#store.call('job.signal', { signals: [{ ...signal, value: encodeValue(body ?? null, 'callbacks') }] })
+    }
     return id
   }
 

@@ -83,6 +83,8 @@ test('offers and accepts the events of the active states, and shows child machin
   })
   for (const invalid of [{ type: 'xstate.timer' }, { type: '*' }, { type: 'SAVE', input: [1] }])
     expect((await api('tangle/send', { key: 'a', ...invalid })).error.code).toBe('INVALID_ARGUMENT')
+  const withoutWorker = await api('unserved/send', { key: 'a', type: 'xstate.result', force: true })
+  expect(withoutWorker.error.message).toContain('reserved')
 })
 
 test('hides the context from readers, and shows the active states without the encryption key', async () => {

@@ -167,7 +167,9 @@ async function sendMessage(
 ): Promise<SentMessage> {
   const type = parseUnreservedName(message.type, 'type')
   const definitions = ofKind(await liveDefinitions(context.backend), address)
-  if (definitions.some(isMachine) && type !== MACHINE_MESSAGES.start) requireEvent(type, message.input)
+  // The receiver may be a machine even if no live worker says so.
+  const needsEventCheck = definitions.some(isMachine) || !isSendable(type)
+  if (needsEventCheck && type !== MACHINE_MESSAGES.start) requireEvent(type, message.input)
   if (message.force !== true) requireHandler(address, type, definitions)
   return enqueueMessage(context, address, message, definitions)
 }

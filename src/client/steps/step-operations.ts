@@ -13,6 +13,7 @@ import type { SentValue, SignalSchemas } from '../../definitions/signals.ts'
 import type { StepRecord } from '../../definitions/step.ts'
 import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import { toRecords } from '../../steps/checkpoint.ts'
+import { isCallbackName } from '../../steps/markers.ts'
 import { parseSignalName } from '../../steps/options.ts'
 import { parseSignal } from '../../steps/signal-validation.ts'
 import { idsInInputOrder, storedCalls } from '../../steps/sub-jobs.ts'
@@ -73,6 +74,8 @@ export function stepCalls(context: StepOperationsContext): StepClient {
         key: options.key === undefined ? `:${ulid()}` : `=${parseText(options.key, 'key', LIMITS.idempotencyKeyChars)}`,
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
       }
+      if (isCallbackName(signal.name))
+        throw invalidArgument('name', 'belongs to a callback. Send a request to its signed URL instead')
       if (listsSignals(options.job)) await parseSignal(options.job, signal, context.payloadBytesMax)
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
       return requireAccepted(await sendSignal(signal, backend), id, context.namespace)

@@ -29,6 +29,15 @@ export function callbackSuite({ harness }: SuiteContext): void {
     expect(await job.result()).toEqual({ url, body: 7, again: 7 })
   })
 
+  it('cannot be answered by an ordinary signal', async () => {
+    const hf = await harness().connect({ callbacks })
+    const { id, url, finish } = await startRender(hf)
+    const forged = hf.signal(id, `~callback/render/${id.split('/')[1]}`, 'forged')
+    await expect(forged).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' })
+    expect(await post(hf, url, 1)).toBe(200)
+    expect(await finish()).toBe(1)
+  })
+
   it('keeps the URL after the secret and the base URL have changed', async () => {
     const { id, url } = await startRender(await harness().connect({ callbacks }))
     const changed = { baseUrl: 'https://new.test', secret: `new ${callbacks.secret}` }
