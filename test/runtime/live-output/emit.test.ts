@@ -3,12 +3,15 @@ import { connect, defineJob, type Holdfast, handle, handleBatch, type JobContext
 import { rehearse } from 'holdfast/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { JobUpdate, MessageType, Request } from '#dist/src/backends/protocol/index.js'
+import { connectWith } from '#dist/src/client/client.js'
 import { delay } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import { SeededRandom } from '../../simulation/random.ts'
 import { gate } from '../../support/event.ts'
 import {
   attemptsAndValues,
   beforeCalls,
+  collect,
   collectValues,
   emits,
   range,
@@ -176,6 +179,43 @@ test('starts a new attempt when a resumed job fails, and repeats the values outs
     if (runs === 2) throw new Error('failed')
   })
   expect(await output()).toEqual(['1:start', '1:in step', '1:resumed', '2:start', '2:resumed'])
+})
+
+test('does not count a slow read of the output after a crash towards the timeout', async () => {
+  let reads = 0
+  const slowRead = (type: MessageType): unknown => type === 'job.liveOutput' && ++reads && delay(3_000, process)
+  const { client, world, process, store } = virtualClient((inner) => ({ call: beforeCalls(slowRead)(inner).call }))
+  const job = defineJob<null>('short', { timeout: '1s' })
+  const crashing = world.process('crashing')
+  const platform = { clock: crashing, timers: crashing, random: new SeededRandom(2) }
+  const other = connectWith({ ...platform, backend: store, options: { logger: silent } })
+  const hasCrashed = gate()
+  const crash = handle(job, () => new Promise(() => hasCrashed.open(crashing.kill())))
+  const run = async () => {
+    const { id } = await client.enqueue(job, null)
+    await other.worker({ handlers: [crash] })
+    await hasCrashed.passed
+    await client.worker({ handlers: [handle(job, () => delay(500, process))] })
+    await client.result(id)
+    return client.get(id)
+  }
+  const finished = run()
+  await settledAt(world, finished)
+  expect([await finished, reads]).toMatchObject([{ state: 'completed', attempts: 2 }, 1])
+})
+
+test('stores one withdrawal for a burst of late values from a failed step', async () => {
+  const [hasFailed, hasEmitted] = [gate(), gate()]
+  const { client, id, settle } = await start(async ({ emit, step }) => {
+    await step('draft', () => {
+      void hasFailed.passed.then(() => hasEmitted.open(void range(100).map((value) => emit(value))))
+      throw new Error('failed')
+    }).catch(() => hasFailed.open())
+    await hasEmitted.passed
+    emit('valid')
+  })
+  const entries = await settle(collect(client.watch(id, { withdrawals: true })))
+  expect(entries.map(({ value, withdrawn }) => withdrawn ?? value)).toEqual([...range(100), ['~late/draft'], 'valid'])
 })
 
 test('does not pin a job with the default retention', async () => {
