@@ -63,6 +63,8 @@ export interface Declaration {
   readonly state: string
   /** The delay or its name, or the name of the actor's logic. */
   readonly subject: string
+  /** A short hash of the logic of an `invoke`, if that logic is inline. */
+  readonly fingerprint?: string
   /** Set on an `invoke` whose actor was stopped by an action. */
   readonly isStopped?: true
 }
@@ -72,6 +74,8 @@ export interface MachineActor {
   readonly number: number
   /** The ids of its active states, including their ancestors below the root state. */
   readonly states: readonly string[]
+  /** Short hashes of the ids of all its states, active or not, separated by spaces. */
+  readonly stateHashes: string
   /** The indexes of `states` in the order in which they were entered. */
   readonly entryOrder?: readonly number[]
   readonly afters: readonly Declaration[]

@@ -1,5 +1,5 @@
 /** Connects the actions and promises of a machine to the job that runs them: `jobContext` and `fromJob`. */
-import { type AnyActorRef, fromPromise, type PromiseActorLogic } from 'xstate'
+import { type AnyActorLogic, type AnyActorRef, fromPromise, type PromiseActorLogic } from 'xstate'
 import { HoldfastError } from '../core/errors.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import { requireDefinition } from '../definitions/handler.ts'
@@ -14,6 +14,11 @@ interface Host {
 
 /** Keyed by XState's actor system, which all actors of an instance share. */
 const hosts = new WeakMap<object, Host>()
+
+/** Keyed by the function of a `fromJob` logic, whose text is the same for every job. */
+const jobTypes = new WeakMap<object, string>()
+
+export const jobTypeOf = ({ config }: AnyActorLogic): string | undefined => jobTypes.get(config as object)
 
 export function setHost({ system }: AnyActorRef, host: Host): void {
   hosts.set(system, host)
@@ -43,10 +48,12 @@ export function fromJob<Input, Output>(
   options: Omit<InvokeOptions, 'settle'> = {},
 ): PromiseActorLogic<Output, Input> {
   requireDefinition(job, 'fromJob')
-  return fromPromise<Output, Input>(async ({ input, self }) => {
+  const logic = fromPromise<Output, Input>(async ({ input, self }) => {
     const { context, values } = hostOf(self, `fromJob('${job.type}')`)
     const result = await context.invoke('job', job, input, { ...options, settle: true })
     if (result.status === 'rejected') throw values.toError(result.reason, result.reason.name)
     return result.value
   })
+  jobTypes.set(logic.config as object, job.type)
+  return logic
 }

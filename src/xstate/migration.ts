@@ -16,18 +16,10 @@ import {
 } from '../entities/machine-state.ts'
 import { mismatchError } from '../entities/state.ts'
 import type { MachineDefinition } from './definition.ts'
+import { invokesOf } from './fingerprint.ts'
 import { activeNodesOf } from './internals.ts'
-import { type Comparison, pair } from './pairing.ts'
-import {
-  actorsOf,
-  aftersOf,
-  findLogic,
-  invokesOf,
-  isGeneratedName,
-  isMachine,
-  resolveValue,
-  statesOf,
-} from './structure.ts'
+import { type Comparison, isOtherInlineLogic, pair } from './pairing.ts'
+import { actorsOf, aftersOf, findLogic, isGeneratedName, isMachine, resolveValue, statesOf } from './structure.ts'
 import { numberedName } from './timers.ts'
 
 /** An `after` or `invoke` that an active state did not have when the instance was stored. */
@@ -124,6 +116,10 @@ function continueChild(
   { allNodes }: Comparison,
 ): StoredChild {
   const isInvoked = child.src === stored.subject
+  if (isInvoked && isOtherInlineLogic(stored, current))
+    throw new Error(
+      `the state '${current.state}' does not invoke the same inline logic as '${stored.state}'. Set the src of the child '${stored.id}' to '${current.subject}' to continue it, or delete the child to start the new actor`,
+    )
   const src = isInvoked && isGeneratedName(child.src) ? current.subject : child.src
   if (child.snapshot.status !== 'active') return { ...child, src }
   if (isInvoked && src !== current.subject)
@@ -171,10 +167,17 @@ class Fitting {
     requireStates(machine.root, snapshot.value)
     if (snapshot.status !== 'active') return snapshot
     requireHistory(machine, snapshot)
-    const { states = [], afters = [], invokes = [] } = this.stored.machines.find(({ number }) => number === actor) ?? {}
+    const stored = this.stored.machines.find(({ number }) => number === actor)
+    const { states = [], stateHashes = '', afters = [], invokes = [] } = stored ?? {}
     const resolved = resolveValue(machine, snapshot.value)
     const activeNodes = activeNodesOf(resolved).toSorted((left, right) => left.order - right.order)
-    const comparison: Comparison = { actor, storedStates: states, allNodes: statesOf(machine), activeNodes }
+    const comparison: Comparison = {
+      actor,
+      storedStates: states,
+      stateHashes,
+      allNodes: statesOf(machine),
+      activeNodes,
+    }
     const entered = activeNodes.slice(1).filter(({ id }) => !states.includes(id))
     const hasChanged = entered.length > 0 || activeNodes.length - 1 !== states.length
     if (hasChanged || resolved.status === 'done') requireUnfinished(comparison)
@@ -204,7 +207,7 @@ class Fitting {
     const canChange = (before: Declaration, after: Declaration): boolean =>
       this.#timers.some(({ source, id }) => source === actor && id === before.id) &&
       (before.state === after.state || !Number.isNaN(delayChange(before, after)))
-    const { successors, added } = pair(comparison, stored, activeNodes.flatMap(aftersOf), canChange)
+    const { successors, added } = pair(comparison, stored, activeNodes.flatMap(aftersOf), { canChange })
     this.#additions.push(...added.map((each): Addition => ({ ...each, kind: 'after', actor })))
     this.#timers = this.#timers.flatMap((timer) => {
       const declaration = timer.source === actor ? stored.find(({ id }) => id === timer.id) : undefined
@@ -233,10 +236,16 @@ class Fitting {
     if (version === this.stored.version || migrateSnapshot === null) requireSamePositions(declared, current)
     // `migrate` can delete a child, so that its state invokes it again.
     const stored = declared.filter(({ id, isStopped }) => isStopped === true || Object.hasOwn(children, id))
-    // A finished actor must not take the place of the other logic that a newly active state invokes.
-    const canChange = ({ id, state }: Declaration, after: Declaration): boolean =>
-      state === after.state || children[id]?.snapshot.status === 'active' || children[id]?.src === after.subject
-    const { successors, added } = pair(comparison, stored, current, canChange)
+    const isChosen = ({ id, subject }: Declaration, after: Declaration): boolean =>
+      subject !== after.subject && children[id]?.src === after.subject
+    // A finished actor must not take the place of the other logic that a newly active state invokes. An inline logic
+    // may only have been edited, so `continueChild` asks for a decision.
+    const canChange = ({ id, state, subject }: Declaration, after: Declaration): boolean =>
+      state === after.state ||
+      children[id]?.snapshot.status === 'active' ||
+      children[id]?.src === after.subject ||
+      (isGeneratedName(subject) && children[id]?.src === subject)
+    const { successors, added } = pair(comparison, stored, current, { canChange, isChosen })
     const fitted = Object.entries(children).flatMap(([id, child]): (readonly [string, StoredChild])[] => {
       const declaration = stored.find((each) => each.id === id)
       if (declaration === undefined) return [[id, child]]

@@ -20,6 +20,7 @@ import { mismatchError } from '../entities/state.ts'
 import { ActorTree } from './actor-tree.ts'
 import { startAdditions } from './additions.ts'
 import type { MachineDefinition } from './definition.ts'
+import { invokesOf, stateHashesOf } from './fingerprint.ts'
 import {
   activeNodesOf,
   divertEvents,
@@ -36,7 +37,7 @@ import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
 import { setHost } from './job-context.ts'
 import { Journal } from './journal.ts'
 import type { FittedState } from './migration.ts'
-import { aftersOf, invokesOf, kindOf, requireConsistentValue, resolveValue } from './structure.ts'
+import { aftersOf, kindOf, requireConsistentValue, resolveValue } from './structure.ts'
 import { MachineTimers, numberedName } from './timers.ts'
 
 export class MachineRunner {
@@ -215,6 +216,7 @@ export class MachineRunner {
     return {
       number: this.tree.numberOf(actor),
       states,
+      stateHashes: stateHashesOf(snapshot.machine),
       entryOrder: activeNodesOf(snapshot)
         .map(({ id }) => states.indexOf(id))
         .filter((index) => index !== -1),

@@ -1,4 +1,4 @@
-/** Reads the structure of a machine: its states, its actors, and the timers and invocations that a state declares. */
+/** Reads the structure of a machine: its states, its actors, and the timers that a state declares. */
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, AnyStateNode, StateValue } from 'xstate'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Declaration } from '../entities/machine-state.ts'
@@ -7,7 +7,7 @@ import { activeNodesOf, isPromiseLogic, spawnedBy } from './internals.ts'
 /** `reducer` is a logic without a running part, such as `fromTransition`. */
 export type LogicKind = 'machine' | 'promise' | 'reducer' | 'unsupported'
 
-function memoize<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+export function memoize<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const values = new WeakMap<Key, Value>()
   return (key) => {
     if (!values.has(key)) values.set(key, compute(key))
@@ -120,9 +120,6 @@ export const aftersOf = memoize((node: AnyStateNode): readonly Declaration[] =>
     subject,
   })),
 )
-
-export const invokesOf = (node: AnyStateNode): readonly Declaration[] =>
-  node.invoke.map(({ id, src }) => ({ id, state: node.id, subject: String(src) }))
 
 /** True if any state lists the event type, or a wildcard that matches it. */
 export const hasEvent = (machine: AnyStateMachine, type: string): boolean =>

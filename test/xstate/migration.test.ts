@@ -1,7 +1,8 @@
 /** Continues a stored instance under a changed machine. */
+import { defineJob } from 'holdfast'
 import { describe, expect, test } from 'vitest'
-import { assign, createMachine, fromTransition, sendTo } from 'xstate'
-import type { MachineTest, StoredSnapshot } from '#dist/src/xstate/index.js'
+import { assign, createMachine, fromPromise, fromTransition, sendTo } from 'xstate'
+import { fromJob, type MachineTest, type StoredSnapshot } from '#dist/src/xstate/index.js'
 import { type Config, start, states, unstubbed } from './start.ts'
 
 type Migrate = (snapshot: StoredSnapshot) => StoredSnapshot
@@ -91,6 +92,73 @@ describe('a renamed state', () => {
     const historyValue = { 'm.on.last': [{ id: 'm.on.other' }] }
     const instance = await deploy(player('old'), player('new'), (snapshot) => ({ ...snapshot, historyValue }))
     expect((await instance.send({ type: 'RESUME' })).value).toEqual({ on: 'other' })
+  })
+})
+
+const continueIn =
+  (value: string): Migrate =>
+  (snapshot) => {
+    for (const child of Object.values(snapshot.children)) child.src = `xstate.invoke.0.m.${value}`
+    return { ...snapshot, value }
+  }
+
+describe('a move to an existing state', () => {
+  function move(invoke: object, migrate: Migrate): Promise<MachineTest> {
+    const fraudCheck = { invoke: { ...invoke, input: 'check' }, after: { 1000: 'expired' } }
+    const charging = { invoke: { ...invoke, input: 'charge' }, after: { 30: 'expired' } }
+    return deploy(states({ fraudCheck, charging, expired: {} }), states({ charging, expired: {} }), migrate)
+  }
+
+  test.each([
+    ['inline logic', { src: unstubbed() }],
+    ['inline logic with one id', { src: unstubbed(), id: 'request' }],
+    ['named logic', { src: 'charge' }],
+    ['named logic with one id', { src: 'charge', id: 'request' }],
+  ])('starts the timer and the invocation of the target: %s', async (_, invoke) => {
+    const instance = await move(invoke, moveTo('charging'))
+    expect([remaining(instance), inputs(instance)]).toEqual([[30], ['charge']])
+  })
+
+  test('continues an invocation whose src migrate has changed', async () => {
+    const { invocations } = await move({ src: unstubbed() }, continueIn('charging'))
+    expect(invocations).toMatchObject([{ id: '0.m.charging', input: 'check' }])
+  })
+})
+
+describe('another inline logic', () => {
+  const [check, charge] = [fromPromise(async () => 'checked'), fromPromise(async () => 'charged')]
+  const problem = "Set the src of the child '0.m.old' to 'xstate.invoke.0.m.new'"
+
+  test.each([
+    ['function', check, charge],
+    ['job', fromJob(defineJob('check')), fromJob(defineJob('charge'))],
+    ['machine', createMachine({ id: 'check' }), createMachine({ id: 'charge' })],
+    ['machine without an id', createMachine({ invoke: { src: check } }), createMachine({ invoke: { src: charge } })],
+  ])('is reported in a renamed state: %s', (_, before, after) =>
+    expectMismatch(deploy(payment('old', before), payment('new', after), moveTo('new')), problem),
+  )
+
+  test('is reported in a new substate', () =>
+    expectMismatch(deploy(payment('old', check), states({ old: payment('inner', charge) })), 'same inline logic'))
+
+  test('is reported if the old one has finished', async () => {
+    const old = await start(states({ old: { invoke: { src: check } } }))
+    await old.resolve('0.m.old')
+    await expectMismatch(start(payment('new', charge), { from: old.save() }, { migrate: moveTo('new') }), problem)
+  })
+
+  test('continues or starts as migrate decides', async () => {
+    const [before, after] = [payment('old', check), payment('new', charge)]
+    expect((await deploy(before, after, continueIn('new'))).invocations).toMatchObject([
+      { id: '0.m.new', input: 'old' },
+    ])
+    const restarted = await deploy(before, after, (snapshot) => ({ ...snapshot, value: 'new', children: {} }))
+    expect(inputs(restarted)).toEqual(['new'])
+  })
+
+  test('continues without migrate in the same state', async () => {
+    const instance = await deploy({ invoke: { src: check, input: 'old' } }, { invoke: { src: charge, input: 'new' } })
+    expect(inputs(instance)).toEqual(['old'])
   })
 })
 
