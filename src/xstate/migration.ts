@@ -99,13 +99,28 @@ function requireUnfinished({ activeNodes }: Comparison): void {
 function requireSamePositions(stored: readonly Declaration[], current: readonly Declaration[]): void {
   const countUnnamed = (invokes: readonly Declaration[], state: string): number =>
     invokes.filter((each) => each.state === state && each.subject === `xstate.invoke.${each.id}`).length
-  for (const { state } of stored) {
+  for (const { state, id, fingerprint } of stored) {
     const [before, after] = [countUnnamed(stored, state), countUnnamed(current, state)]
     if (before > 0 && after > 0 && before !== after)
       throw new Error(
         `the state '${state}' has ${after} inline invokes without an id instead of ${before}. Raise the version, and move the children whose position has changed`,
       )
+    const sameLogic = current.filter((each) => each.state === state && each.fingerprint === fingerprint)
+    const isReplaced = current.some((each) => each.id === id && each.fingerprint !== fingerprint)
+    if (before > 1 && isReplaced && sameLogic.length > 0)
+      throw new Error(
+        `the inline invokes of the state '${state}' have changed places. Raise the version, and move the children whose position has changed`,
+      )
   }
+}
+
+/** After two states were merged, the same named logic may be the same work, such as a charge. */
+function requireNoRestart(running: Declaration, added: readonly Declaration[], { allNodes }: Comparison): void {
+  const restart = added.find(({ subject }) => subject === running.subject)
+  if (restart !== undefined && !allNodes.has(running.state))
+    throw new Error(
+      `the state '${restart.state}' would start '${running.subject}' again while it is running. Delete the child '${running.id}' to allow that, or keep the state '${running.state}' until it has finished`,
+    )
 }
 
 /** Returns the child as the `invoke` of the deployed machine would have created it. */
@@ -250,7 +265,10 @@ class Fitting {
       const declaration = stored.find((each) => each.id === id)
       if (declaration === undefined) return [[id, child]]
       const successor = successors.get(declaration)
-      if (successor === undefined && child.snapshot.status === 'active') this.#removals.push(declaration)
+      if (successor === undefined && child.snapshot.status === 'active') {
+        requireNoRestart(declaration, added, comparison)
+        this.#removals.push(declaration)
+      }
       return successor === undefined ? [] : [[successor.id, continueChild(child, declaration, successor, comparison)]]
     })
     for (const each of added)

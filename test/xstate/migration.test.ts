@@ -112,10 +112,17 @@ describe('a move to an existing state', () => {
   test.each([
     ['inline logic', { src: unstubbed() }],
     ['inline logic with one id', { src: unstubbed(), id: 'request' }],
-    ['named logic', { src: 'charge' }],
-    ['named logic with one id', { src: 'charge', id: 'request' }],
   ])('starts the timer and the invocation of the target: %s', async (_, invoke) => {
     const instance = await move(invoke, moveTo('charging'))
+    expect([remaining(instance), inputs(instance)]).toEqual([[30], ['charge']])
+  })
+
+  test.each([
+    ['named logic', { src: 'charge' }],
+    ['named logic with one id', { src: 'charge', id: 'request' }],
+  ])('restarts a running %s only if migrate deletes the child', async (_, invoke) => {
+    await expectMismatch(move(invoke, moveTo('charging')), "would start 'charge' again")
+    const instance = await move(invoke, (snapshot) => ({ ...snapshot, value: 'charging', children: {} }))
     expect([remaining(instance), inputs(instance)]).toEqual([[30], ['charge']])
   })
 
@@ -137,6 +144,11 @@ describe('another inline logic', () => {
   ])('is reported in a renamed state: %s', (_, before, after) =>
     expectMismatch(deploy(payment('old', before), payment('new', after), moveTo('new')), problem),
   )
+
+  test('is reported if two have changed places', () => {
+    const invoke = [{ src: check }, { src: charge }]
+    return expectMismatch(deploy({ invoke }, { invoke: invoke.toReversed() }), 'changed places')
+  })
 
   test('is reported in a new substate', () =>
     expectMismatch(deploy(payment('old', check), states({ old: payment('inner', charge) })), 'same inline logic'))
