@@ -1,5 +1,5 @@
 // The page. It uses only React and the AI SDK.
-import { useChat } from '@ai-sdk/react'
+import { Chat, useChat } from '@ai-sdk/react'
 import {
   DefaultChatTransport,
   getToolName,
@@ -18,6 +18,16 @@ const transport = new DefaultChatTransport({
   prepareSendMessagesRequest: ({ messages }) => ({ api, body: { message: messages.at(-1) } }),
 })
 const isFinal = (error) => error.statusCode < 500 || error.message === 'The answer failed.'
+const stored = await load()
+const chat = new Chat({
+  id,
+  transport,
+  messages: stored.messages,
+  sendAutomaticallyWhen: lastAssistantMessageIsCompleteWithApprovalResponses,
+  onError: (error) => isFinal(error) || setTimeout(reconnect, 1_000),
+})
+// A question without an answer may not have arrived. The server deduplicates it by its id.
+const reconnect = () => (chat.lastMessage?.role === 'user' ? chat.sendMessage() : chat.resumeStream())
 
 function Part({ part, answer }) {
   if (part.type === 'text') return <p>{part.text}</p>
@@ -42,15 +52,8 @@ function Part({ part, answer }) {
   )
 }
 
-function Chat({ stored }) {
-  const { messages, status, error, sendMessage, resumeStream, addToolApprovalResponse } = useChat({
-    id,
-    transport,
-    messages: stored.messages,
-    resume: true,
-    sendAutomaticallyWhen: lastAssistantMessageIsCompleteWithApprovalResponses,
-    onError: (reason) => isFinal(reason) || setTimeout(resumeStream, 1_000),
-  })
+function Page() {
+  const { messages, status, error, sendMessage, addToolApprovalResponse } = useChat({ chat, resume: true })
   const [{ tokensLeft }, setBudget] = useState(stored)
   useEffect(() => {
     const timer = setInterval(() => load().then(setBudget, () => {}), 2_000)
@@ -76,7 +79,7 @@ function Chat({ stored }) {
       {error && <p role="alert">{isFinal(error) ? error.message : 'Reconnecting…'}</p>}
       <form action={(form) => void sendMessage({ text: form.get('text') })}>
         <input name="text" aria-label="Message" placeholder="Refund order 17" autoComplete="off" required />
-        <button type="submit" disabled={isBusy || needsApproval}>
+        <button type="submit" disabled={isBusy || needsApproval || (error && !isFinal(error))}>
           Send
         </button>
         <button type="button" disabled={!isBusy} onClick={() => fetch(`${api}/stream`, { method: 'DELETE' })}>
@@ -87,4 +90,4 @@ function Chat({ stored }) {
   )
 }
 
-createRoot(document.querySelector('main')).render(<Chat stored={await load()} />)
+createRoot(document.querySelector('main')).render(<Page />)

@@ -9,16 +9,9 @@ import { attachMonitor, type FailureMonitor, monitorOf } from '../core/steps/fai
 import type { JobContext } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
 import { asError, findControlError } from './errors.ts'
+import type { FailedCall } from './failed-calls.ts'
 import type { Tool } from './sdk.ts'
 import { StepNames } from './step-names.ts'
-
-/** A model call that has not been repeated yet. A retry or a fallback takes over its step. */
-export interface FailedCall {
-  readonly request: string
-  readonly step: string
-  /** Undefined if the SDK throws the error to its caller, which may then handle it. */
-  readonly swallowed: Error | undefined
-}
 
 /** The handler, or the step of one tool call. Steps cannot be nested, so the calls inside a tool are part of its step. */
 export class CallScope {
@@ -56,12 +49,17 @@ export class AgentRun implements FailureMonitor {
   readonly answeredMessages = new Set<string>()
   /** The model calls that have started, and that no checkpoint mentions yet. */
   readonly unrecordedCalls = new Set<string>()
+  /** By step, the functions that store an error which the handler may have caught. */
+  readonly unstoredFailures = new Map<string, () => Promise<unknown>>()
+  /** The errors that came from a checkpoint, with their steps. */
+  readonly replayedErrors = new Map<unknown, string>()
   hasModel = false
   /** The SDK inspects a model as soon as it receives it, and calls it later. */
   modelUse: 'inspected' | 'called' | null = null
   readonly #handlerScope: CallScope
   readonly #pendingSteps = new Set<string>()
   #isOwnCall = false
+  #failureWrites: Promise<unknown> | null = null
 
   static of(ctx: JobContext<unknown>): AgentRun {
     if (typeof ctx?.step !== 'function' || typeof ctx.signal?.aborted !== 'boolean')
@@ -88,10 +86,21 @@ export class AgentRun implements FailureMonitor {
     this.requireNotFailed()
     this.#pendingSteps.add(step)
     try {
+      this.#storeFailures()
+      if (this.#failureWrites !== null) await this.#failureWrites
+      this.requireNotFailed()
       return await this.#startOwnCall(start)
     } finally {
       this.#pendingSteps.delete(step)
     }
+  }
+
+  #storeFailures(): void {
+    for (const store of this.unstoredFailures.values()) {
+      const write = this.#startOwnCall(store).catch((error: unknown) => this.fail(error))
+      this.#failureWrites = Promise.all([this.#failureWrites, write])
+    }
+    this.unstoredFailures.clear()
   }
 
   #startOwnCall<T>(start: (ctx: JobContext<unknown>) => T): T {
@@ -120,7 +129,9 @@ export class AgentRun implements FailureMonitor {
   }
 
   beforeCall(): Error | undefined {
-    return this.#isOwnCall || this.scope.key !== null ? undefined : this.#failure
+    if (this.#isOwnCall || this.scope.key !== null) return undefined
+    if (this.#failure === undefined) this.#storeFailures()
+    return this.#failure
   }
 
   afterReturn(): Error | undefined {
@@ -135,8 +146,16 @@ export class AgentRun implements FailureMonitor {
     return this.#failure ?? (aborted ? asError(reason) : this.#findUnfinishedWork())
   }
 
-  /** Replaces only the SDK's own errors, such as "No output generated", which hide the reason. */
   afterThrow(error: unknown): Error | undefined {
+    // A branch that outlives the handler must not make an uncaught error final.
+    this.unstoredFailures.clear()
+    const step = this.replayedErrors.get(Object(error).lastError ?? error)
+    // No retry can change a stored error, and a stored RateLimited would postpone the job forever.
+    if (step !== undefined) {
+      const problem = `the handler threw the error of '${step}', which is final because an earlier run continued after it. To call the model again, replay with fromStep: '${step}'. The error was: ${asError(error).message}`
+      return badStep('agent', step, problem)
+    }
+    // The SDK's own errors, such as "No output generated", hide the reason.
     return String(Object(error).name).startsWith('AI_') ? (this.#failure ?? findControlError(error)) : undefined
   }
 

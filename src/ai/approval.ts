@@ -46,16 +46,21 @@ export interface ApprovalRequest {
   readonly options: ExecuteOptions
   readonly timeoutMs: number
   readonly isNeeded: () => unknown
+  /** Describes a call that is not in the live output, so that the user can see what to approve. */
+  readonly hiddenCall: object | undefined
 }
 
-/** Returns the text of the denial, or null if the tool may run. */
-export async function awaitApproval(run: AgentRun, request: ApprovalRequest): Promise<string | null> {
-  const { step, options, timeoutMs, isNeeded } = request
+/** Returns null if no approval is needed. `denial` is the text for the model, or null if the call is approved. */
+export async function awaitApproval(
+  run: AgentRun,
+  request: ApprovalRequest,
+): Promise<{ readonly denial: string | null } | null> {
+  const { step, options, timeoutMs, isNeeded, hiddenCall } = request
   const { toolCallId } = options
   // Some providers reuse the ids of tool calls. The step's key keeps an answer from matching the call of another job.
   const ask = async ({ key }: StepInfo): Promise<string | null> => {
     if (!(await isNeeded())) return null
-    await emitRequest(run, { approvalId: key, toolCallId })
+    await emitRequest(run, { approvalId: key, toolCallId, ...(hiddenCall && { hiddenCall }) })
     return key
   }
   const approvalId = await run.call(step, (ctx) => ctx.step(`${step}:request`, ask))
@@ -68,7 +73,7 @@ export async function awaitApproval(run: AgentRun, request: ApprovalRequest): Pr
   const version = 'experimental_context' in options && { sdkVersion: 6 }
   const response = { type: 'tool-approval-response', approvalId, toolCallId, approved, ...reason, ...version }
   await run.call(step, (ctx) => ctx.step(`${step}:response`, () => ctx.emit(response)))
-  return approved ? null : denialText(answer.reason)
+  return { denial: approved ? null : denialText(answer.reason) }
 }
 
 /**
@@ -76,7 +81,7 @@ export async function awaitApproval(run: AgentRun, request: ApprovalRequest): Pr
  * request therefore lists the calls that are running. The SDK reports an invalid call only later, so that call gets a
  * provisional error.
  */
-async function emitRequest({ ctx, toolCalls, tools }: AgentRun, ids: object): Promise<void> {
+async function emitRequest({ ctx, toolCalls, tools }: AgentRun, fields: object): Promise<void> {
   // The SDK starts the calls of one answer in the same tick.
   await setImmediate()
   const alongside: string[] = []
@@ -85,5 +90,5 @@ async function emitRequest({ ctx, toolCalls, tools }: AgentRun, ids: object): Pr
     if (state === 'started') alongside.push(id)
     else if (!isRunByPage) void ctx.emit(errorChunk(id, 'The tool has no result yet.'))
   }
-  await ctx.emit({ type: 'tool-approval-request', ...ids, alongside })
+  await ctx.emit({ type: 'tool-approval-request', ...fields, alongside })
 }

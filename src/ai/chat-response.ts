@@ -108,6 +108,8 @@ function partsFromJob({ id, parts }: UiMessage, jobId: JobId, chunks: readonly P
   const ids = new Set(chunks.flatMap(({ toolCallId }) => toolCallId ?? []))
   const first = parts.findIndex(({ toolCallId = '' }) => ids.has(toolCallId))
   if (first < 0 || !parts.some(({ state }) => state === 'approval-responded')) return []
+  // The page has no model call for a hidden tool call.
+  if (chunks.find(({ toolCallId }) => toolCallId !== undefined)?.hiddenCall) return parts.slice(first)
   return parts.slice(parts.findLastIndex(({ type }, index) => index < first && type === 'step-start'))
 }
 

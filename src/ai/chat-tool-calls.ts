@@ -28,7 +28,7 @@ export class ChatToolCalls {
     const { type, toolCallId = '' } = chunk
     if (type.startsWith('tool-input-')) this.#states.set(toolCallId, 'running')
     // The client throws for a call that it has not seen, such as one of a model with `emit: false`.
-    if (!this.#states.has(toolCallId)) return []
+    if (!this.#states.has(toolCallId) && !chunk.hiddenCall) return []
     if (type === 'tool-approval-request' && 'alongside' in chunk) return this.#request(chunk, upcoming())
     if (type === 'tool-approval-response') return this.#response(chunk)
     if (type.startsWith('tool-output-')) this.#states.set(toolCallId, chunk.preliminary ? 'running' : 'finished')
@@ -44,13 +44,15 @@ export class ChatToolCalls {
     return [...this.#states].flatMap(([id, state]) => (state === 'finished' ? [] : errorChunk(id, errorText)))
   }
 
-  #request({ alongside, ...request }: Part, upcoming: readonly Part[]): readonly Part[] {
+  #request({ alongside, hiddenCall, ...request }: Part, upcoming: readonly Part[]): readonly Part[] {
     const { approvalId, toolCallId = '' } = request
     for (const id of alongside as readonly string[]) this.#alongside.add(id)
     this.#states.set(toolCallId, this.#answers.get(approvalId) === undefined ? 'waiting' : 'running')
+    if (this.#answers.has(approvalId)) return []
+    const call = hiddenCall ? [{ type: 'tool-input-available', toolCallId, ...hiddenCall }] : []
     // Version 6 cannot be told that a request has an answer.
     const isObsolete = upcoming.some((chunk) => chunk.approvalId === approvalId && chunk.sdkVersion === 6)
-    return isObsolete || this.#answers.has(approvalId) ? [] : [request]
+    return isObsolete ? call : [...call, request]
   }
 
   #response({ toolCallId = '', sdkVersion, ...response }: Part): readonly Part[] {

@@ -1,9 +1,11 @@
-/** Runs one call of a model as a step, and emits its answer. A failed or truncated answer gets no checkpoint. */
+/** Runs one call of a model as a step, and emits its answer. A failed or truncated answer is never stored. */
+import { AsyncResource } from 'node:async_hooks'
 import { isHoldfastError } from '../core/errors.ts'
 import type { StepInfo } from '../definitions/step.ts'
 import { type ModelCheckpoint, NEW_PROMPT } from '../steps/model-steps.ts'
 import type { AgentRun, CallScope } from './agent-run.ts'
-import { toModelError } from './errors.ts'
+import { asError, toModelError } from './errors.ts'
+import { type FailedCall, restoreError, type StoredError, toStoredError } from './failed-calls.ts'
 import {
   type CallOptions,
   eitherSignal,
@@ -26,6 +28,8 @@ export interface ModelSettings {
 /** Calls the provider. The parts of a complete answer include one of the type `finish`. */
 type Ask = (options: CallOptions & { readonly abortSignal: AbortSignal }) => AsyncIterable<Part>
 
+type Outcome = { readonly parts: readonly Part[] } | { readonly errors: readonly StoredError[] }
+
 export class ModelCall {
   readonly #settings: ModelSettings
   readonly #options: CallOptions
@@ -43,41 +47,96 @@ export class ModelCall {
   /** Returns the parts of the answer, from the checkpoint if there is one. */
   async run(kind: 'stream' | 'generate', ask: Ask): Promise<readonly Part[]> {
     const { run, name, model } = this.#settings
-    const { failedCalls, names, key } = this.#scope
+    const { failedCalls, names } = this.#scope
     run.modelUse = 'called'
     run.requireNotFailed()
     const base = modelStepName(this.#options.prompt, name) + (kind === 'stream' ? '' : ':generate')
     // The caller may not have noticed that a stream failed, so only a shared name makes another model its fallback.
-    const onlyModel = kind === 'stream' && name === undefined && [model.provider, model.modelId]
+    const onlyModel = (kind === 'generate' || name === undefined) && [model.provider, model.modelId]
     const request = digestOf(base, this.#options.prompt, onlyModel)
     const failedIndex = failedCalls.findIndex((call) => call.request === request)
-    const step = (failedIndex < 0 ? undefined : failedCalls.splice(failedIndex, 1)[0]?.step) ?? names.next(base)
+    const [previous] = failedIndex < 0 ? [] : failedCalls.splice(failedIndex, 1)
+    if (previous?.isStored && previous.errors.length > 0) throw this.#replayError(previous)
+    const step = previous?.isStored ? names.nextRetry(previous.step) : (previous?.step ?? names.next(base))
+    const call = { request, step, swallowed: undefined, errors: previous?.errors ?? [], isStored: false }
+    const failedStreams = failedCalls.filter(({ swallowed }) => swallowed !== undefined)
+    const outcome = await this.#try(kind, call, ask)
+    if ('errors' in outcome) throw this.#replayError({ ...call, errors: outcome.errors, isStored: true })
+    // The next attempt repeats the failed stream, so the tools of an agent that replaces it would act a second time.
+    const bypassed = failedStreams.find((failed) => failedCalls.includes(failed))
+    if (bypassed !== undefined && outcome.parts.some(isLocalToolCall)) throw run.fail(bypassed.swallowed)
+    return outcome.parts
+  }
+
+  async #try(kind: 'stream' | 'generate', call: FailedCall, ask: Ask): Promise<Outcome> {
+    const { run } = this.#settings
+    const { failedCalls, key } = this.#scope
     try {
-      return await (key === null ? this.#runStep(step, request, ask) : this.#collect(ask, run.ctx.signal))
+      return key === null ? await this.#runStep(call, ask) : { parts: await this.#collect(ask, run.ctx.signal) }
     } catch (error) {
       if (this.#providerError === undefined || isHoldfastError(error) || run.ctx.signal.aborted) throw run.fail(error)
-      failedCalls.push({ request, step, swallowed: kind === 'stream' ? this.#providerError : undefined })
+      if (kind === 'stream') failedCalls.push({ ...call, swallowed: this.#providerError })
+      else if (key === null) this.#rememberError(call, toStoredError(this.#providerError))
       throw error
     }
   }
 
-  async #runStep(step: string, request: string, ask: Ask): Promise<readonly Part[]> {
-    const { run, model } = this.#settings
-    const digest = digestOf(request, model.provider, model.modelId)
+  #rememberError(call: FailedCall, error: StoredError): void {
+    const { run } = this.#settings
+    const errors = [...call.errors, error]
+    const failed: FailedCall = { ...call, errors }
+    if (error.isRetryable) this.#scope.failedCalls.push(failed)
+    const store = async (): Promise<void> => {
+      failed.isStored = true
+      failed.errors = []
+      // A timeout may have ended the SDK's backoff. A later run has no backoff, and would otherwise try again.
+      const { abortSignal } = this.#options
+      if (error.isRetryable && abortSignal?.aborted) errors.push(toStoredError(asError(abortSignal.reason)))
+      await run.ctx.step(call.step, () => ({
+        digest: this.#digestOf(call),
+        errors,
+        ...this.#recordOtherCalls(call.step),
+      }))
+    }
+    // The handler's next call may come from inside a step, and steps cannot be nested.
+    run.unstoredFailures.set(call.step, AsyncResource.bind(store))
+  }
+
+  #replayError(call: FailedCall): Error {
+    const [stored, ...errors] = call.errors as [StoredError, ...StoredError[]]
+    if (stored.isRetryable) this.#scope.failedCalls.push({ ...call, errors })
+    const error = restoreError(stored)
+    this.#settings.run.replayedErrors.set(error, call.step)
+    return error
+  }
+
+  #digestOf({ request }: FailedCall): string {
+    const { provider, modelId } = this.#settings.model
+    return digestOf(request, provider, modelId)
+  }
+
+  async #runStep(call: FailedCall, ask: Ask): Promise<Outcome> {
+    const { run } = this.#settings
+    const { step } = call
+    const digest = this.#digestOf(call)
+    run.unstoredFailures.delete(step)
     const message = userMessageDigest(this.#options.prompt)
-    const answer = async ({
-      signal,
-    }: StepInfo): Promise<ModelCheckpoint & { digest: string; parts: readonly Part[] }> => {
+    const answer = async ({ signal }: StepInfo): Promise<ModelCheckpoint & Outcome & { digest: string }> => {
       run.unrecordedCalls.add(step)
       const parts = await this.#collect(ask, signal)
       return { digest, parts, ...this.#recordOtherCalls(step) }
     }
     const options = run.answeredMessages.has(message) ? {} : NEW_PROMPT
     const stored = await run.call(step, (ctx) => ctx.step(step, answer, options))
-    run.answeredMessages.add(message)
     this.#scope.names.verify(step, digest, stored.digest)
+    if ('errors' in stored) {
+      // If a deployment has raised `maxRetries`, the worker must check the extra try like a changed prompt.
+      run.answeredMessages.delete(message)
+      return stored
+    }
+    run.answeredMessages.add(message)
     this.#trackToolCalls(stored.parts)
-    return stored.parts.map(restoreUrl)
+    return { parts: stored.parts.map(restoreUrl) }
   }
 
   /** The worker reads only the checkpoints of unnamed calls. */

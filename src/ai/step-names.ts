@@ -55,6 +55,11 @@ export class StepNames {
     return count === 1 ? base : `${base}:${count}`
   }
 
+  /** Names the retry of a call whose step already has an error as its checkpoint. */
+  nextRetry(step: string): string {
+    return this.next(`${step.replace(/:retry(?::\d+)?$/, '')}:retry`)
+  }
+
   /** A request may differ from the stored one, unless another call of this run makes the stored request. */
   verify(step: string, requested: string, stored: string): void {
     const isSwapped = this.#mismatched.has(requested) || (requested !== stored && this.#requested.has(stored))

@@ -25,6 +25,7 @@ export class ToolCall {
   readonly #scope: CallScope
   readonly #baseName: string
   readonly #step: string
+  #hasApproval = false
 
   constructor(
     private readonly settings: ToolSettings,
@@ -38,15 +39,13 @@ export class ToolCall {
 
   /** Rejects only with an error that must fail the attempt. */
   async run(): Promise<ToolOutcome> {
-    const { run, tool, job, needsApproval, approvalTimeoutMs: timeoutMs } = this.settings
-    const { input, options } = this
+    const { run, job } = this.settings
     const step = this.#step
-    const isNeeded = (): unknown => typeof needsApproval !== 'function' || needsApproval.call(tool, input, options)
-    const denial = needsApproval ? await awaitApproval(run, { step, options, timeoutMs, isNeeded }) : null
+    const denial = await this.#awaitApproval()
     if (denial !== null) return { error: { name: 'ToolDenied', message: denial } }
     if (job !== undefined) return this.#invoke()
     if (this.#scope.key !== null) return this.#execute(stepKey(this.#scope.key, step), run.ctx.signal)
-    const digest = digestOf(this.#baseName, input)
+    const digest = digestOf(this.#baseName, this.input)
     const stored = await run.call(step, (ctx) =>
       ctx.step(step, async ({ key, signal }) => {
         const outcome = await this.#execute(key, signal)
@@ -56,6 +55,19 @@ export class ToolCall {
     )
     this.#scope.names.verify(step, digest, stored.digest)
     return stored
+  }
+
+  /** Returns the text of a denial. Every call stores whether it needs an approval, because the setting can change. */
+  async #awaitApproval(): Promise<string | null> {
+    const { run, name, tool, needsApproval, approvalTimeoutMs: timeoutMs } = this.settings
+    const { input, options } = this
+    if (this.#scope.key !== null && !needsApproval) return null
+    const isNeeded = (): unknown =>
+      typeof needsApproval === 'function' ? needsApproval.call(tool, input, options) : needsApproval
+    const hiddenCall = this.#isVisible ? undefined : { toolName: name, input, dynamic: tool.type === 'dynamic' }
+    const approval = await awaitApproval(run, { step: this.#step, options, timeoutMs, isNeeded, hiddenCall })
+    this.#hasApproval = approval !== null
+    return approval?.denial ?? null
   }
 
   async #invoke(): Promise<ToolOutcome> {
@@ -105,7 +117,10 @@ export class ToolCall {
 
   async #emit({ output, error }: ToolOutcome): Promise<void> {
     const { toolCallId } = this.options
-    if (this.#isVisible)
-      await this.settings.run.ctx.emit(error ? errorChunk(toolCallId, error.message) : outputChunk(toolCallId, output))
+    const { ctx } = this.settings.run
+    if (this.#isVisible) await ctx.emit(error ? errorChunk(toolCallId, error.message) : outputChunk(toolCallId, output))
+    // The page resends an approval until its call has a result. The real result stays hidden.
+    else if (this.#hasApproval)
+      await ctx.emit(error ? errorChunk(toolCallId, 'The tool failed.') : outputChunk(toolCallId, null))
   }
 }

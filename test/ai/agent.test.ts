@@ -1,6 +1,7 @@
 /** Tests `durableModel` and `durableTools` with both versions of the AI SDK. */
 import { readFileSync } from 'node:fs'
-import { defineJob, handle, inThread, type JobContext, PermanentError, RetryAfter } from 'holdfast'
+import { setImmediate } from 'node:timers/promises'
+import { defineJob, handle, inThread, type JobContext, PermanentError, RateLimited, RetryAfter } from 'holdfast'
 import { durableModel, durableTools, toolCallKey } from 'holdfast/ai'
 import { rehearse } from 'holdfast/testing'
 import { describe, expect, test, vi } from 'vitest'
@@ -38,6 +39,7 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
   describe.each(['streamText', 'generateText'] as const)('%s', (method) => {
     const ask = async (options: object) => (await ai[method](options as never)).text
 
+    // Guarantees: I1.
     test('repeats no finished call, even with new instructions, and stores joined text', async () => {
       const [model, tools] = [mockModel(usingTools(toolCall('look'))), { look: look() }]
       const { hf, job } = await startAgent(async (ctx) =>
@@ -74,6 +76,7 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
       expect(promptsOf(model)).toHaveLength(1)
     })
 
+    // Guarantees: I1.
     test('runs a tool again with the same key after RetryAfter', async () => {
       const keys: string[] = []
       const execute = (_: unknown, options: never) =>
@@ -144,6 +147,57 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
       expect([promptsOf(primary).length, promptsOf(fallback).length]).toEqual([1, 1])
     })
 
+    // Guarantees: I4.
+    test.each([400, 429, 503])('refunds once if a fallback agent follows the status %i', async (status) => {
+      const tools = { look: look(), refund: look() }
+      const refunding = (toolCallId: string) => ({ ...toolCall('refund'), toolCallId })
+      const caught: unknown[] = []
+      let runs = 0
+      const primary = mockModel(({ prompt }) => {
+        if (prompt.length === 1) return [toolCall('look'), finish('tool-calls')]
+        if (runs === 1) throw httpError(status, { 'retry-after-ms': '1' })
+        return prompt.length === 3 ? [refunding('a'), finish('tool-calls')] : ['Primary', finish()]
+      })
+      const fallback = mockModel(usingTools(refunding('b')), 'other')
+      const handler = handle(agentJob, async (_, ctx) => {
+        runs += 1
+        const first = await ask(settings(ctx, primary, tools)).catch((error) => {
+          caught.push([
+            String(error),
+            error.statusCode,
+            ai.APICallError.isInstance(error),
+            error instanceof RateLimited,
+          ])
+        })
+        const text = first || (await ask(settings(ctx, fallback, tools)))
+        await ctx.waitFor('go', { timeout: '1d' })
+        return text
+      })
+      const hf = await openStore()
+      await hf.worker({ handlers: [handler], poll: 20 })
+      const job = await hf.enqueue(agentJob, null)
+      const isWaiting = async () => (await hf.steps(job.id)).some(({ name }) => name === 'go')
+      await eventually(async () => (await isWaiting()) && (await hf.get(job.id))?.state === 'scheduled', 'the wait')
+      await hf.signal(job.id, 'go', null)
+      expect(await job.result()).toBe(method === 'streamText' ? 'Primary' : 'All done.')
+      expect(tools.refund.execute).toHaveBeenCalledOnce()
+      if (method === 'generateText') expect(caught).toEqual([caught[0], caught[0]])
+    })
+
+    test("replays the SDK's retry after a concurrent call has started during its backoff", async () => {
+      const failed = gate()
+      const model = mockModel((_, call) => {
+        failed.open()
+        return call === 1 ? raise(httpError(503, { 'retry-after-ms': '50' })) : ['ok', finish()]
+      })
+      const { job } = await startAgent(async (ctx) => {
+        const other = failed.passed.then(() => setImmediate()).then(() => ask({ ...settings(ctx, model), prompt: 'B' }))
+        return failOnce(ctx, await Promise.all([ask(settings(ctx, model)), other]))
+      })
+      expect(await job.result()).toEqual(['ok', 'ok'])
+      expect(promptsOf(model)).toHaveLength(3)
+    })
+
     test('runs tools as sub-jobs, and gives the model their outputs and failures', async () => {
       const model = mockModel(usingTools(toolCall('good', { n: 21 }), toolCall('bad', { n: 0 })))
       const double = defineJob<{ n: number }>('double', { queue: 'tools' })
@@ -157,6 +211,7 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
     })
   })
 
+  // Guarantees: I2.
   test.each([
     ['an error part', [{ type: 'error', error: { message: 'overloaded' } }, finish()], 'overloaded'],
     ['a broken connection', [() => raise(new Error('reset'))], 'reset'],
@@ -184,7 +239,30 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
     })
     expect(await job.result()).toBe('All done.')
     expect(promptsOf(outer)).toEqual([expect.any(String), expect.stringContaining('whole')])
-    expect(await hf.steps(job.id)).toHaveLength(3)
+    expect(await hf.steps(job.id)).toHaveLength(4)
+  })
+
+  test.each([400, 429])('dead-letters a job that rethrows the status %i after a step', async (status) => {
+    const model = mockModel(() => raise(httpError(status, { 'retry-after-ms': '1' })))
+    const { failure } = await startAgent((ctx) =>
+      ai.generateText(settings(ctx, model)).finally(() => ctx.step('undo', () => null)),
+    )
+    expect(await failure()).toMatch(/^dlq BAD_STEP.*fromStep/)
+    expect(promptsOf(model)).toHaveLength(1)
+  })
+
+  test("replays an abort during the SDK's backoff", async () => {
+    const controller = new AbortController()
+    const model = mockModel(() => {
+      void setImmediate().then(() => controller.abort())
+      throw httpError(503, {})
+    })
+    const { job } = await startAgent(async (ctx) => {
+      const options = { ...settings(ctx, model), ...(ctx.attempt === 1 && { abortSignal: controller.signal }) }
+      return failOnce(ctx, await ai.generateText(options).catch(() => ctx.step('fallback', () => 'ok')))
+    })
+    expect(await job.result()).toBe('ok')
+    expect(promptsOf(model)).toHaveLength(1)
   })
 
   test('rejects durable tools with a model that is not durable', async () => {
@@ -300,7 +378,7 @@ describe('a user message that differs between runs', () => {
     const { job } = await startAgent(async (ctx) =>
       failOnce(ctx, [await ask(ctx, model, 'Title').catch(() => ''), await ask(ctx, model, 'Body')]),
     )
-    expect(await job.result()).toEqual(['3', '2'])
+    expect(await job.result()).toEqual(['', '2'])
   })
 
   test('is not confused with a new call that overtakes a concurrent branch', async () => {

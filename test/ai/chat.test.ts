@@ -1,4 +1,6 @@
 /** Tests `chatResponse` with the chat client of both versions of the AI SDK. */
+import { readFileSync } from 'node:fs'
+import { Chat } from '@ai-sdk/react'
 import type { UIMessage } from 'ai'
 import type { JobContext } from 'holdfast'
 import { answerApproval, chatResponse, durableModel, durableTools } from 'holdfast/ai'
@@ -171,6 +173,63 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     expect(chat.messages).toHaveLength(2)
   })
 
+  // Guarantees: I3.
+  test.each(['pending', 'denied', 'finished'])('ignores a change of needsApproval for a %s call', async (state) => {
+    const pay = { inputSchema, needsApproval: state !== 'finished', execute: vi.fn(() => 'paid') }
+    const model = mockModel(usingTools(toolCall('pay')))
+    let answers = 0
+    const { hf, job, chat, sent } = await serve(async (ctx) => {
+      await ai.streamText({ ...defaults, model: durableModel(ctx, model), tools: durableTools(ctx, { pay }) }).text
+      pay.needsApproval = state === 'finished'
+      if (++answers === 1) throw new Error('run again')
+    })
+    await sent
+    expect(approvalIds(chat)).toHaveLength(state === 'finished' ? 0 : 1)
+    for (const id of approvalIds(chat)) {
+      await eventually(async () => (await hf.get(job.id))?.state === 'scheduled', 'the suspension')
+      if (state === 'pending') pay.needsApproval = false
+      await answerApproval(hf, job.id, { id, approved: false })
+    }
+    await job.result()
+    expect(pay.execute).toHaveBeenCalledTimes(state === 'finished' ? 1 : 0)
+  })
+
+  test.each([true, false])('shows only the approvals of a hidden model (approved: %s)', async (approved) => {
+    const pay = { inputSchema: z.object({ cents: z.number() }), needsApproval: true, execute: vi.fn(() => 'secret') }
+    const rounds = [[toolCall('look'), toolCall('pay', { cents: 5 })], [toolCall('tip', { cents: 1 })]]
+    const model = mockModel((_, call) => ['secret', ...(rounds[call - 1] ?? []), finish()])
+    const { chat, reload } = await serve((ctx) => {
+      const tools = durableTools(ctx, { look, pay, tip: pay })
+      return ai.streamText({ ...defaults, model: durableModel(ctx, model, { emit: false }), tools }).text
+    })
+    await expectPage(chat, 'ready', 'approval-requested')
+    expect(partsOf(await reload())).toMatchObject([{ type: 'tool-pay', input: { cents: 5 } }])
+    const outcome = approved ? 'output-available' : 'output-denied'
+    for (const next of ['approval-requested', outcome]) {
+      await chat.addToolApprovalResponse({ id: approvalIds(chat).join(), approved })
+      await expectPage(chat, 'ready', `${outcome} ${next}`)
+    }
+    expect(pay.execute).toHaveBeenCalledTimes(approved ? 2 : 0)
+    expect(JSON.stringify([chat.messages, (await reload()).messages])).not.toContain('secret')
+  })
+
+  test("the guide's page resends a question until it gets a 4xx status", async () => {
+    const guide = readFileSync(new URL('../../docs/guides/agents.md', import.meta.url), 'utf8')
+    const fetch = vi
+      .fn()
+      .mockRejectedValueOnce(new TypeError('fetch failed'))
+      .mockResolvedValueOnce(new Response('Unavailable', { status: 503 }))
+      .mockResolvedValueOnce(new Response('Log in', { status: 401 }))
+    const timers: (() => unknown)[] = []
+    const scope = { ...ai, Chat, fetch, setTimeout: (run: () => unknown) => timers.push(run) }
+    const code = `${/^const transport.*?(?=```)/ms.exec(guide)}; return createChat('a')`
+    const chat = new Function(...Object.keys(scope), code)(...Object.values(scope))
+    await chat.sendMessage({ text: 'Hi' })
+    for (const index of [0, 1]) await timers[index]?.()
+    expect(fetch.mock.calls.map(([, { body }]) => JSON.parse(body).messages)).toEqual(Array(3).fill(chat.messages))
+    expect([timers.length, chat.error.message]).toEqual([2, 'Log in'])
+  })
+
   test('denies a call whose approval times out', async () => {
     const { job, lastPrompt } = await start(
       usingTools(toolCall('look')),
@@ -190,6 +249,7 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     expect(await ask()).not.toEqual(await ask())
   })
 
+  // Guarantees: I3.
   test('counts only the first answer to an approval', async () => {
     const { hf, job, chat, sent, lastPrompt } = await start(
       usingTools(toolCall('look')),

@@ -169,6 +169,22 @@ test("denies a tool, runs another in a thread, and then refuses the tenant's oth
   await page.getByRole('alert').getByText('budget for today is used up').waitFor()
 })
 
+test('resends a question whose request or response is lost, and answers it once', async () => {
+  await open('resends.one')
+  let posts = 0
+  await page.route('**/api/chat/resends.one', async (route) => {
+    if (route.request().method() !== 'POST' || ++posts > 2) return route.fallback()
+    if (posts === 2) await route.fetch()
+    await route.abort()
+  })
+  await send('Hello')
+  await expectFinalTranscript(
+    'Hello',
+    'I am a mock model. Ask me to refund order 17, or to count the primes below 9000000.',
+  )
+  expect([posts, readCalls()]).toEqual([3, ['after-user']])
+})
+
 test('refuses an invalid message, an unknown chat and a request from another website', async () => {
   const post = async (chat: string, init = {}) =>
     (await fetch(`${base}/api/chat/${chat}`, { method: 'POST', ...init })).status

@@ -38,6 +38,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     expect(await finish()).toBe(1)
   })
 
+  // Guarantees: M10.
   it('keeps the URL after the secret and the base URL have changed', async () => {
     const { id, url } = await startRender(await harness().connect({ callbacks }))
     const changed = { baseUrl: 'https://new.test', secret: `new ${callbacks.secret}` }
@@ -49,6 +50,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     expect(await hf.result(id, { timeout: 0 })).toMatchObject({ url, body: 2 })
   })
 
+  // Guarantees: M10.
   it('stores an early callback for an entity, and does not show the URL', async () => {
     const hf = await harness().connect({ callbacks })
     const video = defineEntity<null, { encode: null }>('video', { initial: () => null })
@@ -64,6 +66,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     expect(JSON.stringify([await hf.steps(job.id), await hf.explain(job.id)])).not.toContain(callbacks.baseUrl)
   })
 
+  // Guarantees: M10.
   it('accepts one of several concurrent bodies, and recognizes it until the job is deleted', async () => {
     const { logger, warnings } = recordWarnings()
     const codec = encryption({ current: 'a', keys: { a: Buffer.from(callbacks.secret) } })
@@ -81,6 +84,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     expect(JSON.stringify(warnings)).not.toContain(url.slice(-32))
   })
 
+  // Guarantees: M11.
   it.each(['before', 'while', 'after'])('agrees with the job if a request is stored %s it times out', async (when) => {
     const hf = await harness().connect({ callbacks })
     const { url, finish } = await startRender(hf)

@@ -16,6 +16,7 @@ const deploy = (hf: Holdfast, run: (input: string, ctx: JobContext) => unknown) 
   hf.runUntilEmpty({ handlers: [handle(job, run)] })
 
 export function patchedSuite({ harness }: SuiteContext): void {
+  // Guarantees: M12.
   it.each(['inline', 'thread', 'process'] as const)(
     'runs a guarded step only where it is in order (%s)',
     async (isolation) => {
@@ -48,6 +49,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
     },
   )
 
+  // Guarantees: M12.
   it('decides per name in a loop, and keeps the answers in a replay after a failure', async () => {
     const hf = await harness().connect()
     const { id } = await hf.enqueue(job, '')

@@ -12,6 +12,7 @@ const inline = handle(task, (signal, ctx) => ctx.waitFor('wait', { signal, timeo
 
 export function typedSignalSuite({ harness }: SuiteContext): void {
   describe('signals in a job definition', () => {
+    // Guarantees: M9.
     it('rejects a wrong name or value before storing it', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(task, 'word')
@@ -27,6 +28,7 @@ export function typedSignalSuite({ harness }: SuiteContext): void {
       expect(jobs[0]?.signalCount).toBe(0)
     })
 
+    // Guarantees: M9.
     it.each([inline, inThread(task, MODULE)])(
       'discards an invalid value and keeps waiting ($kind)',
       async (handler) => {
