@@ -40,6 +40,8 @@ it.concurrent.for(Object.entries(CHAOS_STORES))(
     const second = startWorker('holding')
     await within(second.exited, 'the kill during after', START_MS)
     expect([second.wasKilled, (await actor.getSnapshot())?.value]).toEqual([true, 'holding'])
+    // On Redis, the kill can leave the new timer in the outbox. Maintenance delivers it.
+    await hf.maintain()
     const [hold] = await timerJobs()
 
     const third = startWorker()

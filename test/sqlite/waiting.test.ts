@@ -30,7 +30,9 @@ const register = (child: string) =>
 function endUnseen(ending: Pick<JobFinish, 'id' | 'from' | 'to' | 'retentionMs'>): void {
   const { connection } = store
   const ns = connection.database.prepare('SELECT namespace_id FROM holdfast_namespace').pluck().get() as number
-  const plan = write('job_finish', [finishRow({ ...FINISH_DEFAULTS, token: null, ...ending }, { hasDependents: true })])
+  const plan = write('job_finish', [
+    finishRow({ ...FINISH_DEFAULTS, token: null, ...ending }, { callerFollowsUp: true }),
+  ])
   expect(connection.write(() => connection.sql.run(plan, { ns, now: clock.now() })).written).toEqual([true])
 }
 
