@@ -18,6 +18,8 @@ export const BOUNDS = {
     "Node's main thread and the Redis server use about the same CPU time per call, and they share two cores. A short `--quick` run reaches only about 2.6 times BullMQ's throughput, because Holdfast is still speeding up from one run to the next.",
   'redis/sequence':
     'The Redis server is the bottleneck. Releasing the next job of a key changes three sorted sets, and an entity message also reads and writes its record. A plain job that is deleted at once needs none of that. Sequenced jobs reach 37 to 54 % of its throughput, depending on the run.',
+  'redis/waiting-machines':
+    'The worker calls about one script per second in both cases. That script reads more keys once its queue has a timer. One waiting machine causes as many commands as 100,000.',
   'redis/fair':
     'The Redis server is the bottleneck, and a job costs it 2.5 times as much as in a plain queue. With 1,000 keys, every job of a claim has a different key. Each job therefore needs its own lookup, and must be removed from two sorted sets. A plain claim reads and trims one list for all its jobs.',
   'redis/latency':

@@ -1,6 +1,8 @@
 // The cost of an idle worker with --jobs machines that wait in an `after`, compared with an empty store. The commands
 // include those that scripts run.
+import { execFile } from 'node:child_process'
 import { setTimeout } from 'node:timers/promises'
+import { promisify } from 'node:util'
 import { durableActor, handleMachine } from '../../../dist/src/xstate/index.js'
 import { measured, open, prove } from '../shared.mjs'
 import { session } from './machine.mjs'
@@ -30,14 +32,22 @@ async function idleCost(hf, { server, seconds, concurrency }) {
   return { commands, cpu: nodeCpu, serverCpu }
 }
 
-export async function run(options) {
+export async function startMachines(options) {
   const hf = await open(options)
-  const none = await idleCost(hf, options)
   for (let from = 0; from < options.jobs; from += BATCH) {
     const length = Math.min(BATCH, options.jobs - from)
     await Promise.all(Array.from({ length }, (_, index) => durableActor(hf, session, from + index).start()))
     await hf.runUntilEmpty({ handlers, concurrency: 100 })
   }
+  await hf.close()
+}
+
+export async function run(options) {
+  const hf = await open(options)
+  const none = await idleCost(hf, options)
+  // Another process starts the machines, so that the idle worker does not collect their garbage.
+  const program = `import(${JSON.stringify(import.meta.url)}).then((m) => m.startMachines(JSON.parse(process.argv[1])))`
+  await promisify(execFile)(process.execPath, ['-e', program, JSON.stringify({ ...options, server: undefined })])
   prove('waiting-machines', (await hf.stats()).counts.scheduled, options.jobs)
   const waiting = await idleCost(hf, options)
   await hf.close()
