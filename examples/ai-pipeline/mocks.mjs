@@ -1,4 +1,4 @@
-// Stand-ins for a model provider and a payment service. Any language model of the AI SDK can replace `model`.
+// Mocks of a model provider and a payment service. Any language model of the AI SDK can replace `model`.
 import { randomUUID } from 'node:crypto'
 import { setTimeout } from 'node:timers/promises'
 

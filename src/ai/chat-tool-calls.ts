@@ -50,7 +50,7 @@ export class ChatToolCalls {
     this.#states.set(toolCallId, this.#answers.get(approvalId) === undefined ? 'waiting' : 'running')
     if (this.#answers.has(approvalId)) return []
     const call = hiddenCall ? [{ type: 'tool-input-available', toolCallId, ...hiddenCall }] : []
-    // Version 6 cannot be told that a request has an answer.
+    // Version 6 has no stream chunk for the answer to a request.
     const isObsolete = upcoming.some((chunk) => chunk.approvalId === approvalId && chunk.sdkVersion === 6)
     return isObsolete ? call : [...call, request]
   }

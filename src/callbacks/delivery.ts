@@ -39,7 +39,7 @@ export class Delivery {
     return isDeepStrictEqual(decodeValue(first), decodeValue(value)) ? 'received' : 'conflict'
   }
 
-  /** Reads the signals before the checkpoints, because a worker may move the value from one to the other meanwhile. */
+  /** Reads the signals before the checkpoints, because a worker may move the value to a checkpoint between the reads. */
   async #readFirst(id: JobId): Promise<Payload | undefined> {
     const [job] = (await this.backend.ask('job.steps', { queries: [{ id, after: LAST_CHECKPOINT }] })).jobs
     const pending = job?.signals.find(({ name }) => name === this.#signal)

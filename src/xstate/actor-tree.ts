@@ -226,7 +226,7 @@ export class ActorTree implements ActorNumbers {
 
 const unlistedKey = (number: number): string => `unlisted:${number}`
 
-export function foreignActor(actor: AnyActorRef | undefined): HoldfastError {
+function foreignActor(actor: AnyActorRef | undefined): HoldfastError {
   const problem =
     actor === undefined
       ? 'the machine spawned an actor whose name has no logic. Add the logic to the actors of setup()'

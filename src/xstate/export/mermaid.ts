@@ -11,7 +11,7 @@ interface Names {
   readonly used: ReadonlySet<string>
 }
 
-/** Mermaid draws no arrow between a state and its descendant. An extra child with this suffix stands in for the state. */
+/** Mermaid draws no arrow between a state and its descendant. An extra child with this suffix represents the state. */
 const STAND_IN = '_all'
 
 /** Mermaid reads punctuation as syntax, HTML or Markdown, and finds a `direction` statement even inside a label. */

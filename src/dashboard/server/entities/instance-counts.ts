@@ -11,7 +11,7 @@ import { SharedQuery } from '../shared-query.ts'
 
 const PAGES_PER_REQUEST = 40
 const RESCAN_MS = 3_000
-/** A scan that nobody has advanced for this long starts over. */
+/** A scan restarts if no request has advanced it for this long. */
 const ABANDONED_MS = 600_000
 const KINDS_MAX = 100
 
