@@ -11,6 +11,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { targetOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { Child } from '../support/child.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
+import { loadedByIdleWorker } from '../support/loaded-packages.ts'
 import { pollFor } from '../support/poll.ts'
 import { FullPooler } from '../support/servers/full-pooler.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
@@ -131,4 +132,11 @@ it("reads a pool's TLS key and password, which the driver hides", async () => {
   for (const config of [{ stream: () => {} }, { connectionString: 'postgres://h?unknown=1' }, { Client: class {} }]) {
     expect(targetOfPool(new Pool(config as never))).toBeNull()
   }
+})
+
+it('loads only the listed packages in an idle worker and its lease thread', async () => {
+  expect(await loadedByIdleWorker(server.url)).toEqual({
+    main: ['croner', 'msgpackr', 'pg', 'pino', 'xstate', 'src/client', 'data/postgres'],
+    leaseThread: ['pg', 'data/postgres'],
+  })
 })

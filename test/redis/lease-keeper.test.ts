@@ -8,6 +8,7 @@ import { pino } from 'pino'
 import { afterEach, expect, it } from 'vitest'
 import { eventually } from '../support/event.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
+import { loadedByIdleWorker } from '../support/loaded-packages.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { RedisStage } from './stage.ts'
 
@@ -97,3 +98,10 @@ it.each(['text', 'function'])(
     await eventually(areThere, 'all connections with the new password')
   },
 )
+
+it('loads only the listed packages in an idle worker and its lease thread', async () => {
+  expect(await loadedByIdleWorker((await stage.server()).url)).toEqual({
+    main: ['cluster-key-slot', 'croner', 'ioredis', 'msgpackr', 'pino', 'xstate', 'src/client', 'data/lua'],
+    leaseThread: ['cluster-key-slot', 'ioredis', 'data/lua'],
+  })
+})

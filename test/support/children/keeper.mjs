@@ -70,6 +70,7 @@ void receivedLine('terminate').then(async () => {
   await keeperIs('thread')
   say('replaced')
 })
+void receivedLine('exit').then(() => process.exit())
 await receivedLine('stop')
 await worker.stop()
 await hf.close()
