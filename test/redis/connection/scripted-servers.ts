@@ -82,3 +82,13 @@ export class ScriptedServers implements RedisServers {
     return Promise.resolve()
   }
 }
+
+/** A `QueueListener` for a store without workers. */
+export const QUEUES = {
+  listFor: () => null,
+  ready: () => {},
+  workRemains: () => {},
+  wakeOthers: () => {},
+  soon: () => {},
+  wakeLocal: () => false,
+}

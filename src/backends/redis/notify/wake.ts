@@ -122,8 +122,7 @@ export class Wake implements QueueListener {
     return [...this.subscribers].filter(({ isIdle, queues }) => isIdle && queues.has(queue))
   }
 
-  /** Wakes an idle worker in this process, which needs no token. */
-  private wakeLocal(queue: string): boolean {
+  wakeLocal(queue: string): boolean {
     const idle = this.idleIn(queue)
     const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
     for (const { listener } of woken) listener(queue)
@@ -145,7 +144,7 @@ export class Wake implements QueueListener {
     return {
       want: (isIdle) => {
         subscriber.isIdle = isIdle
-        if (isIdle) this.wait()
+        if (isIdle && !this.popSubscribers?.includes(subscriber)) this.wait()
       },
       get isReliable() {
         return servers.isWaiting
@@ -251,6 +250,8 @@ export interface QueueListener {
    * A call that may make a job ready was sent. An idle local worker can pipeline a claim without waiting for the reply.
    */
   soon(queue: string): void
+  /** Wakes an idle worker in this process, which needs no token. Returns false if there is none. */
+  wakeLocal(queue: string): boolean
   /** Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. */
   workRemains(queue: string, isClaimed: boolean): void
   /** The worker that was woken cannot run the job, but other workers may be able to. */
