@@ -1,8 +1,5 @@
 // The process for one side of `--against`. It runs a scenario on request and stays warm in between.
-import { SERVERS } from './options.mjs'
-import { loadScenario } from './scenarios.mjs'
-
-let attached
+import { loadScenario, SERVERS } from './options.mjs'
 
 process.on('message', ({ options, server }) => {
   measure(options, server).catch((error) => {
@@ -13,7 +10,9 @@ process.on('message', ({ options, server }) => {
 process.on('disconnect', () => process.exit())
 
 async function measure(options, server) {
-  if (server !== undefined) attached ??= await (await SERVERS[options.store](options)).attach(server)
+  const attached = server && (await (await SERVERS[options.store](options)).attach(server))
   const { run } = await loadScenario(options.scenario)
-  process.send(await run({ ...options, server: attached }))
+  const result = await run({ ...options, server: attached })
+  await attached?.stop()
+  process.send(result)
 }

@@ -3,14 +3,16 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
+import { SERVERS } from './options.mjs'
 import { installPeers } from './setup.mjs'
 
 const NEWER = fileURLToPath(new URL('./node_modules/node/bin/node', import.meta.url))
 const NEEDED_MAJOR = 22
-const NEEDED_BY = ['graphile-worker', 'graphile-worker-defaults', 'pg-boss']
 
-export function needsNewerNode(peer) {
-  return NEEDED_BY.includes(peer) && Number(process.versions.node.split('.')[0]) < NEEDED_MAJOR
+/** `everyday` uses the same Node on both servers. SQLite's native driver is built for the installed Node only. */
+export function needsNewerNode({ store, scenario, peer = '' }) {
+  const isNeeded = scenario === 'everyday' ? store in SERVERS : peer.startsWith('graphile-worker')
+  return isNeeded && Number(process.versions.node.split('.')[0]) < NEEDED_MAJOR
 }
 
 /** Reruns this command on Node 24 and exits with its status. */

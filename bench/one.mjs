@@ -1,25 +1,18 @@
 // Runs one scenario on one store and prints the result. With a peer, the two sides alternate (A B A B …) on the same
-// Node version.
-//   npm run bench -- --store sqlite --scenario process --concurrency 100 --json
-//   npm run bench -- --store postgres --scenario process --peer graphile-worker --json
-//   npm run bench -- --store redis --scenario process --against ../another-built-checkout
-// By default, the benchmark starts a private server: Redis without persistence, or PostgreSQL with its default
-// settings. --fsync changes the durability, and --url selects an existing server. The server is emptied before every
-// measurement. A scenario throws if a side did not run the expected number of jobs.
+// Node version. README.md lists the scenarios and options.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { cpus, totalmem } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { commitOf, sideOfCheckout } from './checkout.mjs'
 import { needsNewerNode, runOnNewerNode } from './node.mjs'
-import { readOptions, runOptions, SERVERS } from './options.mjs'
-import { loadScenario } from './scenarios.mjs'
+import { loadScenario, readOptions, runOptions, SERVERS } from './options.mjs'
 import { installPeers } from './setup.mjs'
 import { extraRatios, intervalText, ratioOfRounds, sideSummary, summary } from './summary.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const values = readOptions()
-if (needsNewerNode(values.peer)) await runOnNewerNode()
+if (needsNewerNode(values)) await runOnNewerNode()
 if (values.store === 'redis') {
   // The server has no persistence here, and every client would log a warning about it.
   process.env.HOLDFAST_LOG ??= 'error'
@@ -42,9 +35,9 @@ process.once('exit', () => {
 async function loadPeer() {
   if (values.against !== undefined) return sideOfCheckout(values.against, newFolder())
   if (values.peer === undefined) return null
-  if (values.peer === 'bare')
-    return import(`./peer/bare-${values.store === 'redis' ? 'redis-' : ''}${values.scenario}.mjs`)
+  if (values.peer === 'bare') return import('./peer/bare-transactional.mjs')
   installPeers()
+  if (scenario.peerOf !== undefined) return scenario.peerOf(values.peer)
   if (values.peer === 'dbos') return import('./step/dbos.mjs')
   const { sideOf } = await import('./peer/queue.mjs')
   return sideOf(await import(`./queue/${values.peer}.mjs`), values.scenario)
@@ -53,17 +46,26 @@ async function loadPeer() {
 const scenario = await loadScenario(values.scenario)
 const peer = await loadPeer()
 const { options, runs: wantedRuns, rounds } = runOptions(values, scenario, peer)
+const unit = scenario.unitOf?.(options) ?? scenario.unit
+/** Each run gets a new server, so that it does not pay for a log rewrite or a vacuum that an earlier run caused. */
+const isIsolated = scenario.defaults.isIsolated === true && values.url === undefined
 
-async function openServer() {
-  const load = SERVERS[values.store]
-  if (load === undefined) return null
-  const folder = newFolder()
-  return (await load(options)).open({ url: values.url, fsync: values.fsync, folder, processes: options.processes })
+let server = null
+let serverFolder
+
+async function replaceServer() {
+  if (server !== null) {
+    await server.stop()
+    rmSync(serverFolder, { recursive: true, force: true })
+  }
+  serverFolder = newFolder()
+  const fsync = values.fsync ?? (values.store === 'redis' ? scenario.defaults.fsync : undefined)
+  const Server = await SERVERS[values.store](options)
+  server = await Server.open({ url: values.url, fsync, folder: serverFolder, processes: options.processes })
 }
 
-const server = await openServer()
-
 async function measureOnServer(side, options) {
+  if (server === null || isIsolated) await replaceServer()
   await server.clear()
   return side.run({ ...options, server, url: server.url })
 }
@@ -83,22 +85,8 @@ async function measureOnFile(side, options) {
 
 /** A side returns a number or `{ value, extra, detail }`. */
 async function measure(side, options) {
-  const result = await (server === null ? measureOnFile(side, options) : measureOnServer(side, options))
+  const result = await (values.store in SERVERS ? measureOnServer(side, options) : measureOnFile(side, options))
   return typeof result === 'number' ? { value: result, extra: {} } : result
-}
-
-const WARM_MS = 800
-
-/**
- * Warms up with one full run. With --quick, each side repeats quarter runs for the same time, because a fast side needs
- * more jobs to warm up than a slow side has time for.
- */
-async function warmUp(side) {
-  if (!values.quick) return measure(side, options)
-  const size = options.steps === undefined ? 'jobs' : 'steps'
-  const quarter = options[size] === undefined ? options : { ...options, [size]: Math.ceil(options[size] / 4) }
-  const until = performance.now() + WARM_MS
-  while (performance.now() < until) await measure(side, quarter)
 }
 
 const ourSide = values.against === undefined ? scenario : sideOfCheckout(root, newFolder())
@@ -110,7 +98,7 @@ const sides = [
 ]
 
 async function runRound(order) {
-  if (scenario.defaults.warmUp !== false && !values.cold) for (const { side } of order) await warmUp(side)
+  if (scenario.defaults.warmUp !== false && !values.cold) for (const { side } of order) await measure(side, options)
   for (let run = 0; run < wantedRuns; run += 1) {
     for (const { side, results } of order) results.push(await measure(side, options))
   }
@@ -123,7 +111,7 @@ async function runRound(order) {
  */
 async function compareBuilds() {
   // The first process to load the Lua scripts into Redis tends to be slower, so its result is discarded.
-  for (const { side } of values.store === 'redis' ? sides : []) {
+  for (const { side } of values.store === 'redis' && !isIsolated ? sides : []) {
     await measure(side, options)
     await side.stop()
   }
@@ -134,7 +122,7 @@ await (values.against === undefined ? runRound(sides) : compareBuilds())
 
 function ratioReport() {
   if (ours.length === 0) return {}
-  const higherIsBetter = scenario.unit.higherIsBetter
+  const { higherIsBetter } = unit
   const ratios = ours.map(({ value }, run) => (higherIsBetter ? value / theirs[run].value : theirs[run].value / value))
   const extraRatio = extraRatios(ours, theirs, scenario.extra ?? {})
   const overall = values.against === undefined ? { ratio: summary(ratios).median } : ratioOfRounds(ratios, wantedRuns)
@@ -143,7 +131,7 @@ function ratioReport() {
 
 const report = {
   ...options,
-  unit: scenario.unit.name,
+  unit: unit.name,
   ...(ours.length === 0 ? {} : { ours: sideSummary(ours) }),
   ...(peer === null
     ? {}
@@ -162,9 +150,10 @@ await server?.stop()
 
 if (values.json) console.log(JSON.stringify(report))
 else {
+  const rounded = (value) => Number(value.toPrecision(4))
   const line = (name, { median, min, max, extra = {} }) => {
-    const more = Object.entries(extra).map(([key, value]) => `, ${key} ${value.toFixed(1)}`)
-    return `${name}: median ${median.toFixed(1)} ${report.unit} (min ${min.toFixed(1)}, max ${max.toFixed(1)}${more.join('')})`
+    const more = Object.entries(extra).map(([key, value]) => `, ${key} ${rounded(value)}`)
+    return `${name}: median ${rounded(median)} ${report.unit} (min ${rounded(min)}, max ${rounded(max)}${more.join('')})`
   }
   if (report.ours !== undefined) console.log(line('ours', report.ours))
   if (peer !== null) console.log(line(`${peer.name} ${peer.version}`, report.peer))

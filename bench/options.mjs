@@ -3,83 +3,34 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 
-const EVERYWHERE = [
-  'process',
-  'enqueue-one',
-  'enqueue-concurrent',
-  'enqueue-bulk',
-  'threads',
-  'threads-noop',
-  'latency',
-  'memory',
-  'backlog',
-]
-const STEPS = ['steps', 'steps-one', 'resume', 'sleepers', 'signal']
-/** Scenarios that all our stores support and most peers do not. */
-const OURS = [
-  ...EVERYWHERE,
-  ...STEPS,
-  'enqueue-unique',
-  'thread-batch',
-  'ordered',
-  'sequence',
-  'blocked-keys',
-  'long-entity',
-  'schedules',
-  'stream',
-  'long-stream',
-  'feed',
-  'flow',
-  'invoke-many',
-  'lanes',
-  'fair',
-  'dashboard',
-]
-
-/** These need a store that two processes can share. */
-const LIVE_OUTPUT = ['emit', 'viewers']
-/** These run several worker processes against one server. */
-const WORKER_PROCESSES = ['processes', 'scale', 'shared-queue']
+const BASIC = ['process', 'enqueue-one', 'enqueue-bulk', 'latency', 'memory']
+const EVERYWHERE = ['everyday', ...BASIC, 'threads-noop', 'steps', 'signal', 'fair']
 
 export const STORES = {
-  memory: OURS,
-  sqlite: [...OURS, ...LIVE_OUTPUT, 'signal-running', 'transactional'],
-  redis: [...OURS, ...LIVE_OUTPUT, 'signal-running', 'idle', 'machine', 'waiting-machines', ...WORKER_PROCESSES],
-  postgres: [
-    ...OURS,
-    ...LIVE_OUTPUT,
-    'signal-running',
-    ...WORKER_PROCESSES,
-    'transactional',
-    'steady',
-    'held-xmin',
-    'notify',
-  ],
+  memory: EVERYWHERE,
+  sqlite: [...EVERYWHERE, 'transactional'],
+  redis: [...EVERYWHERE, 'scale'],
+  postgres: [...EVERYWHERE, 'scale', 'transactional', 'sustained', 'held-xmin'],
 }
 
-const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk']
-const ON_REDIS = [...EVERYWHERE.filter((scenario) => !scenario.startsWith('threads')), 'idle', 'processes']
-const ON_POSTGRES = [...EMBEDDED, 'latency', 'memory', 'backlog', 'processes', 'steady', 'held-xmin']
-
-/** The scenarios of each peer, by store. */
+/** The scenarios of each peer, by store. A peer is tuned unless its name ends in -defaults. */
 export const PEERS = {
-  memory: { bare: ['threads', 'threads-noop'] },
-  sqlite: { bare: ['enqueue-one', 'transactional'], plainjob: EMBEDDED, 'plainjob-defaults': EMBEDDED },
-  redis: {
-    bare: ['enqueue-one'],
-    bullmq: [...ON_REDIS, 'threads-noop', 'ordered', 'flow', 'invoke-many', 'enqueue-unique'],
-    'bullmq-processes': ['threads-noop'],
-    'bee-queue': ON_REDIS,
-    groupmq: ['sequence'],
-  },
+  memory: {},
+  sqlite: { bare: ['transactional'] },
+  redis: { bullmq: ['everyday', ...BASIC, 'threads-noop'], 'bullmq-defaults': ['everyday'], 'bee-queue': BASIC },
   postgres: {
     bare: ['transactional'],
-    'graphile-worker': ON_POSTGRES,
-    'graphile-worker-defaults': ON_POSTGRES,
-    'pg-boss': [...ON_POSTGRES, 'sequence'],
-    dbos: ['steps', 'steps-one', 'signal'],
+    'graphile-worker': ['everyday', ...BASIC],
+    'graphile-worker-defaults': ['everyday', ...BASIC],
+    'pg-boss': ['everyday'],
+    'pg-boss-defaults': ['everyday'],
+    dbos: ['steps', 'signal'],
   },
 }
+
+const MODES = ['backlog', 'steady', 'idle']
+
+export const loadScenario = (name) => import(`./scenario/${name}.mjs`)
 
 export const SERVERS = {
   redis: async ({ cluster }) =>
@@ -91,24 +42,23 @@ const FSYNC = { redis: ['always', 'everysec', 'no'], postgres: ['on', 'off'] }
 
 const OPTIONS = {
   store: { type: 'string', default: 'memory' },
-  scenario: { type: 'string', default: 'process' },
+  scenario: { type: 'string', default: 'everyday' },
+  mode: { type: 'string' },
+  quiet: { type: 'boolean' },
   concurrency: { type: 'string' },
   jobs: { type: 'string' },
   steps: { type: 'string' },
-  payload: { type: 'string', default: '100' },
+  payload: { type: 'string' },
   runs: { type: 'string' },
   rounds: { type: 'string' },
   processes: { type: 'string' },
-  partitions: { type: 'string' },
-  lanes: { type: 'string' },
   minutes: { type: 'string' },
   seconds: { type: 'string' },
   rate: { type: 'string' },
   dead: { type: 'string' },
-  keep: { type: 'string', default: '0' },
+  keep: { type: 'string' },
   peer: { type: 'string' },
   against: { type: 'string' },
-  quick: { type: 'boolean', default: false },
   cold: { type: 'boolean', default: false },
   only: { type: 'string' },
   folder: { type: 'string' },
@@ -147,7 +97,16 @@ export function parse(options, args) {
   }
 }
 
-export function checkAgainst({ against, peer }) {
+function checkEveryday({ scenario, mode, quiet, keep }) {
+  if (scenario !== 'everyday') {
+    if ((mode ?? quiet) !== undefined) usage('--mode and --quiet need --scenario everyday')
+    return
+  }
+  if (mode !== undefined && !MODES.includes(mode)) usage(`--mode must be one of ${among(MODES)}`)
+  if (keep !== undefined) usage('everyday uses the default retention, so it does not accept --keep')
+}
+
+function checkAgainst({ against, peer }) {
   if (against === undefined) return
   if (peer !== undefined) usage('pass either --peer or --against, not both')
   if (!['dist/src/index.js', 'node_modules'].every((part) => existsSync(join(against, part)))) {
@@ -156,7 +115,7 @@ export function checkAgainst({ against, peer }) {
 }
 
 /** An even number, so that each side goes first equally often. */
-export function roundsOf({ rounds = '4' }) {
+function roundsOf({ rounds = '4' }) {
   return /^[1-9]\d*$/.test(rounds) && rounds % 2 === 0
     ? Number(rounds)
     : usage('--rounds must be an even number above 0')
@@ -181,6 +140,7 @@ export function readOptions(args) {
   }
   if (only !== undefined && (only !== 'peer' || peer === undefined)) usage('--only peer needs --peer')
   if (values.rounds !== undefined && values.against === undefined) usage('--rounds needs --against')
+  checkEveryday(values)
   checkServer(values)
   checkAgainst(values)
   return values
@@ -196,25 +156,28 @@ function jobsOf(values, defaults, { concurrency, peer }) {
 
 /** Returns the settings of a run. Command-line options override the defaults of the scenario and the peer. */
 export function runOptions(values, { defaults }, peer) {
+  const { mode = 'backlog', quiet = false, keep = '0' } = values
   const concurrency = Number(values.concurrency ?? defaults.concurrency)
   const options = {
     store: values.store,
     scenario: values.scenario,
     ...(values.cluster ? { cluster: true } : {}),
     concurrency,
-    payloadBytes: Number(values.payload),
+    payloadBytes: Number(values.payload ?? defaults.payloadBytes ?? 100),
     ...jobsOf(values, defaults, { concurrency, peer }),
-    keepCompleted: values.keep === '0' ? 0 : values.keep,
+    ...(values.scenario === 'everyday' ? { mode, quiet } : { keepCompleted: keep === '0' ? 0 : keep }),
   }
-  for (const name of ['steps', 'processes', 'partitions', 'lanes', 'minutes', 'seconds', 'rate', 'dead']) {
+  for (const name of ['steps', 'processes', 'minutes', 'seconds', 'rate', 'dead']) {
     const wanted = values[name] ?? defaults[name]
     if (wanted !== undefined) options[name] = Number(wanted)
   }
-  const runs = Number(values.runs ?? Math.min(defaults.runs ?? 5, values.quick ? 3 : Infinity))
+  // Isolated runs are independent, so a round of --against needs only one.
+  const runs = Number(values.runs ?? defaults.runs ?? (defaults.isIsolated && values.against !== undefined ? 1 : 5))
   for (const [name, value] of [...Object.entries(options), ['runs', runs]]) {
     if (typeof value !== 'number' || name === 'keepCompleted') continue
     if (!Number.isInteger(value) || value < 1)
       usage(`--${name === 'payloadBytes' ? 'payload' : name} must be a whole number above 0`)
   }
+  if (mode !== 'backlog') options.jobs = mode === 'steady' ? options.rate * options.seconds : 0
   return { options, runs, rounds: roundsOf(values) }
 }

@@ -90,7 +90,8 @@ async function startServer({ fsync, folder, processes = 0 }) {
     pid: child.pid,
     async stop() {
       const exited = once(child, 'exit')
-      child.kill('SIGINT')
+      // The data is deleted next, so the shutdown needs no checkpoint.
+      child.kill('SIGQUIT')
       await exited
       process.off('exit', stopAtExit)
     },
@@ -129,7 +130,7 @@ export class PostgresServer {
 
   /** Connects to a server that another process of the run has started. */
   static async attach({ url, pid }) {
-    return new PostgresServer({ url, pid, admin: await adminOf(url) })
+    return new PostgresServer({ url, pid, admin: await adminOf(url), stop() {} })
   }
 
   async query(text, values) {

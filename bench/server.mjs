@@ -1,10 +1,12 @@
 // The Redis server of a run: a private one, or a given one that must be empty because each side flushes it.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { freePort } from './free-port.mjs'
 
 const SLOW_MICROSECONDS = 5_000
+const REWRITE_POLL_MS = 100
 
 /** With `fsync`, the server writes an append-only file in `folder`. Without it, persistence is off. */
 function serverArguments(port, { fsync, folder, isClusterNode }) {
@@ -69,7 +71,7 @@ export class Server {
 
   /** Connects to a server that another process of the run has started. */
   static attach({ url }) {
-    return new Server({ url, admin: new Redis(url) })
+    return new Server({ url, admin: new Redis(url), stop() {} })
   }
 
   async clear() {
@@ -82,9 +84,11 @@ export class Server {
     return Number(line?.slice(name.length + 1))
   }
 
+  /** Includes the child that rewrites the append-only file. Redis reports its time only after it has exited. */
   async cpuMicroseconds() {
-    const user = await this.figure('cpu', 'used_cpu_user')
-    return (user + (await this.figure('cpu', 'used_cpu_sys'))) * 1e6
+    while (await this.figure('persistence', 'aof_rewrite_in_progress')) await sleep(REWRITE_POLL_MS)
+    const times = (await this.admin.info('cpu')).matchAll(/^used_cpu_(?:user|sys)(?:_children)?:(\S+)/gm)
+    return [...times].reduce((sum, [, seconds]) => sum + seconds * 1e6, 0)
   }
 
   /** The number of connections that Holdfast clients have open. */
@@ -106,12 +110,6 @@ export class Server {
       const slowScripts = entries.filter(([, , , [command]]) => /^(eval|fcall)/i.test(command)).length
       return { serverCpu, slowScripts }
     }
-  }
-
-  /** The total number of commands, including those run by scripts. Excludes the benchmark's own INFO and MONITOR. */
-  async allCommands() {
-    const lines = (await this.admin.info('commandstats')).matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)
-    return [...lines].reduce((sum, [, name, calls]) => sum + (/^(info|monitor)$/.test(name) ? 0 : Number(calls)), 0)
   }
 
   async describe() {

@@ -29,13 +29,8 @@ export function quantile(values, share) {
   return sorted.length === 0 ? Number.NaN : sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]
 }
 
-export const PERCENTILES = [1, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99]
-
-/** The result of a run with many samples: their median, and the data for a plot. */
-export function distribution(times) {
-  const percentiles = PERCENTILES.map((percent) => quantile(times, percent / 100))
-  return { value: quantile(times, 0.5), extra: { p99: quantile(times, 0.99) }, detail: { percentiles } }
-}
+/** The result of a run with many samples. */
+export const distribution = (times) => ({ value: quantile(times, 0.5), extra: { p99: quantile(times, 0.99) } })
 
 /**
  * Returns the median ratio for each extra figure that both sides report and that has `higherIsBetter` in `units`. A

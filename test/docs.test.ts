@@ -70,7 +70,10 @@ const DOCS = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8'
   .map((name) => join(root, 'docs', name))
 
 test('every link leads to a file and a heading that exist', () => {
-  const pages = [...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md'].map((name) => join(root, name)), ...DOCS]
+  const pages = [
+    ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'bench/README.md'].map((name) => join(root, name)),
+    ...DOCS,
+  ]
   expect(brokenLinks(root, pages)).toEqual([])
 })
 

@@ -1,7 +1,7 @@
 // The baseline for a transaction with one application row: begin, insert and commit through the driver alone.
 
-import { transactions } from '../scenario/enqueue/user-rows.mjs'
 import { prove, timed } from '../scenario/shared.mjs'
+import { transactions } from '../scenario/user-rows.mjs'
 
 export const name = 'bare insert and commit'
 export const version = 'the driver of the store'

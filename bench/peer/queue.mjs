@@ -1,29 +1,7 @@
 // Runs the scenarios on a peer through its adapter in bench/queue, so that every peer does the same work as Holdfast.
-import { backlog } from '../queue/backlog.mjs'
-import { fanOut } from '../queue/fan-out.mjs'
-import { flows } from '../queue/flows.mjs'
-import { heldXmin } from '../queue/held-xmin.mjs'
-import { idle } from '../queue/idle.mjs'
 import { latency } from '../queue/latency.mjs'
-import { ordered } from '../queue/ordered.mjs'
-import { several } from '../queue/several.mjs'
-import { steady } from '../queue/steady.mjs'
 import { fill, settled, workUntil } from '../queue/work-until.mjs'
-import { enqueueUnique } from '../scenario/enqueue/enqueue-unique.mjs'
 import { inputOf, measured, perSecond, prove, timed } from '../scenario/shared.mjs'
-
-/** Scenarios that open their own queues, in this process or in child processes. */
-const standalone = {
-  latency,
-  backlog,
-  flow: flows,
-  idle,
-  ordered,
-  processes: several,
-  steady,
-  'held-xmin': heldXmin,
-  'invoke-many': fanOut,
-}
 
 const SANDBOX = new URL('../thread/noop.mjs', import.meta.url)
 
@@ -51,9 +29,6 @@ const scenarios = {
     prove('process', options.jobs - (await queue.waiting()), options.jobs)
     return { value: perSecond(options.jobs, ended.elapsed), extra }
   },
-
-  // The adapter gives each job its key.
-  sequence: (queue, options) => scenarios.process(queue, options),
 
   async 'threads-noop'(queue, { concurrency, jobs, payloadBytes }) {
     const worker = await queue.workInSandbox(concurrency, SANDBOX)
@@ -83,18 +58,6 @@ const scenarios = {
     return result
   },
 
-  async 'enqueue-concurrent'(queue, options) {
-    let next = 0
-    const caller = async () => {
-      while (next < options.jobs) await queue.add(inputOf(options.payloadBytes, next++))
-    }
-    const result = await timed(options, () => Promise.all(Array.from({ length: options.concurrency }, caller)))
-    prove('enqueue-concurrent', await queue.waiting(), options.jobs)
-    return result
-  },
-
-  'enqueue-unique': enqueueUnique,
-
   async 'enqueue-bulk'(queue, options) {
     const result = await timed(options, () => fill(queue, options.jobs, options.payloadBytes))
     prove('enqueue-bulk', await queue.waiting(), options.jobs)
@@ -118,7 +81,7 @@ export function sideOf(module, scenario) {
     settings: module.settings,
     jobs: module.jobs,
     async run(options) {
-      if (standalone[scenario] !== undefined) return standalone[scenario](module, options)
+      if (scenario === 'latency') return latency(module, options)
       const queue = await module.open(options)
       try {
         return await scenarios[scenario](queue, options)

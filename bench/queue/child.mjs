@@ -17,17 +17,15 @@ async function produce({ index, wait }) {
 }
 
 let done = 0
-let lastAt = 0
 let reportDue = false
 
 function report() {
   reportDue = false
-  process.send({ done, lastAt })
+  process.send({ done })
 }
 
 async function count() {
   done += 1
-  lastAt = machineTime()
   if (reportDue) return
   reportDue = true
   setTimeout(report, REPORT_EVERY_MS)

@@ -5,8 +5,6 @@
 // default server).
 import { graphile, version as installed } from './graphile.mjs'
 
-export { driver } from './graphile.mjs'
-
 export const name = 'graphile-worker'
 export const version = installed
 export const settings =

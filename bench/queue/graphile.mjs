@@ -1,11 +1,8 @@
 // Adapts Graphile Worker to the common queue interface. It deletes completed jobs.
 import { Logger, makeWorkerUtils, run } from 'graphile-worker'
-import pg from 'pg'
 import { peerVersion } from '../setup.mjs'
 
 export const version = peerVersion('graphile-worker')
-
-export const driver = () => pg
 
 // By default it writes two lines to the console for each job.
 const logger = new Logger(() => () => {})

@@ -8,24 +8,17 @@ export const name = 'holdfast'
 /** The `pg` module that the Holdfast build loads. The peers use a separate copy. */
 export const driver = () => createRequire(new URL('../../dist/src/index.js', import.meta.url))('pg')
 
-/** The same store with enqueue notifications disabled. */
-export function withoutNotifications(url) {
-  const changed = new URL(url)
-  changed.searchParams.set('notify', 'off')
-  return changed.href
-}
-
 export async function open(options) {
   const hf = await connectTo(options)
   return {
     add: (input) => hf.enqueue(noop, input),
     addMany: (inputs) => hf.enqueueMany(inputs.map((input) => ({ job: noop, input }))),
     waiting: async () => (await hf.stats()).counts.queued,
-    async work(concurrency, handler, lanes = ['default']) {
+    async work(concurrency, handler) {
       let worker
       return {
         async start() {
-          worker = await hf.worker({ handlers: [handle(noop, async (input) => handler(input))], lanes, concurrency })
+          worker = await hf.worker({ handlers: [handle(noop, async (input) => handler(input))], concurrency })
         },
         stop: () => worker?.stop(),
       }

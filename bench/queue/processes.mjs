@@ -12,7 +12,6 @@ export class Child {
     this.stopping = false
     /** The number of handlers that the process has run. */
     this.done = 0
-    this.onReport = () => {}
     this.failed = once(process_, 'exit').then(([code]) => {
       if (!this.stopping) throw new Error(`a benchmark child process exited unexpectedly with code ${code}`)
     })
@@ -20,13 +19,12 @@ export class Child {
     process_.on('message', (message) => {
       if (message.done === undefined) return
       this.done = message.done
-      this.onReport({ done: message.done, lastAt: message.lastAt })
     })
   }
 
   static async start(role, moduleName, options) {
-    const { url, scenario, concurrency, payloadBytes, keepCompleted, service } = options
-    const plain = JSON.stringify({ url, scenario, concurrency, payloadBytes, keepCompleted, service })
+    const { url, scenario, concurrency, payloadBytes, keepCompleted } = options
+    const plain = JSON.stringify({ url, scenario, concurrency, payloadBytes, keepCompleted })
     // Linux divides the CPU between sessions before it divides it between their processes, and every PostgreSQL
     // connection is a session. Workers in one session would share the CPU time of one connection, and stall for seconds.
     const child = new Child(fork(CHILD, [role, moduleName, plain], { detached: true }))
@@ -57,20 +55,6 @@ export async function startWorkers(count, moduleName, options) {
     workers.push(...(await Promise.all(Array.from({ length: some }, () => Child.start('worker', moduleName, options)))))
   }
   return workers
-}
-
-/** Calls `listener` with the total of finished jobs and the time of the last one. */
-export function onTotal(workers, listener) {
-  const reports = workers.map(() => ({ done: 0, lastAt: 0 }))
-  for (const [index, worker] of workers.entries()) {
-    worker.onReport = (report) => {
-      reports[index] = report
-      listener({
-        done: reports.reduce((sum, { done }) => sum + done, 0),
-        lastAt: Math.max(...reports.map(({ lastAt }) => lastAt)),
-      })
-    }
-  }
 }
 
 export const anyFailed = (children) => Promise.race(children.map(({ failed }) => failed))

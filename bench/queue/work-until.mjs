@@ -10,23 +10,21 @@ export async function fill(queue, count, payloadBytes) {
   }
 }
 
-/** Waits for the `goal`-th handler of a new worker. Returns the time since its start and since its first handler. */
+/** Waits for the `goal`-th handler of a new worker. Returns the time since its start. */
 export async function workUntil(queue, concurrency, goal) {
   let done = 0
-  let firstAt = 0
   let reached = () => {}
   const enough = new Promise((resolve) => {
     reached = resolve
   })
   const worker = await queue.work(concurrency, async () => {
     done += 1
-    if (done === 1) firstAt = performance.now()
     if (done === goal) reached(performance.now())
   })
   const startedAt = performance.now()
   await worker.start()
   const endedAt = await enough
-  return { worker, elapsed: endedAt - startedAt, fromFirst: endedAt - firstAt, done: () => done }
+  return { worker, elapsed: endedAt - startedAt, done: () => done }
 }
 
 /** A worker that stops right after the last handler may release that job instead of completing it. */

@@ -9,7 +9,7 @@ const POLL_MS = 25
 const ASLEEP_WITHIN_MS = 120_000
 
 /** Starts a client and a worker for `handler`. No job is expected to fail, so a failure ends the run. */
-export async function startWorker(options, handler) {
+async function startWorker(options, handler) {
   const hf = await open(options)
   const worker = await hf.worker({ handlers: [handle(noop, handler)], concurrency: options.concurrency })
   worker.on('failed', (event) => {
@@ -24,7 +24,7 @@ export async function startWorker(options, handler) {
 }
 
 /** Whether the given number of jobs were suspended before `deadline`. */
-export async function areAsleep(hf, count, deadline) {
+async function areAsleep(hf, count, deadline) {
   while (Date.now() < deadline) {
     if ((await hf.stats()).counts.scheduled === count) return Date.now() < deadline
     await sleep(POLL_MS)

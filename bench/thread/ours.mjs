@@ -1,12 +1,12 @@
-// The Holdfast side of the thread scenarios. Handler threads start before timing begins. Like the peer in
+// The Holdfast side of `threads-noop`. Handler threads start before timing begins. Like the peer in
 // ../peer/queue.mjs, the worker serves one queue, which is paused and filled after the warm-up.
 import { inThread } from '../holdfast.mjs'
 import { fill, noop, open, perSecond, prove } from '../scenario/shared.mjs'
 
-export async function runInThreads(options, module, threadOptions = {}) {
+export async function runInThreads(options, module) {
   const hf = await open(options)
   const worker = await hf.worker({
-    handlers: [inThread(noop, module, threadOptions)],
+    handlers: [inThread(noop, module)],
     concurrency: options.concurrency,
   })
   const warmUps = options.concurrency * options.warmUps

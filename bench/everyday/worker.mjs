@@ -1,0 +1,115 @@
+// The measured process of the `everyday` scenario. Its parent calls the commands at the end of this file.
+import { readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { quantile } from '../summary.mjs'
+import { fill, orderOf, orders } from './input.mjs'
+import { SIDES } from './sides.mjs'
+
+const HANDLER_MS = 5
+const WARM_UP_JOBS = 300
+const REST_MS = 1_000
+const STALL_MS = 60_000
+const MB = 2 ** 20
+
+const options = JSON.parse(process.argv[2])
+const { side, store, mode, quiet, jobs, rate, seconds, payloadBytes } = options
+const latencies = []
+let queue
+let cpuAtStart
+let enqueued = 0
+let handled = 0
+let onAllHandled = () => {}
+
+async function handler({ items, sentAt }, report) {
+  if (sentAt !== undefined) latencies.push(performance.now() - sentAt)
+  await sleep(HANDLER_MS)
+  if (!quiet) await report?.()
+  handled += 1
+  if (handled === enqueued) onAllHandled()
+  return { count: items.length }
+}
+
+/** Calls `start`, and waits until `count` more handlers have run. Fails if the worker stops making progress. */
+async function handleAll(count, start) {
+  enqueued += count
+  let watchdog
+  const all = new Promise((resolve, reject) => {
+    onAllHandled = resolve
+    let seen = handled
+    watchdog = setInterval(() => {
+      if (seen === handled) reject(new Error(`${side} stalled after ${handled} of ${enqueued} jobs`))
+      seen = handled
+    }, STALL_MS)
+  })
+  await Promise.all([all, start()])
+  clearInterval(watchdog)
+}
+
+async function warmUp() {
+  await queue.start(handler)
+  await handleAll(WARM_UP_JOBS, async () => {
+    for (let index = 0; index < WARM_UP_JOBS; index += 1) await queue.add(orderOf(payloadBytes))
+  })
+  await sleep(REST_MS)
+}
+
+/** Does not wait for one enqueue before the next, so a slow store cannot lower the rate. */
+async function produce(inputs) {
+  const startedAt = performance.now()
+  const calls = []
+  for (const [index, { items }] of inputs.entries()) {
+    const wait = startedAt + (index * 1_000) / rate - performance.now()
+    if (wait > 0) await sleep(wait)
+    calls.push(queue.add({ items, sentAt: performance.now() }))
+  }
+  await Promise.all(calls)
+}
+
+/** Each mode prepares a run, and returns the part to measure. */
+const MODES = {
+  async backlog() {
+    // The parent has filled any other store.
+    if (store === 'memory') await fill(queue, options)
+    return () => handleAll(jobs, () => queue.start(handler))
+  },
+  async steady() {
+    await warmUp()
+    const inputs = orders(jobs, payloadBytes)
+    return () => handleAll(jobs, () => produce(inputs))
+  },
+  async idle() {
+    await warmUp()
+    return () => sleep(seconds * 1_000)
+  },
+}
+
+/** On Linux, `maxRSS` starts at the parent's value, which includes filling the queue. */
+function peakKilobytes() {
+  if (process.platform !== 'linux') return process.resourceUsage().maxRSS
+  return Number(/VmHWM:\s*(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))[1])
+}
+
+let measuredPart
+const commands = {
+  async prepare() {
+    queue = await SIDES[side].open(options)
+    measuredPart = await MODES[mode]()
+    return {}
+  },
+  async run() {
+    cpuAtStart = process.cpuUsage()
+    const startedAt = performance.now()
+    await measuredPart()
+    return { elapsed: performance.now() - startedAt }
+  },
+  usage() {
+    const { user, system } = process.cpuUsage(cpuAtStart)
+    const latency = mode === 'steady' && { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) }
+    return { cpu: user + system, rss: process.memoryUsage.rss() / MB, peakRss: peakKilobytes() / 1_024, ...latency }
+  },
+  counts: async () => ({ completed: await queue.completed(enqueued), enqueued, handled }),
+}
+
+// A command that fails ends this process, which fails the run.
+process.on('message', async (name) => process.send(await commands[name]()))
+process.on('disconnect', () => process.exit())

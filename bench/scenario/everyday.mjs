@@ -1,0 +1,117 @@
+// Jobs as applications have them, with default settings. Each has 3 kB of input, waits 5 ms, reports progress, logs a
+// line and returns a result. The wait limits throughput, so the main figure is CPU time: Node plus the server.
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
+import { readdirSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fill } from '../everyday/input.mjs'
+import { SIDES } from '../everyday/sides.mjs'
+import { peerVersion } from '../setup.mjs'
+import { costs, perSecond, prove } from './shared.mjs'
+
+const ACK_WAIT_MS = 300
+const MAX_ACK_WAITS = 100
+
+const lower = (name) => ({ name, higherIsBetter: false })
+
+export const unitOf = ({ mode }) => lower(mode === 'idle' ? 'MB' : 'ms CPU/job')
+export const defaults = {
+  concurrency: 50,
+  jobs: 15_000,
+  payloadBytes: 3_000,
+  rate: 100,
+  seconds: 12,
+  fsync: 'everysec',
+  warmUp: false,
+  isIsolated: true,
+}
+export const extra = {
+  ...costs,
+  throughput: { name: 'jobs/s', higherIsBetter: true },
+  p50: lower('ms p50'),
+  p99: lower('ms p99'),
+  rss: lower('MB of resident memory at the end'),
+  peakRss: lower('MB of resident memory at the peak'),
+  idleCpu: lower('ms of Node and server CPU/s'),
+  enqueueServerCpu: lower('µs of server CPU/job to fill the queue'),
+  waitingBytes: lower('store bytes/job before the run'),
+  finishedBytes: lower('store bytes/job after the run'),
+}
+
+function startWorker({ server: _, ...options }) {
+  const child = fork(new URL('../everyday/worker.mjs', import.meta.url), [JSON.stringify(options)])
+  const exited = once(child, 'exit').then(() => [null])
+  return {
+    async call(command) {
+      child.send(command)
+      const [reply] = await Promise.race([once(child, 'message'), exited])
+      if (reply === null) throw new Error(`everyday: the ${options.side} worker exited during '${command}'`)
+      return reply
+    },
+    stop() {
+      if (child.connected) child.disconnect()
+      return exited
+    },
+  }
+}
+
+/** Fails unless every handler ran once and the store has recorded every job as completed. */
+async function measureWorker(worker, { server, mode, jobs }) {
+  await worker.call('prepare')
+  const serverCosts = await server?.watch()
+  const { elapsed } = await worker.call('run')
+  // The last acknowledgements are part of the cost. Counting the jobs is not, so it comes after reading the CPU time.
+  for (let waits = 1; ; waits += 1) {
+    await sleep(ACK_WAIT_MS)
+    const { cpu, ...usage } = await worker.call('usage')
+    const divisor = mode === 'idle' ? (elapsed + waits * ACK_WAIT_MS) / 1_000 : jobs
+    const cost = { nodeCpu: cpu / divisor, ...(await serverCosts?.(divisor)) }
+    const { enqueued, handled, completed } = await worker.call('counts')
+    if (completed < enqueued && waits < MAX_ACK_WAITS) continue
+    prove('everyday, in the handler', handled, enqueued)
+    prove('everyday, in the store', completed, enqueued)
+    const cpuMs = (cost.nodeCpu + (cost.serverCpu ?? 0)) / 1_000
+    if (mode === 'idle') return { value: usage.rss, extra: { idleCpu: cpuMs, ...usage } }
+    return { value: cpuMs, extra: { ...cost, throughput: perSecond(jobs, elapsed), ...usage } }
+  }
+}
+
+function inNewProcess(options) {
+  const worker = startWorker(options)
+  return measureWorker(worker, options).finally(worker.stop)
+}
+
+function storeBytes({ server, folder }) {
+  return server?.usedMemory() ?? readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0)
+}
+
+/** Fills the queue from this process, so that filling does not count toward the worker's memory. */
+async function drainBacklog(options) {
+  const { side, server, jobs } = options
+  // Creates the schema. Closing the store also empties SQLite's write-ahead log.
+  await (await SIDES[side].open(options)).close()
+  const emptyBytes = await storeBytes(options)
+  const bytesPerJob = async () => ((await storeBytes(options)) - emptyBytes) / jobs
+  const queue = await SIDES[side].open(options)
+  const fillCosts = await server?.watch()
+  await fill(queue, options)
+  const enqueueCost = fillCosts && { enqueueServerCpu: (await fillCosts(jobs)).serverCpu }
+  await queue.close()
+  await server?.analyze?.()
+  const waitingBytes = await bytesPerJob()
+  const { value, extra } = await inNewProcess(options)
+  return { value, extra: { ...extra, ...enqueueCost, waitingBytes, finishedBytes: await bytesPerJob() } }
+}
+
+export function run(options, side = 'holdfast') {
+  const { server, store, mode } = options
+  if (server?.pid === null) throw new Error('everyday cannot read the CPU time of a PostgreSQL server given with --url')
+  return (mode === 'backlog' && store !== 'memory' ? drainBacklog : inNewProcess)({ ...options, side })
+}
+
+export function peerOf(name) {
+  const { settings = 'default settings', jobs } = SIDES[name]
+  const version = peerVersion(name.replace(/-defaults$/, ''))
+  return { name, version, settings, jobs: { everyday: jobs }, run: (options) => run(options, name) }
+}
