@@ -40,22 +40,20 @@ interface StoreOptions {
 function createStoringLogger(child: Logger, options: StoreOptions): JobLogger {
   const { storeFromLevel, onLine, bindings } = options
   const store = Object.keys(bindings).length > 0 ? withBindings(bindings, onLine) : onLine
-  const levelMethods = Object.fromEntries(
-    LOG_LEVELS.map((level, index) => [
-      level,
-      (...args: readonly unknown[]): void => {
-        ignoreErrors(() => writeToLogger(child, level, args))
-        if (index >= storeFromLevel) ignoreErrors(() => store(level, args[0], args[1]))
-      },
-    ]),
-  )
-  // The other members of the logger are inherited unchanged.
-  return Object.assign(Object.create(child), levelMethods, {
-    child: (extra: unknown, ...rest: []) => {
-      const fields = loggedFields(extra)
-      return createStoringLogger(child.child(fields, ...rest), { ...options, bindings: { ...bindings, ...fields } })
-    },
-  }) as JobLogger
+  const method =
+    (level: LogLevel) =>
+    (...args: readonly unknown[]): void => {
+      ignoreErrors(() => writeToLogger(child, level, args))
+      if (levelIndex(level) >= storeFromLevel) ignoreErrors(() => store(level, args[0], args[1]))
+    }
+  // A copy has the other members of the logger. Inheriting them would make V8 build new object shapes for every job.
+  const log = Object.assign(Object.create(Object.getPrototypeOf(child)), child)
+  for (const level of LOG_LEVELS) log[level] = method(level)
+  log.child = (extra: unknown, ...rest: []): JobLogger => {
+    const fields = loggedFields(extra)
+    return createStoringLogger(child.child(fields, ...rest), { ...options, bindings: { ...bindings, ...fields } })
+  }
+  return log
 }
 
 function ignoreErrors(work: () => void): void {
