@@ -18,6 +18,8 @@ export interface BackendLimits {
   readonly claimJobs: number
   /** Replaces the default of a worker's `prefetch` option, for a store whose calls have a high fixed cost. */
   readonly prefetchJobs?: number
+  /** Set if that cost also justifies a short delay that saves a call. */
+  readonly hasCostlyCalls?: boolean
 }
 
 /** Called when a queue may have ready jobs. `null` means any queue. This is only a hint. */

@@ -366,6 +366,18 @@ export const MUTANTS = [
     test: 'returns the same replies as the memory store, seed 1',
   },
   {
+    guard: 'postgres-row-update-checks-token',
+    change: 'drop',
+    file: 'test/postgres/short-log.test.ts',
+    test: 'rejects the update of an earlier lease',
+  },
+  {
+    guard: 'postgres-short-log-skips-resent-lines',
+    change: 'drop',
+    file: 'test/postgres/short-log.test.ts',
+    test: 'stores resent lines once',
+  },
+  {
     guard: 'postgres-finish-checks-token',
     change: 'drop',
     file: 'test/postgres/model.test.ts',

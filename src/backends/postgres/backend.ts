@@ -25,7 +25,7 @@ import { openDatabase, openedInTime, wiringOf } from './connection/connect.ts'
 import type { PostgresDatabase } from './connection/database.ts'
 import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { durabilityOf } from './connection/server-facts.ts'
-import { withBatches } from './jobs/batch-lease/batch-choice.ts'
+import { BatchChoice } from './jobs/batch-lease/batch-choice.ts'
 import { spillExpired } from './jobs/batch-lease/spill.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
@@ -33,6 +33,7 @@ import { ScanPositions } from './jobs/claim/scan-position.ts'
 import { DeferredReleases } from './jobs/deferred-releases.ts'
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
 import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
+import { runUpdates } from './jobs/update.ts'
 import { archiveKeyStatus } from './maintenance/archive-key.ts'
 import { batchLeaseTriggers, missingRights, partitionPublications } from './maintenance/health-checks.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
@@ -81,7 +82,13 @@ export class PostgresBackend implements Backend {
   readonly name = 'postgres'
   readonly capabilities: Capabilities
   readonly transactional: PostgresTransactional
-  readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000, prefetchJobs: 1_000 }
+  readonly limits = {
+    enqueueJobs: 1_000,
+    acksPerCall: 1_000,
+    claimJobs: 1_000,
+    prefetchJobs: 1_000,
+    hasCostlyCalls: true,
+  }
   readonly overlapsAcks = true
   private readonly plans: Planned
   private readonly limitedQueues = new LimitedQueues()
@@ -92,14 +99,19 @@ export class PostgresBackend implements Backend {
   private constructor(private readonly parts: BackendParts) {
     const { clock, location } = parts.options
     const scanPositions = new ScanPositions(clock)
+    const batchChoice = new BatchChoice(location.batchLeaseMin)
     const plans = plansOf({
-      ackAndClaim: withBatches((request) => scanPositions.run(ackAndClaim, request), location.batchLeaseMin),
+      ackAndClaim: (request) => batchChoice.run((chosen) => scanPositions.run(ackAndClaim, chosen), request),
       fence,
       publish: publishing(clock),
       clock,
     })
     this.plans = {
       ...plans,
+      'job.update'(request) {
+        batchChoice.recordUpdates(request.updates)
+        return runUpdates(request)
+      },
       *'lease.reap'(request) {
         // @guard postgres-reaps-batch-leases
         yield* spillExpired()

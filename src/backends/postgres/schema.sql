@@ -86,7 +86,9 @@ CREATE TABLE holdfast.job (
   -- The kind and key of a unique or debounced job, as JSON.
   deduplication text,
   -- Jobs with the same queue and sequence key run one at a time. All but one of them are `waiting`.
-  sequence text COLLATE "C"
+  sequence text COLLATE "C",
+  -- The first few log lines, in the format of `archive.log`. A job's lines are either all here or all in `job_log`.
+  short_log jsonb
 ) WITH (
   autovacuum_vacuum_scale_factor = 0.02,
   autovacuum_vacuum_threshold = 5000,
@@ -193,7 +195,7 @@ CREATE TABLE holdfast.archive (
   output json,
   output_bytes bytea,
   concurrency_key text COLLATE "C",
-  -- The job's rows from `job_log`.
+  -- The job's log lines, as an array of objects with `lease_epoch`, `number` and `line`.
   log json,
   trimmed_attempts integer,
   partition_queue integer,
@@ -281,7 +283,7 @@ CREATE TABLE holdfast.attempt (
   PRIMARY KEY (job_seq, lease_epoch)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
 
--- Lines written with `ctx.log`.
+-- Lines written with `ctx.log`, unless they fit in `job.short_log`.
 CREATE TABLE holdfast.job_log (
   job_seq bigint NOT NULL,
   lease_epoch bigint NOT NULL,

@@ -64,43 +64,78 @@ FROM finished
 -- fragment: copied_columns
 -- The columns that go into the archive unchanged.
 seq, namespace_id, id, queue, type, priority, created_at, run_at, @each_option({column}), attempts, idempotency_key,
-replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, payload_bytes, progress, progress_bytes,
-trimmed_attempts, partition_queue, position, key_hash, deduplication, dlq_code, steps
+replay_of, lease_epoch, worker_id, started_at, cancel_requested, payload, payload_bytes, trimmed_attempts,
+partition_queue, position, key_hash, deduplication
+
+-- fragment: common_archive_columns
+-- The columns that all ways of finishing a job fill alike, with `common_archive_values`.
+@copied_columns,
+state, updated_at, finished_at, output, output_bytes, keep_until, output_until, expiry_day, concurrency_key
+
+-- fragment: common_archive_values
+@copied_columns,
+"to" AS state, now AS updated_at, now AS finished_at,
+@value_if_json(output) AS output, @value_if_bytes(output) AS output_bytes,
+now + keep_ms AS keep_until,
+CASE WHEN output IS NOT NULL THEN now + keep_output_ms END AS output_until,
+@expiry_day(now, keep_ms) AS expiry_day,
+@real_concurrency_key AS concurrency_key
 
 -- fragment: archive_finished
 -- Archives and counts the retained jobs in `finished`, which has the deleted job rows with their outcomes.
 archived AS (
   INSERT INTO holdfast.archive (
-    @copied_columns,
-    state, updated_at, finished_at, output, output_bytes,
-    keep_until, output_until, expiry_day, duration_ms, crashes, token, last_failure, history, log, concurrency_key
+    @common_archive_columns,
+    progress, progress_bytes, dlq_code, steps, duration_ms, crashes, token, last_failure, history, log
   )
   SELECT
-    @copied_columns,
-    "to" AS state, now AS updated_at, now AS finished_at,
-    @value_if_json(output) AS output, @value_if_bytes(output) AS output_bytes,
-    now + keep_ms AS keep_until,
-    CASE WHEN output IS NOT NULL THEN now + keep_output_ms END AS output_until,
-    @expiry_day(now, keep_ms) AS expiry_day,
+    @common_archive_values,
+    progress, progress_bytes, dlq_code, steps,
     -- An unsuccessful attempt has its duration in `history` instead.
     CASE WHEN outcome IS NULL THEN duration_ms END AS duration_ms,
     coalesce(new_crashes, crashes) AS crashes,
     CASE WHEN keeps_token <> 0 THEN token END AS token,
     coalesce(failure::json, last_failure, failure_if_none::json) AS last_failure,
     CASE WHEN has_history OR outcome IS NOT NULL THEN (@attempts_as_json(finished)) END AS history,
-    CASE WHEN has_history THEN (@log_as_json(finished)) END AS log,
-    @real_concurrency_key AS concurrency_key
+    CASE WHEN has_history THEN (@log_as_json(finished)) ELSE short_log::json END AS log
   FROM finished
   WHERE @is_retained_for(keep_ms)
 ),
+--@include count_archived,
+--@include free_keys
+
+-- fragment: completed_outcome(ack)
+-- The columns that `archive_completed` needs in addition to those of the job. An ack can carry the attempt's last
+-- progress value and log lines.
+'completed'::text AS "to", {ack}.duration_ms, {ack}.output, {ack}.keep_output_ms,
+{ack}.progress AS last_progress, @short_log_with({ack}.lines) AS log
+
+-- fragment: archive_completed
+-- Like `archive_finished`, for plain jobs that have completed.
+archived AS (
+  INSERT INTO holdfast.archive (
+    @common_archive_columns,
+    duration_ms, crashes, token, last_failure, log, progress, progress_bytes
+  )
+  SELECT
+    @common_archive_values,
+    duration_ms, crashes, token, last_failure, log::json,
+    CASE WHEN last_progress IS NULL THEN progress ELSE @value_if_json(last_progress) END AS progress,
+    CASE WHEN last_progress IS NULL THEN progress_bytes ELSE @value_if_bytes(last_progress) END AS progress_bytes
+  FROM finished
+  WHERE @is_retained_for(keep_ms)
+),
+--@include count_archived,
+--@include free_keys
+
+-- fragment: count_archived
 counter_changes AS (
   INSERT INTO holdfast.counter (namespace_id, queue, state, jobs)
   SELECT namespace_id, queue, "to", count(*)
   FROM finished
   WHERE @is_retained_for(keep_ms)
   GROUP BY namespace_id, queue, "to"
-),
---@include free_keys
+)
 
 -- fragment: free_keys
 -- Frees the idempotency keys of the jobs in `finished` that are not retained.

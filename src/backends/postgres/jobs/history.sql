@@ -3,48 +3,105 @@
 -- Each claim gives a job a higher `lease_epoch`, so the epoch identifies and orders its attempts. Log lines are
 -- numbered within an attempt. A worker's write applies only while its lease `token` matches. When a job finishes, its
 -- attempts and logs move into the JSON columns `history` and `log` of the archive. Until then, `has_history` marks a
--- job that has such rows.
+-- job that has such rows. A job with only a few log lines has them in its column `short_log` instead (see update.ts).
 --
 -- `:input_rows` is the caller's batch as the table `input`: the columns of the `rows` header, and the row number `i`.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 -- `@lookup(a, b)` means `a = b`, and `@unindexed(a)` means `a`. They only choose the index that the planner uses.
 
+-- name: job_update_in_row (PostgreSQL only)
+-- Stores a running job's progress, and appends `lines` to its short log. Either can be NULL. It skips a job whose short
+-- log cannot take the lines, and the caller then uses `job_update`.
+--! rows: id text, token text, progress value, lines jsonb
+UPDATE holdfast.job AS job
+SET @set_progress(input.progress), short_log = @short_log_with(input.lines)
+FROM :input_rows
+WHERE @unindexed(job.state) = 'running'
+  -- @guard postgres-row-update-checks-token
+  AND job.token = input.token
+  AND (input.lines IS NULL OR NOT job.has_history)
+  AND @continues_short_log(input.lines)
+  AND @job_by_id(input)
+RETURNING input.i
+
+-- fragment: set_progress(value)
+-- The assignments that store a progress value, unless it is NULL.
+progress = CASE WHEN {value} IS NULL THEN job.progress ELSE @value_if_json({value}) END,
+progress_bytes = CASE WHEN {value} IS NULL THEN job.progress_bytes ELSE @value_if_bytes({value}) END
+
+-- fragment: continues_short_log(lines)
+-- Whether `lines` come after the short log of `job`, in the same attempt. Resent lines do not. True if either is NULL.
+(
+  job.short_log #> '{-1,lease_epoch}' = {lines} #> '{0,lease_epoch}'
+  -- @guard postgres-short-log-skips-resent-lines
+  AND job.short_log #> '{-1,number}' < {lines} #> '{0,number}'
+) IS NOT FALSE
+
+-- fragment: short_log_with(lines)
+-- The short log of `job`, followed by `lines`. Either can be NULL.
+coalesce(job.short_log || {lines}, job.short_log, {lines})
+
+-- fragment: log_line_columns
+(lease_epoch bigint, number integer, line text)
+
 -- name: job_update
--- Stores a running job's progress, unless it is NULL. If `has_lines` is 1, it also makes room for the log lines that
--- `log_add` appends next, by deleting all but the newest `room` old lines. The new lines start at `first_number`. A
--- resent call may already have stored them, so they do not count as old lines.
+-- Stores a running job's progress, unless it is NULL. If `has_lines` is 1, it also prepares `job_log` for the lines that
+-- `log_add` appends next: it moves the short log there, and keeps only the newest `room` old lines. The new lines start
+-- at `first_number`. A resent call may already have stored them, so they do not count as old lines.
 --! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
-WITH updated AS (
-  UPDATE holdfast.job AS job
-  SET
-    progress = CASE WHEN input.progress IS NULL THEN job.progress ELSE @value_if_json(input.progress) END,
-    progress_bytes = CASE WHEN input.progress IS NULL THEN job.progress_bytes ELSE @value_if_bytes(input.progress) END,
-    has_history = job.has_history OR input.has_lines <> 0
-  FROM :input_rows
+-- The lock returns the newest short log, which an UPDATE cannot return once it has cleared the column.
+WITH leased AS MATERIALIZED (
+  SELECT job.seq, job.lease_epoch, job.short_log, input.*
+  FROM holdfast.job AS job, :input_rows
   WHERE @unindexed(job.state) = 'running'
     -- @guard postgres-job-update-checks-token
     AND job.token = input.token
     AND @job_by_id(input)
-  RETURNING job.seq, job.lease_epoch, input.has_lines, input.first_number, input.room, input.i
+  FOR NO KEY UPDATE OF job
+),
+updated AS (
+  UPDATE holdfast.job AS job
+  SET
+    @set_progress(leased.progress),
+    has_history = job.has_history OR leased.has_lines <> 0,
+    short_log = CASE WHEN leased.has_lines = 0 THEN job.short_log END
+  FROM leased
+  WHERE @job_by_seq(leased)
+),
+moved AS (
+  INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line)
+  SELECT leased.seq, short.lease_epoch, short.number, short.line
+  FROM leased
+  CROSS JOIN LATERAL (
+    -- `age` is 1 for the newest old line, and 0 for a resent line.
+    SELECT stored.*, count(*) FILTER (WHERE @is_old_line(stored)) OVER (@this_and_later_rows) AS age
+    FROM jsonb_to_recordset(leased.short_log) AS stored @log_line_columns
+  ) AS short
+  WHERE leased.has_lines <> 0 AND leased.short_log IS NOT NULL AND short.age <= leased.room
 ),
 trimmed AS (
   DELETE FROM holdfast.job_log AS log
-  USING updated
+  USING leased
   CROSS JOIN LATERAL (
     -- The newest old line that no longer fits.
     SELECT stored.lease_epoch, stored.number
     FROM holdfast.job_log AS stored
-    WHERE stored.job_seq = updated.seq
-      AND NOT (stored.lease_epoch = updated.lease_epoch AND stored.number >= updated.first_number)
+    WHERE stored.job_seq = leased.seq AND @is_old_line(stored)
     ORDER BY stored.lease_epoch DESC, stored.number DESC
-    LIMIT 1 OFFSET updated.room
+    LIMIT 1 OFFSET leased.room
   ) AS cutoff
-  WHERE updated.has_lines <> 0
-    AND @lookup(log.job_seq, updated.seq)
+  WHERE leased.has_lines <> 0
+    AND @lookup(log.job_seq, leased.seq)
     AND (log.lease_epoch, log.number) <= (cutoff.lease_epoch, cutoff.number)
 )
 SELECT i
-FROM updated
+FROM leased
+
+-- fragment: is_old_line(line)
+NOT ({line}.lease_epoch = leased.lease_epoch AND {line}.number >= leased.first_number)
+
+-- fragment: this_and_later_rows
+ROWS BETWEEN CURRENT ROW AND UNBOUNDED FOLLOWING
 
 -- name: job_progress
 -- Returns the progress of an unfinished or archived job, or no row if it has reported none.
@@ -90,7 +147,12 @@ ON CONFLICT DO NOTHING
 --! args: id text, lease_epoch bigint, number integer, limit bigint
 SELECT :id AS id, lease_epoch, number, line
 FROM (
-  -- An unfinished job has one row per line.
+  -- An unfinished job has either a short log or one row per line.
+  SELECT log.lease_epoch, log.number, log.line
+  FROM holdfast.job AS job
+  CROSS JOIN LATERAL jsonb_to_recordset(job.short_log) AS log @log_line_columns
+  WHERE job.namespace_id = :ns AND job.id = :id
+  UNION ALL
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.job AS job
   JOIN holdfast.job_log AS log ON @lookup(log.job_seq, job.seq)
@@ -99,7 +161,7 @@ FROM (
   -- An archived job has one JSON array.
   SELECT log.lease_epoch, log.number, log.line
   FROM holdfast.archive AS archive
-  CROSS JOIN LATERAL json_to_recordset(archive.log) AS log (lease_epoch bigint, number integer, line text)
+  CROSS JOIN LATERAL json_to_recordset(archive.log) AS log @log_line_columns
   WHERE @in_namespace(archive) AND archive.id = :id AND archive.log IS NOT NULL
 ) AS log
 -- `+ 0` makes the planner look the lines up by job, and not by this range.
@@ -230,9 +292,14 @@ FROM (
 
 -- fragment: log_as_json(job)
 -- The archive's `log` of a finishing job.
-SELECT json_agg(
-  json_build_object('lease_epoch', log.lease_epoch, 'number', log.number, 'line', log.line)
-  ORDER BY log.lease_epoch, log.number
+SELECT coalesce(
+  {job}.short_log::json,
+  json_agg(
+    json_build_object('lease_epoch', log.lease_epoch, 'number', log.number, 'line', log.line)
+    ORDER BY log.lease_epoch, log.number
+  ),
+  -- If the short log was moved while this statement waited for the row, its snapshot has the lines in their old place.
+  (SELECT job.short_log::json FROM holdfast.job AS job WHERE @job_by_seq({job}))
 )
 FROM holdfast.job_log AS log
 WHERE log.job_seq = {job}.seq

@@ -53,16 +53,17 @@ FROM finished
 -- Locks the batches, deletes the completed jobs, removes them from their batches, and archives them.
 --! args: batches text[]
 --! rows: id text, row_token text, batch integer, member integer, keep_ms bigint, duration_ms float, output value
---! rows: keep_output_ms bigint
+--! rows: keep_output_ms bigint, progress value, lines jsonb
 --@include ack_setup,
 acked_batch AS MATERIALIZED (@lock_acked_batches),
 completion AS (SELECT * FROM :input_rows),
 finished AS (
   --@include batch_delete_completed
+    AND @continues_short_log(input.lines)
   RETURNING @batch_archived_columns(input)
 ),
 --@include batch_remove_finished,
---@include archive_finished
+--@include archive_completed
 
 -- fragment: batch_complete_and_delete
 -- The same steps without the archive. `free_keys` releases the idempotency keys of the deleted jobs.
@@ -130,11 +131,11 @@ WHERE (SELECT count(*) FROM acked_batch, batch_guard_off) > 0
 OFFSET 0
 
 -- fragment: batch_archived_columns(ack)
--- The columns that `archive_finished` needs. The most used ones come first, because PostgreSQL decodes a row only up to
--- the column that it needs.
+-- The columns that `archive_completed` needs. The most used ones come first, because PostgreSQL decodes a row only up
+-- to the column that it needs.
 {ack}.keep_ms, {ack}.i, {ack}.batch, job.seq, job.idempotency_key, job.namespace_id, job.queue, job.id, job.type,
 job.created_at, job.run_at, @each_option(job.{column}), job.priority, job.crashes, job.cancel_requested,
-job.has_history, job.replay_of, job.last_failure, job.payload, job.payload_bytes, job.progress, job.progress_bytes,
+job.replay_of, job.last_failure, job.payload, job.payload_bytes, job.progress, job.progress_bytes,
 job.trimmed_attempts, job.partition_queue, job.position, job.key_hash, job.concurrency_key, job.own_key,
 job.deduplication,
 -- The claim did not write to a member's row, so the attempt and the lease come from the batch.

@@ -2,11 +2,13 @@
  * Decides from a queue's last claim whether its next claim may add a *batch*, one row that leases many jobs (see
  * `token.ts`), and whether it takes the *claim lock*, which makes competing claims run one at a time.
  * - The statements that can add a batch take longer to plan and to start, so a claim uses the ordinary statements while
- *   its queues are nearly empty.
+ *   its queues are nearly empty. It also uses them for a while if no job could be a member, or if most members wrote
+ *   updates.
  * - A claim keeps the claim lock until its reply is sent, so it takes the lock only if it is likely to add a batch.
  *   Other jobs can have large payloads, and concurrent claims do not compete for them.
  */
-import type { Claim, ClaimResult, Reply, Request } from '../../../protocol/index.ts'
+import type { Claim, ClaimResult, LeaseRef, Reply, Request } from '../../../protocol/index.ts'
+import { queueOf } from '../../../shared/retention.ts'
 import { change, type Plan } from '../../../sql/plan.ts'
 import { batchMemberOf } from './token.ts'
 
@@ -15,49 +17,84 @@ export type BatchingClaim = LockingClaim & { readonly batchMin?: number }
 
 type AckAndClaim = (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>>
 
-/**
- * What a claim found: too few jobs for a batch (`short`), or jobs that are large or mostly cannot be members
- * (`unsuited`).
- */
-type Finding = 'short' | 'unsuited'
+/** What the recent claims of a queue have found. */
+interface Finding {
+  /** The last claim found too few jobs for a batch. */
+  isShort: boolean
+  /** Its jobs were large, or mostly not members. */
+  isUnsuited: boolean
+  /** The size of the last batch, and the number of members that have written an update since then. */
+  members: number
+  updatedMembers: number
+  /** The number of upcoming claims that add no batch. */
+  claimsToSkip: number
+}
 
 /** Limits the memory of a process that keeps using new queue names. */
 const QUEUES_MAX = 10_000
 const AVERAGE_PAYLOAD_BYTES_MAX = 2048
+/** After a batch that saved no work, this many claims pass before the next try. */
+const CLAIMS_BETWEEN_TRIES = 50
 
-/** Adds `batchMin` to the claims of `ackAndClaim`. A `batchMin` of 1 applies to every claim, and null to none. */
-export function withBatches(ackAndClaim: AckAndClaim, batchMin: number | null): AckAndClaim {
-  if (batchMin === null) return ackAndClaim
-  const findings = new Map<string, Finding>()
-  const choose = (claim: Claim): BatchingClaim => {
-    const found = claim.queues.map((queue) => findings.get(queue))
-    if (found.every((finding) => finding === 'short')) return claim
-    return { ...(found.includes('unsuited') ? claim : withLock(claim)), batchMin }
-  }
-  return function* (request) {
-    const reply = yield* ackAndClaim({ ...request, claims: request.claims.map(choose) })
-    if (findings.size > QUEUES_MAX) findings.clear()
-    for (const [index, result] of reply.claimResults.entries()) {
-      const finding = findingOf(result, batchMin)
-      for (const queue of request.claims[index]?.queues ?? []) {
-        if (finding === null) findings.delete(queue)
-        else findings.set(queue, finding)
-      }
+export class BatchChoice {
+  private readonly findings = new Map<string, Finding>()
+
+  /** A `batchMin` of 1 applies to every claim, and null to none. */
+  constructor(private readonly batchMin: number | null) {}
+
+  /** Adds `batchMin` to the claims of a request, and records what they find. */
+  *run(ackAndClaim: AckAndClaim, request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+    const { batchMin } = this
+    if (batchMin === null) return yield* ackAndClaim(request)
+    const claims = request.claims.map((claim) => this.choose(claim, batchMin))
+    const reply = yield* ackAndClaim({ ...request, claims })
+    if (this.findings.size > QUEUES_MAX) this.findings.clear()
+    for (const [index, claim] of claims.entries()) {
+      const result = reply.claimResults[index]
+      if (result !== undefined) this.record(claim, result, batchMin)
     }
     return reply
   }
-}
 
-function findingOf({ jobs, more }: ClaimResult, batchMin: number): Finding | null {
-  if (batchMin > 1 && jobs.length < batchMin && !more) return 'short'
-  let bytes = 0
-  let members = 0
-  for (const { payload, token } of jobs) {
-    bytes += payload.length
-    if (batchMemberOf(token) !== null) members += 1
+  /** An update copies a member's lease into its row, which costs more than the batch has saved. */
+  recordUpdates(updates: readonly LeaseRef[]): void {
+    for (const { id, token } of updates) {
+      const finding = batchMemberOf(token) === null ? undefined : this.findings.get(queueOf(id))
+      if (finding === undefined) continue
+      finding.updatedMembers += 1
+      if (finding.updatedMembers > finding.members / 2) finding.claimsToSkip = CLAIMS_BETWEEN_TRIES
+    }
   }
-  const isLarge = bytes > jobs.length * AVERAGE_PAYLOAD_BYTES_MAX
-  return isLarge || (jobs.length >= batchMin && members < jobs.length / 2) ? 'unsuited' : null
+
+  private choose(claim: Claim, batchMin: number): BatchingClaim {
+    const found = claim.queues.map((queue) => this.findings.get(queue))
+    const isUseless = found.every((finding) => finding?.isShort) || found.some((finding) => finding?.claimsToSkip)
+    if (batchMin > 1 && isUseless) return claim
+    return { ...(found.some((finding) => finding?.isUnsuited) ? claim : withLock(claim)), batchMin }
+  }
+
+  private record(claim: BatchingClaim, { jobs, more }: ClaimResult, batchMin: number): void {
+    let bytes = 0
+    let members = 0
+    for (const { payload, token } of jobs) {
+      bytes += payload.length
+      if (batchMemberOf(token) !== null) members += 1
+    }
+    const isShort = batchMin > 1 && jobs.length < batchMin && !more
+    const hasFewMembers = jobs.length >= batchMin && members < jobs.length / 2
+    const isUnsuited = !isShort && (hasFewMembers || bytes > jobs.length * AVERAGE_PAYLOAD_BYTES_MAX)
+    const hasTriedInVain = claim.batchMin !== undefined && jobs.length >= batchMin && members === 0
+    for (const queue of claim.queues) {
+      const earlier = this.findings.get(queue)
+      this.findings.set(queue, {
+        isShort,
+        isUnsuited,
+        members: members > 0 ? members : (earlier?.members ?? 0),
+        updatedMembers: members > 0 ? 0 : (earlier?.updatedMembers ?? 0),
+        claimsToSkip: hasTriedInVain ? CLAIMS_BETWEEN_TRIES : Math.max(0, (earlier?.claimsToSkip ?? 0) - 1),
+      })
+    }
+  }
 }
 
 type LockingClaim = Claim & {

@@ -4,11 +4,11 @@
  * a member is to copy that lease into the job's own row (see `batch-lease/token.ts`).
  */
 import type { Ack, AckResult } from '../../../protocol/index.ts'
-import { type AppliedAcks, applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/ack.ts'
+import { type AppliedAcks, applyAcks, type Complete } from '../../../sql/jobs/ack.ts'
 import { retainedOutput } from '../../../sql/jobs/finish.ts'
-import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Plan, type Row, read, type Step } from '../../../sql/plan.ts'
 import { batchMemberOf } from '../batch-lease/token.ts'
+import { fitsInRow, hasDistinctJobs, linesAsJson } from '../update.ts'
 import { type AckAndClaimRow, finishedIndexes } from './claim-result.ts'
 import { inClaimOrder } from './lock-order.ts'
 
@@ -20,8 +20,7 @@ export interface Acknowledged extends AppliedAcks {
 }
 
 const isPlainCompletion = (ack: Ack): ack is Complete =>
-  ack.kind === 'complete' && ack.effects === undefined && !hasProgressOrSteps(ack)
-const hasDistinctJobs = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
+  ack.kind === 'complete' && ack.effects === undefined && (ack.update === undefined || fitsInRow(ack.update))
 const isBatchMember = ({ token }: Ack): boolean => batchMemberOf(token) !== null
 
 /** Whether a claim needs neither a batch nor a scan position, so that the faster `job_` statements can run it. */
@@ -31,13 +30,10 @@ export const isPlainClaim = ({ batch_min, positions }: Row): boolean => batch_mi
 export function* acknowledge(acks: readonly Ack[], claimArgs: Row | null): Plan<Acknowledged> {
   // The statement locks the jobs in this order, and reports them by their position.
   const completes = inClaimOrder(acks.filter(isPlainCompletion))
-  // Without a claim, the statement only helps members of batches, which the general path would have to spill.
-  const usesStatement = claimArgs === null ? completes.some(isBatchMember) : completes.length > 0
-  if (!usesStatement || !hasDistinctJobs(acks))
+  if (completes.length === 0 || !hasDistinctJobs(acks))
     return { ...(yield* applyAcks(acks)), claimRows: null, hasReleasedAfterClaim: false }
   const otherAcks = acks.filter((ack) => !isPlainCompletion(ack))
   const others = yield* applyAcks(otherAcks)
-  yield* storeFinalUpdates(completes)
   const rows = yield* complete(completes, claimArgs)
   const finished = finishedIndexes(rows)
   // The general path handles the acks that the statement skipped, and reports why if one cannot be applied.
@@ -62,8 +58,10 @@ function withoutIndexes<T>(items: readonly T[], indexes: readonly number[]): rea
 
 function complete(completes: readonly Complete[], claimArgs: Row | null): Plan<readonly AckAndClaimRow[]> {
   const rows = completes.map(completionRow)
-  if (claimArgs !== null && isPlainClaim(claimArgs) && !completes.some(isBatchMember))
-    return read<AckAndClaimRow>('job_ack_and_claim', rows, claimArgs)
+  if (!completes.some(isBatchMember)) {
+    if (claimArgs === null) return read<AckAndClaimRow>('job_ack', rows)
+    if (isPlainClaim(claimArgs)) return read<AckAndClaimRow>('job_ack_and_claim', rows, claimArgs)
+  }
   const step = batchCompletion(rows, claimArgs)
   return read<AckAndClaimRow>(step.name, step.rows, step.args)
 }
@@ -75,6 +73,8 @@ const completionRow = (ack: Complete): Row => ({
   duration_ms: ack.durationMs,
   output: retainedOutput(ack),
   keep_output_ms: ack.outputRetentionMs,
+  progress: ack.update?.progress,
+  lines: linesAsJson(ack.token, ack.update),
 })
 
 /**
@@ -84,13 +84,24 @@ const completionRow = (ack: Complete): Row => ({
 function batchCompletion(completions: readonly Row[], claimArgs: Row | null): Step {
   /** Numbers the batches from 1. Jobs that are leased in their own rows share the entry ''. */
   const batches = new Map<string, number>()
-  const rows = completions.map(({ id, token, keep_ms, duration_ms, output, keep_output_ms }) => {
+  const rows = completions.map(({ id, token, keep_ms, duration_ms, output, keep_output_ms, progress, lines }) => {
     const member = batchMemberOf(token)
     const batchToken = member?.batch ?? ''
     const batch = batches.get(batchToken) ?? batches.size + 1
     if (batch > batches.size) batches.set(batchToken, batch)
     const row_token = member === null ? token : null
-    return { id, row_token, batch, member: member?.ordinal, keep_ms, duration_ms, output, keep_output_ms }
+    return {
+      id,
+      row_token,
+      batch,
+      member: member?.ordinal,
+      keep_ms,
+      duration_ms,
+      output,
+      keep_output_ms,
+      progress,
+      lines,
+    }
   })
   const ack = rows.every(({ keep_ms }) => keep_ms === 0) ? 'batch_delete' : 'batch_ack'
   const name = claimArgs === null ? ack : (`${ack}_and_claim` as const)

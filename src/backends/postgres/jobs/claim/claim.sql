@@ -41,7 +41,20 @@
 -- others to `job_finish`.
 --! arrays
 --@include claim_parameters
+--@include complete_plain_jobs,
+--@include claim
+--@include ack_and_claim_result
+
+-- name: job_ack (PostgreSQL only)
+-- Like `job_ack_and_claim`, without the claim.
+--! arrays
+--@include complete_plain_jobs
+SELECT @finished_row_columns
+FROM finished
+
+-- fragment: complete_plain_jobs
 --! rows: id text, token text, keep_ms bigint, duration_ms float, output value, keep_output_ms bigint
+--! rows: progress value, lines jsonb
 --@include ack_setup,
 finished AS (
   DELETE FROM holdfast.job AS job
@@ -50,14 +63,13 @@ finished AS (
     -- @guard postgres-ack-checks-token
     AND job.token = input.token
     AND @is_plain_job
+    AND @continues_short_log(input.lines)
     AND NOT EXISTS (SELECT FROM feed)
     AND @job_by_id(input)
   -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
   RETURNING input.keep_ms, input.i, job.*, clock.now, @completed_outcome(input)
 ),
---@include archive_finished,
---@include claim
---@include ack_and_claim_result
+--@include archive_completed
 
 -- name: job_claim_shared (PostgreSQL only)
 -- Claims from a queue that workers with different handlers share. The result has the same columns as `job_claim`. In
@@ -106,12 +118,6 @@ selected AS (SELECT :seqs AS seqs),
 --@include fence,
 --@include feed,
 --@include batch_guard_off
-
--- fragment: completed_outcome(ack)
--- The columns that `archive_finished` needs in addition to those of a completed job.
-'completed'::text AS "to", NULL::text AS outcome, NULL::text AS attempt_failure, {ack}.duration_ms,
-NULL::text AS failure, NULL::text AS failure_if_none, NULL::integer AS new_crashes, NULL::text AS dlq_code,
-{ack}.output, {ack}.keep_output_ms, 1 AS keeps_token, NULL::json AS steps
 
 -- fragment: claim
 -- Step 1: find the queues to claim from (`claimable_queue`), and whether the claim may proceed (`status`).

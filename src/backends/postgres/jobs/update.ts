@@ -1,0 +1,46 @@
+/**
+ * Stores the progress and log lines of running jobs. Most jobs write only a few lines. Such a *short log* stays in the
+ * job's own row, so one statement stores an update, and the job can still be completed together with the next claim.
+ * All other updates use the shared plan, which moves a short log to the table `job_log`.
+ */
+import type { JobUpdate, LeaseRef, Reply, Request } from '../../protocol/index.ts'
+import { updateJobs } from '../../sql/jobs/update.ts'
+import { type Plan, type Row, unwrittenItems, write } from '../../sql/plan.ts'
+
+/** Each update rewrites the whole short log, so it must stay small. */
+const SHORT_LOG_LINES_MAX = 8
+
+export function* runUpdates({ updates }: Request<'job.update'>): Plan<Reply<'job.update'>> {
+  const areShort = updates.every((update) => fitsInRow(update) && lastLineNumber(update) <= SHORT_LOG_LINES_MAX)
+  if (!areShort || !hasDistinctJobs(updates)) return yield* updateJobs({ updates })
+  const skipped = unwrittenItems(updates, yield* write('job_update_in_row', updates.map(updateRow)))
+  if (skipped.length === 0) return { ackResults: updates.map(() => 'applied') }
+  const { ackResults } = yield* updateJobs({ updates: skipped })
+  const results = new Map(skipped.map((update, index) => [update, ackResults[index]]))
+  return { ackResults: updates.map((update) => results.get(update) ?? 'applied') }
+}
+
+/** A statement can change each job only once. */
+export const hasDistinctJobs = (leases: readonly LeaseRef[]): boolean =>
+  new Set(leases.map(({ id }) => id)).size === leases.length
+
+/** Whether the update has only progress and log lines, and none of its attempt's lines has to be dropped. */
+export const fitsInRow = (update: JobUpdate): boolean =>
+  update.steps === undefined && update.emitted === undefined && lastLineNumber(update) <= update.maxLogLines
+
+const lastLineNumber = ({ lines }: JobUpdate): number => lines.at(-1)?.number ?? 0
+
+/** Encodes the update's lines in the format of the columns `short_log` and `log`. Returns null if it has none. */
+export function linesAsJson(token: string, update: JobUpdate | undefined): string | null {
+  if (update === undefined || update.lines.length === 0) return null
+  const lease_epoch = Number(token.slice(0, token.indexOf(':')))
+  // `jsonb` rejects lone surrogates.
+  return JSON.stringify(update.lines.map(({ number, text }) => ({ lease_epoch, number, line: text.toWellFormed() })))
+}
+
+const updateRow = (update: LeaseRef & JobUpdate): Row => ({
+  id: update.id,
+  token: update.token,
+  progress: update.progress,
+  lines: linesAsJson(update.token, update),
+})

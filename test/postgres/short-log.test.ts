@@ -1,0 +1,139 @@
+/** Tests the log lines that stay in a job's row, and the statements that an everyday job needs. */
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { Statements } from '#dist/src/backends/postgres/statement.js'
+import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
+import { claim, claimOf, complete } from '../support/protocol.ts'
+import { at, BatchStore } from './batch-lease/support.ts'
+
+const store = new BatchStore()
+
+const updateOf = (numbers: number[], progress: string | null = null, maxLogLines = 100) => ({
+  progress,
+  lines: numbers.map((number) => ({ number, text: `"${number}"` })),
+  maxLogLines,
+})
+
+async function update(jobs: readonly ClaimedJob[], ...args: Parameters<typeof updateOf>) {
+  const updates = jobs.map(({ id, token }) => ({ id, token, ...updateOf(...args) }))
+  return (await store.backend.call('job.update', { updates })).ackResults
+}
+
+const ack = (acks: Ack[], claims = [claimOf({ limit: 1 })]) =>
+  store.backend.call('job.ackAndClaim', { acks, claims, resend: false })
+
+async function linesOf({ id }: ClaimedJob): Promise<string[]> {
+  const { logs } = await store.backend.call('job.logs', { queries: [{ id, after: null, limit: 1_000 }] })
+  return at(logs, 0).map(({ text }) => text)
+}
+const numbersOf = async (job: ClaimedJob) => (await linesOf(job)).map((text) => Number(JSON.parse(text)))
+
+async function running(): Promise<ClaimedJob> {
+  await store.add(1)
+  return at(await claim(store.backend), 0)
+}
+
+/** Releases a job that has not started, which leaves it without history, and claims it again. */
+async function claimedAgain({ id, token }: ClaimedJob): Promise<ClaimedJob> {
+  await ack([{ kind: 'release', id, token, started: false, durationMs: 0, retentionMs: null }], [])
+  return at(await claim(store.backend), 0)
+}
+
+function recordStatements(): () => string[] {
+  const get = vi.spyOn(Statements.prototype, 'get')
+  onTestFinished(() => get.mockRestore())
+  return () => get.mock.calls.map(([name]) => name)
+}
+
+it('needs one statement for an update, and one for the ack with the last lines', async () => {
+  const job = await running()
+  const statements = recordStatements()
+  await update([job], [1], '0.5')
+  await ack([{ ...complete(job), update: updateOf([2, 3], '1') }])
+  expect(statements()).toEqual(['job_update_in_row', 'job_ack_and_claim'])
+  expect(await numbersOf(job)).toEqual([1, 2, 3])
+  const { jobs } = await store.backend.call('job.get', { ids: [job.id] })
+  expect(jobs).toMatchObject([{ state: 'completed', progress: '1' }])
+})
+
+it('completes members of a batch with their log lines in one statement', async () => {
+  await store.add(40)
+  const jobs = await claim(store.backend, { limit: 40 })
+  const statements = recordStatements()
+  const acks = jobs.map((job) => ({ ...complete(job), update: updateOf([1], '1') }))
+  await ack(acks, [])
+  expect(statements()).toEqual(['batch_ack'])
+  expect(await numbersOf(at(jobs, 39))).toEqual([1])
+})
+
+it.each([
+  ['most members wrote an update', () => ({}), 20],
+  ['no job could be a member', () => ({ deadlineAt: Date.now() + 3_600_000 }), 0],
+])('tries no batch for 50 claims after %s', async (_, overrides, updated) => {
+  await store.add(32 * 53, overrides)
+  await update((await claim(store.backend, { limit: 32 })).slice(0, updated), [1])
+  const statements = recordStatements()
+  for (let count = 0; count < 51; count += 1) await claim(store.backend, { limit: 32 })
+  expect(statements()).toEqual([...Array(50).fill('job_claim'), 'batch_claim'])
+})
+
+it('rejects the update of an earlier lease', async () => {
+  const job = await running()
+  await claimedAgain(job)
+  expect(await update([job], [1])).toEqual(['leaseLost'])
+  expect(await numbersOf(job)).toEqual([])
+})
+
+it('stores resent lines once', async () => {
+  const [job, acked] = [await running(), await running()]
+  await update([job, acked], [1, 2])
+  await update([job], [1])
+  await ack([{ ...complete(acked), update: updateOf([2, 3]) }])
+  expect(await numbersOf(job)).toEqual([1, 2])
+  expect(await numbersOf(acked)).toEqual([1, 2, 3])
+})
+
+it.each([1, 3, 8, 10, 100])('retains the newest %i lines while a log outgrows the row', async (max) => {
+  const job = await running()
+  const written: number[] = []
+  for (let number = 1; number <= 12; number += 1) {
+    written.push(number)
+    await update([job], [number], null, max)
+    expect(await numbersOf(job)).toEqual(written.slice(-max))
+  }
+  await ack([complete(job)])
+  expect(await numbersOf(job)).toEqual(written.slice(-max))
+})
+
+it('counts the lines of an earlier lease towards the limit', async () => {
+  const job = await running()
+  await update([job], [1, 2], null, 3)
+  await ack([{ ...complete(await claimedAgain(job)), update: updateOf([1, 3], null, 3) }])
+  expect(await numbersOf(job)).toEqual([2, 1, 3])
+})
+
+it('returns the text of a line unchanged', async () => {
+  const job = await running()
+  const text = JSON.stringify({ msg: '\0 \ud800 \\u0000 "{a,b}" \n 😀 ü \u2028', z: 1, a: 2 })
+  const { id, token } = job
+  await store.backend.call('job.update', { updates: [{ id, token, ...updateOf([]), lines: [{ number: 1, text }] }] })
+  expect(await linesOf(job)).toEqual([text])
+  await ack([{ ...complete(job), update: { ...updateOf([]), lines: [{ number: 2, text }] } }])
+  expect(await linesOf(job)).toEqual([text, text])
+})
+
+it('archives a short log that a late update moves while the job finishes', async () => {
+  const job = await running()
+  await update([job], [1, 2])
+  const other = await store.server.connect()
+  onTestFinished(() => other.end())
+  await other.query('BEGIN; SELECT FROM holdfast.job FOR UPDATE')
+  const late = update([job], [9])
+  await store.untilWaiting(1)
+  const failure = { code: 'ERROR', message: 'failed' }
+  const finished = ack([{ ...complete(job), kind: 'dead', failure, code: 'PERMANENT', crashes: 0 } as Ack], [])
+  await store.untilWaiting(2)
+  await other.query('COMMIT')
+  expect((await finished).ackResults).toEqual(['applied'])
+  await late
+  expect(await numbersOf(job)).toEqual([1, 2])
+})
