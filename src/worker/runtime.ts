@@ -97,7 +97,8 @@ export class Runtime {
     this.unattended = new UnattendedEvents(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
-    this.updates = new UpdateWriter({ backend, clock, timers, warn, maxLogLines: keepLogs.lines })
+    const lingerMs = (jobs: number): number => this.dispatcher.lingerMs(jobs)
+    this.updates = new UpdateWriter({ backend, clock, timers, warn, maxLogLines: keepLogs.lines, lingerMs })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.onEscalated(error) })
     this.pool = newPool(engine, settings, { lost: this.lostSlotTracker, onRetry: () => this.dispatcher.wake() })
     const { keeper, keepers } = makeKeepers({

@@ -132,7 +132,7 @@ export class FaultyBackend implements Backend {
   readonly name = 'simulated'
   readonly capabilities = MEMORY_CAPABILITIES
   readonly transactional = null
-  readonly limits = { enqueueJobs: 10, acksPerCall: 10, claimJobs: 10 }
+  readonly limits = { enqueueJobs: 10, acksPerCall: 10, claimJobs: 10, hasCostlyCalls: false }
   readonly overlapsAcks: boolean
   readonly onChange = neverChanges
   private readonly thread: { readonly backgroundRenewer: BackgroundRenewer; readonly way: FaultyBackend } | null
@@ -148,6 +148,7 @@ export class FaultyBackend implements Backend {
     this.ownFaults = options.faults
     this.random = options.random
     this.overlapsAcks = options.overlapsAcks
+    this.limits.hasCostlyCalls = options.overlapsAcks
     this.thread = options.thread === undefined ? null : this.startThread(options.thread, options)
   }
 

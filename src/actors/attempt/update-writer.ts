@@ -7,6 +7,7 @@ import type { AckResult, JobUpdate, LeaseRef } from '../../backends/protocol/ind
 import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
+import { Linger } from '../kernel/linger.ts'
 import { AttemptUpdates, STEP_BYTES_MAX, type UpdateOwner } from './attempt-updates.ts'
 
 /**
@@ -20,6 +21,8 @@ export const UPDATES_MAX = 100
 export interface UpdateWriterOptions extends ActorServices {
   /** The number of log lines retained per job. 0 turns stored logs off. */
   readonly maxLogLines: number
+  /** Returns how long the progress of this many jobs should wait for that of other jobs. By default it does not wait. */
+  readonly lingerMs?: (jobs: number) => number
 }
 
 export class UpdateWriter implements UpdateOwner {
@@ -28,9 +31,11 @@ export class UpdateWriter implements UpdateOwner {
   private timer: TimerHandle = null
   private isWriteDeferred = false
   private isWriting = false
+  private readonly linger: Linger
 
   constructor(private readonly options: UpdateWriterOptions) {
     this.maxLogLines = options.maxLogLines
+    this.linger = new Linger(options.timers, () => this.write())
   }
 
   /** Creates the buffer of one attempt. `onLost` is called if the store reports that the lease is lost. */
@@ -57,6 +62,7 @@ export class UpdateWriter implements UpdateOwner {
 
   stop(): void {
     this.options.timers.clear(this.timer)
+    this.linger.reset()
   }
 
   /** Defers the write by one tick of the event loop, so that urgent updates share a call. */
@@ -92,8 +98,18 @@ export class UpdateWriter implements UpdateOwner {
     return updates.isUrgent || now - updates.changedAt >= INTERVAL_MS / 2
   }
 
+  /** Checkpoints and live output never wait, because a job can write them many times in a row. */
+  private lingerMs(): number {
+    let reporting = 0
+    for (const { isUrgent, steps, output } of this.changedBuffers) {
+      if (steps !== null || output !== null || reporting >= UPDATES_MAX) return 0
+      if (isUrgent) reporting += 1
+    }
+    return reporting === 0 ? 0 : (this.options.lingerMs?.(reporting) ?? 0)
+  }
+
   private write(): void {
-    if (this.isWriting) return
+    if (this.isWriting || this.linger.shouldWait(this.lingerMs())) return
     const now = this.options.clock.monotonic()
     const buffers: AttemptUpdates[] = []
     const batch: (LeaseRef & JobUpdate)[] = []

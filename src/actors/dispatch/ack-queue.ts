@@ -16,6 +16,8 @@ export interface SentCall {
   readonly pendingAcks: readonly PendingAck[]
   readonly claim: Claim | null
   readonly sentAt: number
+  /** True if the claim that should follow these acks can wait (see `call-pacing.ts`). */
+  readonly postponesClaim: boolean
 }
 
 export class AckQueue {

@@ -35,6 +35,8 @@ export class ClaimRequests {
   private claimsWithoutPrefetch = 0
   /** The last claim, if it was a fill claim: one that names a single queue to complete a partial batch. */
   private fillClaim: Claim | null = null
+  /** True if the last claim left ready jobs behind, and its queues have no limits. */
+  hasBacklog = false
   /** True if the next claim should ask for more jobs than there are free slots. */
   shouldPrefetch = false
   /** True if more jobs are ready after a last attempt that must not be prefetched. */
@@ -66,9 +68,9 @@ export class ClaimRequests {
     this.omittedQueuesDueInMs = this.queues.recordReply(result)
     this.stealing.recordReply(result)
     this.dueBacklogWait.recordReply(result)
+    this.hasBacklog = more && limited === undefined && !this.queues.hasLimitedCandidate
     // In a queue with limits, a prefetched job would use up capacity that another worker could use to run a job.
-    this.shouldPrefetch =
-      more && limited === undefined && this.claimsWithoutPrefetch === 0 && !this.queues.hasLimitedCandidate
+    this.shouldPrefetch = this.hasBacklog && this.claimsWithoutPrefetch === 0
   }
 
   /**

@@ -24,8 +24,10 @@ import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
 import { Batcher } from '../batches/batcher.ts'
 import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/condition-watch.ts'
+import { Linger } from '../kernel/linger.ts'
 import { replayDelay } from '../schedules/replay-delay.ts'
-import { AckQueue, CallsInFlight, requeuesJob, type SentCall } from './ack-queue.ts'
+import { AckQueue, CallsInFlight, type PendingAck, requeuesJob, type SentCall } from './ack-queue.ts'
+import { CallPacing, SMALL_CLAIM_LINGER_MS } from './call-pacing.ts'
 import { ClaimHealth } from './claim-health.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
@@ -54,6 +56,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** Single jobs start first, and could otherwise use up every slice while a batch waits. */
   private readonly batchSlice: TimeSlice
   private readonly idleWait: IdleWait
+  /** Null if the store's calls are cheap. */
+  private readonly pacing: CallPacing | null
+  private readonly linger: Linger
   private readonly watch = new Watch<Dispatcher>(this)
   private wasLastClaimEmpty = false
   /** True if the last attempt finished without waiting for a timer or I/O. */
@@ -85,6 +90,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       onChange: () => this.tell({ type: 'batchesChanged' }),
     })
     this.idleWait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
+    this.pacing = options.backend.backend.limits.hasCostlyCalls ? new CallPacing(timers, () => this.wake()) : null
+    this.linger = new Linger(timers, () => this.scheduleCall())
   }
 
   get namespace(): string {
@@ -114,7 +121,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** True if no job is running, no ack is pending, and the last claim found no job to run. */
   get isIdle(): boolean {
-    return this.isQuiet && this.wasLastClaimEmpty && !this.isClaimDue
+    return this.isQuiet && this.wasLastClaimEmpty && !this.isClaimDue && this.pacing?.isClaimPostponed !== true
   }
 
   /** True if no job is running or buffered, no ack is pending, and no call is in flight. */
@@ -123,10 +130,18 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return this.usedSlots === 0 && !hasBuffered && this.ackQueue.size === 0 && this.inFlight.isEmpty
   }
 
+  /** Returns how long a call should wait for other running jobs, or 0. It already serves `included` of them. */
+  lingerMs(included: number): number {
+    if (this.pacing === null || this.isDraining || !this.claims.hasBacklog || this.prefetch.size > 0) return 0
+    return this.pacing.lingerMs(this.running - included)
+  }
+
   /** Stops claiming and releases the jobs that have not started. */
   drain(): void {
     this.isDraining = true
     this.idleWait.end()
+    this.pacing?.clearTimer()
+    this.linger.reset()
     if (this.inFlight.claim !== null) this.options.backend.withdraw(this.inFlight.claim)
     this.prefetch.clearTimers(this.options.env.timers)
     this.releaseBuffered(() => true)
@@ -234,18 +249,21 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const { backend, env } = this.options
     const sentAt = env.clock.monotonic()
     if (this.prefetch.isDelayingCall || this.isCatchingUp(sentAt)) return
+    if (this.linger.shouldWait(this.nextCallLingerMs)) return
     const pendingAcks = this.ackQueue.take(backend.backend.limits.acksPerCall)
     const unansweredClaim = this.ackQueue.takeUnansweredClaim()
     // While draining, a limit of 0 asks only for the jobs that the original claim may have leased.
     const resentClaim = unansweredClaim !== null && this.isDraining ? { ...unansweredClaim, limit: 0 } : unansweredClaim
-    const claim = resentClaim ?? this.nextClaim(pendingAcks.length > 0)
+    const postponesClaim = resentClaim === null && this.canPostponeClaim(pendingAcks, sentAt)
+    const claim = resentClaim ?? this.nextClaim(pendingAcks.length > 0 && !postponesClaim)
     if (pendingAcks.length === 0 && claim === null) {
       if (this.isDraining || this.freeSlots <= 0 || !this.mayClaim) this.idleWait.interrupt()
       this.watch.check()
       return
     }
-    this.idleWait.interrupt()
-    const call = { pendingAcks, claim, sentAt }
+    if (!postponesClaim) this.idleWait.interrupt()
+    if (claim !== null) this.pacing?.clearTimer()
+    const call = { pendingAcks, claim, sentAt, postponesClaim }
     if (!this.inFlight.isClaiming) this.isClaimDue = false
     this.inFlight.onSent(call)
     // Threads finish their jobs one at a time, so a short pause lets the next call carry several acks.
@@ -274,6 +292,21 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const { backend, env } = this.options
     const acks = results.flatMap(({ jobs }) => jobs).map((job) => ackRelease(env, job, null))
     if (acks.length > 0) backend.ask('job.ackAndClaim', { acks, claims: [], resend: false }).catch(() => undefined)
+  }
+
+  /** A claim for only a few slots waits for the next acks, because it would cost almost as much as a full claim. */
+  private get nextCallLingerMs(): number {
+    const waitMs = this.lingerMs(0)
+    if (waitMs === 0 || this.ackQueue.size > 0) return waitMs
+    return this.freeSlots > 0 && this.freeSlots <= this.running / 4 ? SMALL_CLAIM_LINGER_MS : 0
+  }
+
+  /** A claim can wait only if a new job would wake this worker. The next job of a topic partition would not. */
+  private canPostponeClaim(pendingAcks: readonly PendingAck[], now: number): boolean {
+    const { wakeUps, namesAllQueues, partitions } = this.options
+    if (this.isClaimDue || this.pacing?.canPostponeClaim(pendingAcks, now) !== true) return false
+    const expectsWakeUps = (this.idleWait.isListening || this.inFlight.isClaiming) && wakeUps.isReliable
+    return expectsWakeUps && namesAllQueues !== true && partitions?.() === undefined
   }
 
   private get mayClaim(): boolean {
@@ -331,14 +364,17 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private onClaimResult(call: SentCall, result: ClaimResult | undefined): void {
     if (result === undefined || call.claim === null) {
+      if (call.postponesClaim && !this.isDraining) this.pacing?.postponeClaim()
       // A concurrent claim could not see the jobs that this call requeued or unblocked, so claim again.
-      this.isClaimDue ||= this.wasLastClaimEmpty || this.inFlight.isClaiming || requeuesJob(call)
+      else this.isClaimDue ||= this.wasLastClaimEmpty || this.inFlight.isClaiming || requeuesJob(call)
       this.fillSlots()
       if (this.isCallDue) this.scheduleCall()
       return
     }
     if (result.deadlined.length > 0) this.options.onDeadlined(result.deadlined)
-    this.claims.recordReply(result, this.options.env.clock.monotonic() - call.sentAt)
+    const now = this.options.env.clock.monotonic()
+    this.claims.recordReply(result, now - call.sentAt)
+    this.pacing?.recordReply(result, call.sentAt, now)
     const { filledQueue } = this.claims
     // A store reports a limit only if it cut the claim short. After a full claim, the batcher needs another claim to
     // learn whether a backlog is waiting behind a rate limit.
@@ -486,6 +522,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private onAttemptFinished(actor: JobActor, attemptAck: Ack | null): void {
     this.running -= 1
     this.prefetch.recordDuration(actor.durationMs)
+    this.pacing?.recordDuration(actor.durationMs)
     this.wasSynchronous = this.slice.isOpen
     this.queueAck(actor, attemptAck)
     this.fillSlots()

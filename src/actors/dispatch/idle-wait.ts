@@ -22,12 +22,15 @@ export interface IdleWaitOptions {
 
 export class IdleWait {
   private timer: TimerHandle = null
+  /** True while the dispatcher asks for wake-ups. */
+  isListening = false
 
   constructor(private readonly options: IdleWaitOptions) {}
 
   /** Restarts the wait. `isIdle` means that slots are free and the store had no more jobs for them. */
   begin(dueInMs: number | null, isIdle: boolean): void {
     const { timers, random, wakeUps, pollMs = DEFAULTS.pollMs, wake } = this.options
+    this.isListening = isIdle
     wakeUps.setEnabled(isIdle)
     const baseIntervalMs = isIdle && wakeUps.isReliable ? RELIABLE_FACTOR * pollMs : pollMs
     const jitteredIntervalMs = baseIntervalMs * (1 + POLL_JITTER * (2 * random.next() - 1))
@@ -38,6 +41,7 @@ export class IdleWait {
 
   /** Stops asking for wake-ups. The poll timer keeps running as a fallback. */
   interrupt(): void {
+    this.isListening = false
     this.options.wakeUps.setEnabled(false)
   }
 
