@@ -49,19 +49,6 @@ const withMaps = {
       : null,
 }
 
-/**
- * Escapes non-ASCII characters, because a single one can make V8 keep the whole source file in two bytes per character.
- * A `String.raw` template would keep the escape, so it must contain only ASCII.
- */
-const oneByteSource = {
-  name: 'one-byte-source',
-  generateBundle(_, bundle) {
-    const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
-    for (const chunk of Object.values(bundle))
-      if (chunk.code) chunk.code = chunk.code.replace(/[\u0080-\uffff]/g, escaped)
-  },
-}
-
 /** Writes the modules of the folder `from` into `to`. `entries` are the paths in it that users import. */
 export async function link(from, to, entries) {
   const files = readdirSync(from, { recursive: true, encoding: 'utf8' })
@@ -75,7 +62,7 @@ export async function link(from, to, entries) {
     platform: 'neutral',
     external: (id) => !id.startsWith('.') && !isAbsolute(id),
     preserveEntrySignatures: 'allow-extension',
-    plugins: [sharedData(join(to, 'data'), { writesFiles: true }), withMaps, oneByteSource],
+    plugins: [sharedData(join(to, 'data'), { writesFiles: true }), withMaps],
     experimental: { attachDebugInfo: 'none' },
     output: {
       dir: to,

@@ -10,35 +10,13 @@ const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } }
 /** Stands for the path to the folder, which is known only when a module has been assigned to an output file. */
 const FOLDER_PLACEHOLDER = 'holdfast-shared-data'
 
-/** Compresses all files together, and lists the byte range of each. */
-function packTexts({ TEXTS }) {
-  let end = 0
-  const ranges = Object.entries(TEXTS).map(([path, text]) => {
-    const start = end
-    end += Buffer.byteLength(text)
-    return [path, start, end]
-  })
-  const compressed = brotliCompressSync(Object.values(TEXTS).join(''), BROTLI_OPTIONS).toString('base64')
-  return { ranges, size: end, compressed }
-}
-
-/** A worker reads few of the files and an idle lease thread reads none, so each file is decoded when it is read. */
-const UNPACK_TEXTS = `import { brotliDecompressSync } from 'node:zlib'
-  let bytes
-  function read(start, end) {
-    bytes ??= brotliDecompressSync(Buffer.from(data.compressed, 'base64'), { chunkSize: data.size + 1 })
-    return bytes.toString('utf8', start, end)
-  }
-  export const TEXTS = {}
-  for (const [path, start, end] of data.ranges)
-    Object.defineProperty(TEXTS, path, { enumerable: true, get: () => read(start, end) })`
-
 /** By the name of a generated module: the data that it stores, and the code that restores its export from `data`. */
 const GENERATED = {
   'texts.js': {
     nameOf: (id) => basename(dirname(id)),
-    pack: packTexts,
-    unpack: UNPACK_TEXTS,
+    pack: ({ TEXTS }) => brotliCompressSync(JSON.stringify(TEXTS), BROTLI_OPTIONS).toString('base64'),
+    unpack: `import { brotliDecompressSync } from 'node:zlib'
+      export const TEXTS = JSON.parse(brotliDecompressSync(Buffer.from(data, 'base64')).toString())`,
   },
   'assets.js': { nameOf: () => 'dashboard', pack: ({ ASSETS }) => ASSETS, unpack: 'export const ASSETS = data' },
 }

@@ -129,7 +129,7 @@ function fastPath(path: string, included: Set<string>): string {
 
 /** Loads a script by its file name, from whichever folder holds it. Throws INTERNAL if there is no such file. */
 export function loadScript(name: string, variant: Variant = {}): LuaScript {
-  const text = TEXTS[Object.keys(TEXTS).find((path) => path.endsWith(`/${name}.lua`)) ?? '']
+  const text = Object.entries(TEXTS).find(([path]) => path.endsWith(`/${name}.lua`))?.[1]
   if (text === undefined) throw loaderError(name, 'there is no such script')
   return parseScript(name, text, variant)
 }

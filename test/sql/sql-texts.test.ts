@@ -13,5 +13,5 @@ test('inserts nested fragments with their arguments, and drops comments', () => 
 })
 
 test.each(['@unknown', '@rows(job)', '@one(job)', '@list'])('rejects %s', (use) => {
-  expect(() => load(use).list).toThrow(`${use}: no SQL fragment`)
+  expect(() => load(use)).toThrow(`${use}: no SQL fragment`)
 })

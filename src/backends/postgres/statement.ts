@@ -15,8 +15,8 @@
 import type { Payload } from '../../core/job.ts'
 import { valueText } from '../sql/jobs/row.ts'
 import type { Row } from '../sql/plan.ts'
-import { headerValues, statementsIn, type Texts, textAt } from '../sql/sql-texts.ts'
-import type { StatementName } from '../sql/statement-name.ts'
+import { headerValues, statementsIn, textAt } from '../sql/sql-texts.ts'
+import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
 import { arrayLiteral } from './connection/array-literal.ts'
 import type { Prepared, RowMode } from './connection/database.ts'
 import { TEXTS } from './texts.js'
@@ -69,24 +69,26 @@ const CLAIMING: ReadonlySet<StatementName> = new Set([
   'batch_delete_and_claim',
 ])
 
-/** Read on first use, because the lease thread runs no statement unless the event loop is blocked. */
-let statementTexts: Texts | undefined
+const STATEMENT_TEXTS = statementsIn(TEXTS)
 
-function parseStatement(name: StatementName, schema: string): Statement {
-  statementTexts ??= statementsIn(TEXTS)
-  const file = textAt(statementTexts, name).trim()
-  const args = columnsOf(file, 'args')
-  const rows = columnsOf(file, 'rows')
-  return {
-    name,
-    text: inSchema(withPositionalParameters(`${file}\n`.replace(HEADER, '').trim(), args, rows), schema),
-    args,
-    rows,
-    mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
-    isClaiming: CLAIMING.has(name),
-    isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),
-  }
-}
+const files = new Map<StatementName, Omit<Statement, 'name'>>(
+  [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS].map((name) => {
+    const file = textAt(STATEMENT_TEXTS, name).trim()
+    const args = columnsOf(file, 'args')
+    const rows = columnsOf(file, 'rows')
+    return [
+      name,
+      {
+        text: withPositionalParameters(`${file}\n`.replace(HEADER, '').trim(), args, rows),
+        args,
+        rows,
+        mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
+        isClaiming: CLAIMING.has(name),
+        isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),
+      },
+    ]
+  }),
+)
 
 /** Quotes a SQL identifier. */
 export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
@@ -102,7 +104,9 @@ export class Statements {
   get(name: StatementName): Statement {
     let statement = this.cached.get(name)
     if (statement === undefined) {
-      statement = parseStatement(name, this.schema)
+      const file = files.get(name)
+      if (file === undefined) throw new Error(`${name} is not a PostgreSQL statement`)
+      statement = { ...file, name, text: inSchema(file.text, this.schema) }
       this.cached.set(name, statement)
     }
     return statement

@@ -44,15 +44,14 @@ const ARGUMENT_SEPARATOR = /, (?![^(]*\))/
 
 function sectionsIn(texts: Texts): ReadonlyMap<string, Section> {
   const sections = new Map<string, Section>()
-  for (const text of Object.values(texts).flatMap((file) => file.split(SECTION_START))) {
-    const [, kind, name, parameters] = SECTION_TITLE.exec(text) ?? []
+  for (const section of Object.values(texts).flatMap((file) => file.split(SECTION_START))) {
+    const [, kind, name, parameters] = SECTION_TITLE.exec(section) ?? []
     if (name === undefined) continue
+    const text = withOptionColumns(section.replace(COMMENT_LINE, '').trim())
     sections.set(name, { isFragment: kind === 'fragment', parameters: parameters?.split(', ') ?? [], text })
   }
   return sections
 }
-
-const codeOf = ({ text }: Section): string => withOptionColumns(text.replace(COMMENT_LINE, '').trim())
 
 function withFragments(text: string, sections: ReadonlyMap<string, Section>): string {
   return text.replace(FRAGMENT_USE, (use, name: string, list: string | undefined) => {
@@ -60,7 +59,7 @@ function withFragments(text: string, sections: ReadonlyMap<string, Section>): st
     const values = list?.split(ARGUMENT_SEPARATOR) ?? []
     if (fragment?.isFragment !== true || fragment.parameters.length !== values.length)
       throw new HoldfastError('INTERNAL', `${use}: no SQL fragment has this name and this number of parameters`)
-    const filled = codeOf(fragment).replace(
+    const filled = fragment.text.replace(
       /\{(\w+)\}/g,
       (other, key) => values[fragment.parameters.indexOf(key)] ?? other,
     )
@@ -68,19 +67,15 @@ function withFragments(text: string, sections: ReadonlyMap<string, Section>): st
   })
 }
 
-/**
- * Returns all statements by name, with their fragments inserted and without comment lines. Each statement is built when
- * it is read, because a process runs few of them.
- */
+/** Returns all statements by name, with their fragments inserted and without comment lines. */
 export function statementsIn(texts: Texts): Texts {
   const sections = sectionsIn(texts)
-  const statements: Texts = {}
-  const define = (name: string, get: () => string) => Object.defineProperty(statements, name, { enumerable: true, get })
+  const statements: Record<string, string> = {}
   for (const [name, section] of sections) {
     if (section.isFragment) continue
-    const build = (): string => withFragments(codeOf(section), sections)
-    define(name, build)
-    if (/^--! reversible$/m.test(section.text)) define(`${name}_ascending`, () => build().replaceAll('seq DESC', 'seq'))
+    const text = withFragments(section.text, sections)
+    statements[name] = text
+    if (/^--! reversible$/m.test(text)) statements[`${name}_ascending`] = text.replaceAll('seq DESC', 'seq')
   }
   return statements
 }
