@@ -76,6 +76,16 @@ it.each([
   expect(statements()).toEqual([...Array(50).fill('job_claim'), 'batch_claim'])
 })
 
+it('keeps adding batches next to one member that writes often, and a queue without members', async () => {
+  await store.add(64)
+  await store.add(32, (index) => ({ id: `other/${index}`, queue: 'other', deadlineAt: Date.now() + 3_600_000 }))
+  const job = at(await claim(store.backend, { limit: 32 }), 0)
+  for (let number = 1; number <= 20; number += 1) await update([job], [number])
+  await claim(store.backend, { queues: ['other', job.queue], limit: 32 })
+  await claim(store.backend, { queues: [job.queue, 'other'], limit: 32 })
+  expect(await store.leases()).toEqual({ rows: 33, members: 63, batches: 2 })
+})
+
 it('rejects the update of an earlier lease', async () => {
   const job = await running()
   await claimedAgain(job)

@@ -66,13 +66,13 @@ describe('in a backlog', () => {
     expect(stored).toEqual(Array(10 * SLOTS).fill(0.5))
   })
 
-  it('waits at most 3 ms for a job that does not finish', async () => {
+  it('waits 3 ms for jobs that do not finish, and only once', async () => {
     const { world, work, fill, ackDelays } = watched()
     await fill(10 * SLOTS)
     await work((input) => (input < 5 ? 5_000 : 8))
     await world.run(1_000)
     expect(ackDelays()).toHaveLength(10 * SLOTS - 5)
-    expect(Math.max(...ackDelays())).toBe(3)
+    expect(ackDelays().filter((ms) => ms > 0)).toEqual(Array(SLOTS - 5).fill(3))
   })
 
   it('does not wait if calls are cheap', async () => {

@@ -8,6 +8,7 @@
  */
 import type { ClaimResult } from '../../backends/protocol/index.ts'
 import type { TimerHandle, Timers } from '../../core/clock.ts'
+import type { Keeper } from '../lease/lease-keepers.ts'
 import type { PendingAck } from './ack-queue.ts'
 
 const LINGER_MS_MAX = 3
@@ -60,13 +61,17 @@ export class CallPacing {
   }
 
   /**
-   * Returns how long a call should wait for `running` jobs, or 0. The wait keeps slots empty, so it lasts at most half as
-   * long as a claim. If the durations of jobs vary widely, it would cost more throughput than it saves CPU.
+   * Returns how long a call should wait for other running jobs, or 0. The call already serves `included` of them. The
+   * wait keeps slots empty, so it lasts at most half as long as a claim. If the durations of jobs vary widely, it would
+   * cost more throughput than it saves CPU.
    */
-  lingerMs(running: number): number {
-    if (running <= 0 || this.averageMs === null || this.deviationMs > LINGER_MS_MAX) return 0
+  lingerMs(keeper: Pick<Keeper, 'actors'>, included: number): number {
+    if (this.averageMs === null || this.deviationMs > LINGER_MS_MAX) return 0
     const waitMs = Math.min(LINGER_MS_MAX, Math.round(this.lastClaimMs / 2))
-    const expectsOneToFinish = running * waitMs >= this.averageMs
+    // A job that has run for much longer than the average may keep running for minutes.
+    const overdueMs = this.averageMs + 2 * LINGER_MS_MAX
+    const expected = keeper.actors.filter((actor) => actor.isActive && actor.durationMs < overdueMs).length - included
+    const expectsOneToFinish = expected > 0 && expected * waitMs >= this.averageMs
     return expectsOneToFinish ? waitMs : 0
   }
 

@@ -133,7 +133,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** Returns how long a call should wait for other running jobs, or 0. It already serves `included` of them. */
   lingerMs(included: number): number {
     if (this.pacing === null || this.isDraining || !this.claims.hasBacklog || this.prefetch.size > 0) return 0
-    return this.pacing.lingerMs(this.running - included)
+    return this.running > included ? this.pacing.lingerMs(this.options.keeper, included) : 0
   }
 
   /** Stops claiming and releases the jobs that have not started. */
@@ -192,6 +192,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     switch (message.type) {
       case 'wake':
         this.isClaimDue = true
+        // This worker cannot claim until its call returns, so further wake-ups should go to other workers.
+        if (this.pacing !== null && !this.inFlight.isEmpty) this.idleWait.interrupt()
         this.fillSlots()
         if (this.isQuiet && !this.isCallScheduled) this.sendCall()
         else this.scheduleCall()

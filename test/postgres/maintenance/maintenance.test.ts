@@ -128,7 +128,8 @@ it('a non-owner role archives jobs even if their day has no partition', async ()
 it("deletes log lines with their job's record, and deletes orphaned lines", async () => {
   const sendProbe = async (id: string, token: string) =>
     backend.call('job.update', {
-      updates: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], maxLogLines: 9 }],
+      // The ninth line is too late for the job's own row, so it goes to `job_log`.
+      updates: [{ id, token, progress: null, lines: [{ number: 9, text: '{}' }], maxLogLines: 9 }],
     })
   await put(backend, { id: 'mail/1', queue: 'mail' })
   await put(backend, { id: 'mail/2', queue: 'mail' })

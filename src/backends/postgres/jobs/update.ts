@@ -9,10 +9,10 @@ import { type Plan, type Row, unwrittenItems, write } from '../../sql/plan.ts'
 
 /** Each update rewrites the whole short log, so it must stay small. */
 const SHORT_LOG_LINES_MAX = 8
+const SHORT_LINE_LENGTH_MAX = 500
 
 export function* runUpdates({ updates }: Request<'job.update'>): Plan<Reply<'job.update'>> {
-  const areShort = updates.every((update) => fitsInRow(update) && lastLineNumber(update) <= SHORT_LOG_LINES_MAX)
-  if (!areShort || !hasDistinctJobs(updates)) return yield* updateJobs({ updates })
+  if (!updates.every(isShort) || !hasDistinctJobs(updates)) return yield* updateJobs({ updates })
   const skipped = unwrittenItems(updates, yield* write('job_update_in_row', updates.map(updateRow)))
   if (skipped.length === 0) return { ackResults: updates.map(() => 'applied') }
   const { ackResults } = yield* updateJobs({ updates: skipped })
@@ -27,6 +27,10 @@ export const hasDistinctJobs = (leases: readonly LeaseRef[]): boolean =>
 /** Whether the update has only progress and log lines, and none of its attempt's lines has to be dropped. */
 export const fitsInRow = (update: JobUpdate): boolean =>
   update.steps === undefined && update.emitted === undefined && lastLineNumber(update) <= update.maxLogLines
+
+const isShort = (update: JobUpdate): boolean =>
+  fitsInRow(update) &&
+  update.lines.every(({ number, text }) => number <= SHORT_LOG_LINES_MAX && text.length <= SHORT_LINE_LENGTH_MAX)
 
 const lastLineNumber = ({ lines }: JobUpdate): number => lines.at(-1)?.number ?? 0
 

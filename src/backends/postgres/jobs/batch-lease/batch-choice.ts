@@ -23,9 +23,10 @@ interface Finding {
   isShort: boolean
   /** Its jobs were large, or mostly not members. */
   isUnsuited: boolean
-  /** The size of the last batch, and the number of members that have written an update since then. */
-  members: number
-  updatedMembers: number
+  /** A claim passed this queue and took jobs from a later one. */
+  wasEmpty: boolean
+  /** The size of the last batch, and the members that have written an update since then. */
+  lastBatch: { readonly members: number; readonly updatedTokens: Set<string> } | null
   /** The number of upcoming claims that add no batch. */
   claimsToSkip: number
 }
@@ -60,39 +61,52 @@ export class BatchChoice {
   recordUpdates(updates: readonly LeaseRef[]): void {
     for (const { id, token } of updates) {
       const finding = batchMemberOf(token) === null ? undefined : this.findings.get(queueOf(id))
-      if (finding === undefined) continue
-      finding.updatedMembers += 1
-      if (finding.updatedMembers > finding.members / 2) finding.claimsToSkip = CLAIMS_BETWEEN_TRIES
+      if (finding === undefined || finding.lastBatch === null) continue
+      const { members, updatedTokens } = finding.lastBatch
+      if (updatedTokens.add(token).size <= members / 2) continue
+      finding.lastBatch = null
+      finding.claimsToSkip = CLAIMS_BETWEEN_TRIES
     }
   }
 
+  private findingOf(queue: string): Finding {
+    let finding = this.findings.get(queue)
+    if (finding === undefined) {
+      finding = { isShort: false, isUnsuited: false, wasEmpty: false, lastBatch: null, claimsToSkip: 0 }
+      this.findings.set(queue, finding)
+    }
+    return finding
+  }
+
   private choose(claim: Claim, batchMin: number): BatchingClaim {
-    const found = claim.queues.map((queue) => this.findings.get(queue))
-    const isUseless = found.every((finding) => finding?.isShort) || found.some((finding) => finding?.claimsToSkip)
-    if (batchMin > 1 && isUseless) return claim
-    return { ...(found.some((finding) => finding?.isUnsuited) ? claim : withLock(claim)), batchMin }
+    const found = claim.queues.map((queue) => this.findingOf(queue))
+    // A claim serves its queues in order, so the first one with jobs is likely to fill it.
+    const isSkipping = (found.find(({ wasEmpty }) => !wasEmpty)?.claimsToSkip ?? 0) > 0
+    if (batchMin > 1 && (isSkipping || found.every(({ isShort }) => isShort))) return claim
+    return { ...(found.some(({ isUnsuited }) => isUnsuited) ? claim : withLock(claim)), batchMin }
   }
 
   private record(claim: BatchingClaim, { jobs, more }: ClaimResult, batchMin: number): void {
     let bytes = 0
     let members = 0
-    for (const { payload, token } of jobs) {
+    const served = new Set<string>()
+    for (const { queue, payload, token } of jobs) {
+      served.add(queue)
       bytes += payload.length
       if (batchMemberOf(token) !== null) members += 1
     }
     const isShort = batchMin > 1 && jobs.length < batchMin && !more
-    const hasFewMembers = jobs.length >= batchMin && members < jobs.length / 2
-    const isUnsuited = !isShort && (hasFewMembers || bytes > jobs.length * AVERAGE_PAYLOAD_BYTES_MAX)
-    const hasTriedInVain = claim.batchMin !== undefined && jobs.length >= batchMin && members === 0
-    for (const queue of claim.queues) {
-      const earlier = this.findings.get(queue)
-      this.findings.set(queue, {
-        isShort,
-        isUnsuited,
-        members: members > 0 ? members : (earlier?.members ?? 0),
-        updatedMembers: members > 0 ? 0 : (earlier?.updatedMembers ?? 0),
-        claimsToSkip: hasTriedInVain ? CLAIMS_BETWEEN_TRIES : Math.max(0, (earlier?.claimsToSkip ?? 0) - 1),
-      })
+    const hasTried = claim.batchMin !== undefined && jobs.length >= batchMin
+    const isLarge = bytes > jobs.length * AVERAGE_PAYLOAD_BYTES_MAX
+    const lastServed = claim.queues.findLastIndex((queue) => served.has(queue))
+    for (const [index, queue] of claim.queues.entries()) {
+      const finding = this.findingOf(queue)
+      finding.isShort = isShort
+      finding.isUnsuited = !isShort && (isLarge || (hasTried && members < jobs.length / 2))
+      if (index <= lastServed) finding.wasEmpty = !served.has(queue)
+      if (!served.has(queue)) continue
+      if (members > 0) finding.lastBatch = { members, updatedTokens: new Set() }
+      finding.claimsToSkip = hasTried && members === 0 ? CLAIMS_BETWEEN_TRIES : Math.max(0, finding.claimsToSkip - 1)
     }
   }
 }
