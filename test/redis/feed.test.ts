@@ -2,7 +2,6 @@
  * Tests that each job event is relayed from its queue to the feed exactly once, even if the relaying process fails
  * midway.
  */
-
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import type { Ack } from '#dist/src/backends/protocol/index.js'
@@ -13,10 +12,10 @@ import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { claimOf, complete, retryIn } from '../support/protocol.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
-import { QUEUES } from './connection/scripted-servers.ts'
 import { open } from './opening.ts'
 import { job } from './support.ts'
 
+const QUEUES = { listFor: () => null, ready: () => {}, workRemains: () => {}, wakeOthers: () => {}, soon: () => {} }
 /** Disables timers, so that events are relayed only by reads. */
 const timers = { ...systemTimers, set: () => null }
 const OPTIONS = { clock: systemClock, timers, queues: QUEUES, onFinished: () => {} }

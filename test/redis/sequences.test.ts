@@ -45,14 +45,7 @@ async function startProcess(beforeScript: (name: string, keys: string) => unknow
     return run(script, keys, args)
   }
   const [warn, ready, set] = [vi.fn(), vi.fn(), vi.fn((_callback: () => void) => null)]
-  const queues = {
-    listFor: () => null,
-    ready,
-    workRemains: vi.fn(),
-    wakeOthers: vi.fn(),
-    soon: vi.fn(),
-    wakeLocal: () => false,
-  }
+  const queues = { listFor: () => null, ready, workRemains: vi.fn(), wakeOthers: vi.fn(), soon: vi.fn() }
   const options = { clock: systemClock, timers: { ...systemTimers, set }, queues, warn, onFinished: vi.fn() }
   const { handlers } = new RedisStore(new RedisSession(servers, NAMESPACE), options)
   const backend = { call: (type, request) => handlers[type](request as never) } as Backend

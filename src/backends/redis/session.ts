@@ -50,8 +50,6 @@ type ScriptArguments = readonly RedisArgument[] | (() => readonly RedisArgument[
 export class RedisSession {
   readonly scripts: LuaCatalog = loadCatalog()
   readonly dependencyQueues = new DependencyQueues()
-  /** The queues that had no runnable job when this process last enqueued a single job there. */
-  readonly drainedQueues = new Set<string>()
   private readonly keysByQueue = new Map<string, QueueKeys>()
 
   constructor(
@@ -196,8 +194,7 @@ export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string):
   const groups = new Map<string, QueueGroup<T>>()
   let group: QueueGroup<T> | undefined
   let prefix = ''
-  for (let index = 0; index < items.length; index += 1) {
-    const item = items[index] as T
+  for (const [index, item] of items.entries()) {
     const id = idOf(item)
     // Consecutive items are nearly always in the same queue.
     if (group === undefined || !id.startsWith(prefix)) {

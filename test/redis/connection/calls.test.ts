@@ -15,7 +15,7 @@ import { failureOf } from '../../support/failure-of.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { openBackend } from '../model-subject.ts'
 import { open } from '../opening.ts'
-import { QUEUES, ScriptedServers, type Sent } from './scripted-servers.ts'
+import { ScriptedServers, type Sent } from './scripted-servers.ts'
 
 let clock: ServerClock
 let server: RedisServer
@@ -34,6 +34,7 @@ afterAll(async () => {
   await clock.remove()
 })
 
+const QUEUES = { listFor: () => null, ready: () => {}, workRemains: () => {}, wakeOthers: () => {}, soon: () => {} }
 const STORE = { clock: systemClock, timers: systemTimers, queues: QUEUES, onFinished: () => {} }
 const fresh = (): string => `test-${randomBytes(6).toString('hex')}`
 
@@ -127,34 +128,6 @@ describe('a partly applied call', () => {
 })
 
 describe('the order of calls', () => {
-  test('wakes an idle local worker once per job, and before the reply unless jobs were waiting', async () => {
-    const servers = new ScriptedServers()
-    const events: string[] = []
-    let isIdle = true
-    const queues = { ...QUEUES, ready: () => events.push('ready'), wakeLocal: () => isIdle && events.push('woken') > 0 }
-    const store = new RedisStore(new RedisSession(servers, 'ns'), { ...STORE, queues })
-    servers.answer = () => Promise.resolve(0)
-    await store.registry.register('a')
-    const eventsOf = async (reply: string): Promise<readonly string[]> => {
-      servers.answer = async () => {
-        events.push('sent')
-        await Promise.resolve()
-        events.push('replied')
-        return Buffer.from(reply)
-      }
-      await store.handlers['job.enqueue']({ jobs: [inQueue('a', '1')] })
-      return events.splice(0)
-    }
-    const [onlyJob, behindOthers] = ['qw', 'q']
-    expect(await eventsOf(onlyJob)).toEqual(['sent', 'replied', 'ready'])
-    expect(await eventsOf(onlyJob)).toEqual(['sent', 'woken', 'replied'])
-    expect(await eventsOf(behindOthers)).toEqual(['sent', 'woken', 'replied'])
-    expect(await eventsOf(behindOthers)).toEqual(['sent', 'replied'])
-    expect(await eventsOf(onlyJob)).toEqual(['sent', 'replied', 'ready'])
-    isIdle = false
-    expect(await eventsOf(onlyJob)).toEqual(['sent', 'replied', 'ready'])
-  })
-
   test('registers a queue once, before its first job', async () => {
     const { servers, store } = scripted()
     const noted = gate()

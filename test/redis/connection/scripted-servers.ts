@@ -82,13 +82,3 @@ export class ScriptedServers implements RedisServers {
     return Promise.resolve()
   }
 }
-
-/** A `QueueListener` for a store without workers. */
-export const QUEUES = {
-  listFor: () => null,
-  ready: () => {},
-  workRemains: () => {},
-  wakeOthers: () => {},
-  soon: () => {},
-  wakeLocal: () => false,
-}

@@ -72,15 +72,15 @@ export class AckAndClaimCall {
   }
 
   async run(): Promise<Reply<'job.ackAndClaim'>> {
-    const { acks, claims, resend } = this.request
-    for (const { partitions } of claims)
-      for (const queue in partitions) if (!this.session.isTopic(queue)) await this.session.detectTopic(queue)
+    const { claims, resend } = this.request
+    const topics = claims.flatMap(({ partitions }) => Object.keys(partitions ?? {}))
+    for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.detectTopic(queue)
     const [firstClaim] = claims
     const isSingleClaim = firstClaim !== undefined && claims.length === 1 && !resend
     // A claim can share the acks' script call, unless it must first look for a lost reply or filter by job type.
     const claimWithAcks =
       isSingleClaim && !this.listener.mixedQueues.isMixed(firstClaim, firstClaim.queues[0] ?? '') ? firstClaim : null
-    const claimedWithAcks = acks.length === 0 ? null : await this.applyAcks(claimWithAcks)
+    const claimedWithAcks = await this.applyAcks(claimWithAcks)
     const claimResults: ClaimResult[] = []
     try {
       for (const claim of claims) claimResults.push(await this.claim(claim, claimedWithAcks))
@@ -108,10 +108,11 @@ export class AckAndClaimCall {
     const queue = claimWithAcks?.queues[0]
     const groups = groupByQueue(this.request.acks, ({ id }) => id)
     const claimQueueGroup = groups.find((group) => group.queue === queue)
-    const otherGroups = groups.filter((group) => group !== claimQueueGroup)
-    if (otherGroups.length > 0) await Promise.all(otherGroups.map(({ queue, items }) => this.ackQueue(queue, items)))
+    await Promise.all(
+      groups.filter((group) => group !== claimQueueGroup).map(({ queue, items }) => this.ackQueue(queue, items)),
+    )
     if (claimQueueGroup === undefined) return null
-    return await this.ackQueue(claimQueueGroup.queue, claimQueueGroup.items, claimWithAcks)
+    return this.ackQueue(claimQueueGroup.queue, claimQueueGroup.items, claimWithAcks)
   }
 
   private async ackQueue(
@@ -119,7 +120,7 @@ export class AckAndClaimCall {
     items: readonly LocalAck[],
     claim: Claim | null = null,
   ): Promise<QueueResult | null> {
-    const batches = splitIntoCalls(items)
+    const batches = splitRepeatedJobs(items).flatMap((batch) => chunksOf(batch, BATCH.acks, ackBytes))
     const hadDependencies = this.session.dependencyQueues.has(queue)
     let result: QueueResult | null = null
     for (const [index, batch] of batches.entries()) {
@@ -153,11 +154,7 @@ export class AckAndClaimCall {
         ? await this.session.run('job_claim', queue, [...claimArguments(claimArgs), ...types])
         : await this.runAckAndClaim(queue, items, claimArgs),
     )
-    return await this.handleReply(
-      queue,
-      readClaimReply(reply, { queue, workerId, nonce, ordinal }),
-      claim?.claim ?? null,
-    )
+    return this.handleReply(queue, readClaimReply(reply, { queue, workerId, nonce, ordinal }), claim?.claim ?? null)
   }
 
   /** An empty claim that names the partitions which this request claims later, so no other worker is woken for them. */
@@ -324,10 +321,9 @@ function topicLimitArgument(queueClaim: QueueClaim | null): string {
 }
 
 /** A script compares all tokens before it writes, so two acks for the same job need separate calls. */
-function splitIntoCalls(items: readonly LocalAck[]): readonly (readonly LocalAck[])[] {
-  if (items.length === 1) return [items]
-  const hasRepeatedJob = new Set(items.map(({ idInQueue }) => idInQueue)).size < items.length
-  return chunksOf(items, hasRepeatedJob ? 1 : BATCH.acks, ackBytes)
+function splitRepeatedJobs(items: readonly LocalAck[]): readonly (readonly LocalAck[])[] {
+  if (new Set(items.map(({ idInQueue }) => idInQueue)).size === items.length) return items.length === 0 ? [] : [items]
+  return items.map((item) => [item])
 }
 
 const REASONS: Readonly<Record<string, ThrottleReason>> = {

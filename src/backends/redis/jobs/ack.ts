@@ -55,7 +55,7 @@ export class AckSections {
   private readonly updates: RedisArgument[] = []
   private updateCount = 0
   private readonly unretained: RedisArgument[] = []
-  private readonly retained: RetainedGroup[] = []
+  private readonly retained = new Map<string, RetainedGroup>()
   private readonly others: RedisArgument[] = []
   private readonly othersOrder: number[] = []
 
@@ -77,7 +77,7 @@ export class AckSections {
         this.order.push(index)
       } else this.addRetained(item, idInQueue, index)
     }
-    for (const { items } of this.retained) for (const { index } of items) this.order.push(index)
+    for (const { items } of this.retained.values()) for (const { index } of items) this.order.push(index)
     this.order.push(...this.othersOrder)
     for (const { item, index } of acks)
       if (item.kind === 'complete' && item.effects !== undefined)
@@ -86,34 +86,34 @@ export class AckSections {
 
   private addRetained(ack: Completion, idInQueue: string, index: number): void {
     const { retentionMs, outputRetentionMs } = ack
-    let group = this.retained.find(
-      (each) => each.retentionMs === retentionMs && each.outputRetentionMs === outputRetentionMs,
-    )
+    const key = `${retentionMs} ${outputRetentionMs}`
+    let group = this.retained.get(key)
     if (group === undefined) {
       group = { retentionMs, outputRetentionMs, items: [] }
-      this.retained.push(group)
+      this.retained.set(key, group)
     }
     group.items.push({ ack, idInQueue, index })
   }
 
   /** The size of each section: updates, unretained completions, groups of retained completions, other acks. */
   get counts(): readonly [number, number, number, number] {
-    return [this.updateCount, this.unretained.length / 2, this.retained.length, this.othersOrder.length]
+    return [this.updateCount, this.unretained.length / 2, this.retained.size, this.othersOrder.length]
   }
 
   get arguments(): readonly RedisArgument[] {
-    if (this.retained.length === 0 && this.others.length === 0 && this.updateCount === 0) return this.unretained
-    const args = this.updates.concat(this.unretained)
-    for (const { retentionMs, outputRetentionMs, items } of this.retained) {
-      args.push(retentionMs ?? '', outputRetentionMs ?? '', items.length)
-      const sendsOutputs = outputRetentionMs !== 0 || this.hasDependencies
-      for (const { ack, idInQueue } of items) {
-        const output = sendsOutputs && ack.output !== null ? valueArgument(ack.output, '=') : ''
-        args.push(idInQueue, ack.token, ack.durationMs, output)
-      }
-    }
-    args.push(...this.others)
-    return args
+    if (this.retained.size === 0 && this.others.length === 0 && this.updateCount === 0) return this.unretained
+    const retained = [...this.retained.values()].flatMap(({ retentionMs, outputRetentionMs, items }) => [
+      retentionMs ?? '',
+      outputRetentionMs ?? '',
+      items.length,
+      ...items.flatMap(({ ack: { token, durationMs, output }, idInQueue }) => [
+        idInQueue,
+        token,
+        durationMs,
+        output === null || (outputRetentionMs === 0 && !this.hasDependencies) ? '' : valueArgument(output, '='),
+      ]),
+    ])
+    return [...this.updates, ...this.unretained, ...retained, ...this.others]
   }
 }
 
@@ -135,7 +135,7 @@ export function claimArguments({ limit, workerId, nonce, leaseMs, ordinal }: Cla
 }
 
 export function ackAndClaimArguments(claim: ClaimArguments, acks: AckSections): readonly RedisArgument[] {
-  return claimArguments(claim).concat(acks.counts, acks.arguments, acks.effects)
+  return [...claimArguments(claim), ...acks.counts, ...acks.arguments, ...acks.effects]
 }
 
 /** Applies acks that come from the backend and not from a worker, and ignores their results. */

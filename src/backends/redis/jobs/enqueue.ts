@@ -57,19 +57,11 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(queue)) return enqueueMany(context, { jobs: [job] })
   const registering = context.registry.register(queue)
   if (registering !== null) await registering
-  const { session, queues } = context
-  const wakeKey = queues.listFor(queue)
-  const adding = session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], wakeKey)
-  // Redis runs the commands of a connection in order, so an idle local worker can claim without waiting for the reply.
-  // If jobs wait although a worker is idle, the queue is paused or limited, and such a claim would find nothing.
-  const hasWoken = wakeKey === null && session.drainedQueues.has(queue) && queues.wakeLocal(queue)
-  const reply = textOf(await adding)
-  const wasDrained = reply.includes(EnqueueFlag.WAKE_WORKER)
-  if (wasDrained) session.drainedQueues.add(queue)
-  else session.drainedQueues.delete(queue)
+  const wakeKey = context.queues.listFor(queue)
+  const reply = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], wakeKey))
   // A job that was not queued already exists or needs the general script.
   if (!reply.startsWith(EnqueueCode.QUEUED)) return enqueueMany(context, { jobs: [job] })
-  if (wakeKey === null && wasDrained && !hasWoken) queues.ready(queue)
+  if (wakeKey === null && reply.includes(EnqueueFlag.WAKE_WORKER)) context.queues.ready(queue)
   if (reply.includes(EnqueueFlag.FIRST_JOB)) await context.registry.onFirstJob(queue)
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }

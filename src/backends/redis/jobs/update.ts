@@ -8,16 +8,7 @@ import type { JobId, JobState, Payload } from '../../../core/job.ts'
 import { AckCode } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { Encoding } from '../../../lua/key-map/records.ts'
-import type {
-  AckResult,
-  Checkpoint,
-  JobUpdate,
-  LeaseRef,
-  LogQuery,
-  Reply,
-  Request,
-  StoredLogLine,
-} from '../../protocol/index.ts'
+import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import {
@@ -30,7 +21,7 @@ import {
   storedValue,
   textOf,
 } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, mapInBatches, type QueueGroup, type RedisSession } from '../session.ts'
+import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 import { readFields, readOutputs } from './read.ts'
 
 export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
@@ -71,8 +62,8 @@ export function updateArguments(
     progress === null ? '' : valueArgument(progress),
     maxLogLines,
     countsArgument(lines.length, steps.length, emitted.length),
+    ...lines.map(({ number, text }) => `${epoch} ${number} ${text}`),
   ]
-  for (const { number, text } of lines) args.push(`${epoch} ${number} ${text}`)
   for (const step of steps) args.push(...stepArguments(step))
   for (const { end, data } of emitted) args.push(valueArgument(data, `${end} `))
   return args
@@ -102,19 +93,18 @@ export async function applyUpdates(
   { updates }: Request<'job.update'>,
 ): Promise<Reply<'job.update'>> {
   const ackResults: AckResult[] = updates.map(() => 'gone')
-  const write = async (queue: string, chunk: Readonly<QueueGroup<LeaseRef & JobUpdate>['items']>): Promise<void> => {
-    const args: RedisArgument[] = [chunk.length]
-    for (const { item, idInQueue } of chunk) args.push(...updateArguments(item, { idInQueue, token: item.token }))
-    const letters = textOf(await session.runOnJobs('job_update', queue, args, hasGoneFlag))
-    chunk.forEach(({ index }, position) => {
-      ackResults[index] = decodeLetter(ACK_RESULTS, letters[position])
-    })
-  }
-  // Every step and progress report takes this path, and flatMap is slow.
-  const calls: Promise<void>[] = []
-  for (const { queue, items } of groupByQueue(updates, ({ id }) => id))
-    for (const chunk of chunksOf(items, BATCH.updates, ({ item }) => updateBytes(item))) calls.push(write(queue, chunk))
-  await (calls.length === 1 ? calls[0] : Promise.all(calls))
+  const calls = groupByQueue(updates, ({ id }) => id).flatMap(({ queue, items }) =>
+    chunksOf(items, BATCH.updates, ({ item }) => updateBytes(item)).map(async (chunk) => {
+      // Every step takes this path, and flatMap is slow.
+      const args: RedisArgument[] = [chunk.length]
+      for (const { item, idInQueue } of chunk) args.push(...updateArguments(item, { idInQueue, token: item.token }))
+      const letters = textOf(await session.runOnJobs('job_update', queue, args, hasGoneFlag))
+      chunk.forEach(({ index }, position) => {
+        ackResults[index] = decodeLetter(ACK_RESULTS, letters[position])
+      })
+    }),
+  )
+  await Promise.all(calls)
   return { ackResults }
 }
 

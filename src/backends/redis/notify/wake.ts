@@ -122,7 +122,8 @@ export class Wake implements QueueListener {
     return [...this.subscribers].filter(({ isIdle, queues }) => isIdle && queues.has(queue))
   }
 
-  wakeLocal(queue: string): boolean {
+  /** Wakes an idle worker in this process, which needs no token. */
+  private wakeLocal(queue: string): boolean {
     const idle = this.idleIn(queue)
     const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
     for (const { listener } of woken) listener(queue)
@@ -144,7 +145,7 @@ export class Wake implements QueueListener {
     return {
       want: (isIdle) => {
         subscriber.isIdle = isIdle
-        if (isIdle && !this.popSubscribers?.includes(subscriber)) this.wait()
+        if (isIdle) this.wait()
       },
       get isReliable() {
         return servers.isWaiting
@@ -250,8 +251,6 @@ export interface QueueListener {
    * A call that may make a job ready was sent. An idle local worker can pipeline a claim without waiting for the reply.
    */
   soon(queue: string): void
-  /** Wakes an idle worker in this process, which needs no token. Returns false if there is none. */
-  wakeLocal(queue: string): boolean
   /** Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. */
   workRemains(queue: string, isClaimed: boolean): void
   /** The worker that was woken cannot run the job, but other workers may be able to. */
