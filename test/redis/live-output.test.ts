@@ -182,7 +182,7 @@ it('ends a page at one megabyte, and returns a page for each job', async () => {
 it('appends to and reads from long output with few commands', async () => {
   const job = await claimed()
   await write(job, chunks(4_096, 10))
-  expect(await countCalls('hget', () => write(job, [chunk(40_961)]))).toBe(1)
+  expect(await countCalls('hget', () => write(job, [chunk(40_961)]))).toBe(2)
   expect(await countCalls('hget', () => read(job.id, 40_960))).toBe(3)
   expect(await countCalls('hget', () => read(job.id, 20_005))).toBeLessThanOrEqual(2 + 13 + 500)
 })

@@ -19,8 +19,6 @@ end
 
 -- Sends `command key list...`, and nothing for an empty list.
 local function batch_write(command, key, list)
-  if #list == 0 then return end
-  if #list <= BATCH_CHUNK then return redis.call(command, key, unpack(list)) end
   for chunk_start = 1, #list, BATCH_CHUNK do
     redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + BATCH_CHUNK - 1, #list)))
   end

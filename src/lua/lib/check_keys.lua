@@ -6,27 +6,22 @@
 -- group of jobs that run one at a time, in order.
 --@include lib/check_claim_keys lib/permissions deduplication/free_keys
 
--- The keys that exist most often come first, because the check stops after the last key that exists.
 local OPTIONAL_HASHES = {
-  Key.outputs, Key.logs, Key.progress, Key.failures, Key.history, Key.retry_settings, Key.steps, Key.dedupe,
-  Key.idempotency_owners, Key.idempotency_keys, Key.concurrency_keys,
+  Key.idempotency_owners, Key.idempotency_keys, Key.dedupe, Key.failures, Key.retry_settings, Key.history, Key.outputs,
+  Key.progress, Key.logs, Key.concurrency_keys, Key.steps,
 }
 local OPTIONAL_SETS =
-  { Key.completed, Key.job_expiry, Key.dlq, Key.output_expiry, Key.step_index, Key.cancelled, Key.parked }
+  { Key.completed, Key.cancelled, Key.dlq, Key.job_expiry, Key.output_expiry, Key.parked, Key.step_index }
 -- Whether any job has checkpoints, signals or live output.
 local has_steps = false
 
 -- `command` reads the size of a key, and fails for a key of another type. Sets `dedupe_state.has_keys` and `has_steps`.
 local function check_optional_keys(command, keys)
-  local unchecked_count = redis.call('EXISTS', unpack(keys))
-  for index = 1, #keys do
-    if unchecked_count == 0 then return end
-    local key = keys[index]
-    if redis.call(command, key) > 0 then
-      unchecked_count = unchecked_count - 1
-      if key == Key.dedupe then dedupe_state.has_keys = true end
-      if key == Key.steps then has_steps = true end
-    end
+  if redis.call('EXISTS', unpack(keys)) == 0 then return end
+  for _, key in ipairs(keys) do
+    local exists = redis.call(command, key) > 0
+    if exists and key == Key.dedupe then dedupe_state.has_keys = true end
+    if exists and key == Key.steps then has_steps = true end
   end
 end
 

@@ -3,7 +3,7 @@
 --
 -- Data can exist without its job, for example after an earlier release deleted the job. `Key.step_index` therefore
 -- lists all data by the time at which `sweep` next checks that its job still exists.
---@include lib/batch
+--@include lib/now lib/batch
 
 -- Redis creates a script's functions again on every call. Building the store on first use saves that work for jobs
 -- without steps.
@@ -11,7 +11,6 @@ local step_store = nil
 
 local function get_step_store()
   if step_store then return step_store end
---@include lib/now
   step_store = {
     next_sweep_at = Format.integer(now + 24 * 3600 * 1000), -- in a day
     -- About how many more fields this call may delete. 200 jobs can have two million, which would block Redis.

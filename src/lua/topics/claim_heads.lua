@@ -5,7 +5,6 @@
 -- `completed_leases` (ack.lua) lists the jobs that this call has completed, whose leases are removed after the claim.
 -- `partitions_with_new_head` (partition_queue.lua) has the partitions whose head this call has made claimable.
 --@include lib/check_claim_keys jobs/claim/lease_jobs limits/read_limits limits/type_label limits/parked_member
---@include jobs/ack/finish
 
 -- Fails if the limits are corrupt. Reading them checks them, and writes nothing.
 local check_limits = read_limits

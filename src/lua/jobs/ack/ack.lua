@@ -1,7 +1,7 @@
 -- An ack reports how an attempt ended. It is applied only if its fencing token, which the claim issued, still holds the
 -- job's lease. This file has what all kinds of ack share: the reason why one was not applied. It
 -- also applies the simplest kind, a completion that deletes its job.
---@include lib/batch jobs/lease/lease_token lib/job_record jobs/ack/delete_records
+--@include lib/batch jobs/lease/lease_token jobs/ack/finish
 
 -- The ids of the completed jobs. job_ack_and_claim.lua removes their leases after its claim.
 local completed_leases = {}

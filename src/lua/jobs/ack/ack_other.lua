@@ -1,6 +1,6 @@
 -- Decodes and applies every ack other than a completion. Such an ack ends a job's attempt, and either puts the job back
 -- into its queue (retry, release, requeue, wait) or finishes it (dead, cancel).
---@include jobs/ack/ack jobs/ack/finish jobs/waiting/add_waiting
+--@include jobs/ack/ack jobs/waiting/add_waiting
 
 -- Decodes the ack after position `offset`, as encoded by backends/redis/jobs/ack.ts. Returns nil if it is invalid.
 local function read_other_ack(offset)

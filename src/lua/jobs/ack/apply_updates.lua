@@ -9,17 +9,14 @@ local function read_update(offset)
   local id, token, progress, max_lines, counts = unpack(ARGV, offset + 1, offset + ArgCount.UPDATE_HEADER)
   -- The counts are `<lines>[+<checkpoints or empty>[+<chunks>]]`.
   local lines, checkpoints, chunks = string.match(counts or '', '^(%d+)%+?(%d*)%+?(%d*)$')
-  max_lines = tonumber(max_lines)
-  if not (lines and max_lines) then error({ err = 'HOLDFAST_ARGUMENTS invalid job update' }) end
-  local line_count = tonumber(lines)
-  local checkpoint_count = checkpoints == '' and 0 or tonumber(checkpoints)
-  local chunk_count = chunks == '' and 0 or tonumber(chunks)
+  if not lines or not tonumber(max_lines) then error({ err = 'HOLDFAST_ARGUMENTS invalid job update' }) end
+  local line_count, checkpoint_count, chunk_count = tonumber(lines), tonumber(checkpoints) or 0, tonumber(chunks) or 0
   local first_line = offset + ArgCount.UPDATE_HEADER + 1
   local first_checkpoint = first_line + line_count
   local first_chunk = first_checkpoint + checkpoint_count * ArgCount.CHECKPOINT
   local last_arg = first_chunk + chunk_count - 1
 
-  if checkpoint_count > 0 then check_checkpoints(ARGV, first_checkpoint, checkpoint_count) end
+  check_checkpoints(ARGV, first_checkpoint, checkpoint_count)
   for index = first_chunk, last_arg do
     local last_number = string.match(ARGV[index] or '', '^(%d+) ') -- a chunk is `<number of its last value> <data>`
     if not last_number or #last_number > Counter.SAFE_INTEGER_DIGITS then
@@ -30,9 +27,7 @@ local function read_update(offset)
     id = id,
     token = token,
     progress = progress, -- empty if unchanged
-    first_line = first_line,
-    line_count = line_count,
-    max_lines = max_lines,
+    lines = line_count > 0 and { first = first_line, count = line_count, retained_max = tonumber(max_lines) },
     checkpoints = checkpoint_count > 0 and { first = first_checkpoint, count = checkpoint_count },
     chunks = chunk_count > 0 and { first = first_chunk, count = chunk_count },
   }
@@ -49,25 +44,25 @@ local function read_updates(offset, count)
   return updates, offset, writes_steps
 end
 
--- Returns `log` with the update's lines, and without the oldest lines over the limit. A line is identified by its
--- epoch, which is different for each lease of the job, and its number. The log starts with a header,
--- `<epoch> <number> <line count>`, which identifies its last line, so that resent lines are skipped.
-local function append_log(log, update)
-  local first_line, last_line = update.first_line, update.first_line + update.line_count - 1
+-- Appends lines to a job's log, and drops the oldest lines over the limit. A line is identified by its epoch, which is
+-- different for each lease of the job, and its number. The log starts with a header, `<epoch> <number> <line count>`,
+-- which identifies its last line, so that resent lines are skipped.
+local function append_log(id, lines)
+  local log = redis.call('HGET', Key.logs, id) or ''
   local stored_epoch, stored_number, stored_count, body_start = Log.header_and_body_start(log)
   local new_lines, last_line_id = {}, nil
-  for index = first_line, last_line do
+  for index = lines.first, lines.first + lines.count - 1 do
     local epoch, number = Log.line_id(ARGV[index])
     if epoch and (epoch ~= stored_epoch or tonumber(number) > tonumber(stored_number)) then
       new_lines[#new_lines + 1] = ARGV[index]
       last_line_id = epoch .. ' ' .. number
     end
   end
-  if not last_line_id then return log end
+  if not last_line_id then return end
 
   -- Keep the last of the new lines, and fill any remaining room with the last of the old lines.
-  local kept_new_count = math.min(#new_lines, update.max_lines)
-  local kept_old_count = math.min(stored_count or 0, update.max_lines - kept_new_count)
+  local kept_new_count = math.min(#new_lines, lines.retained_max)
+  local kept_old_count = math.min(stored_count or 0, lines.retained_max - kept_new_count)
   local old_text, new_text = '', ''
   if kept_old_count > 0 then
     for _ = 1, stored_count - kept_old_count do
@@ -76,43 +71,23 @@ local function append_log(log, update)
     old_text = string.sub(log, body_start)
   end
   if kept_new_count > 0 then new_text = table.concat(new_lines, '\n', #new_lines - kept_new_count + 1) .. '\n' end
-  return string.format('%s %d\n', last_line_id, kept_old_count + kept_new_count) .. old_text .. new_text
-end
-
--- Appends the lines of all `updates` with one read and one write. `ids` has the job of each update.
-local function write_logs(ids, updates)
-  local stored_logs, changed_logs, log_fields = batch_read('HMGET', Key.logs, ids), {}, {}
-  for index = 1, #ids do
-    local id = ids[index]
-    local old_log = changed_logs[id] or stored_logs[index] or '' -- a call may update a job twice
-    local log = append_log(old_log, updates[index])
-    if log ~= old_log then
-      changed_logs[id] = log
-      add_pair(log_fields, id, log)
-    end
-  end
-  batch_write('HSET', Key.logs, log_fields)
+  redis.call(
+    'HSET', Key.logs, id, last_line_id .. ' ' .. (kept_old_count + kept_new_count) .. '\n' .. old_text .. new_text
+  )
 end
 
 -- Applies each update whose token holds the lease. Returns an `AckCode` per update.
 local function apply_updates(updates)
-  local ids, codes, progress_fields, log_ids, log_updates = {}, {}, {}, {}, {}
-  for index = 1, #updates do
-    ids[index] = updates[index].id
-  end
-  local run_records = batch_read('HMGET', Key.runs, ids)
-  for index = 1, #updates do
-    local update, run_record = updates[index], run_records[index]
+  local codes, progress_fields = {}, {}
+  for index, update in ipairs(updates) do
     local id, checkpoints, chunks = update.id, update.checkpoints, update.chunks
+    local run_record = redis.call('HGET', Key.runs, id)
     if run_record and holds_lease(run_record, update.token) then
       codes[index] = AckCode.APPLIED
       if checkpoints then get_step_store().record(id, ARGV, checkpoints.first, checkpoints.count) end
       if chunks then get_step_store().append_output(id, run_record, ARGV, chunks.first, chunks.count) end
       if update.progress ~= '' then add_pair(progress_fields, id, update.progress) end
-      if update.line_count > 0 then
-        log_ids[#log_ids + 1] = id
-        log_updates[#log_ids] = update
-      end
+      if update.lines then append_log(id, update.lines) end
     else
       local job_exists = run_record or redis.call('HEXISTS', Key.definitions, id) == 1
       codes[index] = job_exists and AckCode.LEASE_LOST or AckCode.GONE
@@ -120,7 +95,6 @@ local function apply_updates(updates)
   end
   -- `step_store` buffers the checkpoints. It is nil unless `get_step_store` was called.
   if step_store then step_store.save() end
-  write_logs(log_ids, log_updates)
   batch_write('HSET', Key.progress, progress_fields)
   return table.concat(codes)
 end

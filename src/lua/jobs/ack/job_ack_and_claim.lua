@@ -25,7 +25,8 @@
 --!   signals    the unread signals of the completed jobs, if any (unread_signals.lua)
 --! topic_fast_path: topics/ack_fast_path
 --! flags: allow-oom
---@include lib/now lib/batch jobs/ack/ack_retained lib/check_keys
+--@include lib/now lib/batch jobs/ack/apply_updates jobs/ack/ack_retained jobs/ack/ack_other lib/check_keys
+--@include steps/unread_signals
 -- Both files define `claim_and_reply`. The loader builds one variant of this script per kind of queue.
 --@if topic
 --@include topics/claim_heads
@@ -45,23 +46,31 @@ local function locate_sections(updates_end)
   return { unretained = updates_end, retained_groups = group_offsets, others = offset, effects = effects_offset }
 end
 
--- 1. Decode the arguments. `args_read` is the number of named arguments in the header above. Redis creates a script's
--- functions again on every call, so the code for a section is included only if the call has that section.
-local updates, updates_end, store_updates = nil, args_read, nil
-if update_count ~= '0' then
---@include jobs/ack/apply_updates
-  updates, updates_end = read_updates(args_read, tonumber(update_count))
-  store_updates = apply_updates
+-- Returns a function that applies the effects. The include is in here so that calls without effects do not run it.
+local function load_effects(offset)
+--@include entities/completion_effects
+  return prepare_effects(offset + 1)
 end
+
+-- Returns a list with an `AckCode` per ack. The completed jobs are also added to `completed_leases` (ack.lua).
+local function apply_acks(offsets, other_acks)
+  local codes = unretained_count ~= '0' and ack_unretained(offsets.unretained, tonumber(unretained_count)) or {}
+  for _, offset in ipairs(offsets.retained_groups) do
+    ack_retained(offset, codes)
+  end
+  for _, ack in ipairs(other_acks) do
+    codes[#codes + 1] = ack_other(ack)
+  end
+  return codes
+end
+
+-- 1. Decode the arguments. `args_read` is the number of named arguments in the header above.
+local updates, updates_end = read_updates(args_read, tonumber(update_count))
 local offsets = locate_sections(updates_end)
 if #ARGV < offsets.effects or (#ARGV - offsets.effects) % ArgCount.EFFECT ~= 0 then
   return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim')
 end
-local other_acks, apply_other_ack = {}, nil
-if other_count ~= '0' then
---@include jobs/ack/ack_other
-  other_acks, apply_other_ack = read_other_acks(offsets.others, offsets.effects), ack_other
-end
+local other_acks = read_other_acks(offsets.others, offsets.effects)
 
 -- 2. Check the queue. This sets the hints `has_ready`, `has_secondary_sets` and `has_steps` (check_keys.lua), which are
 -- false if those keys are empty, so that later steps can skip them.
@@ -75,34 +84,19 @@ if unretained_count ~= '0' and redis.call('EXISTS', Key.parents, Key.blocked_chi
   return redis.error_reply(ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies')
 end
 --@end
-local apply_effects = nil
-if #ARGV > offsets.effects then
---@include entities/completion_effects
-  apply_effects = prepare_effects(offsets.effects + 1)
-end
+local apply_effects = #ARGV > offsets.effects and load_effects(offsets.effects)
 if meta.limits_text then check_limits(meta.limits_text) end
 -- Each permission check takes time, so completions in a plain FIFO queue check only the commands that they need.
 local is_plain_fifo = not (has_secondary_sets or has_ready or meta.placeholder_count > 0 or meta.limits_text)
 check_permissions(Key.meta, is_plain_fifo and #other_acks == 0 and { 'ZADD', 'LTRIM', 'HSET', 'ZREM' } or MOVE_COMMANDS)
 
 -- 3. Ack. Unread signals are collected after the updates, which consume signals, and before the acks delete them.
-if updates then store_updates(updates) end
-local unread_signals = nil
-if has_steps then
---@include steps/unread_signals
-  unread_signals = find_unread_signals(offsets, unretained_count)
-end
+if #updates > 0 then apply_updates(updates) end
+local unread_signals = has_steps and find_unread_signals(offsets, unretained_count)
 -- With sequences (jobs that run one at a time per key), nearly every call unblocks a job. That needs no wake-up if
 -- other jobs are ready, because those have woken the workers already.
 local are_workers_awake = meta.has_sequences and has_ready
--- Each ack adds an `AckCode`. The completed jobs are also added to `completed_leases` (ack.lua).
-local ack_codes = unretained_count ~= '0' and ack_unretained(offsets.unretained, tonumber(unretained_count)) or {}
-for index = 1, #offsets.retained_groups do
-  ack_retained(offsets.retained_groups[index], ack_codes)
-end
-for index = 1, #other_acks do
-  ack_codes[#ack_codes + 1] = apply_other_ack(other_acks[index])
-end
+local ack_codes = apply_acks(offsets, other_acks)
 local needs_wake_up = dedupe_state.has_released and not are_workers_awake -- a job was unblocked (free_keys.lua)
 if apply_effects then apply_effects(ack_codes) end
 

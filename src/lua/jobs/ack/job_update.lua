@@ -6,18 +6,18 @@
 --! more args: the updates (see apply_updates.lua)
 --! returns: an `AckCode` per update
 --! flags: allow-oom
---@include jobs/ack/apply_updates
+--@include jobs/ack/apply_updates lib/permissions
 
 local updates, updates_end, writes_steps = read_updates(args_read, tonumber(update_count))
 if #ARGV ~= updates_end then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
--- Redis does not roll back a script that fails, so check the keys before the first write. `Key.runs` is read first.
+-- Redis does not roll back a script that fails, so check the keys before the first write.
 AssertType.hash(Key.definitions)
+AssertType.hash(Key.runs)
 AssertType.hash(Key.progress)
 AssertType.hash(Key.logs)
 if writes_steps then
   AssertType.hash(Key.steps)
   AssertType.sorted_set(Key.step_index)
---@include lib/permissions
   check_permissions(Key.definitions, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
 end
 return apply_updates(updates)
