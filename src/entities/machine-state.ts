@@ -65,6 +65,8 @@ export interface Declaration {
   readonly subject: string
   /** A short hash of the logic of an `invoke`, if that logic is inline. */
   readonly fingerprint?: string
+  /** The id of the first state that an `after` can lead to. */
+  readonly target?: string
   /** Set on an `invoke` whose actor was stopped by an action. */
   readonly isStopped?: true
 }

@@ -18,7 +18,7 @@ import { mismatchError } from '../entities/state.ts'
 import type { MachineDefinition } from './definition.ts'
 import { invokesOf } from './fingerprint.ts'
 import { activeNodesOf } from './internals.ts'
-import { type Comparison, isOtherInlineLogic, pair } from './pairing.ts'
+import { type Comparison, isDoubtfulRename, isOtherInlineLogic, pair } from './pairing.ts'
 import { actorsOf, aftersOf, findLogic, isGeneratedName, isMachine, resolveValue, statesOf } from './structure.ts'
 import { numberedName } from './timers.ts'
 
@@ -33,6 +33,8 @@ export interface FittedState {
   readonly additions: readonly Addition[]
   /** The pending timers and running invocations that the machine no longer declares. */
   readonly removals: readonly Declaration[]
+  /** Each stored `after` that a different one in a new state continues, with that successor. */
+  readonly doubtfulRenames: readonly (readonly [Declaration, Declaration])[]
   /** The numbers of the machines that have a newly active state with an `always` transition. */
   readonly movedActors: readonly number[]
 }
@@ -159,6 +161,7 @@ class Fitting {
   #lastNumber: number
   readonly #additions: Addition[] = []
   readonly #removals: Declaration[] = []
+  readonly #doubtfulRenames: [Declaration, Declaration][] = []
   readonly #movedActors: number[] = []
 
   constructor(
@@ -173,7 +176,13 @@ class Fitting {
     const snapshot = this.#fitMachine(this.definition.machine, root, ROOT_ACTOR)
     const timers = this.#timers.toSorted((left, right) => left.dueAt - right.dueAt)
     const state = { ...this.stored, snapshot, timers, lastNumber: this.#lastNumber }
-    return { state, additions: this.#additions, removals: this.#removals, movedActors: this.#movedActors }
+    return {
+      state,
+      additions: this.#additions,
+      removals: this.#removals,
+      doubtfulRenames: this.#doubtfulRenames,
+      movedActors: this.#movedActors,
+    }
   }
 
   #fitMachine(machine: AnyStateMachine, snapshot: StoredSnapshot, actor: number): StoredSnapshot {
@@ -224,6 +233,7 @@ class Fitting {
       (before.state === after.state || !Number.isNaN(delayChange(before, after)))
     const { successors, added } = pair(comparison, stored, activeNodes.flatMap(aftersOf), { canChange })
     this.#additions.push(...added.map((each): Addition => ({ ...each, kind: 'after', actor })))
+    for (const each of successors) if (isDoubtfulRename(comparison, ...each)) this.#doubtfulRenames.push(each)
     this.#timers = this.#timers.flatMap((timer) => {
       const declaration = timer.source === actor ? stored.find(({ id }) => id === timer.id) : undefined
       if (declaration === undefined) return timer

@@ -46,6 +46,19 @@ const hasSimilarPath: Rule = (stored, current) => {
 const isWithin = (node: AnyStateNode | undefined, id: string): boolean =>
   node !== undefined && (node.id === id || isWithin(node.parent, id))
 
+/** A new state that replaces a removed one looks like a rename, unless its `after` has another delay or target. */
+export function isDoubtfulRename(
+  { allNodes, stateHashes }: Comparison,
+  stored: Declaration,
+  current: Declaration,
+): boolean {
+  if (allNodes.has(stored.state)) return false
+  const [before, after] = [stored.target, current.target]
+  const isTargetRenamed =
+    before !== undefined && after !== undefined && !allNodes.has(before) && !includesState(stateHashes, after)
+  return stored.subject !== current.subject || (before !== after && !isTargetRenamed)
+}
+
 /** A pair must satisfy all rules of one row. Earlier rows take precedence. */
 function rulesOf(
   { storedStates, stateHashes, allNodes, activeNodes }: Comparison,

@@ -75,12 +75,13 @@ export class MachineRunner {
   }
 
   /** Throws ENTITY_MISMATCH. */
-  resume({ state, additions, movedActors, removals }: FittedState): void {
+  resume({ state, additions, movedActors, removals, doubtfulRenames }: FittedState): void {
     const { tree, timers } = this
     this.#stored = state
     this.#journal = new Journal(this.delivery.now, state)
     tree.restore(state)
     if (state.version === this.definition.version) for (const removal of removals) this.#warnOfRemoval(removal)
+    for (const [stored, current] of doubtfulRenames) this.#warnOfInheritedTimer(stored, current)
     // A deployment may have removed the actor that set a timer.
     timers.pending = state.timers.filter(({ source }) => tree.find(source)?.getSnapshot().status === 'active')
     // A starting child reports its snapshot to its parent, which has already seen it.
@@ -161,6 +162,13 @@ export class MachineRunner {
     this.context.log.warn(
       { code: 'MACHINE_CHANGED', key: this.delivery.key },
       `cancelled '${id}', because the state '${state}' does not have it on this worker. If this worker is outdated, send the instance any event after the deployment. Raise the version when you change a machine`,
+    )
+  }
+
+  #warnOfInheritedTimer(stored: Declaration, current: Declaration): void {
+    this.context.log.warn(
+      { code: 'MACHINE_TIMER_INHERITED', key: this.delivery.key },
+      `the new state '${current.state}' continues a timer of '${stored.state}' as if it was renamed, although the delay or target differs. To start a fresh timer, keep '${stored.state}' as an empty state and raise the version`,
     )
   }
 

@@ -114,11 +114,10 @@ export function requireDurableActors(root: AnyStateMachine): void {
 
 /** Several guarded transitions can share one delay, and then share its timer. */
 export const aftersOf = memoize((node: AnyStateNode): readonly Declaration[] =>
-  [...new Map(node.after.map(({ eventType, delay }) => [eventType, String(delay)]))].map(([id, subject]) => ({
-    id,
-    state: node.id,
-    subject,
-  })),
+  [...new Map(node.after.map(({ eventType, delay }) => [eventType, String(delay)]))].map(([id, subject]) => {
+    const [target] = node.after.flatMap((each) => (each.eventType === id && each.target) || [])
+    return { id, state: node.id, subject, ...(target && { target: target.id }) }
+  }),
 )
 
 /** True if any state lists the event type, or a wildcard that matches it. */

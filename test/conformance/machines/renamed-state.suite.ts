@@ -69,6 +69,29 @@ export function renamedStateSuite({ harness }: SuiteContext): void {
     expect((await hf.stats()).counts).toMatchObject({ dlq: 0, scheduled: 0, waiting: 0 })
   })
 
+  it.each([
+    ['another delay', 2 * HOUR, 'expired', ['expired'], 1],
+    ['another target', HOUR, 'approved', ['expired', 'approved'], 1],
+    ['the same timer', HOUR, 'expired', ['expired'], 0],
+    ['a renamed target', HOUR, 'late', ['late'], 0],
+    ['the old state kept', 2 * HOUR, 'expired', ['expired', 'paying'], 0],
+  ])('warns if a new state inherits a different timer (%s)', async (_, delay, target, others, count) => {
+    const { logger, withCode } = captureWarnings()
+    const hf = await harness().connect({ logger })
+    const deploy = async (initial: string, after: Record<number, string>, keys: string[], options: MachineOptions) => {
+      const states = { [initial]: { after, on: { PING: {} } }, ...Object.fromEntries(keys.map((key) => [key, {}])) }
+      const order = defineMachine<AnyStateMachine>('order', createMachine({ initial, states }), options)
+      const actor = durableActor(hf, order, 'one')
+      if (initial === 'paying') await actor.start(undefined)
+      await actor.send({ type: 'PING' })
+      await hf.runUntilEmpty({ handlers: [handleMachine(order)] })
+      expect((await actor.getSnapshot())?.value).toBe(initial)
+    }
+    await deploy('paying', { [HOUR]: 'expired' }, ['expired'], {})
+    await deploy('charging', { [delay]: target }, others, { version: 2, migrate })
+    expect(withCode('MACHINE_TIMER_INHERITED')).toHaveLength(count)
+  })
+
   it('warns only of an ignored event that no state of the deployed machine handles', async () => {
     const { logger, withCode } = captureWarnings()
     const hf = await harness().connect({ logger })
