@@ -2,7 +2,7 @@
 import { AsyncResource } from 'node:async_hooks'
 import { isHoldfastError } from '../core/errors.ts'
 import type { StepInfo } from '../definitions/step.ts'
-import { type ModelCheckpoint, NEW_PROMPT } from '../steps/model-steps.ts'
+import { CAUGHT_ERROR, type ModelCheckpoint, NEW_PROMPT } from '../steps/model-steps.ts'
 import type { AgentRun, CallScope } from './agent-run.ts'
 import { asError, toModelError } from './errors.ts'
 import { type FailedCall, restoreError, type StoredError, toStoredError } from './failed-calls.ts'
@@ -92,11 +92,8 @@ export class ModelCall {
       // A timeout may have ended the SDK's backoff. A later run has no backoff, and would otherwise try again.
       const { abortSignal } = this.#options
       if (error.isRetryable && abortSignal?.aborted) errors.push(toStoredError(asError(abortSignal.reason)))
-      await run.ctx.step(call.step, () => ({
-        digest: this.#digestOf(call),
-        errors,
-        ...this.#recordOtherCalls(call.step),
-      }))
+      const checkpoint = () => ({ digest: this.#digestOf(call), errors, ...this.#recordOtherCalls(call.step) })
+      await run.ctx.step(call.step, checkpoint, CAUGHT_ERROR)
     }
     // The handler's next call may come from inside a step, and steps cannot be nested.
     run.unstoredFailures.set(call.step, AsyncResource.bind(store))

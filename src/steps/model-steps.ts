@@ -15,6 +15,11 @@ export const NEW_PROMPT = { '~newPrompt': true } as StepOptions
 
 export const isNewPrompt = (options: unknown): boolean => Object(options)['~newPrompt'] === true
 
+/** The options of the step that stores a caught error. Later calls wait for it, because they depend on that error. */
+export const CAUGHT_ERROR = { '~caughtError': true } as StepOptions
+
+export const isCaughtError = (options: unknown): boolean => Object(options)['~caughtError'] === true
+
 /** The part of a model's checkpoint that the worker reads. */
 export interface ModelCheckpoint {
   /** Other calls that the same run had started. They may have failed, but they are not this call under a new name. */

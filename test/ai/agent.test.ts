@@ -316,6 +316,19 @@ test('an existing agent becomes durable with four changed lines and one that reg
   expect(durable.tools.look.execute).toHaveBeenCalledOnce()
 })
 
+// Guarantees: I4.
+test.each([1, 2])('stores %i caught errors before the next step starts', async (count) => {
+  const hf = await openStore()
+  const model = mockModel(() => raise(new Error('down')))
+  const handler = handle(agentJob, async (_, ctx) => {
+    const ask = (prompt: string) => ai.generateText({ prompt, model: durableModel(ctx, model) })
+    await Promise.allSettled(['A', 'B'].slice(0, count).map(ask))
+    return ctx.step('fallback', async () => (await hf.steps(ctx.jobId)).length)
+  })
+  await hf.worker({ handlers: [handler] })
+  expect(await (await hf.enqueue(agentJob, null)).result()).toBe(count)
+})
+
 test('rehearse runs an agent, and reports its failed stream', async () => {
   const run = (model: ReturnType<typeof mockModel>) =>
     rehearse(

@@ -8,7 +8,7 @@ import { Continuation } from '../../core/steps/continuation.ts'
 import { RECEIPTS_HEAD } from '../../steps/checkpoint.ts'
 import type { CheckpointCache } from '../../steps/checkpoint-cache.ts'
 import { bypassedPatchError, unconfirmedPatchError } from '../../steps/errors.ts'
-import { nameInMarker } from '../../steps/markers.ts'
+import { isPatchMarker, nameInMarker } from '../../steps/markers.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
@@ -27,6 +27,11 @@ export class StepPatches {
   #ignored: string | null | undefined
   /** The guards that were answered with true, by each stored call that was assumed to be removed. */
   readonly #assumedRemoved = new Map<string, string>()
+  /** By guard, the stored call that made its answer false. */
+  readonly #evidence = new Map<string, string>()
+  /** The guards that have returned false, and whose own branch has made no stored call since. */
+  #doubted: string[] = []
+  #hasNewCallSinceAnswer = false
 
   constructor(checkpoints: Checkpoints) {
     this.#checkpoints = checkpoints
@@ -38,13 +43,38 @@ export class StepPatches {
     return isDirect ? this.position : 0
   }
 
+  /** Results are delivered one per tick, so the calls before the next result come from the guard's own branch. */
+  onReturnedFalse(marker: string, position: number): void {
+    if (this.#hasNewCallSinceAnswer) this.#reportDoubts()
+    this.#hasNewCallSinceAnswer = false
+    if (this.#evidence.has(marker)) this.#doubted.push(marker)
+    this.#moveTo(position)
+  }
+
+  /** Returns the position of the call. */
+  onCalled(name: string): number {
+    if (this.#doubted.length === 0 || isPatchMarker(name)) return this.position
+    if (this.#cache.stored.has(name)) this.#doubted = []
+    else this.#hasNewCallSinceAnswer = true
+    return this.position
+  }
+
+  /** This only warns, because a call in another branch looks like a call that follows all branches. */
+  #reportDoubts(): void {
+    for (const marker of this.#doubted.splice(0)) {
+      const problem = `the job's stored call '${this.#evidence.get(marker)}' may belong to another branch. If so, guarded steps were skipped. Call ctx.patched before the branches start`
+      this.#warn(marker, problem, false)
+    }
+  }
+
   /** A wait that was still open is past all checkpoints. A call without a checkpoint may have been added anywhere. */
   onReturned(name: string, positionAtCall: number): void {
     const stored = this.#cache.stored.get(name)
-    this.moveTo(stored === undefined ? positionAtCall : (stored.end?.step.number ?? Number.POSITIVE_INFINITY))
+    if (this.#doubted.length > 0 && stored !== undefined && !isPatchMarker(name)) this.#reportDoubts()
+    this.#moveTo(stored === undefined ? positionAtCall : (stored.end?.step.number ?? Number.POSITIVE_INFINITY))
   }
 
-  moveTo(position: number): void {
+  #moveTo(position: number): void {
     this.position = position
     // Unless the run has skipped a checkpoint, position 0 gives the same answer.
     if (this.#cache.hasUnusedBefore(position)) this.#continuation.begin()
@@ -72,6 +102,7 @@ export class StepPatches {
   #expectOldPath(marker: string, position: number): boolean {
     const [first] = this.#cache.unusedCallsAfter(position)
     if (first === undefined) return false
+    this.#evidence.set(marker, first)
     const usedCalls = this.#cache.usedCalls
     this.#oldPathChecks.push(() => (this.#cache.usedCalls > usedCalls ? null : unconfirmedPatchError(marker, first)))
     return true
@@ -106,6 +137,7 @@ export class StepPatches {
         if (error !== null) throw error
         checks.pop()
       }
+    this.#reportDoubts()
   }
 
   /** Records that this code lacks a guard that was true. It may be older code, or the guard may have been removed. */
@@ -138,11 +170,11 @@ export class StepPatches {
       this.#warn(late[1], `the job had already reached '${late[0]}'. If that follows the guard, guarded steps ran late`)
   }
 
-  #warn(marker: string, problem: string): void {
+  #warn(marker: string, problem: string, answer = true): void {
     const { env, job } = this.#checkpoints.owner
     env.warn(
       { code: 'PATCH_CONFLICT', job_id: job.id, type: job.type, patch: nameInMarker(marker) },
-      `ctx.patched returned true, but ${problem}`,
+      `ctx.patched returned ${answer}, but ${problem}`,
     )
   }
 }

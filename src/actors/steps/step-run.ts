@@ -16,7 +16,7 @@ import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
 import type { EnqueueKey } from '../../steps/key.ts'
 import { isCallbackName, isPatchMarker, type MarkerMethod } from '../../steps/markers.ts'
-import { isNewPrompt } from '../../steps/model-steps.ts'
+import { isCaughtError, isNewPrompt } from '../../steps/model-steps.ts'
 import {
   parseCallbackOptions,
   parseMarkerName,
@@ -30,7 +30,7 @@ import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
 import { requireListedSignal } from '../../steps/signal-validation.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owner.ts'
-import { type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
+import { type Deferred, type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { PendingInvocations } from './pending-invocations.ts'
 import { requireAnswersRead } from './prompt-check.ts'
@@ -82,6 +82,9 @@ export class StepRun implements RunningSteps {
   readonly #attemptEndListeners: (() => void)[] = []
   #invocations: PendingInvocations | null = null
   #hasReturned = false
+  /** New calls wait until the latest caught error of a model is stored. */
+  #caughtErrorWrite: Promise<unknown> | null = null
+  #handlerReturn: Deferred | null = null
   #stepCallbacks: StepCallbacks | null = null
   /** Null unless the job has resumed. */
   readonly #patches: StepPatches | null
@@ -126,10 +129,12 @@ export class StepRun implements RunningSteps {
   }
 
   step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
+    const holdsNewCalls = isCaughtError(options)
     const result = this.#trackCall(name, async () => {
       parseStepName(name)
       requireFunction('step', name, run)
-      const settings = reportAsMisuse('step', name, () => parseStepOptions(name, isNewPrompt(options) ? {} : options))
+      const userOptions = holdsNewCalls || isNewPrompt(options) ? {} : options
+      const settings = reportAsMisuse('step', name, () => parseStepOptions(name, userOptions))
       const earlier = await this.#lookUpStep(name, 'step', false)
       // `end` is the checkpoint with the result, if an earlier run has finished the step.
       if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
@@ -139,7 +144,15 @@ export class StepRun implements RunningSteps {
       }
       return this.#runStep(new StepCall({ owner: this.#owner, name, run, settings }), name)
     })
+    if (holdsNewCalls) this.#holdNewCalls(result)
     return tagWithStep(name, result)
+  }
+
+  /** A thread runs no step after its handler has returned, and detached sub-jobs must still be enqueued then. */
+  #holdNewCalls(write: Promise<unknown>): void {
+    this.#handlerReturn ??= newDeferred()
+    this.#caughtErrorWrite = Promise.race([write, this.#handlerReturn.promise])
+    this.#caughtErrorWrite.catch(() => undefined)
   }
 
   transaction(name: string, commit: Commit): Promise<unknown> {
@@ -216,7 +229,7 @@ export class StepRun implements RunningSteps {
     // precedes all stored results, and does not wait for its write. If that is lost, the next run decides the same.
     if (checkpoints.cache.use(name, 'step') === null) checkpoints.store(head, 'false').catch(() => undefined)
     await checkpoints.order.whenNext(0)
-    this.#patches.moveTo(position)
+    this.#patches.onReturnedFalse(name, position)
     return false
   }
 
@@ -276,6 +289,7 @@ export class StepRun implements RunningSteps {
 
   storeDetached(): Promise<unknown> | null {
     this.#hasReturned = true
+    this.#handlerReturn?.resolve()
     this.#progress?.flush()
     if (this.#patches?.needsCheck(true) !== true) return this.#storeInvocations()
     this.onOutlivesHandler()
@@ -303,6 +317,8 @@ export class StepRun implements RunningSteps {
    */
   async #lookUpStep(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<NamedCheckpoints | null> {
     const { cache, order } = this.#checkpoints
+    // Read before the first await, so that the step which stores the error does not wait for itself.
+    const caughtErrorWrite = this.#caughtErrorWrite
     requireNotNested(this.#owner, name)
     await this.#requireRunnable()
     const loading = this.#checkpoints.load(isLoadNeeded)
@@ -312,6 +328,7 @@ export class StepRun implements RunningSteps {
     if (earlier?.end) return earlier
     const needsCheck = earlier?.isLost !== true && this.#patches?.needsCheck(earlier === null) === true
     try {
+      if (caughtErrorWrite !== null && earlier === null) await caughtErrorWrite
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
       if (needsCheck || (earlier === null && (cache.isReplaying || !order.isEmpty))) await order.whenEmpty()
@@ -454,7 +471,7 @@ export class StepRun implements RunningSteps {
    * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
    */
   async #trackCall(name: string, call: () => Promise<unknown>): Promise<unknown> {
-    const position = this.#patches?.position ?? 0
+    const position = this.#patches?.onCalled(name) ?? 0
     this.#suspender.onCalled(name)
     this.#addCallEvent(name, false)
     try {

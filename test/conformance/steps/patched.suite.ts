@@ -20,7 +20,8 @@ export function patchedSuite({ harness }: SuiteContext): void {
   it.each(['inline', 'thread', 'process'] as const)(
     'runs a guarded step only where it is in order (%s)',
     async (isolation) => {
-      const hf = await harness().connect()
+      const { logger, warnings } = recordWarnings()
+      const hf = await harness().connect({ logger })
       const [passed, waiting, raced] = [
         await hf.enqueue(job, 'order'),
         await hf.enqueue(job, 'order'),
@@ -41,6 +42,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
         await hf.signal(id, 'last')
       }
       expect(await Promise.all(jobs.map((each) => each.result()))).toEqual([false, true, true, 'fast'])
+      expect(JSON.stringify(warnings)).not.toContain('PATCH_CONFLICT')
       for (const { id } of [passed, waiting, fresh]) {
         const names = (await hf.steps(id)).flatMap(({ name, kind }) => (kind === 'step' && name[0] !== '~' ? name : []))
         expect(names).toEqual(id === passed.id ? ['charge'] : ['fraud', 'audit', 'charge'])
@@ -72,6 +74,32 @@ export function patchedSuite({ harness }: SuiteContext): void {
     const replay = await hf.replay(id, { resume: true })
     await deploy(hf, loop(-1))
     expect(await replay.result({ timeout: 0 })).toEqual([false, false, false, false, false, true])
+  })
+
+  it.each([
+    ['is retrying a step', 1],
+    ['ends with the guard', 1],
+    ['has passed the guard', 0],
+  ])('warns if only another branch supports false (the branch %s)', async (branch, count) => {
+    const { logger, warnings } = recordWarnings()
+    const hf = await harness().connect({ logger })
+    const order = await hf.enqueue(job, '')
+    const version = (hasGuard: boolean) => async (_: string, ctx: JobContext) => {
+      const pay = async () => {
+        await ctx.step('reserve', () => 1)
+        const answer = hasGuard && ((await ctx.patched('fraud')) || (count === 0 && (await ctx.patched('audit'))))
+        const charge = () => hasGuard || count === 0 || Promise.reject(new Error('unavailable'))
+        if (branch !== 'ends with the guard') await ctx.step('charge', charge)
+        return answer
+      }
+      const packed = () => ctx.step('pick', () => 1).then(() => ctx.waitFor('packed', DAY))
+      return (await Promise.allSettled([pay(), packed()]))[0]
+    }
+    await deploy(hf, version(false))
+    await order.signal('packed')
+    await deploy(hf, version(true))
+    expect(await order.result({ timeout: 0 })).toMatchObject({ value: false })
+    expect(warnings.filter((each) => JSON.stringify(each).includes('PATCH_CONFLICT'))).toHaveLength(count)
   })
 
   it('decides for each parallel branch', async () => {
