@@ -118,6 +118,6 @@ export interface LogLine {
   readonly fields: Readonly<Record<string, unknown>>
   /** The number of the attempt that wrote the line. */
   readonly attempt: number
-  /** True if the line was shortened to the limit of 2 kB. */
+  /** True if the line was shortened to the limit of 2 kB, or its message to 1 kB. */
   readonly truncated: boolean
 }
