@@ -91,12 +91,14 @@ export function callbackSuite({ harness }: SuiteContext): void {
     let finishing: Promise<unknown> | undefined
     const filter = async (): Promise<boolean> => {
       await harness().advance(PAST_TIMEOUT_MS)
-      if (when !== 'before') finishing = finish()
+      if (when !== 'before') finishing = runRenders(hf)
       if (when === 'after') await finishing
       return true
     }
     const { status } = await callbackHandler(hf, { filter })(jsonRequest(url, 'slow'))
-    const body = await (finishing ?? finish())
+    // On PostgreSQL, the concurrent run skips the job while the request has it locked.
+    await finishing
+    const body = await finish()
     const isAccepted = when === 'while' ? status === 200 : when === 'before'
     expect([status, body]).toEqual(isAccepted ? [200, 'slow'] : [410, undefined])
     expect(await post(hf, url, 'late')).toBe(410)
