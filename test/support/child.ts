@@ -59,8 +59,8 @@ export class Child {
     return this.#process.pid ?? 0
   }
 
-  /** The first line that starts with `start`, whenever it came. */
-  line(start: string, deadlineMs = 15_000): Promise<string> {
+  /** The first line that starts with `start`, whenever it came. A process that is still silent may still be starting. */
+  line(start: string, deadlineMs = this.lines.length === 0 ? START_MS : 15_000): Promise<string> {
     const found = async (): Promise<string> => {
       for (;;) {
         const line = this.lines.find((each) => each.startsWith(start))

@@ -92,8 +92,12 @@ export function patchedSuite({ harness }: SuiteContext): void {
         if (branch !== 'ends with the guard') await ctx.step('charge', charge)
         return answer
       }
-      const packed = () => ctx.step('pick', () => 1).then(() => ctx.waitFor('packed', DAY))
-      return (await Promise.allSettled([pay(), packed()]))[0]
+      const paid = Promise.allSettled([pay()])
+      await ctx.step('pick', () => 1)
+      // A step that ends after the wait has begun would delay the suspension.
+      if (!hasGuard) await paid
+      await ctx.waitFor('packed', DAY)
+      return (await paid)[0]
     }
     await deploy(hf, version(false))
     await order.signal('packed')
