@@ -147,3 +147,35 @@ it('archives a short log that a late update moves while the job finishes', async
   await late
   expect(await numbersOf(job)).toEqual([1, 2])
 })
+
+it('keeps a short log through a retry, and archives it with the lines of the next attempt', async () => {
+  const job = await running()
+  await update([job], [1, 2])
+  const failure = { code: 'ERROR', message: 'failed' }
+  const retry = { ...complete(job), kind: 'retry', failure, delayMs: 0, crashes: 0, retry: null, maxAttempts: 5 } as Ack
+  await ack([retry], [])
+  expect(await numbersOf(job)).toEqual([1, 2])
+  await ack([{ ...complete(at(await claim(store.backend), 0)), update: updateOf([1]) }])
+  expect(await numbersOf(job)).toEqual([1, 2, 1])
+})
+
+it('archives the short log of a cancelled job, and deletes that of a job without retention', async () => {
+  const [cancelled, deleted] = [await running(), await running()]
+  await update([cancelled, deleted], [1])
+  const { outcomes } = await store.backend.call('job.cancel', { ids: [cancelled.id], force: true, retentionMs: null })
+  const { ackResults } = await ack([{ ...complete(deleted), retentionMs: 0, update: updateOf([2]) }])
+  expect([outcomes, ackResults]).toEqual([['cancelled'], ['applied']])
+  expect([await numbersOf(cancelled), await numbersOf(deleted)]).toEqual([[1], []])
+})
+
+it('gives a replay its own short log', async () => {
+  const job = await running()
+  await update([job], [1, 2])
+  await ack([complete(job)], [])
+  await store.add(1, () => ({ replayOf: job.id }))
+  const replay = at(await claim(store.backend), 0)
+  await update([replay], [1])
+  await ack([{ ...complete(replay), update: updateOf([3]) }])
+  expect(await numbersOf(job)).toEqual([1, 2])
+  expect(await numbersOf(replay)).toEqual([1, 3])
+})
