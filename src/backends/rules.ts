@@ -121,6 +121,9 @@ export function leaseToken(epoch: number, workerId: string, nonce: string, ordin
   return tokenPrefix.text + ordinal
 }
 
+/** Returns the epoch at the start of a lease token. */
+export const tokenEpoch = (token: string): number => Number(token.slice(0, token.indexOf(':')))
+
 /** The states that a job can be in after each kind of ack was applied. Stores use them to recognize a resent ack. */
 const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
   complete: ['completed'],

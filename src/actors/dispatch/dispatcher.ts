@@ -4,7 +4,7 @@
  *
  * At most one claim is in flight. Jobs that finish during it are acknowledged with the next claim, or in a separate
  * call once no job is running. If the backend supports overlapping calls and handlers are fast, the next claim is sent
- * before the jobs of the previous claim start.
+ * before the jobs of the previous claim start. If calls are costly, `CallPacing` may delay a call or postpone its claim.
  *
  * Prefetched jobs are claimed beyond the free slots and wait in `Prefetch`. A suspected poison job, which may have
  * crashed a worker before, waits in `Quarantine`. Jobs of batch handlers wait in the `Batcher` until their batch is

@@ -4,6 +4,7 @@
  * All other updates use the shared plan, which moves a short log to the table `job_log`.
  */
 import type { JobUpdate, LeaseRef, Reply, Request } from '../../protocol/index.ts'
+import { tokenEpoch } from '../../rules.ts'
 import { updateJobs } from '../../sql/jobs/update.ts'
 import { type Plan, type Row, unwrittenItems, write } from '../../sql/plan.ts'
 
@@ -37,7 +38,7 @@ const lastLineNumber = ({ lines }: JobUpdate): number => lines.at(-1)?.number ??
 /** Encodes the update's lines in the format of the columns `short_log` and `log`. Returns null if it has none. */
 export function linesAsJson(token: string, update: JobUpdate | undefined): string | null {
   if (update === undefined || update.lines.length === 0) return null
-  const lease_epoch = Number(token.slice(0, token.indexOf(':')))
+  const lease_epoch = tokenEpoch(token)
   // `jsonb` rejects lone surrogates.
   return JSON.stringify(update.lines.map(({ number, text }) => ({ lease_epoch, number, line: text.toWellFormed() })))
 }

@@ -78,7 +78,7 @@ export function* applyAcks(acks: readonly Ack[], { ifExpired = false } = {}): Pl
  * Otherwise an older progress value that is still in flight could land between the two writes, or another worker could
  * claim the job between them.
  */
-export const hasProgressOrSteps = ({ update }: Ack): boolean =>
+const hasProgressOrSteps = ({ update }: Ack): boolean =>
   update !== undefined && (update.progress !== null || update.steps !== undefined)
 
 /** `hasProgressOrSteps` is either true for every ack in `group` or for none. */

@@ -7,6 +7,7 @@
  * prevent every wait either: if another claim of the job commits just as it is being skipped, PostgreSQL waits for the
  * session that locked the updated version.
  */
+import { tokenEpoch } from '../../../rules.ts'
 
 /** Stably sorts rows by their lease token, `epoch:worker:nonce.ordinal`. Rows without a token come first. */
 export function inClaimOrder<T extends { readonly token?: unknown }>(rows: readonly T[]): readonly T[] {
@@ -14,7 +15,7 @@ export function inClaimOrder<T extends { readonly token?: unknown }>(rows: reado
   return rows
     .map((row) => {
       const token = typeof row.token === 'string' ? row.token : ''
-      const epoch = Number(token.slice(0, token.indexOf(':'))) || 0
+      const epoch = tokenEpoch(token) || 0
       const ordinal = Number(token.slice(token.lastIndexOf('.') + 1)) || 0
       return { row, epoch, ordinal }
     })
