@@ -115,7 +115,7 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(steps\/.*|programs\/.*|errors|failure|clock|call-order|import-module|live-output|warnings|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|missing-output|type-checks))\.ts$/
+      /^src\/core\/(steps\/.*|programs\/.*|errors|failure|clock|call-order|import-module|live-output|warnings|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|missing-output|failure-properties|type-checks))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
     const shared =
       /^src\/(actors\/(attempt\/(handler-context|middleware-chain|pending-calls)|batches\/batch-arguments|pool\/run-message)|definitions\/(deduplication|input-validation|middleware|sequence))\.ts$/

@@ -5,6 +5,7 @@ import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
 import type { Failure } from '../src/core/job.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
+import { withProperties } from '../src/core/values/failure-properties.ts'
 import { extractSerializable, type OmittedOutput } from '../src/core/values/serializable-output.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import { sendable } from './clonable.ts'
@@ -58,5 +59,5 @@ function prepareSalvagedOutput(output: unknown): PreparedOutput {
 
 export function toHandlerFailure(error: unknown): Failure {
   const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
-  return InputDecodeError.is(error) ? { ...failure, code: 'BAD_PAYLOAD' } : failure
+  return InputDecodeError.is(error) ? { ...failure, code: 'BAD_PAYLOAD' } : withProperties(failure, error)
 }

@@ -8,13 +8,12 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import type { InvokeParameters, StepTransport } from '../src/actors/attempt/handler-context.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
-import { tagWithStep, toFailure } from '../src/core/failure.ts'
+import { tagWithStep } from '../src/core/failure.ts'
 import { Awaited } from '../src/core/steps/awaited.ts'
 import { type InvokeMethod, isDetachedCall } from '../src/core/steps/invoke-arguments.ts'
 import { reportAsMisuse, requireFunction, unstorableResult } from '../src/core/steps/misuse.ts'
 import { LazyStepInfo } from '../src/core/steps/step-info.ts'
 import { Unawaited } from '../src/core/steps/unawaited.ts'
-import { retryDelay } from '../src/core/time/retry-delay.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../src/definitions/step.ts'
 import type { MarkerMethod } from '../src/steps/markers.ts'
@@ -22,6 +21,7 @@ import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepCallRef, StepReply, ThreadStep } from './handler-protocol.ts'
 import type { MainChannel, StepInstruction, TaskScope } from './main-channel.ts'
+import { toHandlerFailure } from './run-values.ts'
 import { type CopyEnqueue, mayUseSequence, prepareSubJobs } from './thread-sub-jobs.ts'
 
 type StepFunction = (step: StepInfo) => unknown
@@ -180,7 +180,7 @@ export class ThreadSteps implements StepTransport {
         if (currentTry !== latestTry) return
         const hasSucceeded = settled.status === 'fulfilled'
         if (!hasSucceeded) thrown = settled.reason
-        const failure = hasSucceeded ? undefined : toFailure(thrown, (delay) => retryDelay(delay, systemClock))
+        const failure = hasSucceeded ? undefined : toHandlerFailure(thrown)
         const value = hasSucceeded ? settled.value : undefined
         this.#channel.post(this.#scope, { type: 'stepped', task, step: instruction.call, value, failure })
       })

@@ -6,7 +6,8 @@
 
 import type { Failure, SnoozeScope } from './job.ts'
 import { FAILURE_CLASSES } from './job.ts'
-import { ExactCopier, isScalar, NOT_COPIED } from './values/exact-copier.ts'
+import { copyProperties, type PropertyLimits, propertyKeysOf } from './values/error-properties.ts'
+import { isScalar } from './values/parts.ts'
 import { boundedBytes, toPlain } from './values/plain-data.ts'
 import { isError } from './values/type-checks.ts'
 
@@ -56,7 +57,7 @@ const boundedString = (value: unknown, limit: number): string | undefined =>
 /**
  * Limits for describing a thrown object that is not an Error. The message is truncated well before they are reached.
  */
-const DESCRIBE_LIMITS = { depth: 8, parts: 1_000, chars: MESSAGE_BYTES_MAX }
+const DESCRIBE_LIMITS = { depth: 8, parts: 1_000, chars: MESSAGE_BYTES_MAX, isHttpAware: true }
 
 function describe(value: unknown): string {
   if (typeof value === 'function') return 'a function'
@@ -196,35 +197,51 @@ function withoutStacks({ stack: _stack, cause, errors, ...rest }: Failure): Fail
   }
 }
 
+export interface ErrorLimits extends PropertyLimits {
+  /** Truncates the message and the other strings of the error itself. Default: no limit. */
+  readonly textBytesMax?: number
+}
+
+/** A larger limit could make the value that holds the error too large. */
+const IN_PAYLOAD: ErrorLimits = { bytesMax: 8_000, isJson: true }
+
 /**
  * Converts an error inside a payload to the plain data that is stored: name, message, stack, code, cause, the errors of
- * an AggregateError, and any other property that is plain data. `omittedProperties` names the remaining properties.
+ * an AggregateError, and the plain parts of its other properties. `omittedProperties` names the remaining parts.
  * Returns null if the value is not an error.
  */
-export function errorData(value: unknown, depth = 0): Readonly<Record<string, unknown>> | null {
+export function errorData(value: unknown, limits = IN_PAYLOAD, depth = 0): Readonly<Record<string, unknown>> | null {
   if (!isError(value)) return null
-  const nested = nestedData(value, depth)
+  const nested = nestedData(value, limits, depth)
   const data: Record<string, unknown> = {}
   for (const key of ['name', 'message', 'stack', ...Object.keys(value)]) {
     const item = key === 'stack' ? boundedString(readProperty(value, key), STACK_BYTES_MAX) : readProperty(value, key)
-    if (isScalar(item) && key !== '__proto__') data[key] = item
+    if (isScalar(item) && key !== '__proto__')
+      data[key] = (limits.textBytesMax && boundedString(item, limits.textBytesMax)) ?? item
   }
   Object.assign(data, nested.data)
-  const omitted = new Set(nested.omitted)
-  const copier = new ExactCopier()
-  for (const key of Object.keys(value).filter((each) => !Object.hasOwn(data, each) && !omitted.has(each))) {
-    const copy = copier.copyProperty(value, key)
-    if (copy === NOT_COPIED) omitted.add(key)
-    else if (copy !== undefined) data[key] = copy
-  }
+  const keys = propertyKeysOf(value).filter((key) => !Object.hasOwn(data, key) && !nested.omitted.includes(key))
+  const properties = copyProperties(value, keys, limits)
+  Object.assign(data, properties.data)
+  const omitted = new Set([...nested.omitted, ...properties.omitted])
   return omitted.size === 0 ? data : { ...data, omittedProperties: [...omitted] }
 }
 
-function nestedData(error: Error, depth: number): { readonly data: object; readonly omitted: readonly string[] } {
+function nestedData(
+  error: Error,
+  limits: ErrorLimits,
+  depth: number,
+): { readonly data: object; readonly omitted: readonly string[] } {
   const [cause, errors] = [readProperty(error, 'cause'), readProperty(error, 'errors')]
   const isTooDeep = depth >= CAUSE_DEPTH_MAX - 1
+  const plainLimits = {
+    ...DESCRIBE_LIMITS,
+    depth: limits.isJson ? DESCRIBE_LIMITS.depth : 40,
+    parts: limits.bytesMax / 8,
+    chars: limits.bytesMax / 4,
+  }
   const convert = (item: unknown): unknown =>
-    isTooDeep ? undefined : (errorData(item, depth + 1) ?? toPlain(item, DESCRIBE_LIMITS))
+    isTooDeep ? undefined : (errorData(item, limits, depth + 1) ?? toPlain(item, plainLimits))
   const data = {
     ...(cause !== undefined && { cause: convert(cause) }),
     ...(Array.isArray(errors) && { errors: errors.slice(0, ERRORS_MAX).map(convert) }),

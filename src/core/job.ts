@@ -121,6 +121,8 @@ export interface Failure {
   readonly retryAfterMs?: number
   /** Set if the handler threw `Snooze` or `RateLimited`. */
   readonly snoozeScope?: SnoozeScope
+  /** The other plain properties of the error of a step or sub-job, as JSON text. A caught `cause` has them in place. */
+  readonly properties?: string
   /** The name of the step that threw the error. */
   readonly step?: string
   /**

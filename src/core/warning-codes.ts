@@ -60,7 +60,7 @@ export const WARNINGS = {
   },
   CLASS_NOT_RESTORED: {
     meaning: 'An entity or machine stored an object that loses its class',
-    advice: "Use plain data, or list an error class in a machine's `errors`",
+    advice: "List the class in the definition's `classes`, or an error class in a machine's `errors`",
     repeat: oncePer('handler and class', { by: 'message' }),
   },
   CLOCK_CORRECTED: {

@@ -11,7 +11,9 @@ import {
   show,
 } from '../core/options/config.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
+import { type ClassesOption, type ListedClass, parseClasses } from '../core/values/classes.ts'
 import { resolveConcurrencyKey } from './concurrency-key.ts'
+import { schemaWithClasses } from './entity-classes.ts'
 import type { HookContract } from './failure-hooks.ts'
 import { type ContractOptions, defineJob, type JobContract, parseSchema, parseSchemas } from './job-definition.ts'
 
@@ -34,6 +36,8 @@ export interface EntityOptions<State = unknown>
    * and again before its handler runs. Default: any type and any value.
    */
   readonly messages?: MessageSchemas
+  /** The classes whose instances keep their class in the state, in messages and in replies. Default: none. */
+  readonly classes?: ClassesOption
   /** Raise the version when the state or the messages change. Older workers then leave the entity alone. Default 1. */
   readonly version?: number
   /**
@@ -69,6 +73,8 @@ export interface EntityDefinition<
   readonly state: StandardSchemaV1 | null
   /** The schema of each message type, or null if the types are not listed. */
   readonly messages: MessageSchemas | null
+  /** The `classes` option, if any. */
+  readonly classes?: readonly ListedClass[]
   /** The current version. */
   readonly version: number
   /** The `migrate` option, or null. */
@@ -92,7 +98,7 @@ type Inferred<Schemas, Side extends 'input' | 'output'> = {
 
 const ENTITY_OPTIONS = new Set([
   ...['queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease', 'signals', 'onDead', 'onCancelled'],
-  ...['initial', 'state', 'messages', 'version', 'migrate', 'idle', 'concurrencyKey', 'progressTimeout'],
+  ...['initial', 'state', 'messages', 'classes', 'version', 'migrate', 'idle', 'concurrencyKey', 'progressTimeout'],
 ])
 
 /**
@@ -110,13 +116,14 @@ export function defineEntity<State, Messages = Record<string, unknown>, Replies 
 export function defineEntity(name: string, options: EntityOptions): AnyEntity {
   parseName(name, 'name')
   refuseUnknown(options, ENTITY_OPTIONS, `defineEntity('${name}')`)
-  const { initial, state, messages, version = 1, migrate, idle, concurrencyKey, ...jobOptions } = options
+  const { initial, state, messages, classes, version = 1, migrate, idle, concurrencyKey, ...jobOptions } = options
   return Object.freeze({
     name,
     job: defineJob(name, jobOptions),
     initial: parseFunction(initial, 'initial', '(key) => state'),
     state: state === undefined ? null : parseSchema(state, 'state'),
     messages: messages === undefined ? null : parseSchemas(messages, 'messages', parseUnreservedName),
+    ...(classes !== undefined && { classes: parseClasses(classes) }),
     version: parseInteger(version, 'version', 1, Number.MAX_SAFE_INTEGER),
     migrate: migrate === undefined ? null : parseFunction(migrate, 'migrate', '(state, fromVersion) => state'),
     idleMs: idle === undefined ? null : parseIdle(idle),
@@ -157,8 +164,10 @@ export function requireEntity(value: unknown): AnyEntity {
   throw invalidArgument('entity', `expected an entity definition from defineEntity(); got ${show(value)}`)
 }
 
-export const schemaOf = ({ messages }: AnyEntity, type: string): StandardSchemaV1 | null =>
-  messages !== null && Object.hasOwn(messages, type) ? (messages[type] ?? null) : null
+export const schemaOf = (entity: AnyEntity, type: string): StandardSchemaV1 | null =>
+  entity.messages !== null && Object.hasOwn(entity.messages, type)
+    ? schemaWithClasses(entity, entity.messages[type] ?? null)
+    : null
 
 /** Throws INVALID_ARGUMENT unless the application may send a message of this type. */
 export function parseMessageType({ name, messages }: AnyEntity, value: unknown): string {

@@ -12,6 +12,7 @@ import {
   requireEntity,
   schemaOf,
 } from '../definitions/entity.ts'
+import { markClasses } from '../definitions/entity-classes.ts'
 import { checkInput } from '../definitions/input-validation.ts'
 import { runEnqueueHooks } from '../definitions/middleware.ts'
 import {
@@ -22,7 +23,7 @@ import {
   type OutgoingMessage,
   outgoingMessage,
 } from './exchange.ts'
-import { checkState, encodeState, NO_STATE } from './state.ts'
+import { checkState, decodeState, encodeState, NO_STATE } from './state.ts'
 
 /** The sends and timers of one message can total this many times the payload limit. */
 const OUTGOING_PAYLOADS_MAX = 4
@@ -47,13 +48,13 @@ export class EntityDraft {
     state: unknown,
     private readonly onInstance?: OnInstance,
   ) {
-    this.#state = state === undefined ? decodeValue(this.#encodeInitial()) : state
+    this.#state = state === undefined ? decodeState(this.entity, this.#encodeInitial()) : state
   }
 
   /** Decoding the result gives a copy, so `initial` may return the same object for every key. */
   #encodeInitial(): Payload {
     const { key, payloadBytesMax } = this.exchange.delivery
-    return encodeState(this.entity.initial(key), payloadBytesMax, this.onInstance)
+    return encodeState(this.entity, this.entity.initial(key), payloadBytesMax, this.onInstance)
   }
 
   get state(): unknown {
@@ -67,7 +68,7 @@ export class EntityDraft {
 
   deleteState(): void {
     this.#stateAfterDelete = this.#encodeInitial()
-    this.#state = decodeValue(this.#stateAfterDelete)
+    this.#state = decodeState(this.entity, this.#stateAfterDelete)
     this.#clearedTimers = 'all'
     this.#timers = []
   }
@@ -106,7 +107,7 @@ export class EntityDraft {
     const { delivery, middleware } = this.exchange
     const { type: jobType, queue } = receiver.job
     const type = parseMessageType(receiver, givenType)
-    const payload = encodeValue(message, 'message', delivery.payloadBytesMax)
+    const payload = encodeValue(markClasses(receiver, message), 'message', delivery.payloadBytesMax)
     const schema = schemaOf(receiver, type)
     const check = schema === null ? undefined : checkInput({ type, input: schema }, decodeValue(payload), 'message')
     if (check !== undefined) {
@@ -123,10 +124,10 @@ export class EntityDraft {
   /** Rejects if the state or a message is invalid or too large. */
   async finish(): Promise<EntityChanges> {
     this.isFinished = true
-    const state = encodeState(this.#state, this.exchange.delivery.payloadBytesMax, this.onInstance)
+    const state = encodeState(this.entity, this.#state, this.exchange.delivery.payloadBytesMax, this.onInstance)
     const isDeleted = isSamePayload(state, this.#stateAfterDelete)
     this.#checkOutgoingSize()
-    if (!isDeleted && this.entity.state !== null) await checkState(this.entity, decodeValue(state))
+    if (!isDeleted && this.entity.state !== null) await checkState(this.entity, decodeState(this.entity, state))
     for (const check of this.#checks) await check
     return {
       state: isDeleted ? NO_STATE : state,

@@ -13,6 +13,7 @@ import {
   type ReplyOf,
   requireEntity,
 } from '../definitions/entity.ts'
+import { markClasses, restoreClasses } from '../definitions/entity-classes.ts'
 import { type InlineHandler, parseInlineOptions } from '../definitions/handler.ts'
 import type { HandlerOptions } from '../definitions/resources.ts'
 import { asPermanent, createEntityContext, type EntityContext } from './context.ts'
@@ -53,16 +54,19 @@ export function handleEntity<State, Messages, Replies, Parsed, Context = AppCont
 export function handleEntity(definition: unknown, handlers: object, options?: unknown): InlineHandler {
   const entity = requireEntity(definition)
   const byType = parseHandlers(handlers, entity)
-  const run: RunMessage = async (message, jobContext, exchange) => {
-    const { type, state: stored, stateVersion } = exchange.delivery
+  const run: RunMessage = async (marked, jobContext, exchange) => {
+    const { type, state: stored, stateVersion, payloadBytesMax } = exchange.delivery
     const handler = byType.get(type)
     if (handler === undefined) throw unknownMessage(entity, type, [...byType.keys()])
     const warnOfLostClass = (instance: object): void => {
       warnOnce(run, jobContext.log, { code: 'CLASS_NOT_RESTORED' }, lostClassWarning(entity, classNameOf(instance)))
     }
     let state: unknown
+    let message: unknown
     try {
-      if (stored !== NO_STATE) state = await loadState(entity, stored, stateVersion, warnOfLostClass)
+      message = restoreClasses(entity, marked)
+      if (stored !== NO_STATE)
+        state = await loadState(entity, stored, stateVersion, { onInstance: warnOfLostClass, payloadBytesMax })
     } catch (error) {
       exchange.outcome = { mismatch: toFailure(error).message }
       return undefined
@@ -71,10 +75,10 @@ export function handleEntity(definition: unknown, handlers: object, options?: un
     const reply = await handler.call(handlers, message, createEntityContext(jobContext, draft))
     try {
       exchange.outcome = await draft.finish()
+      return markClasses(entity, reply)
     } catch (error) {
       throw asPermanent(error)
     }
-    return reply
   }
   return {
     kind: 'inline',
@@ -102,7 +106,7 @@ function parseHandlers(handlers: unknown, { name, messages }: AnyEntity): Readon
 }
 
 const lostClassWarning = ({ name }: AnyEntity, className: string): string =>
-  `the state of the entity '${name}' contains an instance of ${className}, which loses its class, methods and getters. Store plain data, and create the instance in the handler`
+  `the state of the entity '${name}' contains an instance of ${className}, which loses its class, methods and getters. List the class in the classes option of the definition`
 
 /** The message is retried, because another worker may already have a newer deployment. */
 function unknownMessage({ name }: AnyEntity, type: string, known: readonly string[]): HoldfastError {

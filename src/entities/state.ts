@@ -3,16 +3,28 @@ import { decodeValue, encodeValue } from '../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
+import { LIMITS } from '../core/options/config.ts'
 import type { OnInstance } from '../core/values/inspection.ts'
 import type { AnyEntity } from '../definitions/entity.ts'
+import { type HasClasses, markClasses, restoreClasses } from '../definitions/entity-classes.ts'
 import { type Check, checkInput } from '../definitions/input-validation.ts'
 
 /** The stored state of an entity that has none. Such an entity has a record only while it has timers. */
 export const NO_STATE = ''
 
+/** A state may exceed the payload limit by this factor until its handler returns. */
+export const UNSTORED_STATE_FACTOR = 4
+
+/** A machine marks and restores the values in its state itself. */
+const classesOf = (entity: AnyEntity): HasClasses => ('machine' in entity ? {} : entity)
+
+/** Throws ENTITY_MISMATCH if the state has an instance of a class that the definition does not list. */
+export const decodeState = (entity: AnyEntity, stored: Payload): unknown =>
+  restoreClasses(classesOf(entity), decodeValue(stored))
+
 /** Throws INVALID_ARGUMENT, INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
-export function encodeState(state: unknown, bytesMax: number, onInstance?: OnInstance): Payload {
-  if (state !== undefined) return encodeValue(state, 'state', bytesMax, onInstance)
+export function encodeState(entity: AnyEntity, state: unknown, bytesMax: number, onInstance?: OnInstance): Payload {
+  if (state !== undefined) return encodeValue(markClasses(classesOf(entity), state), 'state', bytesMax, onInstance)
   throw invalidArgument('state', 'cannot be undefined. Use null for an empty state, or call ctx.deleteState()')
 }
 
@@ -33,11 +45,15 @@ export async function loadState(
   entity: AnyEntity,
   stored: Payload,
   version: number,
-  onInstance?: OnInstance,
+  { onInstance, payloadBytesMax = LIMITS.payloadBytes }: { onInstance?: OnInstance; payloadBytesMax?: number } = {},
 ): Promise<unknown> {
   if (version > entity.version) throw newerVersionError(entity, version)
-  const decoded = decodeValue(stored)
-  const state = version === entity.version ? decoded : await migrate(entity, decoded, version, onInstance)
+  const decoded = decodeState(entity, stored)
+  const bytesMax = UNSTORED_STATE_FACTOR * Math.max(payloadBytesMax, UNSTORED_STATE_FACTOR * stored.length)
+  const state =
+    version === entity.version
+      ? decoded
+      : await migrate(entity, decoded, version, (next) => encodeState(entity, next, bytesMax, onInstance))
   try {
     if (entity.state !== null) await checkState(entity, state)
   } catch (cause) {
@@ -47,12 +63,17 @@ export async function loadState(
   return state
 }
 
-async function migrate(entity: AnyEntity, state: unknown, version: number, onInstance?: OnInstance): Promise<unknown> {
+async function migrate(
+  entity: AnyEntity,
+  state: unknown,
+  version: number,
+  encode: (state: unknown) => Payload,
+): Promise<unknown> {
   if (entity.migrate === null)
     throw mismatchError(entity, `cannot read a state of version ${version}. Add migrate to its definition`)
   try {
     // The copy keeps a handler from changing an object that `migrate` shares between keys.
-    return decodeValue(encodeState(await entity.migrate(state, version), Number.POSITIVE_INFINITY, onInstance))
+    return decodeState(entity, encode(await entity.migrate(state, version)))
   } catch (cause) {
     throw mismatchError(entity, `failed to migrate a state of version ${version}: ${toFailure(cause).message}`, cause)
   }

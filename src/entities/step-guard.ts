@@ -3,12 +3,15 @@
  * change. Inside a step, `ctx.state` is therefore a copy, and the step fails if it has changed that copy.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { decodeValue, encodeValue, isSamePayload } from '../backends/codec.ts'
+import { encodeValue, isSamePayload } from '../backends/codec.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import type { UnlimitedCode } from '../core/warning-codes.ts'
+import { markClasses } from '../definitions/entity-classes.ts'
 import type { JobLogger } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
+import type { EntityDraft } from './draft.ts'
+import { decodeState, UNSTORED_STATE_FACTOR } from './state.ts'
 
 interface StepScope {
   readonly guard: StepGuard
@@ -25,8 +28,6 @@ const FIX =
 const changedInStep = (name: string, change: string): HoldfastError =>
   badStep('entity', name, `the step '${name}' ${change}. ${FIX}`)
 
-const encode = (state: unknown): Payload => encodeValue(state, 'state', Number.POSITIVE_INFINITY)
-
 export class StepGuard {
   /** Counts the uses of `ctx.state` outside steps, and the steps that have finished. */
   #outsideActivity = 0
@@ -35,13 +36,18 @@ export class StepGuard {
   #mayOverlap = false
 
   constructor(
-    private readonly draft: { readonly state: unknown },
+    private readonly draft: EntityDraft,
     private readonly context: { readonly log: JobLogger },
   ) {}
 
   get #scope(): StepScope | null {
     const scope = currentStep.getStore()
     return scope?.guard === this ? scope : null
+  }
+
+  #encode(state: unknown): Payload {
+    const { entity, exchange } = this.draft
+    return encodeValue(markClasses(entity, state), 'state', UNSTORED_STATE_FACTOR * exchange.delivery.payloadBytesMax)
   }
 
   readState(): unknown {
@@ -51,8 +57,8 @@ export class StepGuard {
       return this.draft.state
     }
     if (scope.copy === null) {
-      const original = encode(this.draft.state)
-      scope.copy = { value: decodeValue(original), original }
+      const original = this.#encode(this.draft.state)
+      scope.copy = { value: decodeState(this.draft.entity, original), original }
     }
     return scope.copy.value
   }
@@ -72,11 +78,11 @@ export class StepGuard {
     this.#mayOverlap ||= this.#openSteps > 1
     return (argument) => {
       const scope: StepScope = { guard: this, name, copy: null }
-      const stateBefore = encode(this.draft.state)
+      const stateBefore = this.#encode(this.draft.state)
       const activityBefore = this.#outsideActivity
       const check = (result: unknown): unknown => {
         const { copy } = scope
-        if (copy !== null && !isSamePayload(encode(copy.value), copy.original))
+        if (copy !== null && !isSamePayload(this.#encode(copy.value), copy.original))
           throw changedInStep(name, 'changed ctx.state')
         if (this.#outsideActivity === activityBefore) this.#reportChange(name, stateBefore)
         this.#openSteps -= 1
@@ -91,7 +97,7 @@ export class StepGuard {
 
   /** A step can reach the real state through a variable. If steps may overlap, other code may have made the change. */
   #reportChange(step: string, stateBefore: Payload): void {
-    if (isSamePayload(encode(this.draft.state), stateBefore)) return
+    if (isSamePayload(this.#encode(this.draft.state), stateBefore)) return
     if (!this.#mayOverlap) throw changedInStep(step, 'was running when the state changed through a variable')
     this.context.log.warn(
       { code: 'STATE_CHANGED_IN_STEP' satisfies UnlimitedCode, step },

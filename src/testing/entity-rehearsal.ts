@@ -4,10 +4,11 @@ import { decodeValue } from '../backends/codec.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { LIMITS, parseInteger, refuseUnknown } from '../core/options/config.ts'
 import { type AnyEntity, type EntityKey, parseEntityKey, parseMessageType, schemaOf } from '../definitions/entity.ts'
+import { markClasses, restoreClasses } from '../definitions/entity-classes.ts'
 import type { InlineHandler } from '../definitions/handler.ts'
 import type { Middleware } from '../definitions/middleware.ts'
 import type { Delivery, EntityChanges, Exchange, OutgoingMessage, RunMessage } from '../entities/exchange.ts'
-import { encodeState, loadState, NO_STATE } from '../entities/state.ts'
+import { decodeState, encodeState, loadState, NO_STATE } from '../entities/state.ts'
 import type { Rehearsal } from './rehearsal.ts'
 
 /** The input of `rehearse()` for an entity handler. */
@@ -65,7 +66,7 @@ export async function messageAsJob(
   const delivery: Delivery = {
     key: parseEntityKey(given.key),
     type: parseMessageType(entity, given.type),
-    state: given.state === undefined ? NO_STATE : encodeState(given.state, payloadBytesMax),
+    state: given.state === undefined ? NO_STATE : encodeState(entity, given.state, payloadBytesMax),
     stateVersion: parseInteger(given.version ?? entity.version, 'version', 1, Number.MAX_SAFE_INTEGER),
     payloadBytesMax,
     now: Date.now(),
@@ -79,27 +80,39 @@ export async function messageAsJob(
   }
   return {
     handler: { kind: 'inline', contract: { ...entity.job, input: schemaOf(entity, delivery.type) }, run },
-    input: given.message,
-    readChanges: () => decodeChanges(exchange.outcome as EntityChanges),
+    input: markClasses(entity, given.message),
+    readChanges: () => decodeChanges(entity, exchange.outcome as EntityChanges),
   }
 }
 
-const contentOf = ({ address, payload }: OutgoingMessage): { type: string; message: unknown } => ({
+/** A message to another entity keeps its markers if only the receiver lists their classes. */
+function restoreKnown(entity: AnyEntity, message: unknown): unknown {
+  try {
+    return restoreClasses(entity, message)
+  } catch {
+    return message
+  }
+}
+
+const contentOf = (entity: AnyEntity, { address, payload }: OutgoingMessage): { type: string; message: unknown } => ({
   type: address.message,
-  message: decodeValue(payload),
+  message: restoreKnown(entity, decodeValue(payload)),
 })
 
-function decodeChanges(changes: EntityChanges): Pick<EntityRehearsal, keyof EntityChanges & keyof EntityRehearsal> {
+function decodeChanges(
+  entity: AnyEntity,
+  changes: EntityChanges,
+): Pick<EntityRehearsal, keyof EntityChanges & keyof EntityRehearsal> {
   const { state, timers, clearedTimers, sends } = changes
   const staysCleared = (name: string): boolean => !timers.some((timer) => timer.name === name)
   return {
-    state: state === NO_STATE ? undefined : decodeValue(state),
+    state: state === NO_STATE ? undefined : decodeState(entity, state),
     timers: timers.map(({ name, due, ...timer }) => ({
       name,
       due: 'until' in due ? new Date(due.until) : due.spanMs,
-      ...contentOf(timer),
+      ...contentOf(entity, timer),
     })),
     clearedTimers: clearedTimers === 'all' ? 'all' : [...new Set(clearedTimers)].filter(staysCleared),
-    sends: sends.map((send) => ({ entity: send.job.type, key: send.address.key, ...contentOf(send) })),
+    sends: sends.map((send) => ({ entity: send.job.type, key: send.address.key, ...contentOf(entity, send) })),
   }
 }

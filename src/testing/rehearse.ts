@@ -11,6 +11,7 @@ import { createLogger } from '../core/telemetry.ts'
 import type { UnlimitedCode } from '../core/warning-codes.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import type { ReplyOf } from '../definitions/entity.ts'
+import { restoreClasses } from '../definitions/entity-classes.ts'
 import type { InlineHandler } from '../definitions/handler.ts'
 import type { StepRecord } from '../definitions/step.ts'
 import type { RunMessage } from '../entities/exchange.ts'
@@ -85,7 +86,8 @@ export async function rehearse(
   )
   const { needs } = handler
   const rehearsal = await rehearseJob({ ...job, handler: { ...job.handler, ...(needs && { needs }) } }, options)
-  return Object.assign(rehearsal, { reply: rehearsal.output })
+  const reply = restoreClasses(handler.entity, rehearsal.output)
+  return Object.assign(rehearsal, { reply, output: reply })
 }
 
 async function rehearseJob(job: RehearsedJob, options: RehearseOptions<unknown>): Promise<Rehearsal> {

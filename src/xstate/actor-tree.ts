@@ -55,7 +55,7 @@ export class ActorTree implements ActorNumbers {
     private readonly key: string,
     private readonly options: TreeOptions = {},
   ) {
-    this.values = new ValueMarkers(definition.errors, this)
+    this.values = new ValueMarkers(definition.errors, this, definition.classes)
   }
 
   get root(): AnyActorRef {
@@ -109,7 +109,7 @@ export class ActorTree implements ActorNumbers {
 
   /** A stopped actor is included while a reference to it remains, because the machine can still read its snapshot. */
   persist(actor: AnyActorRef = this.root, included = new Set<AnyActorRef>()): StoredSnapshot {
-    this.values.references.clear()
+    this.values.reset()
     const snapshot = this.#persistActor(actor, included)
     const { size } = included
     for (const reference of this.values.references)

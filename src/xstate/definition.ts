@@ -39,7 +39,7 @@ export interface MachineDefinition<Machine extends AnyStateMachine = AnyStateMac
 
 const MACHINE_OPTIONS = new Set([
   ...['queue', 'retry', 'timeout', 'progressTimeout', 'maxCrashes', 'keepResult', 'lease', 'onDead', 'onCancelled'],
-  ...['version', 'migrate', 'errors', 'idle', 'concurrencyKey'],
+  ...['version', 'migrate', 'errors', 'classes', 'idle', 'concurrencyKey'],
 ])
 
 /** Defines a durable machine, with one instance per key. Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT. */

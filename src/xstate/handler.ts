@@ -115,7 +115,13 @@ class MachineHandler {
     const invocation = stored.invocations.find(({ name }) => name === delivery.task)
     const actor = invocation && tree.find(invocation.actor)
     if (actor?.getSnapshot().status !== 'active') return null
-    const outcome = await runInvocation(actor, { definition, tree, context, startedBy: stored.startedBy })
+    const outcome = await runInvocation(actor, {
+      definition,
+      tree,
+      context,
+      startedBy: stored.startedBy,
+      payloadBytesMax: delivery.payloadBytesMax,
+    })
     this.#warnOfLostClasses(tree, context)
     return outcome
   }
@@ -136,7 +142,7 @@ class MachineHandler {
         this,
         log,
         { code: 'CLASS_NOT_RESTORED' },
-        `the machine '${this.definition.name}' stores an instance of ${name}, which loses its class and fails instanceof. Use plain data, or list an error class in the errors option`,
+        `the machine '${this.definition.name}' stores an instance of ${name}, which loses its class and fails instanceof. List the class in the classes option, or an error class in the errors option`,
       )
     }
   }

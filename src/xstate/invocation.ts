@@ -9,6 +9,7 @@ import type { ActorTree } from './actor-tree.ts'
 import type { MachineDefinition } from './definition.ts'
 import { callPromise, divertEvents } from './internals.ts'
 import { setHost } from './job-context.ts'
+import { markStorable } from './promise-values.ts'
 
 /** `data` is the output or the error, with markers. */
 export interface PromiseOutcome {
@@ -27,6 +28,7 @@ interface InvocationRun extends Pick<MachineState, 'startedBy'> {
   readonly definition: MachineDefinition
   readonly tree: ActorTree
   readonly context: JobContext<unknown>
+  readonly payloadBytesMax: number
 }
 
 /** True if the error is unrelated to the promise's work. The job then runs again, instead of reaching `onError`. */
@@ -38,6 +40,7 @@ const isInterruption = (error: unknown, { signal }: JobContext<unknown>): boolea
 export async function runInvocation(actor: AnyActorRef, run: InvocationRun): Promise<PromiseOutcome> {
   const { definition, tree, context, startedBy } = run
   const { values } = tree
+  const mark = <Value>(value: Value, root: string): Value => markStorable(values, value, root, run.payloadBytesMax)
   setHost(actor, { context, values })
   // These actors are only a copy. An event for one of them must become a message to the stored instance.
   const relayJob = messageJob(definition, tree.root.id, MACHINE_MESSAGES.relay)
@@ -45,19 +48,19 @@ export async function runInvocation(actor: AnyActorRef, run: InvocationRun): Pro
   divertEvents(actor, (_, receiver, event) => {
     if (context.signal.aborted) return
     const [source, target] = [tree.numberOf(actor), tree.numberOf(receiver)]
-    const message: RelayedEvent = { startedBy, source, target, event: values.mark(event) }
+    const message: RelayedEvent = { startedBy, source, target, event: mark(event, 'event') }
     relayed = relayed.then(() => context.enqueue(relayJob, message))
     // The `await` below reports the error.
     relayed.catch(() => undefined)
   })
   let outcome: PromiseOutcome
   try {
-    outcome = { isRejected: false, data: values.mark(await callPromise(actor, context.signal)) }
+    outcome = { isRejected: false, data: mark(await callPromise(actor, context.signal), 'output') }
     // XState ignores the result of an aborted promise, so a promise may answer a shutdown with a partial result.
     context.signal.throwIfAborted()
   } catch (error) {
     if (isInterruption(error, context)) throw error
-    outcome = { isRejected: true, data: values.mark(error) }
+    outcome = { isRejected: true, data: mark(error, 'error') }
   }
   await relayed
   return outcome

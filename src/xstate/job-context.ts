@@ -5,6 +5,7 @@ import type { AppContext } from '../definitions/app-context.ts'
 import { requireDefinition } from '../definitions/handler.ts'
 import type { InvokeOptions, JobContext } from '../definitions/job-context.ts'
 import type { JobContract } from '../definitions/job-definition.ts'
+import { droppedValue } from './dropped-parts.ts'
 import type { ValueMarkers } from './values.ts'
 
 interface Host {
@@ -51,8 +52,11 @@ export function fromJob<Input, Output>(
   const logic = fromPromise<Output, Input>(async ({ input, self }) => {
     const { context, values } = hostOf(self, `fromJob('${job.type}')`)
     const result = await context.invoke('job', job, input, { ...options, settle: true })
-    if (result.status === 'rejected') throw values.toError(result.reason, result.reason.name)
-    return result.value
+    if (result.status === 'fulfilled') return result.value
+    const { code, name, message } = result.reason
+    // The job has completed. An error that its handler threw would have a name.
+    if (code === 'RESULT_NOT_KEPT' && name === undefined) return droppedValue('output', message) as Output
+    throw values.toError(result.reason, name)
   })
   jobTypes.set(logic.config as object, job.type)
   return logic

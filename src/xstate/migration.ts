@@ -5,6 +5,7 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
 import { toFailure } from '../core/failure.ts'
+import { markClasses, restoreClasses } from '../definitions/entity-classes.ts'
 import {
   type Declaration,
   type MachineState,
@@ -54,7 +55,9 @@ export async function fitState(definition: MachineDefinition, state: MachineStat
   }
   try {
     const copy = decodeValue(encodeValue(state.snapshot, 'snapshot', Number.POSITIVE_INFINITY)) as StoredSnapshot
-    return new Fitting(definition, state).apply(await migrate(copy, state.version))
+    return new Fitting(definition, state).apply(
+      markClasses(definition, await migrate(restoreClasses(definition, copy), state.version)),
+    )
   } catch (cause) {
     const problem = `failed to migrate a snapshot of version ${state.version}: ${toFailure(cause).message}. Fix migrate`
     throw mismatchError(definition, problem, cause)

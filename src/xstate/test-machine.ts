@@ -28,6 +28,7 @@ import { handleMachine } from './handler.ts'
 import { callPromise, divertEvents } from './internals.ts'
 import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
 import { setHost } from './job-context.ts'
+import { markStorable } from './promise-values.ts'
 import { readInstance } from './snapshot.ts'
 import { kindOf } from './structure.ts'
 import { parseStubs, providedStubs, type Stubs, TestJobs } from './test-stubs.ts'
@@ -191,11 +192,11 @@ class TestInstance implements MachineTest {
   }
 
   resolve(name: string, output?: unknown): Promise<AnyMachineSnapshot> {
-    return this.#call(() => this.#settle(this.#findPending(name), false, this.#tree.values.mark(output)))
+    return this.#call(() => this.#settle(this.#findPending(name), false, output))
   }
 
   reject(name: string, error: unknown): Promise<AnyMachineSnapshot> {
-    return this.#call(() => this.#settle(this.#findPending(name), true, this.#tree.values.mark(error)))
+    return this.#call(() => this.#settle(this.#findPending(name), true, error))
   }
 
   save(): SavedInstance {
@@ -250,7 +251,12 @@ class TestInstance implements MachineTest {
     const { values } = tree
     const relayed: RelayedEvent[] = []
     divertEvents(tree.root, (_, receiver, event) =>
-      relayed.push({ startedBy, source, target: tree.numberOf(receiver), event: values.mark(event) }),
+      relayed.push({
+        startedBy,
+        source,
+        target: tree.numberOf(receiver),
+        event: markStorable(values, event, 'event', LIMITS.payloadBytes),
+      }),
     )
     const result = await this.#jobs.run(async (context) => {
       setHost(tree.root, { context, values })
@@ -258,10 +264,11 @@ class TestInstance implements MachineTest {
     })
     for (const event of relayed) await this.#deliver(MACHINE_MESSAGES.relay, event)
     const isRejected = result.status === 'rejected'
-    await this.#settle(invocation, isRejected, values.mark(isRejected ? result.reason : result.value))
+    await this.#settle(invocation, isRejected, isRejected ? result.reason : result.value, values)
   }
 
-  #settle({ name }: Invocation, isRejected: boolean, data: unknown): Promise<void> {
+  #settle({ name }: Invocation, isRejected: boolean, value: unknown, values = this.#tree.values): Promise<void> {
+    const data = markStorable(values, value, isRejected ? 'error' : 'output', LIMITS.payloadBytes)
     return this.#deliver(MACHINE_MESSAGES.result, { task: name, value: { isRejected, data } satisfies PromiseOutcome })
   }
 

@@ -1,18 +1,20 @@
-/** Replaces actor references and errors in a value with markers that the codec can store, and restores them. */
-import { types } from 'node:util'
+/** Replaces actor references, errors and class instances in a value with markers that the codec can store, and restores them. */
 import type { AnyActorRef } from 'xstate'
 import { errorData } from '../core/failure.ts'
-import { VALUE_DEPTH_MAX } from '../core/values/inspection.ts'
+import { findClass, type ListedClass, markInstance, restoreInstance } from '../core/values/classes.ts'
+import { escapeKeys, isRestoredByCodec, mapObjects, type Replace, unescapeKeys } from '../core/values/map-objects.ts'
 import { classNameOf } from '../core/values/plain-data.ts'
 import { isError, isPlainObject } from '../core/values/type-checks.ts'
+import { hasDroppedParts, markDropped, restoreDropped } from './dropped-parts.ts'
 
 /** A subclass of `Error`. */
 export type ErrorClass = abstract new (...args: never) => Error
 
 const ACTOR_MARKER = 'holdfast$actor'
 const ERROR_MARKER = 'holdfast$error'
-/** Precedes an application's key that Holdfast or XState would otherwise read as a marker. */
-const ESCAPE = 'holdfast$:'
+const ERROR_LIMITS = { bytesMax: 64_000, isJson: false }
+/** After copying this many members, `mark` reuses its copies. Many children or events can share one large value. */
+const SEPARATE_COPIES_MAX = 500_000
 const BUILT_IN_ERRORS = [Error, TypeError, RangeError, SyntaxError, ReferenceError, URIError, EvalError, AggregateError]
 
 export interface ActorNumbers {
@@ -23,49 +25,14 @@ export interface ActorNumbers {
 const isActor = (value: object): value is AnyActorRef =>
   'sessionId' in value && typeof Reflect.get(value, 'getSnapshot') === 'function'
 
-const isRestoredByCodec = (value: object): boolean =>
-  types.isDate(value) || types.isAnyArrayBuffer(value) || ArrayBuffer.isView(value) || value instanceof URL
-
-const isContainer = (value: object): boolean =>
-  Array.isArray(value) || isPlainObject(value) || types.isMap(value) || types.isSet(value)
-
-type Replace = (object: object, map: (member: unknown) => unknown) => unknown
-
-/** Copies a value, with each object for which `replace` returns a result replaced. */
-function mapObjects(root: unknown, replace: Replace): unknown {
-  const ancestors = new Set<object>()
-  let isUnstorable = false
-  const map = (value: unknown): unknown => {
-    if (typeof value !== 'object' || value === null) return value
-    // The codec reports a cycle or deep nesting, with its path.
-    isUnstorable ||= ancestors.has(value) || ancestors.size > VALUE_DEPTH_MAX
-    if (isUnstorable) return value
-    ancestors.add(value)
-    const copy = replace(value, map) ?? (isContainer(value) ? mapMembers(value, map) : value)
-    ancestors.delete(value)
-    return copy
-  }
-  return map(root)
-}
-
-function mapMembers(container: object, map: (member: unknown) => unknown): object {
-  if (Array.isArray(container)) return container.map(map)
-  if (types.isSet(container)) return new Set([...container].map(map))
-  if (types.isMap(container)) return new Map([...container].map(([key, member]) => [map(key), map(member)]))
-  // The spread keeps symbol keys, so that the codec rejects them.
-  const copy: Record<string, unknown> = { ...container }
-  for (const key of Object.keys(copy)) copy[key] = map(copy[key])
-  return copy
-}
-
-const escapeKey = (key: string): string => (key.startsWith('holdfast$') || key === 'xstate$$type' ? ESCAPE + key : key)
-const unescapeKey = (key: string): string => (key.startsWith(ESCAPE) ? key.slice(ESCAPE.length) : key)
-
-/** Returns undefined if no key changes. */
-function renameKeys(object: object, rename: (key: string) => string, map: (member: unknown) => unknown): unknown {
-  if (!isPlainObject(object) || Object.keys(object).every((key) => rename(key) === key)) return undefined
-  return Object.fromEntries(Object.entries(object).map(([key, member]) => [rename(key), map(member)]))
-}
+const memberCount = (object: object): number =>
+  Array.isArray(object)
+    ? object.length
+    : object instanceof Map || object instanceof Set
+      ? object.size
+      : isPlainObject(object)
+        ? Object.keys(object).length
+        : 1
 
 export class ValueMarkers {
   /** The classes of the marked values that will be restored as plain objects or plain errors. */
@@ -73,30 +40,55 @@ export class ValueMarkers {
   /** The actors to which the marked values refer. */
   readonly references = new Set<AnyActorRef>()
   readonly #errorClasses: readonly ErrorClass[]
+  readonly #copies = new Map<object, unknown>()
+  #copiedMembers = 0
 
   constructor(
     errorClasses: readonly ErrorClass[],
     private readonly actors: ActorNumbers,
+    private readonly classes: readonly ListedClass[] = [],
   ) {
     this.#errorClasses = [...errorClasses, ...BUILT_IN_ERRORS]
   }
 
+  /** Forgets the references and copies of the values that were marked so far. */
+  reset(): void {
+    this.references.clear()
+    this.#copies.clear()
+    this.#copiedMembers = 0
+  }
+
   mark<Value>(value: Value): Value {
-    return mapObjects(value, (object, map) => {
+    const replace: Replace = (object, map) => {
+      this.#copiedMembers += memberCount(object)
+      const marked = markDropped(object, map) ?? markInstance(this.classes, object, map)
+      if (marked !== undefined) return marked
       if (isActor(object)) return this.#markActor(object)
-      if (isError(object)) return this.#markError(object, errorData(object))
-      if (!isContainer(object) && !isRestoredByCodec(object)) this.lostClasses.add(classNameOf(object))
-      // The codec calls `toJSON`, which may hide the object's other members.
-      if ('toJSON' in object && typeof object.toJSON === 'function') return object
-      return renameKeys(object, escapeKey, map)
-    }) as Value
+      if (isError(object)) return this.#markError(object, errorData(object, ERROR_LIMITS))
+      if (!isRestoredByCodec(object)) this.lostClasses.add(classNameOf(object))
+      return escapeKeys(object, map)
+    }
+    return mapObjects(value, replace, this.#copiedMembers > SEPARATE_COPIES_MAX ? this.#copies : undefined) as Value
+  }
+
+  /** True for an object that can only be stored whole. */
+  hasMarker(object: object): boolean {
+    return hasDroppedParts(object) || isActor(object) || findClass(this.classes, object) !== undefined
+  }
+
+  /** Returns a copy in which each text, and the properties of each nested error, take a small share of `bytesMax`. */
+  shortenError(error: Error, bytesMax: number): unknown {
+    const share = Math.ceil(bytesMax / 16)
+    return this.#restoreError(
+      this.#markError(error, errorData(error, { ...ERROR_LIMITS, bytesMax: share, textBytesMax: share })),
+    )
   }
 
   restore<Value>(value: Value): Value {
     return mapObjects(value, (object, map) => {
       if (ERROR_MARKER in object) return this.#restoreError(object)
       if (ACTOR_MARKER in object) return this.actors.actorOf(Number(object[ACTOR_MARKER]), Reflect.get(object, 'id'))
-      return renameKeys(object, unescapeKey, map)
+      return restoreDropped(object, map) ?? restoreInstance(this.classes, object, map) ?? unescapeKeys(object, map)
     }) as Value
   }
 

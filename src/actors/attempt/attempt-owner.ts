@@ -49,6 +49,9 @@ export function leaseLost(job: ClaimedJob, reason: string): HoldfastError {
   })
 }
 
+/** Only a sub-job has a caller that can catch its error, so other jobs do not store the properties of their errors. */
+export const isSubJob = ({ job }: AttemptOwner): boolean => originOf(job.metadata)?.invokedBy !== undefined
+
 /**
  * Warns that code which outlives its attempt may overlap an `onDead` or `onCancelled` hook. A completed job runs
  * neither hook. A sub-job always warns, because it does not know its callers' hooks.

@@ -17,6 +17,7 @@ import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure, Payload } from '../../core/job.ts'
 import { caughtCode } from '../../core/telemetry.ts'
+import { withoutProperties, withProperties } from '../../core/values/failure-properties.ts'
 import type { Handler } from '../../definitions/handler.ts'
 import type { Resources } from '../../definitions/resources.ts'
 import { EntityCall } from '../entities/entity-call.ts'
@@ -33,7 +34,7 @@ import {
   type Suspension,
   withUpdate,
 } from './attempt.ts'
-import { warnIfHookMayOverlap } from './attempt-owner.ts'
+import { isSubJob, warnIfHookMayOverlap } from './attempt-owner.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
 import { warnIfKeyMissing, withDefaults } from './definition-defaults.ts'
 import { type CallOwner, HandlerCall } from './handler-call.ts'
@@ -420,7 +421,8 @@ export class JobActor implements CallOwner, Member {
   /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */
   endWithError(error: unknown): void {
     if (this.isOver) return
-    const failure = failureOf(error, this.env.clock)
+    const plain = failureOf(error, this.env.clock)
+    const failure = isSubJob(this) ? withProperties(plain, error) : plain
     const stepsDrained = this.abortedBy === null ? (this.updateBuffer?.steps?.drainSteps(failure) ?? null) : null
     if (stepsDrained === null) this.endWithFailure(failure)
     else void stepsDrained.then(() => this.endWithFailure(failure))
@@ -466,7 +468,7 @@ export class JobActor implements CallOwner, Member {
   fail(failure: Failure): void {
     if (this.isOver) return
     this.close(this.elapsedMs())
-    this.acknowledgeFailure(failure)
+    this.acknowledgeFailure(isSubJob(this) ? failure : withoutProperties(failure))
   }
 
   private acknowledgeFailure(failure: Failure): void {

@@ -12,6 +12,7 @@ import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import { extended } from '../../core/values/extended.ts'
+import { expandProperties } from '../../core/values/failure-properties.ts'
 import { warnOnce } from '../../core/warnings.ts'
 import { headOf, RECEIPTS_HEAD, type StepHead, stepFailedPrefix } from '../../steps/checkpoint.ts'
 import { CheckpointCache, type ParsedCheckpoint } from '../../steps/checkpoint-cache.ts'
@@ -306,7 +307,7 @@ function decodeResult(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): unkno
     const { id: jobId, index } = failedSubJob
     throw new HoldfastError('INVOKE_FAILED', `the sub-job ${jobId} of '${name}' failed: ${reason}`, {
       details: { step: name, jobId, index },
-      cause: failure,
+      cause: failure && expandProperties(failure),
     })
   }
   if (kind === 'invoke') {
@@ -316,6 +317,6 @@ function decodeResult(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): unkno
   }
   throw new HoldfastError('STEP_FAILED', stepFailedPrefix(name) + reason, {
     details: { step: name },
-    cause: failure,
+    cause: failure && expandProperties(failure),
   })
 }

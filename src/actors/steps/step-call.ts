@@ -8,6 +8,7 @@ import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type Payload } from '../../core/job.ts'
 import { LazyStepInfo } from '../../core/steps/step-info.ts'
+import { withProperties } from '../../core/values/failure-properties.ts'
 import { usesOption } from '../../definitions/deduplication.ts'
 import type { StepInfo } from '../../definitions/step.ts'
 import { nestedStepError } from '../../steps/errors.ts'
@@ -138,7 +139,7 @@ export class StepCall {
         const failure = failureOf(error, owner.env.clock)
         const delayMs = this.#backoffAfter(failure, attempt)
         if (delayMs === null) throw error
-        if (delayMs === 'never') return { value: '', failure, tries: attempt }
+        if (delayMs === 'never') return { value: '', failure: withProperties(failure, error), tries: attempt }
         await this.#pause(delayMs)
         if (this.#stopReason !== null) throw error
         continue

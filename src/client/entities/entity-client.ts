@@ -12,6 +12,7 @@ import {
   type ReplyOf,
   requireEntity,
 } from '../../definitions/entity.ts'
+import { markClasses, restoreClasses } from '../../definitions/entity-classes.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
 import { DELETE_MESSAGE, sequenceOf } from '../../entities/header.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
@@ -102,7 +103,7 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
   const sequence = sequenceOf(name, key)
   const toRequest = (type: string, input: unknown, options: SendOptions = {}): EnqueueTxRequest => ({
     job: messageJob(entity, key, parseMessageType(entity, type)),
-    input,
+    input: markClasses(entity, input),
     options: parseSendOptions(options, sequence),
   })
   return {
@@ -111,7 +112,7 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
       const { job, input, options } = toRequest(...message)
       const handle = await jobs.enqueue(job, input, options)
       stateWatches.afterSend({ queue, name, key })
-      return handle as JobHandle<never>
+      return withRestoredReply(entity, handle) as JobHandle<never>
     },
     sendTx(transaction, ...message) {
       let request: EnqueueTxRequest
@@ -120,7 +121,13 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
       } catch (error) {
         return failInTransaction(backend, transaction, error)
       }
-      return jobs.enqueueTx(transaction, request) as Promise<JobHandle<never>>
+      const sent = jobs.enqueueTx(transaction, request) as Promise<JobHandle<never>>
+      // The caller must get the original promise, whose rejection the transaction may already have handled.
+      sent.then(
+        (handle) => withRestoredReply(entity, handle),
+        () => undefined,
+      )
+      return sent
     },
     async state() {
       const { entities } = await backend.ask('entity.get', { queries: [{ queue, name, key }] })
@@ -133,6 +140,14 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
     },
     delete: () => jobs.enqueue(messageJob(entity, key, DELETE_MESSAGE), undefined) as Promise<JobHandle<void>>,
   }
+}
+
+/** Changes the handle in place, because its methods use private fields. */
+function withRestoredReply(entity: AnyEntity, handle: JobHandle): JobHandle {
+  if (entity.classes === undefined) return handle
+  const readReply = handle.result.bind(handle)
+  const result: JobHandle['result'] = async (options) => restoreClasses(entity, await readReply(options))
+  return Object.defineProperty(handle, 'result', { value: result, configurable: true, writable: true })
 }
 
 /** Reports an error as `enqueueTx` does: it is thrown inside a synchronous transaction, and is a rejection otherwise. */

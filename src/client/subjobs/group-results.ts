@@ -6,6 +6,7 @@ import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type JobId, type Payload } from '../../core/job.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
+import { expandProperties, propertiesOf } from '../../core/values/failure-properties.ts'
 import type { SubJobResult } from '../../definitions/sub-jobs.ts'
 import { type InheritedResult, idsInInputOrder, type StoredCall, subJobId, subJobIds } from '../../steps/sub-jobs.ts'
 import { readableFailure } from '../codec/stored-errors.ts'
@@ -67,8 +68,8 @@ export async function readOutcome(
     }
   }
   const failedIds = ids.filter((id) => !results.has(id))
-  for await (const job of eachJob(failedIds, backend)) results.set(job.id, rejected(describeFailure(job)))
-  const ordered = ids.map((id) => (results.has(id) ? results.get(id) : rejected(describeFailure(null))))
+  for await (const job of eachJob(failedIds, backend)) results.set(job.id, rejected(describeFailure(job), method))
+  const ordered = ids.map((id) => (results.has(id) ? results.get(id) : rejected(describeFailure(null), method)))
   return encodeOutcome(method === 'invoke' ? ordered[0] : ordered, bytesMax)
 }
 
@@ -83,17 +84,21 @@ export function toOutcome(
   const values: unknown[] = []
   for (const [index, result] of results.entries()) {
     if (result.status === 'fulfilled') values.push(isSettled ? result : result.value)
-    else if (isSettled) values.push(rejected(result.reason))
+    else if (isSettled) values.push(rejected(result.reason, method))
     else return { value: '', failure: result.reason, failedSubJob: { id: subJobId(call.group, index), index } }
   }
   return encodeOutcome(method === 'invoke' ? values[0] : values, PAYLOADS_MAX * payloadBytesMax)
 }
 
-/** Leaves out the stack and the nested errors, because thousands of them would exceed the size limit. */
-const rejected = ({ code, message, name }: Failure): SubJobResult<never> => ({
-  status: 'rejected',
-  reason: { code, message, ...(name !== undefined && { name }) },
-})
+/** Only a single call keeps the cause and the properties, because thousands of them would exceed the size limit. */
+function rejected(failure: Failure, method: InvokeMethod): SubJobResult<never> {
+  const { code, message, name, cause } = failure
+  const properties = method === 'invoke' && {
+    ...propertiesOf(failure),
+    ...(cause && { cause: expandProperties(cause) }),
+  }
+  return { status: 'rejected', reason: { ...properties, code, message, ...(name !== undefined && { name }) } }
+}
 
 function encodeOutcome(results: unknown, bytesMax: number): CallOutcome {
   try {

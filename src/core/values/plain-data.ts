@@ -5,6 +5,7 @@
  */
 
 import { types } from 'node:util'
+import { holdsCredentials, httpFieldsOf } from './http-objects.ts'
 import { isError } from './type-checks.ts'
 
 export interface PlainLimits {
@@ -16,6 +17,8 @@ export interface PlainLimits {
   readonly chars: number
   /** The maximum total length of all strings, including keys. Unlimited if absent. */
   readonly allChars?: number
+  /** If true, a response is copied as its status and headers, and requests and credentials are left out. */
+  readonly isHttpAware?: boolean
 }
 
 /** Returns well-formed text of at most `chars` code units. Truncated text ends with an ellipsis. */
@@ -104,7 +107,7 @@ class PlainCopier {
     return text
   }
 
-  copy(value: unknown, depth: number): unknown {
+  copy(value: unknown, depth: number, key = ''): unknown {
     this.partsLeft -= 1
     switch (typeof value) {
       case 'string':
@@ -116,7 +119,7 @@ class PlainCopier {
       case 'undefined':
         return undefined
       case 'object':
-        return value === null ? null : this.tryCopyObject(value, depth)
+        return value === null ? null : this.tryCopyObject(value, depth, key)
       case 'bigint':
         return this.copyText(String(value))
       default:
@@ -125,20 +128,27 @@ class PlainCopier {
   }
 
   /** A proxy may be revoked or have a trap that throws. It is then replaced by a placeholder. */
-  private tryCopyObject(value: object, depth: number): unknown {
+  private tryCopyObject(value: object, depth: number, key: string): unknown {
     try {
-      return this.copyObject(value, depth)
+      return this.copyObject(
+        (this.limits.isHttpAware && !types.isProxy(value) && httpFieldsOf(value)) || value,
+        depth,
+        key,
+      )
     } catch {
       return '[unreadable]'
     }
   }
 
-  private copyObject(value: object, depth: number): unknown {
+  private copyObject(value: object, depth: number, ownKey: string): unknown {
     if (types.isDate(value)) return dateText(value)
     if (ArrayBuffer.isView(value)) return `[${value.byteLength} bytes]`
     if (this.formatError !== null && isError(value)) return this.copy(this.formatError(value), depth)
     if (depth >= this.limits.depth) return Array.isArray(value) ? '[array]' : '[object]'
-    if (Array.isArray(value)) return this.copyArray(value, depth)
+    return Array.isArray(value) ? this.copyArray(value, depth) : this.copyProperties(value, depth, ownKey)
+  }
+
+  private copyProperties(value: object, depth: number, ownKey: string): object {
     const copy: Record<string, unknown> = Object.create(null)
     for (const key of Object.keys(value)) {
       if (this.partsLeft <= 0) {
@@ -146,8 +156,9 @@ class PlainCopier {
         break
       }
       const property = Object.getOwnPropertyDescriptor(value, key)
+      if (this.limits.isHttpAware && holdsCredentials(ownKey, key, property?.value)) continue
       copy[this.copyText(key)] =
-        property !== undefined && 'value' in property ? this.copy(property.value, depth + 1) : '[getter]'
+        property !== undefined && 'value' in property ? this.copy(property.value, depth + 1, key) : '[getter]'
     }
     return copy
   }

@@ -7,6 +7,7 @@
 
 import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
+import { holdsCredentials, httpFieldsOf, isHeaders } from './http-objects.ts'
 import { VALUE_DEPTH_MAX } from './inspection.ts'
 import { hasSymbolKeys, losesPrivateData } from './object-data.ts'
 import { classNameOf } from './plain-data.ts'
@@ -74,6 +75,15 @@ class SerializableCopier {
     if (types.isSet(value)) return new Set(this.copyItems([...value], { ...location, path: `[...${location.path}]` }))
     if (types.isMap(value)) return this.copyMap(value, location)
     if (types.isBoxedPrimitive(value)) return value.valueOf()
+    return this.copyInstance(value, location)
+  }
+
+  private copyInstance(value: object, location: Location): unknown {
+    const httpFields = httpFieldsOf(value)
+    if (httpFields !== null) {
+      if (!isHeaders(value)) this.omit(location.path, `the body stream of an instance of ${classNameOf(value)}`)
+      return this.copyProperties(httpFields, location)
+    }
     const toJSON: unknown = Reflect.get(value, 'toJSON')
     const jsonValue: unknown = typeof toJSON === 'function' ? Reflect.apply(toJSON, value, [location.key]) : value
     return jsonValue === value
@@ -128,7 +138,9 @@ class SerializableCopier {
   private readProperty(value: object, key: string, path: string): unknown {
     if (key === '__proto__') return this.omit(path, 'the key __proto__')
     try {
-      return Reflect.get(value, key)
+      const item: unknown = Reflect.get(value, key)
+      const isRequestOfResponse = 'status' in value && 'headers' in value && holdsCredentials('', key, item)
+      return isRequestOfResponse ? this.omit(`${path}.${key}`, 'it may hold credentials') : item
     } catch (error) {
       return this.omit(`${path}.${key}`, toFailure(error).message)
     }

@@ -1,6 +1,6 @@
 /** Tests the tasks that run the promises of a machine. */
 import { once } from 'node:events'
-import { defineJob, type HookInput, handle, inThread, PermanentError, retry, Snooze } from 'holdfast'
+import { defineJob, type HookInput, handle, inThread, type Middleware, PermanentError, retry, Snooze } from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { defineMachine, durableActor, fromJob, handleMachine } from 'holdfast/xstate'
 import { describe, expect, it } from 'vitest'
@@ -39,8 +39,10 @@ export function promisesSuite({ harness }: SuiteContext): void {
         await actor.send({ type: 'RUN', mode })
         await logWhenIdle(actor)
       }
-      const failures = ['DECLINED', 'INVALID_PAYLOAD', 'PAYLOAD_TOO_LARGE']
-      expect(await logWhenIdle(actor)).toEqual([OUTPUT, ...failures, 1, 2, 3, 'reported'])
+      const [output, failure, partial, oversized, ...reports] = await logWhenIdle(actor)
+      expect([output, failure, partial, ...reports]).toEqual([OUTPUT, 'DECLINED', { kept: 1 }, 1, 2, 3, 'reported'])
+      expect(() => Object(partial).lost).toThrow('output.lost was not stored: it is a function')
+      expect(() => Object(oversized).length).toThrow('output was not stored: it is too large')
     })
 
     // Guarantees: Y8
@@ -225,8 +227,19 @@ export function promisesSuite({ harness }: SuiteContext): void {
     it('reaches onError as a dead letter, whose replay does not call the promise', async () => {
       const hf = await harness().connect()
       let calls = 0
-      await harness().worker(hf, { handlers: [withWork(async () => Symbol(++calls))] })
-      expect(await logWhenIdle(await startErrand(hf, ''))).toEqual(['INVALID_PAYLOAD'])
+      const middleware: Middleware = {
+        async run(_job, next) {
+          const callsBefore = calls
+          const output = await next()
+          if (calls > callsBefore) throw new PermanentError('rejected')
+          return output
+        },
+      }
+      const actor = await startErrand(hf, '')
+      await harness().worker(await harness().connect({ middleware: [middleware] }), {
+        handlers: [withWork(async () => ++calls)],
+      })
+      expect(await logWhenIdle(actor)).toEqual(['PERMANENT_ERROR'])
       await (await hf.replay((await taskIn(hf, 'dlq')).id)).result()
       expect(calls).toBe(1)
     })

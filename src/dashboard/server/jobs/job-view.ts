@@ -1,6 +1,7 @@
 /** Prepares jobs for API responses: redacts user data, and converts values to the CLI's JSON encoding. */
 
 import type { AttemptRecord, Failure, JobRecord } from '../../../core/job.ts'
+import { withoutProperties } from '../../../core/values/failure-properties.ts'
 import { jsonable } from '../../../core/values/json-value.ts'
 import { sequenceOf } from '../../../entities/header.ts'
 import type { Explanation } from '../../../explain/explain.ts'
@@ -14,7 +15,8 @@ const LINE_CHARS = 300
 export const HIDDEN = '(hidden)'
 
 export function redactFailure(failure: Failure, type: string, redact: Redact): Failure {
-  const redacted = redact(failure, { type, part: 'failure' })
+  // The page does not show the properties, and a `redact` function cannot filter their text by key.
+  const redacted = redact(withoutProperties(failure), { type, part: 'failure' })
   const isObject = typeof redacted === 'object' && redacted !== null
   if (isObject && 'message' in redacted && typeof redacted.message === 'string')
     return { ...redacted, code: failure.code, message: redacted.message }

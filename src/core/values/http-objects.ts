@@ -1,0 +1,37 @@
+/** Recognizes the objects of HTTP clients, so that a response can be stored without the credentials of its request. */
+import { isPlainObject } from './type-checks.ts'
+
+const REQUEST_KEY = /^_?(config|options|req|request(_?(config|options|init))?)$/i
+const SECRET_KEY = /^(auth|authorization|credentials|password)$|(token|secret|api_?key)$/i
+const SECRET_HEADER = /authorization|cookie|(api-?key|token|secret)$/i
+const FETCH_FIELDS = ['ok', 'status', 'statusText', 'redirected', 'headers']
+const NODE_FIELDS = ['ok', 'statusCode', 'statusMessage', 'headers', 'body']
+
+/** Tags identify the classes of every copy of undici, and do not make Node load its own. */
+const hasTag = (value: object, tag: string): boolean => Object.prototype.toString.call(value) === `[object ${tag}]`
+
+export const isHeaders = (value: object): boolean => hasTag(value, 'Headers') || hasTag(value, 'AxiosHeaders')
+
+/** True for a request, its configuration, a client's settings, or a header such as `set-cookie`. */
+export function holdsCredentials(ownerKey: string, key: string, value: unknown): boolean {
+  if (/^request_?headers$/i.test(key) || (/headers?$/i.test(ownerKey) && SECRET_HEADER.test(key))) return true
+  if (typeof value !== 'object' || value === null || Array.isArray(value) || ownerKey === 'data') return false
+  return (REQUEST_KEY.test(key) || key === 'client') && ('pipe' in value || 'headers' in value || hasSecretKey(value))
+}
+
+const hasSecretKey = (value: object): boolean => Object.keys(value).some((key) => SECRET_KEY.test(key))
+
+/** True for an object such as a session, which has both a secret and a method. */
+export const isSession = (value: object): boolean =>
+  hasSecretKey(value) &&
+  Object.values(Object.getOwnPropertyDescriptors(value)).some((each) => typeof each.value === 'function')
+
+/** Returns the data that the getters of a response or of its headers expose, or null for any other object. */
+export function httpFieldsOf(value: object): Record<string, unknown> | null {
+  if (isPlainObject(value)) return null
+  if (isHeaders(value)) return Object.fromEntries([...(value as Headers)].filter(([name]) => !SECRET_HEADER.test(name)))
+  const isNodeResponse = 'rawHeaders' in value && typeof Reflect.get(value, 'statusCode') === 'number'
+  if (!isNodeResponse && !hasTag(value, 'Response')) return null
+  const keys = (isNodeResponse ? NODE_FIELDS : FETCH_FIELDS).filter((key) => key in value)
+  return Object.fromEntries(keys.map((key) => [key, Reflect.get(value, key)]))
+}
