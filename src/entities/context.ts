@@ -99,10 +99,10 @@ class EntityMembers implements OwnMembers {
     return () => this.#change('deleteState', (draft) => draft.deleteState())
   }
   get step(): OwnMembers['step'] {
-    return (name, run, options) => this.#job.step(name, this.#steps.wrap(name, run), options)
+    return (name, run, options) => this.#steps.restoreResult(this.#job.step(name, this.#steps.wrap(name, run), options))
   }
   get transaction(): OwnMembers['transaction'] {
-    return (name, run) => this.#job.transaction(name, this.#steps.wrap(name, run))
+    return (name, run) => this.#steps.restoreResult(this.#job.transaction(name, this.#steps.wrap(name, run)))
   }
 
   #change(member: string, apply: (draft: EntityDraft) => void): void {

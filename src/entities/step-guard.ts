@@ -6,8 +6,9 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { encodeValue, isSamePayload } from '../backends/codec.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
+import { Awaited, outcomeOf } from '../core/steps/awaited.ts'
 import type { UnlimitedCode } from '../core/warning-codes.ts'
-import { markClasses } from '../definitions/entity-classes.ts'
+import { markClasses, restoreClasses } from '../definitions/entity-classes.ts'
 import type { JobLogger } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
 import type { EntityDraft } from './draft.ts'
@@ -87,12 +88,29 @@ export class StepGuard {
         if (this.#outsideActivity === activityBefore) this.#reportChange(name, stateBefore)
         this.#openSteps -= 1
         this.#outsideActivity += 1
-        return result
+        return this.#markResult(result)
       }
       const result = currentStep.run(scope, run, argument)
       const isPending = typeof Object(result).then === 'function'
       return (isPending ? Promise.resolve(result).then(check) : check(result)) as Result
     }
+  }
+
+  #markResult(result: unknown): unknown {
+    try {
+      return markClasses(this.draft.entity, result)
+    } catch (error) {
+      // A retry would repeat the step's work, and fail in the same way.
+      throw Object.assign(Object(error), { permanent: true })
+    }
+  }
+
+  /** Restores the listed classes in the stored result of a wrapped function. */
+  restoreResult<Result>(stored: Promise<Result>): Promise<Result> {
+    const { entity } = this.draft
+    if (entity.classes === undefined) return stored
+    const restored = outcomeOf(stored).then((result) => restoreClasses(entity, result))
+    return Awaited.of(restored, (interest, isNew) => Awaited.relay(stored, interest, isNew))
   }
 
   /** A step can reach the real state through a variable. If steps may overlap, other code may have made the change. */

@@ -33,7 +33,7 @@ export const wallet = defineEntity('wallet', {
 
 export default handleEntity(wallet, {
   async deposit(money, ctx) {
-    const cents = await ctx.step('read', () => ctx.state.total.cents)
+    const { cents } = await ctx.step('read', () => ctx.state.total)
     ctx.state.deposits.push(money)
     return new Money(cents + money.cents)
   },
