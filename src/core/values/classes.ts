@@ -9,7 +9,9 @@ import { isPlainObject } from './type-checks.ts'
 
 /** A class. Its constructor may be private. */
 interface AnyClass {
+  /** The name of the class. */
   readonly name: string
+  /** The prototype of its instances. */
   readonly prototype: object
 }
 

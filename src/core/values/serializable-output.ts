@@ -79,9 +79,9 @@ class SerializableCopier {
   }
 
   private copyInstance(value: object, location: Location): unknown {
-    const httpFields = httpFieldsOf(value)
+    const httpFields = isHeaders(value) ? null : httpFieldsOf(value)
     if (httpFields !== null) {
-      if (!isHeaders(value)) this.omit(location.path, `the body stream of an instance of ${classNameOf(value)}`)
+      this.omit(location.path, `the body stream of an instance of ${classNameOf(value)}`)
       return this.copyProperties(httpFields, location)
     }
     const toJSON: unknown = Reflect.get(value, 'toJSON')
@@ -139,8 +139,10 @@ class SerializableCopier {
     if (key === '__proto__') return this.omit(path, 'the key __proto__')
     try {
       const item: unknown = Reflect.get(value, key)
-      const isRequestOfResponse = 'status' in value && 'headers' in value && holdsCredentials('', key, item)
-      return isRequestOfResponse ? this.omit(`${path}.${key}`, 'it may hold credentials') : item
+      const isResponse = ('status' in value || 'statusCode' in value) && 'headers' in value
+      if (!isResponse) return item
+      if (holdsCredentials('', key, item)) return this.omit(`${path}.${key}`, 'it may hold credentials')
+      return isHeaders(Object(item)) ? httpFieldsOf(Object(item)) : item
     } catch (error) {
       return this.omit(`${path}.${key}`, toFailure(error).message)
     }
