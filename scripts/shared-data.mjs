@@ -1,20 +1,33 @@
 // A bundler plugin that moves the SQL, the Lua and the dashboard's page into dist/data/. The ES modules and the CommonJS
 // copy both import these files, so the package has them once. They are CommonJS, which every loader and bundler reads.
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { brotliCompressSync, constants } from 'node:zlib'
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 
 /** The highest quality makes the build several seconds slower. */
 const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } }
 /** Stands for the path to the folder, which is known only when a module has been assigned to an output file. */
 const FOLDER_PLACEHOLDER = 'holdfast-shared-data'
 
+/** Compressing is slow and the texts rarely change, so the next build reuses the result. */
+function compress(text, cacheFile) {
+  try {
+    const cached = readFileSync(cacheFile)
+    if (brotliDecompressSync(cached).toString() === text) return cached
+  } catch {
+    // The file is missing, or an interrupted build left it incomplete.
+  }
+  const compressed = brotliCompressSync(text, BROTLI_OPTIONS)
+  writeFileSync(cacheFile, compressed)
+  return compressed
+}
+
 /** By the name of a generated module: the data that it stores, and the code that restores its export from `data`. */
 const GENERATED = {
   'texts.js': {
     nameOf: (id) => basename(dirname(id)),
-    pack: ({ TEXTS }) => brotliCompressSync(JSON.stringify(TEXTS), BROTLI_OPTIONS).toString('base64'),
+    pack: ({ TEXTS }, id) => compress(JSON.stringify(TEXTS), `${id}.br`).toString('base64'),
     unpack: `import { brotliDecompressSync } from 'node:zlib'
       export const TEXTS = JSON.parse(brotliDecompressSync(Buffer.from(data, 'base64')).toString())`,
   },
@@ -29,7 +42,7 @@ export const sharedData = (folder, { writesFiles }) => ({
     if (generated === undefined) return null
     const file = `${generated.nameOf(id)}.cjs`
     if (writesFiles) {
-      const data = generated.pack(await import(pathToFileURL(id).href))
+      const data = generated.pack(await import(pathToFileURL(id).href), id)
       mkdirSync(folder, { recursive: true })
       writeFileSync(join(folder, file), `exports.data = ${JSON.stringify(data)}\n`)
     }
