@@ -8,6 +8,7 @@ import {
   type Failure,
   failureClass,
   type JobDefinition,
+  type JobId,
   type JobState,
   type RetryPolicy,
 } from '../core/job.ts'
@@ -151,8 +152,17 @@ const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
 }
 
 /** Returns the states that `ack` can leave its job in. A release with a delay schedules the job, as a wait does. */
-export const statesAfter = (ack: Ack): readonly JobState[] =>
-  STATES_AFTER[ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : ack.kind]
+export function statesAfter(ack: Ack): readonly JobState[] {
+  if (isYield(ack)) return ['waiting', ...STATES_AFTER.release]
+  return STATES_AFTER[ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : ack.kind]
+}
+
+export type YieldAck = Extract<Ack, { kind: 'release' }> & { readonly yieldTo: readonly JobId[] }
+
+export const isYield = (ack: Ack): ack is YieldAck => ack.kind === 'release' && ack.yieldTo !== undefined
+
+/** Returns the requested front of the sequence. It lists each job once, including the job that yields. */
+export const yieldOrder = ({ id, yieldTo }: YieldAck): readonly JobId[] => [...new Set([...yieldTo, id])]
 
 /** Makes a job from `CompletionEffects` fit a queue that is a topic. A worker then dead-letters it with the reason. */
 export const asTopicJob = ({ sequence: _sequence, ...job }: JobDefinition): JobDefinition => ({ ...job, keyHash: 0 })

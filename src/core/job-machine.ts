@@ -14,7 +14,7 @@ const machine = setup({ types: { events: {} as JobEvent } }).createMachine({
     new: { on: { hold: 'waiting', schedule: 'scheduled', queue: 'queued' } },
     waiting: { on: { queue: 'queued', schedule: 'scheduled', cancel: 'cancelled', die: 'dlq' } },
     scheduled: { on: { due: 'queued', cancel: 'cancelled', die: 'dlq' } },
-    queued: { on: { claim: 'running', schedule: 'scheduled', cancel: 'cancelled', die: 'dlq' } },
+    queued: { on: { hold: 'waiting', claim: 'running', schedule: 'scheduled', cancel: 'cancelled', die: 'dlq' } },
     running: {
       on: {
         complete: 'completed',

@@ -6,7 +6,7 @@
 import type { JobState } from './job.ts'
 
 /**
- * The events that change a job's state. `hold` makes a new job wait for its parents, `due` makes a delayed job ready,
+ * The events that change a job's state. `hold` makes a job wait for other jobs, `due` makes a delayed job ready,
  * and `wait` suspends a running job. `expire` requeues a job whose lease expired, and `die` dead-letters a job.
  */
 export type JobEvent =

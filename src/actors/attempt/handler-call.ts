@@ -8,7 +8,7 @@ import type { CompletionEffects } from '../../backends/protocol/index.ts'
 import type { InContext } from '../../core/async-context.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import type { Failure, Payload } from '../../core/job.ts'
+import type { Failure, JobId, Payload } from '../../core/job.ts'
 import { callMonitored } from '../../core/steps/failure-monitor.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
@@ -39,6 +39,8 @@ export interface CallOwner extends AttemptOwner {
   /** Starts the timeouts again, when a thread reports that the handler has begun. */
   restartTimeout(): void
   complete(output: Payload | null, effects?: CompletionEffects): void
+  /** Lets these waiting jobs of the sequence run first, without using an attempt. `ids` may place this job too. */
+  yieldTo(ids: readonly JobId[]): void
   /** The input or the output is invalid. */
   fail(failure: Failure): void
   /** The handler threw `error` on the main thread, or was stopped because of it. */

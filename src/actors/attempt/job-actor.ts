@@ -15,7 +15,7 @@ import { isUnreadableError, isWrapped, unreadableError } from '../../backends/va
 import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
-import type { Failure, Payload } from '../../core/job.ts'
+import type { Failure, JobId, Payload } from '../../core/job.ts'
 import { caughtCode } from '../../core/telemetry.ts'
 import { withoutProperties, withProperties } from '../../core/values/failure-properties.ts'
 import type { Handler } from '../../definitions/handler.ts'
@@ -418,6 +418,10 @@ export class JobActor implements CallOwner, Member {
     this.end(effects === undefined ? ack : Object.assign(ack, { effects }))
   }
 
+  yieldTo(ids: readonly JobId[]): void {
+    if (!this.isOver) this.end({ ...ackRelease(this.env, this.job, null), yieldTo: ids })
+  }
+
   /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */
   endWithError(error: unknown): void {
     if (this.isOver) return
@@ -483,7 +487,7 @@ export class JobActor implements CallOwner, Member {
 
   private end(ack: Ack | null): void {
     this.close(ack?.durationMs ?? this.elapsedMs())
-    if (ack?.kind === 'release' && this.abortedBy?.code === 'SHUTTING_DOWN' && this.lacksProgress)
+    if (ack?.kind === 'release' && !ack.yieldTo && this.abortedBy?.code === 'SHUTTING_DOWN' && this.lacksProgress)
       void this.hooks.ackInterruption(this, ack).then((decided) => this.acknowledge(decided))
     else this.acknowledge(ack)
   }

@@ -98,4 +98,9 @@ export class AckQueue {
 
 /** Returns true if the call acknowledges a job that will run again. */
 export const requeuesJob = ({ pendingAcks }: SentCall): boolean =>
-  pendingAcks.some(({ ack }) => ack.kind === 'retry' || ack.kind === 'wait' || (ack.kind === 'release' && ack.started))
+  pendingAcks.some(
+    ({ ack }) =>
+      ack.kind === 'retry' ||
+      ack.kind === 'wait' ||
+      (ack.kind === 'release' && (ack.started || ack.yieldTo !== undefined)),
+  )

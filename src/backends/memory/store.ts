@@ -19,7 +19,7 @@ import type {
   Throttle,
   UnreadSignal,
 } from '../protocol/index.ts'
-import { asTopicJob, DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
+import { asTopicJob, DEADLINE_FAILURE, isYield, leaseToken, nextEpoch, yieldOrder } from '../rules.ts'
 import { ByteLimit, typeSetIn } from '../shared/claim-limits.ts'
 import { activePause } from '../shared/key-flow.ts'
 import { deadRetentionIn } from '../shared/retention.ts'
@@ -271,6 +271,7 @@ export class MemoryStore {
     if (ack.kind === 'complete' && row.run.steps !== null)
       for (const { name } of row.run.steps.signals) unreadSignals?.push({ id: ack.id, name })
     this.running.delete(row)
+    if (ackResult === 'applied' && isYield(ack)) this.sequences.reorder(row, yieldOrder(ack))
     this.afterTransition(row)
     if (ack.kind === 'complete' && ack.effects !== undefined) this.applyEffects(row.definition, ack.effects, now)
     return ackResult

@@ -128,6 +128,8 @@ export type Ack =
       readonly delayMs?: number
       /** A shutdown ended the run before it made progress. The history records `INTERRUPTION`. */
       readonly isInterrupted?: true
+      /** Lets these jobs of the sequence run first (see `sequence-messages.ts`). Never set with `started` or a delay. */
+      readonly yieldTo?: readonly JobId[]
     })
   /**
    * Suspends the job as `scheduled` for `delayMs`, or until a signal named in `awaits` arrives, and resets its attempt
@@ -213,6 +215,8 @@ export interface ClaimedJob
   readonly concurrencyKey?: string
   /** Absent if the job is not in a sequence. */
   readonly sequence?: string
+  /** When the store accepted the job. It may be absent if the job is not in a sequence. */
+  readonly createdAt?: number
   /** The time from `runAt` to the claim, never negative. Absent if the store does not report it. */
   readonly waitedMs?: number
   /** The job may have checkpoints from an earlier run. Absent if it has none. */

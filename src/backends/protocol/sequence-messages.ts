@@ -7,6 +7,9 @@
  * - The other jobs are `waiting`. They can be edited, signalled, cancelled and removed, and their deadlines apply.
  * - When the head finishes in any way or is removed, the next job is released. It is `scheduled` if its run time is
  *   still ahead. Otherwise it is `queued` with the current time as its run time, so that busy keys take turns.
+ * - A running head can *yield* with a `release` ack. The jobs in `yieldTo` that wait in its sequence move to the front,
+ *   in that order. The head follows them, unless `yieldTo` lists it too. If another job is now first, that job is
+ *   released and the former head is `waiting`.
  * - A job that is deduplicated or refused does not join. A sequence without unfinished jobs stores nothing.
  *
  * The client never combines a sequence with a topic, `debounce` or parents.

@@ -84,7 +84,7 @@ export function toClaimedJob(row: JobRow, now: number): ClaimedJob {
     keepResultMs: definition.keepResultMs,
     waitedMs: Math.max(0, (run.startedAt ?? now) - row.runAt),
     ...(definition.concurrencyKey !== null && { concurrencyKey: definition.concurrencyKey }),
-    ...(definition.sequence !== undefined && { sequence: definition.sequence }),
+    ...(definition.sequence !== undefined && { sequence: definition.sequence, createdAt: row.createdAt }),
     ...(run.steps !== null && { resumed: true }),
     ...(run.progress !== null && { hasProgress: true }),
   }

@@ -3,13 +3,16 @@
  * order. A sender numbers its jobs, and its receipt holds the last number that a queue accepted, which identifies a
  * resend even after the job was removed. `sequence-messages.ts` states the rules.
  */
+import type { JobId } from '../../../core/job.ts'
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
 import type { StoreAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'
 
 interface Sequence {
   head: JobRow
-  /** The jobs behind the head, in order. */
+  /** The jobs that a yield has placed directly behind the head, in order. */
+  moved: JobRow[]
+  /** The remaining jobs, in order. */
   readonly waiting: Set<JobRow>
   /** Yields the next job of `waiting`. It is reused, because a new iterator would rescan the set's deleted entries. */
   readonly cursor: Iterator<JobRow, undefined>
@@ -21,7 +24,7 @@ export class Sequences {
   private readonly sequences = new Map<string, Sequence>()
   private readonly receipts = new Map<string, { readonly number: number; readonly updatedAt: number }>()
 
-  constructor(private readonly store: Pick<StoreAccess, 'queue' | 'onReleased'>) {}
+  constructor(private readonly store: Pick<StoreAccess, 'jobs' | 'queue' | 'onReleased'>) {}
 
   /** Appends a new row. Call it before the row is added to its queue, because the row may become `waiting`. */
   join(row: JobRow, key: string): void {
@@ -29,7 +32,7 @@ export class Sequences {
     const sequence = this.sequences.get(name)
     if (sequence === undefined) {
       const waiting = new Set<JobRow>()
-      this.sequences.set(name, { head: row, waiting, cursor: waiting.values() })
+      this.sequences.set(name, { head: row, moved: [], waiting, cursor: waiting.values() })
       return
     }
     row.state = 'waiting'
@@ -40,27 +43,48 @@ export class Sequences {
   leave(row: JobRow, key: string): void {
     const name = inQueue(row.definition.queue, key)
     const sequence = this.sequences.get(name)
-    sequence?.waiting.delete(row)
+    if (sequence !== undefined && sequence.head !== row && !sequence.waiting.delete(row))
+      sequence.moved = sequence.moved.filter((other) => other !== row)
     // @guard memory-only-head-releases-next-job
     if (sequence?.head !== row) return
-    const next = sequence.cursor.next().value
+    const next = sequence.moved.shift() ?? sequence.cursor.next().value
     if (next === undefined) {
       this.sequences.delete(name)
       return
     }
     sequence.waiting.delete(next)
+    this.release(sequence, next, row.updatedAt)
+  }
+
+  /** Applies the yield of `head`. Call it after the release, and before the row is added to its queue. */
+  reorder(head: JobRow, order: readonly JobId[]): void {
+    const { queue, sequence: key } = head.definition
+    const sequence = key === undefined ? undefined : this.sequences.get(inQueue(queue, key))
+    if (sequence === undefined) return
+    const moved = new Set(sequence.moved)
+    const [first = head, ...others] = order
+      .flatMap((id) => this.store.jobs.get(id) ?? [])
+      .filter((row) => row === head || moved.delete(row) || sequence.waiting.delete(row))
+    sequence.moved = [...others, ...moved]
+    if (first === head) return
+    head.move('hold', head.updatedAt)
+    this.release(sequence, first, head.updatedAt)
+  }
+
+  private release(sequence: Sequence, next: JobRow, now: number): void {
     sequence.head = next
-    const now = row.updatedAt
     // A job without a delay is due even if the clock has gone back since its enqueue.
     next.runAt = next.runAt === next.createdAt ? now : Math.max(next.runAt, now)
     next.move(next.runAt > now ? 'schedule' : 'queue', now)
-    this.store.queue(row.definition.queue).add(next)
+    this.store.queue(next.definition.queue).add(next)
     this.store.onReleased()
   }
 
   get({ queue, key, limit, id }: SequenceQuery): StoredSequence {
     const sequence = this.sequences.get(inQueue(queue, key))
-    const ids = (sequence ? [sequence.head, ...sequence.waiting] : []).map(({ definition }) => definition.id)
+    const ids = (sequence ? [sequence.head, ...sequence.moved, ...sequence.waiting] : []).map(
+      ({ definition }) => definition.id,
+    )
     const position = id === undefined ? -1 : ids.indexOf(id)
     return { ids: ids.slice(0, limit), length: ids.length, position: position === -1 ? null : position }
   }
