@@ -15,7 +15,7 @@ import { aclRules, CONDITIONAL, redisCommands } from './redis-commands.mjs'
 const docs = fileURLToPath(new URL('../docs/', import.meta.url))
 
 const MEANING = {
-  hold: 'the job depends on a parent that has not finished',
+  hold: 'the job waits for a parent, or for another job of its sequence',
   schedule: 'the job is not due yet',
   queue: 'the job is ready to run',
   due: 'the scheduled time was reached',

@@ -29,7 +29,7 @@ const LEGAL: Readonly<Record<MachineState, readonly string[]>> = {
   new: ['waiting', 'scheduled', 'queued'],
   waiting: ['queued', 'scheduled', 'cancelled', 'dlq'],
   scheduled: ['queued', 'cancelled', 'dlq'],
-  queued: ['running', 'scheduled', 'cancelled', 'dlq'],
+  queued: ['waiting', 'running', 'scheduled', 'cancelled', 'dlq'],
   running: ['completed', 'retry_wait', 'scheduled', 'queued', 'cancelled', 'dlq'],
   retry_wait: ['queued', 'cancelled', 'dlq'],
   completed: [],

@@ -272,7 +272,7 @@ export class MemoryStore {
       for (const { name } of row.run.steps.signals) unreadSignals?.push({ id: ack.id, name })
     this.running.delete(row)
     if (ackResult === 'applied' && isYield(ack)) this.sequences.reorder(row, yieldOrder(ack))
-    this.afterTransition(row)
+    else this.afterTransition(row)
     if (ack.kind === 'complete' && ack.effects !== undefined) this.applyEffects(row.definition, ack.effects, now)
     return ackResult
   }

@@ -115,6 +115,8 @@ CREATE UNIQUE INDEX job_started ON holdfast.job (namespace_id, queue, partition_
 CREATE INDEX job_timed ON holdfast.job (namespace_id, state, queue) WHERE state IN ('scheduled', 'retry_wait');
 CREATE INDEX job_sequence ON holdfast.job (namespace_id, queue, sequence, seq)
   WHERE sequence IS NOT NULL AND state = 'waiting';
+-- A job that was moved to the front of its sequence has a negative `position`.
+CREATE INDEX job_sequence_moved ON holdfast.job (namespace_id, queue, sequence, position) WHERE position < 0;
 
 -- Always empty. Only release 0.7.0 needs this table (see migration/batch-lease-routines.sql).
 CREATE TABLE holdfast.batch_lease (

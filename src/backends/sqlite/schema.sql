@@ -103,6 +103,8 @@ CREATE UNIQUE INDEX holdfast_job_started ON holdfast_job (namespace_id, queue, p
 CREATE INDEX holdfast_job_timed ON holdfast_job (namespace_id, state, queue) WHERE state IN ('scheduled', 'retry_wait');
 CREATE INDEX holdfast_job_sequence ON holdfast_job (namespace_id, queue, sequence)
   WHERE sequence IS NOT NULL AND state = 'waiting';
+-- A job that was moved to the front of its sequence has a negative `position`.
+CREATE INDEX holdfast_job_sequence_moved ON holdfast_job (namespace_id, queue, sequence, position) WHERE position < 0;
 CREATE UNIQUE INDEX holdfast_job_sequence_head ON holdfast_job (namespace_id, queue, sequence)
   WHERE sequence IS NOT NULL AND state <> 'waiting';
 

@@ -445,10 +445,16 @@ export const ChildRecord = {
 
 // Sequences and entities
 
-/** `<digest of the sequence key 20><the job's sequence number in its queue 14><id>`, with score 0. */
+/**
+ * `<digest of the sequence key 20><the job's sequence number in its queue 14><id>`, with score 0. A job that was moved
+ * to the front has `-<countdown 13>` as its number, which sorts before all digits.
+ */
 export const SequenceMember = {
   digest: slice(1, 20),
-  number: slice(21, 34),
+  COUNTDOWN_START: 9_999_999_999_999,
+  countdown: (text: string): string => `string.match(${text}, '^%-(${digits(13)})', 21)`,
+  moved_number: call('string.format', '-%013.0f'),
+  after_position: slice(35),
   id: slice(35),
   position: slice(1, 34),
 }

@@ -26,18 +26,23 @@ local function is_lost(id, header)
 end
 
 local function drop_lost(id, member)
+  local number = Format.sequence(redis.call('ZSCORE', Key.waiting_index, id) or 0)
   redis.call('ZREM', Key.sequences, member)
   redis.call('HDEL', Key.sequence_positions, id)
   redis.call('ZREM', Key.waiting_index, id)
   if redis.call('HEXISTS', Key.definitions, id) == 0 then redis.call('HDEL', Key.runs, id) end
   -- The priority of a deleted job is unknown, so this finds only a job with the default priority.
-  redis.call('ZREM', Key.scheduled, Delayed.member(SequenceMember.number(member), Definition.DEFAULT_PRIORITY, id))
+  redis.call('ZREM', Key.scheduled, Delayed.member(number, Definition.DEFAULT_PRIORITY, id))
 end
 
 -- Collects the writes that release a blocked job. The job is already in the indexes of waiting jobs.
-local function release_head(queue, changes, id, header, scheduled_member)
+local function release_head(queue, changes, id, header, scheduled_member, was_moved)
+  -- A job that has yielded keeps its attempts, its crashes and its token.
+  local run = was_moved and job_record.parse_run(redis.call('HGET', Key.runs, id) or '')
+  local has_yielded = run and run.token ~= ''
   -- A job without a delay is due even if the clock has gone back since its enqueue.
   local is_due = header.run_at == '' or header.run_at == header.created or tonumber(header.run_at) <= clock.now
+  is_due = is_due or has_yielded
   if is_due then
     changes.unscheduled[#changes.unscheduled + 1] = scheduled_member
     -- The score is the negated priority. The usual 0 stays a string, which saves converting it twice.
@@ -47,7 +52,12 @@ local function release_head(queue, changes, id, header, scheduled_member)
     bulk.add_pair(changes.scheduled, header.run_at, scheduled_member)
   end
   local run_at = is_due and clock.now_text or header.run_at
-  bulk.add_pair(changes.run_fields, id, RunRecord.unclaimed(header.sequence, clock.now_text, run_at))
+  if has_yielded then
+    run.updated, run.run_at = clock.now_text, run_at
+    bulk.add_pair(changes.run_fields, id, job_record.format_run(run))
+  else
+    bulk.add_pair(changes.run_fields, id, RunRecord.unclaimed(header.sequence, clock.now_text, run_at))
+  end
   if queue.move_feed then queue.move_feed.add_move(id, is_due and FeedState.QUEUED or FeedState.SCHEDULED) end
 end
 
@@ -61,7 +71,7 @@ local function advance_sequence(queue, changes, digest)
   local scheduled_member = header and job_record.delayed_member(id, header)
   -- @guard redis-releases-only-blocked-head
   if header and redis.call('ZSCORE', Key.scheduled, scheduled_member) == Time.NEVER then
-    release_head(queue, changes, id, header, scheduled_member)
+    release_head(queue, changes, id, header, scheduled_member, SequenceMember.countdown(member))
   elseif changes.lost_count < LOST_JOBS_MAX and is_lost(id, header) then
     changes.lost_count = changes.lost_count + 1
     drop_lost(id, member)

@@ -1,20 +1,10 @@
 /** Tests the store's rules for sequences, as stated in `sequence-messages.ts`. */
 import { describe, expect, it } from 'vitest'
-import type { Backend } from '#dist/src/backends/backend.js'
-import type { JobDefinition } from '#dist/src/core/job.js'
 import { create, ENDINGS, HOUR, MINUTE, send, unique } from '../../support/deduplication.ts'
-import { idsOf, maintain, perHour, setPolicy } from '../../support/keys.ts'
+import { maintain, perHour, setPolicy } from '../../support/keys.ts'
 import { claim, claimOne, complete, definition, retryIn, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
-
-const sequenced = (fields: Partial<JobDefinition> = {}) => definition({ sequence: 'k', ...fields })
-const members = async (raw: Backend) => (await raw.call('sequence.get', { queue: 'default', key: 'k', limit: 100 })).ids
-const ready = async (raw: Backend) => idsOf(await claim(raw, { limit: 50 }))
-const runNext = async (raw: Backend) => {
-  const job = await claimOne(raw)
-  await sendAck(raw, { ...complete(job), retentionMs: 0 })
-  return job.id
-}
+import { members, ready, runNext, sequenced } from './store-calls.ts'
 
 export function sequenceStoreSuite({ harness }: SuiteContext): void {
   describe('a sequence', () => {

@@ -89,6 +89,20 @@ const completeWith = (job: JobMaker) =>
         },
     )
 
+/** Claims a job, and lets a recent lease yield to jobs of any sequence, in any state. */
+const yieldHead = fc.record({ age: fc.constantFrom(0, 0, 0, 1), targets: fc.array(fc.nat(8), { maxLength: 6 }) }).map(
+  ({ age, targets }): Command =>
+    async (pair) => {
+      await claimFrom(pair, 'a')
+      const lease = pair.leases.filter(({ id }) => id.startsWith('a/')).at(-1 - age)
+      if (lease === undefined) return
+      const yieldTo = targets.map((target) => pair.ids.at(-1 - target) ?? 'a/none')
+      const ack: Ack = { ...lease, kind: 'release', started: false, durationMs: 0, retentionMs: 100, yieldTo }
+      await pair.send('job.ackAndClaim', { acks: [ack], claims: [], resend: false })
+      for (const key of KEYS) await pair.send('sequence.get', { queue: 'a', key, limit: 100, id: lease.id })
+    },
+)
+
 async function claimFrom(pair: Pair, queue: string): Promise<void> {
   pair.claims += 1
   const claim = {
@@ -124,5 +138,6 @@ export const sequenceCommands = (plain: PlainJob) => [
   { weight: 3, arbitrary: enqueueWith(jobLike(plain, [null, null, null, 'k1'])) },
   { weight: 1, arbitrary: resend },
   { weight: 3, arbitrary: completeWith(jobLike(plain, [null])) },
+  { weight: 2, arbitrary: yieldHead },
   { weight: 1, arbitrary: read },
 ]

@@ -56,19 +56,22 @@ export class Sequences {
     this.release(sequence, next, row.updatedAt)
   }
 
-  /** Applies the yield of `head`. Call it after the release, and before the row is added to its queue. */
+  /** Applies the yield of `head`, which has just been released, and adds the row to its queue. */
   reorder(head: JobRow, order: readonly JobId[]): void {
     const { queue, sequence: key } = head.definition
     const sequence = key === undefined ? undefined : this.sequences.get(inQueue(queue, key))
-    if (sequence === undefined) return
+    if (sequence === undefined) {
+      this.store.queue(queue).add(head)
+      return
+    }
     const moved = new Set(sequence.moved)
     const [first = head, ...others] = order
       .flatMap((id) => this.store.jobs.get(id) ?? [])
       .filter((row) => row === head || moved.delete(row) || sequence.waiting.delete(row))
     sequence.moved = [...others, ...moved]
-    if (first === head) return
-    head.move('hold', head.updatedAt)
-    this.release(sequence, first, head.updatedAt)
+    if (first !== head) head.move('hold', head.updatedAt)
+    this.store.queue(queue).add(head)
+    if (first !== head) this.release(sequence, first, head.updatedAt)
   }
 
   private release(sequence: Sequence, next: JobRow, now: number): void {

@@ -2,6 +2,9 @@
 -- batch-lease-routines.sql then keeps the table empty. The lock waits for the claims that are adding a batch.
 LOCK TABLE ONLY holdfast.batch_lease, ONLY holdfast.job IN ACCESS EXCLUSIVE MODE;
 
+-- Lets jobs move to the front of their sequence.
+CREATE INDEX job_sequence_moved ON holdfast.job (namespace_id, queue, sequence, position) WHERE position < 0;
+
 -- The routines create this trigger again, on `batch_lease`.
 DROP TRIGGER IF EXISTS batch_lease_guard ON holdfast.job;
 

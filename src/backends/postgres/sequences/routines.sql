@@ -30,7 +30,9 @@ BEGIN
       WHERE namespace_id = in_ns AND queue = input.queue AND key = input.key
       LIMIT 1
     ) AS stored
-    LEFT JOIN LATERAL (SELECT job.id, job.state FROM holdfast.job WHERE seq = stored.head_seq LIMIT 1) AS head ON true
+    LEFT JOIN LATERAL (SELECT job.id, job.state FROM holdfast.job WHERE seq = stored.head_seq LIMIT 1) AS head
+      -- A head that has yielded its place is waiting again.
+      ON head.state <> 'waiting'
   ),
   -- The sequences without a head, each with its first waiting job (`next_id`), if any.
   headless AS MATERIALIZED (
@@ -41,11 +43,22 @@ BEGIN
       (SELECT seq FROM holdfast.job WHERE seq = next_job.seq FOR NO KEY UPDATE SKIP LOCKED) AS next_seq
     FROM locked
     LEFT JOIN LATERAL (
-      SELECT job.seq, job.id FROM holdfast.job
-      WHERE namespace_id = in_ns AND queue = locked.queue AND job.state = 'waiting'
-        -- With `=`, the planner could get the order from the primary key, and scan all jobs.
-        AND sequence BETWEEN locked.key AND locked.key
-      ORDER BY sequence, seq
+      -- The jobs that were moved to the front come first. Without a head, all of them are waiting.
+      (
+        SELECT job.seq, job.id FROM holdfast.job
+        WHERE namespace_id = in_ns AND queue = locked.queue AND sequence = locked.key AND job.position < 0
+        ORDER BY job.position
+        LIMIT 1
+      )
+      UNION ALL
+      (
+        SELECT job.seq, job.id FROM holdfast.job
+        WHERE namespace_id = in_ns AND queue = locked.queue AND job.state = 'waiting'
+          -- With `=`, the planner could get the order from the primary key, and scan all jobs.
+          AND sequence BETWEEN locked.key AND locked.key
+        ORDER BY sequence, seq
+        LIMIT 1
+      )
       LIMIT 1
     ) AS next_job ON true
     WHERE locked.id IS NULL

@@ -8,6 +8,8 @@
 -- defers that work by inserting a row in `sequence_deferred`, which becomes visible together with the job. The producer
 -- advances the sequence after its commit. If it does not, the next claim or maintenance does.
 --
+-- A job that was moved to the front has a negative `position`. Such jobs come first, in the order of their positions.
+--
 -- A client (`sender`) numbers the jobs that it enqueues. Its receipt has the last number that a queue has accepted, so
 -- that a resent enqueue cannot repeat a job that has since finished and been deleted.
 --
@@ -24,6 +26,20 @@ sequence IS NOT NULL AND state = 'waiting'
 -- fragment: is_waiting_for_key
 -- With `=` in place of BETWEEN, the planner could get the order from the primary key, and scan all jobs.
 namespace_id = :ns AND queue = :queue AND sequence BETWEEN :key AND :key AND state = 'waiting'
+
+-- name: sequence_move
+-- Places each job before all waiting jobs of its sequence, so the last row comes first. The caller has locked the jobs.
+--! rows: id text, queue text, key text
+UPDATE holdfast.job AS job
+SET position = coalesce((
+  SELECT moved.position
+  FROM holdfast.job AS moved
+  WHERE moved.namespace_id = :ns AND moved.queue = input.queue AND moved.sequence = input.key AND moved.position < 0
+  ORDER BY moved.position
+  LIMIT 1
+), 0) - input.i
+FROM :input_rows
+WHERE @job_by_id(input)
 
 -- name: sequence_advance
 -- Releases the first waiting job of each sequence that has no head. Returns the heads.
@@ -65,7 +81,7 @@ SELECT
   array_to_json(ARRAY(@scan_queues(holdfast.sequence_deferred, true)))::text AS sequence_queues
 
 -- name: sequence_get
--- Returns a sequence's head, its first `limit` waiting jobs as a JSON array, and the number of its waiting jobs.
+-- Returns a sequence's head, its first `limit` moved and other waiting jobs as JSON arrays, and how many jobs wait.
 -- `waiting_ahead` counts those ahead of the job `id`, and is NULL unless that job waits in this sequence.
 --! args: queue text, key text, limit bigint, id text
 SELECT
@@ -75,11 +91,19 @@ SELECT
     WHERE namespace_id = :ns AND queue = :queue AND key = :key
   ) AS head_id,
   array_to_json(ARRAY(
-    SELECT id FROM holdfast.job WHERE @is_waiting_for_key ORDER BY sequence, seq LIMIT :limit
+    SELECT id FROM holdfast.job WHERE @is_waiting_for_key AND position < 0 ORDER BY sequence, position LIMIT :limit
+  ))::text AS moved_ids,
+  array_to_json(ARRAY(
+    SELECT id FROM holdfast.job WHERE @is_waiting_for_key AND coalesce(position, 0) >= 0
+    ORDER BY sequence, seq LIMIT :limit
   ))::text AS waiting_ids,
   (SELECT count(*) FROM holdfast.job WHERE @is_waiting_for_key) AS waiting,
   (
-    SELECT (SELECT count(*) FILTER (WHERE seq < requested.seq) FROM holdfast.job WHERE @is_waiting_for_key)
+    SELECT (
+      SELECT count(*) FILTER (WHERE coalesce(position, seq) < coalesce(requested.position, requested.seq))
+      FROM holdfast.job
+      WHERE @is_waiting_for_key
+    )
     FROM holdfast.job AS requested
     WHERE namespace_id = :ns AND id = :id AND queue = :queue AND sequence = :key AND @unindexed(state) = 'waiting'
   ) AS waiting_ahead

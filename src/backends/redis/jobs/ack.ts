@@ -5,7 +5,8 @@
  */
 
 import type { Ack } from '../../protocol/index.ts'
-import { INTERRUPTION } from '../../rules.ts'
+import { INTERRUPTION, isYield, yieldOrder } from '../../rules.ts'
+import { queueOf } from '../../shared/retention.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, textOf } from '../reply.ts'
 import { effectArguments, effectBytes } from '../sequences/entities.ts'
@@ -35,6 +36,7 @@ const OTHER_ACK_BYTES = BATCH.bytes / BATCH.otherAcks
 /** Estimates how much an ack adds to the size of a call. */
 export function ackBytes({ item }: LocalAck): number {
   const update = item.update === undefined ? 0 : updateBytes(item.update)
+  if (isYield(item)) return OTHER_ACK_BYTES * (1 + item.yieldTo.length) + update
   if (item.kind !== 'complete') return OTHER_ACK_BYTES + update
   return (
     (item.output === null ? 0 : item.output.length) +
@@ -161,6 +163,12 @@ export async function expireDeadlines(
 const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cancelled on request' })
 
 function detailsArgument(item: Ack): string {
+  if (isYield(item)) {
+    const prefix = `${queueOf(item.id)}/`
+    return yieldOrder(item)
+      .flatMap((id) => (id.startsWith(prefix) ? id.slice(prefix.length) : []))
+      .join('\n')
+  }
   if ('isUnhandled' in item) return 'unhandled'
   if ('isInterrupted' in item) return JSON.stringify(INTERRUPTION)
   if (item.kind === 'wait') return [item.signalsSeen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
@@ -176,7 +184,7 @@ function delayOrCode(item: OtherAck): RedisArgument {
 export function otherAckArguments(item: OtherAck, idInQueue: string): readonly RedisArgument[] {
   const failure = item.kind === 'release' || item.kind === 'wait' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
   return [
-    item.kind,
+    isYield(item) ? 'yield' : item.kind,
     idInQueue,
     item.token,
     item.retentionMs ?? '',

@@ -35,7 +35,7 @@ interface LeaseDetails extends Pick<ClaimedJob, 'id' | 'queue' | 'token' | 'atte
 function toClaimedJob(definition: ClaimedDefinition, lease: LeaseDetails): ClaimedJob {
   const { options, deadlineAt } = definition
   const { terms } = lease
-  const job: ClaimedJob & { concurrencyKey?: string; sequence?: string; hasProgress?: true } = {
+  const job: ClaimedJob & { concurrencyKey?: string; sequence?: string; createdAt?: number; hasProgress?: true } = {
     id: lease.id,
     type: definition.type,
     queue: lease.queue,
@@ -56,7 +56,10 @@ function toClaimedJob(definition: ClaimedDefinition, lease: LeaseDetails): Claim
     waitedMs: Math.max(0, lease.startedAt - (lease.runAt ?? definition.runAt)),
   }
   if (typeof options.concurrencyKey === 'string') job.concurrencyKey = options.concurrencyKey
-  if (options.sequence !== undefined) job.sequence = options.sequence
+  if (options.sequence !== undefined) {
+    job.sequence = options.sequence
+    job.createdAt = definition.createdAt
+  }
   if (lease.hasProgress) job.hasProgress = true
   return lease.isResumed || options.resumed === true ? { ...job, resumed: true } : job
 }

@@ -66,6 +66,7 @@ function packSpecFields(job: JobDefinition): string {
 /** The parts of a definition that a claim needs. */
 export interface ClaimedDefinition
   extends Pick<JobDefinition, 'type' | 'payload' | 'deadlineAt' | 'maxAttempts' | 'maxCrashes'> {
+  readonly createdAt: number
   /** The time from which the first attempt could start. */
   readonly runAt: number
   readonly options: Options
@@ -73,7 +74,6 @@ export interface ClaimedDefinition
 
 /** A fully decoded definition. */
 interface StoredDefinition extends ClaimedDefinition {
-  readonly createdAt: number
   readonly sequence: number
   readonly priority: number
 }
@@ -106,6 +106,7 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
   // The last two fields are almost always empty, and then the split can be skipped.
   const [, , , deadline, runAt] = header.endsWith('  ') ? [] : header.split(' ')
   return {
+    createdAt,
     runAt: optional(runAt) ?? createdAt,
     deadlineAt: optional(deadline),
     type: bytes.toString('utf8', headerEnd + 1, typeEnd),
@@ -120,7 +121,6 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
 export function unpackDefinition(bytes: Buffer): StoredDefinition {
   const claimed = unpackClaimed(bytes)
   const header = bytes.toString('latin1', 0, bytes.indexOf(NEWLINE))
-  const [createdAt = 0, sequence = 0, priority = 0] = header.split(' ').map(Number)
-  if (Number.isNaN(createdAt)) throw corruptRecordError('definition')
-  return { ...claimed, createdAt, sequence, priority }
+  const [, sequence = 0, priority = 0] = header.split(' ').map(Number)
+  return { ...claimed, sequence, priority }
 }

@@ -123,7 +123,7 @@ interface SourceRow extends Replay {
   readonly state: string
 }
 
-interface RelatedRow extends Replay, KeyedJobRow {
+export interface RelatedRow extends Replay, KeyedJobRow {
   readonly is_parent: number
   readonly seq: number
   readonly sequence: string | null
@@ -240,7 +240,7 @@ function* notifyChildrenInline(parents: readonly JobId[]): Plan<InlineNotificati
 }
 
 /** Reports released jobs, so that workers are woken for them. The entry has no children to notify. */
-const releasedJobsEntry = (parent: JobId, released: readonly JobId[]): readonly FinishedParent[] =>
+export const releasedJobsEntry = (parent: JobId, released: readonly JobId[]): readonly FinishedParent[] =>
   released.length === 0 ? [] : [{ parent, state: 'completed', isResolvedByReplay: false, children: [], released }]
 
 const compare = (a: string, b: string): number => Number(a > b) - Number(a < b)

@@ -4,11 +4,12 @@
  */
 
 import type { Ack, AckResult, ClaimResult, FinishedParent, Reply, UnreadSignal } from '../../protocol/index.ts'
-import { INTERRUPTION, statesAfter } from '../../rules.ts'
+import { INTERRUPTION, isYield, statesAfter } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { finishInTransaction, finishUnrelated } from '../dependencies/parent.ts'
 import { atomically, byId, change, groupBy, type Plan, type Row, read, write, writtenItems } from '../plan.ts'
 import { applyEffects } from '../sequences/effects.ts'
+import { yieldHeads } from '../sequences/yield.ts'
 import { idOf, skipLocked } from '../skip-locked.ts'
 import type { StatementName } from '../statement-name.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
@@ -129,7 +130,7 @@ function stagesWithUpdates(group: readonly Ack[], ifExpired: boolean): Stages {
 function groupAcks(acks: readonly Ack[]): readonly (readonly Ack[])[] {
   if (acks.length < 2) return acks.length === 0 ? [] : [acks]
   if (new Set(acks.map(({ id }) => id)).size < acks.length) return acks.map((ack) => [ack])
-  return [...groupBy(acks, (ack) => `${ack.kind} ${hasProgressOrSteps(ack)}`).values()]
+  return [...groupBy(acks, (ack) => `${isYield(ack) ? 'yield' : ack.kind} ${hasProgressOrSteps(ack)}`).values()]
 }
 
 /** All acks in `group` have the same kind, which makes the casts in the functions below safe. */
@@ -152,6 +153,8 @@ function stagesOf(group: readonly Ack[], ifExpired: boolean): Stages {
     case 'retry':
       return statement('job_retry', retryRow)
     case 'release':
+      if (group.some(isYield))
+        return { yield: (acks) => yieldHeads(acks.filter(isYield), (ack) => releaseRow(ack, ifExpired)) }
       return statement('job_release', releaseRow)
     case 'requeue':
       return statement('job_requeue', requeueRow)
@@ -256,6 +259,7 @@ const releaseRow = (
 ): Row => ({
   id,
   token,
+  to: delayMs === undefined ? 'queued' : 'scheduled',
   started: Number(started),
   failure: isInterrupted ? writeObject(INTERRUPTION) : null,
   delay_ms: delayMs ?? null,

@@ -26,6 +26,8 @@ export type ClaimRow = readonly [
   /** The sum of `HAS_HISTORY` and `HAS_PROGRESS`, as far as they apply. */
   flags: number,
   concurrencyKey: string | null,
+  /** When the job was created. Null unless it is in a sequence. */
+  sequencedAt: number | null,
   /** The `OPTIONS`. If the job is already leased, the store's time follows them. */
   ...rest: unknown[],
 ]
@@ -36,7 +38,7 @@ const HAS_PROGRESS = 2
 
 /** The positions of the columns in a `ClaimRow`. */
 export const CLAIM_COLUMN = { seq: 0, id: 1, type: 2, payload: 4, attempts: 5, leaseEpoch: 7, token: 8 } as const
-const FIRST_OPTION_COLUMN = 12
+const FIRST_OPTION_COLUMN = 13
 const OPTION_COLUMN = Object.fromEntries(OPTIONS.map(({ name }, index) => [name, FIRST_OPTION_COLUMN + index])) as {
   readonly [Name in FieldsWith<{ sql: { option: string } }>]: number
 }
@@ -143,9 +145,9 @@ export interface ClaimLease {
 
 /** Throws if the row is corrupt, so call it before writing the lease. */
 export function readClaimed(row: ClaimRow, { token, attempt, now }: ClaimLease): ClaimedJob {
-  const [, id, type, queue, payload, , crashes, , , runAt, flags, concurrencyKey] = row
+  const [, id, type, queue, payload, , crashes, , , runAt, flags, concurrencyKey, sequencedAt] = row
   const deadlineAt = row[OPTION_COLUMN.deadlineAt] as number | null
-  const job: ClaimedJob & { concurrencyKey?: string; sequence?: string; hasProgress?: true } = {
+  const job: ClaimedJob & { concurrencyKey?: string; sequence?: string; createdAt?: number; hasProgress?: true } = {
     id,
     type,
     queue,
@@ -168,6 +170,7 @@ export function readClaimed(row: ClaimRow, { token, attempt, now }: ClaimLease):
   if (concurrencyKey !== null) job.concurrencyKey = concurrencyKey
   const sequence = row[OPTION_COLUMN.sequence] as string | null
   if (sequence !== null) job.sequence = sequence
+  if (sequencedAt !== null) job.createdAt = sequencedAt
   if ((flags & HAS_PROGRESS) !== 0) job.hasProgress = true
   return (flags & HAS_HISTORY) !== 0 ? { ...job, resumed: true } : job
 }

@@ -11,7 +11,7 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
-import { type Plan, type Row, read } from '../plan.ts'
+import { change, type Plan, type Row, read } from '../plan.ts'
 
 interface SequenceMember {
   readonly queue: string
@@ -36,6 +36,11 @@ function bySequence(jobs: readonly SequenceMember[]): readonly Row[] {
 export function* advanceSequences(jobs: readonly SequenceMember[]): Plan<readonly JobId[]> {
   const heads = yield* read<HeadRow>('sequence_advance', bySequence(jobs))
   return heads.filter(({ state }) => state !== 'running').map(({ id }) => id)
+}
+
+/** Places these jobs before the other waiting jobs of their sequences, in this order. */
+export function* moveToFront(jobs: readonly (SequenceMember & { readonly id: JobId })[]): Plan<void> {
+  yield* change('sequence_move', jobs.map(({ id, queue, sequence: key }) => ({ id, queue, key })).reverse())
 }
 
 /** Ends an enqueue, whose results still report every new job of a sequence as `waiting`. Returns the final results. */
@@ -72,7 +77,8 @@ export function requireNotOvertaken(
 
 interface SequenceRow {
   readonly head_id: JobId | null
-  /** A JSON array with the first waiting jobs. */
+  /** JSON arrays with the first waiting jobs that were moved to the front, and the first other ones. */
+  readonly moved_ids: string
   readonly waiting_ids: string
   readonly waiting: number
   /** The number of waiting jobs ahead of the requested job. Null unless that job waits in this sequence. */
@@ -85,7 +91,7 @@ export function* getSequence({ queue, key, limit, id }: Request<'sequence.get'>)
   const head = row.head_id === null ? [] : [row.head_id]
   const waitingPosition = row.waiting_ahead === null ? null : head.length + row.waiting_ahead
   return {
-    ids: [...head, ...(JSON.parse(row.waiting_ids) as JobId[])].slice(0, limit),
+    ids: [...head, ...[row.moved_ids, row.waiting_ids].flatMap((ids) => JSON.parse(ids) as JobId[])].slice(0, limit),
     length: head.length + row.waiting,
     position: row.head_id === id ? 0 : waitingPosition,
   }

@@ -115,7 +115,7 @@ WHERE @may_run_again AND token = :token
 
 UPDATE holdfast_job
 SET
-  state = iif(:delay_ms IS NULL, 'queued', 'scheduled'),
+  state = :to,
   run_at = coalesce(:now + :delay_ms, run_at),
   crashes = iif(:delay_ms IS NULL OR NOT :started, crashes, 0),
   awaits = iif(:delay_ms IS NULL, awaits, NULL),

@@ -3,6 +3,8 @@
 -- The jobs with the same queue and key (the column `sequence`) run one at a time, in enqueue order (`seq`). Only the
 -- first, the head, may run. The others are `waiting`. A sequence has no row of its own.
 --
+-- A job that was moved to the front has a negative `position`. Such jobs come first, in the order of their positions.
+--
 -- A client (`sender`) numbers the jobs that it enqueues. Its receipt has the last number that a queue has accepted, so
 -- that a resent enqueue cannot repeat a job that has since finished and been deleted.
 --
@@ -19,6 +21,16 @@ namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state = 
 -- fragment: is_head_of(namespace, queue, key)
 namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state <> 'waiting'
 
+-- fragment: from_moved_jobs
+FROM holdfast_job INDEXED BY holdfast_job_sequence_moved
+WHERE @is_waiting_in(:ns, :queue, :key) AND position < 0
+
+-- name: sequence_move
+-- Places a job before all waiting jobs of its sequence.
+UPDATE holdfast_job
+SET position = coalesce((SELECT position @from_moved_jobs ORDER BY position LIMIT 1), 0) - 1
+WHERE namespace_id = :ns AND id = :id
+
 -- name: sequence_advance
 -- Releases the first waiting job of a sequence that has no head. Returns the head.
 --! positional
@@ -28,12 +40,15 @@ SET
   state = iif(run_at > :now AND run_at <> created_at, 'scheduled', 'queued'),
   run_at = iif(run_at = created_at, :now, max(run_at, :now)),
   updated_at = :now
-WHERE seq = (
-  SELECT seq
-  FROM holdfast_job INDEXED BY holdfast_job_sequence
-  WHERE @is_waiting_in(:ns, :queue, :key)
-  ORDER BY seq
-  LIMIT 1
+WHERE seq = coalesce(
+  (SELECT seq @from_moved_jobs ORDER BY position LIMIT 1),
+  (
+    SELECT seq
+    FROM holdfast_job INDEXED BY holdfast_job_sequence
+    WHERE @is_waiting_in(:ns, :queue, :key)
+    ORDER BY seq
+    LIMIT 1
+  )
 )
   AND NOT EXISTS (
     SELECT 1
@@ -50,16 +65,17 @@ SELECT id, state FROM holdfast_job INDEXED BY holdfast_job_sequence_head WHERE @
 SELECT id, state FROM holdfast_job INDEXED BY holdfast_job_sequence_head WHERE @is_head_of(:ns, :queue, :key)
 
 -- name: sequence_get
--- Returns a sequence's head, its first `limit` waiting jobs as a JSON array, and the number of its waiting jobs.
+-- Returns a sequence's head, its first `limit` moved and other waiting jobs as JSON arrays, and how many jobs wait.
 -- `waiting_ahead` counts those ahead of the job `id`, and is NULL unless that job waits in this sequence.
 SELECT
   (SELECT id FROM holdfast_job INDEXED BY holdfast_job_sequence_head WHERE @is_head_of(:ns, :queue, :key)) AS head_id,
+  (SELECT json_group_array(id) FROM (SELECT id @from_moved_jobs ORDER BY position LIMIT :limit)) AS moved_ids,
   (
     SELECT json_group_array(id)
     FROM (
       SELECT id
       FROM holdfast_job INDEXED BY holdfast_job_sequence
-      WHERE @is_waiting_in(:ns, :queue, :key)
+      WHERE @is_waiting_in(:ns, :queue, :key) AND position IS NULL
       ORDER BY seq
       LIMIT :limit
     )
@@ -73,7 +89,7 @@ SELECT
     SELECT (
       SELECT count(*)
       FROM holdfast_job INDEXED BY holdfast_job_sequence
-      WHERE @is_waiting_in(:ns, :queue, :key) AND seq < requested.seq
+      WHERE @is_waiting_in(:ns, :queue, :key) AND coalesce(position, seq) < coalesce(requested.position, requested.seq)
     )
     FROM holdfast_job AS requested INDEXED BY holdfast_job_id
     WHERE namespace_id = :ns AND id = :id AND queue = :queue AND sequence = :key AND state = 'waiting'

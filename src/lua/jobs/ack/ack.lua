@@ -24,6 +24,7 @@ local function unapplied_result(queue, id, run_record, token, kind)
     dead = RunState.DEAD,
     cancel = RunState.CANCELLED,
     release = RunState.QUEUED .. RunState.WAITING .. RunState.CANCELLED,
+    yield = RunState.QUEUED .. RunState.CANCELLED,
     requeue = RunState.QUEUED .. RunState.WAITING,
     wait = RunState.WAITING .. RunState.QUEUED .. RunState.CANCELLED,
   }

@@ -1,5 +1,5 @@
 -- Decodes and applies every ack other than a completion. Such an ack ends a job's attempt, and either puts the job back
--- into its queue (retry, release, requeue, wait) or finishes it (dead, cancel).
+-- into its queue (retry, release, yield, requeue, wait) or finishes it (dead, cancel).
 
 local clock = require('lib/clock')
 local job_record = require('lib/job_record')
@@ -32,6 +32,8 @@ local function read_other_ack(offset)
     ack.delay_ms, ack.is_unhandled = tonumber(delay_or_code), details == 'unhandled'
     ack.interruption = ack.is_unhandled and '' or details -- the failure for the history, if any
     is_valid = ack.delay_ms or delay_or_code == ''
+  elseif kind == 'yield' then
+    ack.front, is_valid = details, true -- a line per id, for the new front of the job's sequence
   elseif kind == 'wait' then
     ack.delay_ms = tonumber(delay_or_code)
     -- The number of signals that the run has seen, then a line per awaited signal name.
@@ -102,6 +104,13 @@ function APPLY.release(queue, ack, run, header)
     end
   end
   add_waiting.add_ready(queue, ack.id, header, run.run_at)
+end
+
+-- Releases the head of a sequence, and lets other jobs of that sequence run first.
+function APPLY.yield(queue, ack, run, header)
+  run.state, run.attempts = RunState.QUEUED, run.attempts - 1
+  local is_blocked = queue.has_sequences and require('sequences/yield_head').apply(queue, ack.id, header, ack.front)
+  if not is_blocked then add_waiting.add_ready(queue, ack.id, header, run.run_at) end
 end
 
 -- Queues a job again after a crash, without a backoff.

@@ -162,12 +162,12 @@ seq, id, type, queue, coalesce(E'\\x' || encode(payload_bytes, 'hex'), payload::
 attempts, crashes, lease_epoch, token, {run_at} AS run_at,
 has_history::integer + 2 * (progress IS NOT NULL OR progress_bytes IS NOT NULL)::integer AS flags,
 CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key,
-@each_option({column}::{wire_type}), {now}
+CASE WHEN sequence IS NOT NULL THEN created_at END AS sequenced_at, @each_option({column}::{wire_type}), {now}
 
 -- fragment: claim_padding
 -- The `claim_columns` after `id`, for the rows that are not jobs.
 NULL AS type, NULL AS queue, NULL AS payload, NULL AS attempts, NULL AS crashes, NULL AS lease_epoch, NULL AS token,
-NULL AS run_at, NULL AS flags, NULL AS key, @each_option(NULL AS {column}), NULL AS now
+NULL AS run_at, NULL AS flags, NULL AS key, NULL AS sequenced_at, @each_option(NULL AS {column}), NULL AS now
 
 -- fragment: dead_rows_read
 -- The entries of the ready index that the session has read without finding a visible row. Only differences matter.

@@ -138,11 +138,12 @@ FROM requeued
 -- history. With a delay, a job is scheduled instead, and forgets the signals that it once awaited. If it had
 -- started, it also forgets its crashes.
 --! rows: id text, token text, started integer, duration_ms float, if_expired integer, delay_ms bigint, failure json
+--! rows: to text
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 released AS (
   UPDATE holdfast.job AS job
   SET
-    state = CASE WHEN input.delay_ms IS NULL THEN 'queued' ELSE 'scheduled' END,
+    state = input."to",
     run_at = coalesce(clock.now + input.delay_ms, job.run_at),
     crashes = CASE WHEN input.delay_ms IS NULL OR input.started = 0 THEN job.crashes ELSE 0 END,
     awaits = CASE WHEN input.delay_ms IS NULL THEN job.awaits END,

@@ -63,4 +63,5 @@ LIMIT 1
 -- The columns of a claimed job. `ClaimRow` in sql/jobs/row.ts reads them by position. The run time is a parameter,
 -- because `lease_list_by_worker` adjusts it.
 seq, id, type, queue, payload, attempts, crashes, lease_epoch, token, {run_at} AS run_at,
-has_history + 2 * (progress IS NOT NULL) AS flags, @real_concurrency_key AS key, @each_option({column})
+has_history + 2 * (progress IS NOT NULL) AS flags, @real_concurrency_key AS key,
+iif(sequence IS NULL, NULL, created_at) AS sequenced_at, @each_option({column})
