@@ -58,6 +58,7 @@ export async function writeCommonJs(root, input, to) {
       strict: true,
       comments: { jsdoc: false },
       keepNames: true,
+      minifyInternalExports: true,
     },
   })
 }

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
 import { build } from 'rolldown'
+import { keepPrivateMethodNames, MINIFY } from './minify.mjs'
 import { sharedData } from './shared-data.mjs'
 
 /**
@@ -63,7 +64,7 @@ export async function link(from, to, entries) {
     checks: { bundlerTimings: false },
     external: (id) => !id.startsWith('.') && !isAbsolute(id),
     preserveEntrySignatures: 'allow-extension',
-    plugins: [sharedData(join(to, 'data'), { writesFiles: true }), withMaps],
+    plugins: [sharedData(join(to, 'data'), { writesFiles: true }), withMaps, keepPrivateMethodNames],
     experimental: { attachDebugInfo: 'none' },
     output: {
       dir: to,
@@ -74,8 +75,8 @@ export async function link(from, to, entries) {
       // The type declarations keep the comments.
       comments: { jsdoc: false },
       keepNames: true,
-      minify: false,
-      minifyInternalExports: false,
+      minify: MINIFY,
+      minifyInternalExports: true,
       sourcemap: true,
     },
   })

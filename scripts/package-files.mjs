@@ -4,7 +4,7 @@ import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
 /** Matches imports, `require` calls and `new URL('./thread.js', import.meta.url)`. */
-const RELATIVE_PATH = /(?<=['"])\.\.?\/[\w./-]+\.c?[jt]s(?=['"])/g
+const RELATIVE_PATH = /(?<=['"`])\.\.?\/[\w./-]+\.c?[jt]s(?=['"`])/g
 
 function referencesOf(file) {
   // The minifier wraps long lines, also in the middle of a string.

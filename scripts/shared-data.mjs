@@ -48,11 +48,10 @@ export const sharedData = (folder, { writesFiles }) => ({
     }
     return `import { data } from '${FOLDER_PLACEHOLDER}/${file}'\n${generated.unpack}`
   },
-  generateBundle({ dir }, bundle) {
-    for (const chunk of Object.values(bundle)) {
-      if (!chunk.code?.includes(FOLDER_PLACEHOLDER)) continue
-      const path = relative(dirname(join(dir, chunk.fileName)), folder).replaceAll('\\', '/')
-      chunk.code = chunk.code.replaceAll(FOLDER_PLACEHOLDER, path)
-    }
+  // This runs before minification, while each import has its own line, so no other code changes its position.
+  renderChunk(code, { fileName }, { dir }) {
+    if (!code.includes(FOLDER_PLACEHOLDER)) return null
+    const path = relative(dirname(join(dir, fileName)), folder).replaceAll('\\', '/')
+    return { code: code.replaceAll(FOLDER_PLACEHOLDER, path), map: null }
   },
 })
