@@ -1,14 +1,16 @@
 /** `defineMachine`: an entity definition whose state is the snapshot of an XState machine. */
 
-import type { AnyStateMachine, ContextFrom, EventFromLogic } from 'xstate'
+import type { AnyStateMachine } from 'xstate'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import { defineEntity, type EntityDefinition, type EntityOptions, parseFunction } from '../definitions/entity.ts'
 import type { ChartSource, MachineChart } from '../entities/machine-chart.ts'
 import type { StoredSnapshot } from '../entities/machine-state.ts'
 import { chartOf } from './chart.ts'
+import type { ContextOf, EventOf, MachineLike } from './portable-types.ts'
 import { isMachine } from './structure.ts'
 import type { ErrorClass } from './values.ts'
+import { requireSupportedVersion } from './version.ts'
 
 /** Options of `defineMachine()`. The options that it shares with `defineEntity()` apply to each event. */
 export interface MachineOptions<Context = unknown>
@@ -26,8 +28,8 @@ export interface MachineOptions<Context = unknown>
 }
 
 /** A machine definition, as returned by `defineMachine()`. It is also an entity definition, whose messages are events. */
-export interface MachineDefinition<Machine extends AnyStateMachine = AnyStateMachine>
-  extends EntityDefinition<unknown, { [Event in EventFromLogic<Machine> as Event['type']]: Omit<Event, 'type'> }>,
+export interface MachineDefinition<Machine extends MachineLike = AnyStateMachine>
+  extends EntityDefinition<unknown, { [Event in EventOf<Machine> as Event['type']]: Omit<Event, 'type'> }>,
     ChartSource {
   /** The XState machine. */
   readonly machine: Machine
@@ -42,13 +44,17 @@ const MACHINE_OPTIONS = new Set([
   ...['version', 'migrate', 'errors', 'classes', 'idle', 'concurrencyKey'],
 ])
 
-/** Defines a durable machine, with one instance per key. Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT. */
-export function defineMachine<Machine extends AnyStateMachine>(
+/**
+ * Defines a durable machine, with one instance per key. Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT, and
+ * UNSUPPORTED for a machine of XState before 5.19.
+ */
+export function defineMachine<Machine extends MachineLike>(
   name: string,
   machine: Machine,
-  options?: MachineOptions<ContextFrom<NoInfer<Machine>>>,
+  options?: MachineOptions<ContextOf<NoInfer<Machine>>>,
 ): MachineDefinition<Machine>
 export function defineMachine(name: string, machine: unknown, options: MachineOptions = {}): MachineDefinition {
+  requireSupportedVersion(machine)
   if (!isMachine(machine))
     throw invalidArgument('machine', `expected a machine from createMachine() of XState 5; got ${show(machine)}`)
   refuseUnknown(options, MACHINE_OPTIONS, `defineMachine('${name}')`)

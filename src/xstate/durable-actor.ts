@@ -3,12 +3,8 @@ import {
   type AnyEventObject,
   type AnyMachineSnapshot,
   type AnyStateMachine,
-  type EmittedFrom,
-  type EventFromLogic,
-  type InputFrom,
   type InspectionEvent,
   type Observer,
-  type SnapshotFrom,
   toObserver,
 } from 'xstate'
 import type { Holdfast } from '../client/client.ts'
@@ -28,6 +24,7 @@ import { ActorTree } from './actor-tree.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import type { EventResult } from './handler.ts'
 import { Inspection } from './inspect.ts'
+import type { EmittedOf, EventOf, InputOf, InspectorOf, MachineLike, SnapshotOf } from './portable-types.ts'
 import { FirstReads, lastStepOf, SendBarrier } from './send-order.ts'
 import { findSkippedMatch } from './skipped-states.ts'
 import { readInstance } from './snapshot.ts'
@@ -46,43 +43,37 @@ type StartArguments<Input> = undefined extends Input
   : [input: Input, options?: SendOptions]
 
 /** One instance of a machine, as returned by `durableActor()`. The instance need not exist yet. */
-export interface DurableActor<Machine extends AnyStateMachine = AnyStateMachine> {
+export interface DurableActor<Machine extends MachineLike = AnyStateMachine> {
   /** The key of the instance. */
   readonly key: string
   /** Starts the instance with the machine's input. A second start does nothing. Resolves when the request is stored. */
-  start(...args: StartArguments<InputFrom<Machine>>): Promise<JobHandle<EventResult>>
+  start(...args: StartArguments<InputOf<Machine>>): Promise<JobHandle<EventResult>>
   /** Starts the instance inside your own database transaction, like `hf.enqueueTx()`. */
-  startTx(transaction: Transaction, ...args: StartArguments<InputFrom<Machine>>): Promise<JobHandle<EventResult>>
+  startTx(transaction: Transaction, ...args: StartArguments<InputOf<Machine>>): Promise<JobHandle<EventResult>>
   /** Resolves when the event is stored. The job's `result()` resolves when the machine has handled it. */
-  send(event: EventFromLogic<Machine>, options?: SendOptions): Promise<JobHandle<EventResult>>
+  send(event: EventOf<Machine>, options?: SendOptions): Promise<JobHandle<EventResult>>
   /** Sends an event inside your own database transaction, like `hf.enqueueTx()`. */
-  sendTx(
-    transaction: Transaction,
-    event: EventFromLogic<Machine>,
-    options?: SendOptions,
-  ): Promise<JobHandle<EventResult>>
+  sendTx(transaction: Transaction, event: EventOf<Machine>, options?: SendOptions): Promise<JobHandle<EventResult>>
   /** Returns the stored snapshot, or undefined until a worker has started the instance. Rejects with ENTITY_MISMATCH. */
-  getSnapshot(): Promise<SnapshotFrom<Machine> | undefined>
+  getSnapshot(): Promise<SnapshotOf<Machine> | undefined>
   /**
    * Returns the current or a later snapshot that satisfies `predicate`. Rejects with RESULT_TIMEOUT, or with
    * INVALID_STATE if the instance finishes, fails or is deleted first. The wait begins after the events that were sent
    * through this reference, except in a transaction. It can skip a short-lived snapshot, like `subscribe`.
    */
   waitFor(
-    predicate: (snapshot: SnapshotFrom<Machine>) => boolean,
+    predicate: (snapshot: SnapshotOf<Machine>) => boolean,
     options?: SnapshotWaitOptions,
-  ): Promise<SnapshotFrom<Machine>>
+  ): Promise<SnapshotOf<Machine>>
   /** Reports the current snapshot and the newer ones, until the instance ends. It can skip a short-lived snapshot. */
-  subscribe(
-    observer: Observer<SnapshotFrom<Machine>> | ((snapshot: SnapshotFrom<Machine>) => void),
-  ): DurableSubscription
+  subscribe(observer: Observer<SnapshotOf<Machine>> | ((snapshot: SnapshotOf<Machine>) => void)): DurableSubscription
   /**
    * Calls `listener` for each event of this type that the machine emits from now on, in order. `'*'` matches all types.
    * Missed events and errors of the listener go to `onError`, or else to the log.
    */
-  on<Type extends EmittedFrom<Machine>['type'] | '*'>(
+  on<Type extends EmittedOf<Machine>['type'] | '*'>(
     type: Type,
-    listener: (event: EmittedFrom<Machine> & (Type extends '*' ? unknown : { type: Type })) => unknown,
+    listener: (event: EmittedOf<Machine> & (Type extends '*' ? unknown : { type: Type })) => unknown,
     onError?: (error: unknown) => void,
   ): DurableSubscription
   /**
@@ -90,12 +81,14 @@ export interface DurableActor<Machine extends AnyStateMachine = AnyStateMachine>
    * `inspector.inspect` of `@statelyai/inspect`. Missed transitions and errors go to its `error`, or else to the log.
    */
   inspect(inspector: Observer<InspectionEvent> | ((event: InspectionEvent) => void)): DurableSubscription
+  /** Accepts an inspector that has the types of the application's own copy of XState. */
+  inspect(inspector: InspectorOf<Machine>): DurableSubscription
   /** Deletes the instance after its earlier events, and cancels its timers and invocations. No exit action runs. */
   delete(): Promise<JobHandle<void>>
 }
 
 /** Returns a reference to the instance with this key, without calling the store. */
-export function durableActor<Machine extends AnyStateMachine>(
+export function durableActor<Machine extends MachineLike>(
   hf: Holdfast,
   definition: MachineDefinition<Machine>,
   key: EntityKey,

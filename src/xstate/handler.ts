@@ -1,5 +1,4 @@
 /** `handleMachine`: runs the messages and tasks of a machine's entity, and turns each new state into entity changes. */
-import type { AnyStateMachine } from 'xstate'
 import { decodeValue } from '../backends/codec.ts'
 import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { show } from '../core/options/config.ts'
@@ -24,6 +23,7 @@ import { ActorTree } from './actor-tree.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import { type PromiseOutcome, type RelayedEvent, runInvocation } from './invocation.ts'
 import { fitState } from './migration.ts'
+import type { MachineLike } from './portable-types.ts'
 import { MachineRunner } from './runner.ts'
 import { hasEvent, requireDurableActors } from './structure.ts'
 
@@ -41,7 +41,7 @@ export interface EventResult {
  * Creates the handler of a machine definition. `implementations` is passed to `machine.provide()`, so that only workers
  * need to import the actions and actors. Throws UNSUPPORTED for a callback or observable actor.
  */
-export function handleMachine<Machine extends AnyStateMachine>(
+export function handleMachine<Machine extends MachineLike>(
   definition: MachineDefinition<Machine>,
   implementations?: Parameters<Machine['provide']>[0],
   options?: HandlerOptions,

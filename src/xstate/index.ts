@@ -4,5 +4,6 @@ export { defineMachine, type MachineDefinition, type MachineOptions } from './de
 export { type DurableActor, durableActor, type SnapshotWaitOptions } from './durable-actor.ts'
 export { type EventResult, handleMachine } from './handler.ts'
 export { fromJob, jobContext } from './job-context.ts'
+export type { LogicLike, MachineLike, PromiseLogic } from './portable-types.ts'
 export type { DurableSubscription } from './subscription.ts'
 export { type MachineTest, type SavedInstance, type TestMachineOptions, testMachine } from './test-machine.ts'

@@ -1,11 +1,12 @@
 /** Connects the actions and promises of a machine to the job that runs them: `jobContext` and `fromJob`. */
-import { type AnyActorLogic, type AnyActorRef, fromPromise, type PromiseActorLogic } from 'xstate'
+import { type AnyActorLogic, type AnyActorRef, fromPromise } from 'xstate'
 import { HoldfastError } from '../core/errors.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import { requireDefinition } from '../definitions/handler.ts'
 import type { InvokeOptions, JobContext } from '../definitions/job-context.ts'
 import type { JobContract } from '../definitions/job-definition.ts'
 import { droppedValue } from './dropped-parts.ts'
+import type { PromiseLogic } from './portable-types.ts'
 import type { ValueMarkers } from './values.ts'
 
 interface Host {
@@ -47,7 +48,7 @@ export function jobContext<Context = AppContext>(self: { readonly system: object
 export function fromJob<Input, Output>(
   job: JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>,
   options: Omit<InvokeOptions, 'settle'> = {},
-): PromiseActorLogic<Output, Input> {
+): PromiseLogic<Output, Input> {
   requireDefinition(job, 'fromJob')
   const logic = fromPromise<Output, Input>(async ({ input, self }) => {
     const { context, values } = hostOf(self, `fromJob('${job.type}')`)

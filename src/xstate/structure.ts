@@ -3,6 +3,7 @@ import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, AnyStateNode, 
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Declaration } from '../entities/machine-state.ts'
 import { activeNodesOf, isPromiseLogic, spawnedBy } from './internals.ts'
+import { requireSupportedVersion } from './version.ts'
 
 /** `reducer` is a logic without a running part, such as `fromTransition`. */
 export type LogicKind = 'machine' | 'promise' | 'reducer' | 'unsupported'
@@ -106,6 +107,7 @@ export function unsupportedActor(name: string): HoldfastError {
 /** Throws unless every actor of the machine and of its child machines can run durably. */
 export function requireDurableActors(root: AnyStateMachine): void {
   for (const [name, logic, machine] of allActorsOf(root)) {
+    requireSupportedVersion(logic)
     if (typeof logic?.transition !== 'function')
       throw invalidArgument('actors', `the machine '${machine.id}' has no logic for '${name}'. Add it to setup()`)
     if (kindOf(logic) === 'unsupported') throw unsupportedActor(name)

@@ -1,16 +1,5 @@
 /** `testMachine`: runs one instance through its real handler and the codec, with virtual time and stubbed promises. */
-import type {
-  AnyActorLogic,
-  AnyActorRef,
-  AnyEventObject,
-  AnyMachineSnapshot,
-  AnyStateMachine,
-  EmittedFrom,
-  EventFromLogic,
-  InputFrom,
-  OutputFrom,
-  SnapshotFrom,
-} from 'xstate'
+import type { AnyActorRef, AnyEventObject, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
@@ -28,21 +17,31 @@ import { handleMachine } from './handler.ts'
 import { callPromise, divertEvents } from './internals.ts'
 import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
 import { setHost } from './job-context.ts'
+import type {
+  EmittedOf,
+  EventOf,
+  InputOf,
+  LogicInput,
+  LogicLike,
+  LogicOutput,
+  MachineLike,
+  SnapshotOf,
+} from './portable-types.ts'
 import { markStorable } from './promise-values.ts'
 import { readInstance } from './snapshot.ts'
 import { kindOf } from './structure.ts'
 import { parseStubs, providedStubs, type Stubs, TestJobs } from './test-stubs.ts'
 
-type Provided<Machine extends AnyStateMachine> = Required<Parameters<Machine['provide']>[0]>
-type Stub<Logic> = Logic extends AnyActorLogic
-  ? AnyActorLogic | ((input: InputFrom<Logic>) => OutputFrom<Logic> | PromiseLike<OutputFrom<Logic>>)
+type Provided<Machine extends MachineLike> = Required<Parameters<Machine['provide']>[0]>
+type Stub<Logic> = Logic extends LogicLike
+  ? LogicLike | ((input: LogicInput<Logic>) => LogicOutput<Logic> | PromiseLike<LogicOutput<Logic>>)
   : never
 type StubsOf<Actors> = { readonly [Name in keyof Actors]?: Stub<Actors[Name]> }
 
 /** Options of `testMachine()`. */
-export interface TestMachineOptions<Machine extends AnyStateMachine = AnyStateMachine> {
+export interface TestMachineOptions<Machine extends MachineLike = AnyStateMachine> {
   /** The machine's input. */
-  readonly input?: InputFrom<Machine>
+  readonly input?: InputOf<Machine>
   /**
    * Stubs by name: a logic, or a function from the input to the output. The stub of a promise or job also applies in
    * child machines. A promise or job without a stub waits for `resolve()` or `reject()`.
@@ -75,23 +74,23 @@ export interface SavedInstance {
 }
 
 /** An instance in a test. Each asynchronous method also runs the stubs and due timers, and returns the new snapshot. */
-export interface MachineTest<Machine extends AnyStateMachine = AnyStateMachine> {
+export interface MachineTest<Machine extends MachineLike = AnyStateMachine> {
   /** The pending delayed events, earliest first. */
   readonly timers: readonly { readonly event: AnyEventObject; readonly remainingMs: number }[]
   /** The pending promises and jobs, oldest first. `src` is the name of the actor's logic. */
   readonly invocations: readonly { readonly id: string; readonly src: string; readonly input: unknown }[]
   /** All events that the machine has emitted in this test. */
-  readonly emitted: readonly EmittedFrom<Machine>[]
+  readonly emitted: readonly EmittedOf<Machine>[]
   /** Returns the current snapshot. */
-  getSnapshot(): SnapshotFrom<Machine>
+  getSnapshot(): SnapshotOf<Machine>
   /** Handles an event. If its job would fail, this rejects with the same error, and the event changes nothing. */
-  send(event: EventFromLogic<Machine>): Promise<SnapshotFrom<Machine>>
+  send(event: EventOf<Machine>): Promise<SnapshotOf<Machine>>
   /** Advances the virtual time, and fires each timer at its due time. */
-  advance(duration: Duration): Promise<SnapshotFrom<Machine>>
+  advance(duration: Duration): Promise<SnapshotOf<Machine>>
   /** Resolves the oldest invocation with this `id`, or else with this `src`. */
-  resolve(name: string, output?: unknown): Promise<SnapshotFrom<Machine>>
+  resolve(name: string, output?: unknown): Promise<SnapshotOf<Machine>>
   /** Rejects the oldest invocation with this `id`, or else with this `src`. */
-  reject(name: string, error: unknown): Promise<SnapshotFrom<Machine>>
+  reject(name: string, error: unknown): Promise<SnapshotOf<Machine>>
   /** Returns the stored instance, for the `from` option. */
   save(): SavedInstance
 }
@@ -101,7 +100,7 @@ const OPTIONS = new Set(['input', 'actors', 'actions', 'guards', 'delays', 'key'
 const MESSAGES_PER_INSTANT_MAX = 1_000
 
 /** Starts an instance for a test, without a connection. Rejects with ENTITY_MISMATCH if `from` does not fit. */
-export function testMachine<Machine extends AnyStateMachine>(
+export function testMachine<Machine extends MachineLike>(
   definition: MachineDefinition<Machine>,
   options?: TestMachineOptions<NoInfer<Machine>>,
 ): Promise<MachineTest<Machine>>

@@ -1,8 +1,23 @@
 /** Checks that a machine types its definition, its handler, its durable actors and its tests. */
 import { defineJob, type Holdfast } from 'holdfast'
-import { defineMachine, durableActor, fromJob, handleMachine, testMachine } from 'holdfast/xstate'
+import {
+  type DurableActor,
+  defineMachine,
+  durableActor,
+  fromJob,
+  handleMachine,
+  jobContext,
+  testMachine,
+} from 'holdfast/xstate'
 import { expectTypeOf, test } from 'vitest'
-import { fromPromise, type SnapshotFrom, setup } from 'xstate'
+import {
+  fromPromise,
+  type InspectionEvent,
+  type Observer,
+  type PromiseActorLogic,
+  type SnapshotFrom,
+  setup,
+} from 'xstate'
 
 declare const hf: Holdfast
 
@@ -85,5 +100,17 @@ test('a test has typed stubs, events and snapshots', () => {
     await testMachine(order, { actors: { charge: () => 1 } })
     // @ts-expect-error The input has the wrong type.
     await testMachine(order, { input: { total: '30' } })
+  }).toBeFunction()
+})
+
+test("jobs, job contexts and inspectors fit XState's own types", () => {
+  expectTypeOf((actor: DurableActor<typeof machine>, inspector: Observer<InspectionEvent>) => {
+    const job: PromiseActorLogic<string, { cents: number }> = fromJob(defineJob<{ cents: number }, string>('charge'))
+    const promise = fromPromise<string, { cents: number }>(async ({ self }) => jobContext(self).jobId)
+    for (const charge of [job, promise]) handleMachine(order, { actors: { charge } })
+    // @ts-expect-error The job has the wrong output.
+    handleMachine(order, { actors: { charge: fromJob(defineJob<{ cents: number }, number>('count')) } })
+    actor.inspect(inspector)
+    actor.inspect((event) => expectTypeOf(event.rootId).toEqualTypeOf<string>())
   }).toBeFunction()
 })
