@@ -520,11 +520,6 @@ export const WARNINGS = {
     advice: 'Keep the option until such jobs have finished, or use a new job type',
     repeat: RATE_LIMITED,
   },
-  TASK_BLOCKS_EVENTS: {
-    meaning: "A machine's promises take the worker's only slot, or reach `maxInFlight` or `maxPerKey`, so events wait",
-    advice: 'Raise `concurrency` or the limit, or use `fromJob` with another queue',
-    repeat: oncePer('worker and job type', { by: 'type' }),
-  },
   TASK_RESULT_DEAD: {
     meaning: "A machine failed to handle a promise's result, and still waits for it",
     advice: 'Fix the error, and replay the dead letter',

@@ -111,3 +111,11 @@ export function requireResourcesFor(type: string, needs: Needs, resources: Resou
     }
   }
 }
+
+/** A machine must handle events while its promises hold all resources, and a named device cannot be shared. */
+export function refuseDevices(machine: string, needs: Needs, resources: Resources): void {
+  const name = Object.keys(needs).find((each) => typeof resources[each] !== 'number')
+  if (name === undefined) return
+  const problem = `the machine '${machine}' cannot need a named device, because its events would wait for its promises. Move that work to a job whose handler needs the device, and invoke it with fromJob`
+  throw invalidArgument(`needs.${name}`, problem, { type: machine })
+}

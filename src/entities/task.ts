@@ -1,8 +1,17 @@
 /** The stored forms of a task's result, and of the trigger that reports its failure. */
 import { decodeValue, encodeValue } from '../backends/codec.ts'
-import type { EntityMessage } from '../core/job.ts'
+import type { EntityMessage, JobDefinition } from '../core/job.ts'
+import { originOf } from '../core/origin.ts'
 import { parseTrigger, triggerId } from '../core/trigger.ts'
 import type { Delivery } from './exchange.ts'
+
+/** A task's result has the same address, but is in the entity's sequence. */
+export const isTask = ({ metadata, sequence }: Pick<JobDefinition, 'metadata' | 'sequence'>): boolean =>
+  sequence === undefined && originOf(metadata)?.entity?.task !== undefined
+
+/** True for the handler of a machine. */
+export const runsTasks = ({ entity }: { readonly entity?: object }): boolean =>
+  entity !== undefined && 'machine' in entity
 
 /** The trigger carries the whole address, because a job that was removed has no record. */
 export interface TaskAddress {

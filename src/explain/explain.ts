@@ -449,7 +449,7 @@ function notDueText(
   if (wasReleased(attempts) && attempts.at(-1)?.failure) return 'postponed, to run apart from other interrupted jobs'
   if (entity?.timer !== undefined && sequence === undefined && wasReleased(attempts))
     return 'waiting for an earlier timer'
-  if (entity?.task !== undefined && sequence === undefined && wasReleased(attempts))
+  if (entity?.task !== undefined && sequence === undefined && (attempts.length === 0 || wasReleased(attempts)))
     return 'postponed, because the promise snoozed or its worker had no free slot for a promise'
   // The history records a snooze and an unreadable value in the same way.
   const mayLackKey = blockers.some(({ kind }) => kind === 'missing_key')

@@ -135,14 +135,10 @@ export function bindMiddleware(
   }
 }
 
-export function createEntityService(
-  engine: Engine,
-  settings: WorkerSettings,
-  concurrency: () => number,
-): EntityService {
+export function createEntityService(engine: Engine, settings: WorkerSettings): EntityService {
   const { prepareMessage, spans } = engine
   const middleware = withHook([...engine.middleware, ...settings.middleware], 'enqueue')
-  return new EntityService({ ...engine, concurrency }, engine.stateWatches, (message, isInternal) => {
+  return new EntityService(engine, engine.stateWatches, (message, isInternal) => {
     const prepared = prepareMessage(message, isInternal ? [] : middleware)
     return isInternal ? prepared : traced(spans, [prepared], ([job = prepared]) => job)
   })

@@ -237,7 +237,7 @@ export class Runtime {
       callbackUrls: this.engine.callbackUrls,
       attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
       warnOnce,
-      entities: createEntityService(this.engine, settings, () => this.dispatcher.concurrency),
+      entities: createEntityService(this.engine, settings),
       deduplication: new DeduplicationCheck(backend, clock, warnOnce),
       unreadSignals: new UnreadSignals(steps, meter, warn),
       unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),

@@ -12,8 +12,9 @@ import { batchInTopic } from '../definitions/batch-options.ts'
 import type { Handler } from '../definitions/handler.ts'
 import { HandlerTable } from '../definitions/handler-table.ts'
 import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
-import { parseResources, type Resources, requireResourcesFor } from '../definitions/resources.ts'
+import { parseResources, type Resources, refuseDevices, requireResourcesFor } from '../definitions/resources.ts'
 import { parseRetryOption, type RetryOption } from '../definitions/retry-policy.ts'
+import { runsTasks } from '../entities/task.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { LogRetention, WorkerSettings } from './engine.ts'
 import { parseQueues, type QueueChoice } from './queue-options.ts'
@@ -185,6 +186,8 @@ export function toSettings(
   }
   const resources = parseResources(options.resources, 'resources')
   for (const { contract, needs = {} } of handlers.values()) requireResourcesFor(contract.type, needs, resources)
+  for (const { contract, needs = {} } of handlers.values().filter(runsTasks))
+    refuseDevices(contract.type, needs, resources)
   const defaultLeaseMs = topics.length > 0 ? DEFAULTS.topicLeaseMs : DEFAULTS.leaseMs
   const defaultReapMs = topics.length > 0 ? DEFAULTS.topicReapMs : DEFAULTS.reapMs
   const { concurrency = DEFAULTS.concurrency, prefetch, poll = DEFAULTS.pollMs } = options

@@ -7,7 +7,7 @@
  */
 
 import { isLastChance, markBatchNonce, markNonce, mayPrefetch } from '../../backends/prefetch-rules.ts'
-import type { Claim, ClaimedJob, ClaimResult, DeadRetention } from '../../backends/protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, DeadRetention, LiftedLimits } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { nonce } from '../../core/random.ts'
@@ -112,6 +112,12 @@ export class ClaimRequests {
       limit: Math.min(claim.limit, maxJobs),
       queues: [...new Set([...firstQueues, ...claim.queues.slice(offset), ...claim.queues])],
     }
+  }
+
+  /** Builds a claim of the event slot. Its reply says nothing about other jobs, and must not be recorded. */
+  forEvents(queue: string, machines: ClaimPlan['handlers'], lifted: LiftedLimits): Claim {
+    const plan = { handlers: machines, starts: 1, maxJobs: 1, firstQueues: [] }
+    return { ...this.narrowed(this.build([queue], 1), plan), omitsHandlers: true, lifted }
   }
 
   /** Builds the next claim of a worker with batch handlers. A batch needs many jobs for each of the free `slots`. */

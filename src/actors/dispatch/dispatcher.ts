@@ -8,7 +8,8 @@
  * Prefetched jobs are claimed beyond the free slots and wait in `Prefetch`. A suspected poison job, which may have
  * crashed a worker before, waits in `Quarantine`. Jobs of batch handlers wait in the `Batcher` until their batch is
  * ready. A batch then uses one slot. If handlers need resources as well as a slot, `Admission` limits each claim to
- * the jobs that can start, and nothing is prefetched.
+ * the jobs that can start, and nothing is prefetched. If the promises of machines use up a limit, the `EventSlot` runs
+ * their events beyond it.
  *
  * States:
  * - `active`: claims and starts jobs.
@@ -17,8 +18,9 @@
  */
 
 import { isSuspect, prefetchModeOf } from '../../backends/prefetch-rules.ts'
-import type { Ack, Claim, ClaimedJob, ClaimResult, Reply } from '../../backends/protocol/index.ts'
+import type { Ack, Claim, ClaimedJob, ClaimResult, LiftedLimits, Reply } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
+import { isTask } from '../../entities/task.ts'
 import { ackRelease, crashCountsOf } from '../attempt/attempt.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
 import { Batcher } from '../batches/batcher.ts'
@@ -32,6 +34,7 @@ import { CallPacing, SMALL_CLAIM_LINGER_MS } from './call-pacing.ts'
 import { ClaimHealth } from './claim-health.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions, DispatcherSize } from './dispatcher-options.ts'
+import { appliesTo, EventSlot } from './event-slot/event-slot.ts'
 import { IdleWait } from './idle-wait.ts'
 import { MAX_WAIT_MS, Prefetch } from './prefetch.ts'
 import { Quarantine } from './quarantine.ts'
@@ -54,6 +57,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private isDraining = false
   private readonly prefetch: Prefetch
   private readonly batcher: Batcher | null
+  private readonly eventSlot: EventSlot | null
   private readonly slice: TimeSlice
   /** Single jobs start first, and could otherwise use up every slice while a batch waits. */
   private readonly batchSlice: TimeSlice
@@ -84,6 +88,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.batchSlice = new TimeSlice(options.env, () => this.tell({ type: 'wake' }))
     const { timers, random } = options.env
     this.quarantine = new Quarantine(options, this)
+    this.eventSlot = EventSlot.for(options, this)
     this.batcher = Batcher.for({
       env: options.env,
       claimJobs: options.backend.backend.limits.claimJobs,
@@ -153,6 +158,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** True if no job is running, no ack is pending, and the last claim found no job to run. */
   get isIdle(): boolean {
+    if (this.eventSlot?.postponed.isPromoting === true) return false
     return this.isQuiet && this.wasLastClaimEmpty && !this.isClaimDue && this.pacing?.isClaimPostponed !== true
   }
 
@@ -178,6 +184,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   drain(): void {
     this.isDraining = true
     this.admission?.stop()
+    this.eventSlot?.stop()
     this.idleWait.end()
     this.pacing?.clearTimer()
     this.linger.reset()
@@ -348,7 +355,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private get mayClaim(): boolean {
-    return this.options.mayClaim?.() !== false && !this.quarantine.stopsClaims && this.admission?.isExhausted !== true
+    return !this.areClaimsStopped && this.admission?.isExhausted !== true
+  }
+
+  private get areClaimsStopped(): boolean {
+    return this.options.mayClaim?.() === false || this.quarantine.stopsClaims
   }
 
   private get freeSlots(): number {
@@ -370,8 +381,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private nextClaim(hasAcks: boolean): Claim | null {
-    if (this.isDraining || this.ackQueue.hasIsolatedAcks || !this.mayClaim) return null
-    if (!this.isClaimDue && !hasAcks) return null
+    if (this.isDraining || this.ackQueue.hasIsolatedAcks || this.areClaimsStopped) return null
+    if (this.eventSlot?.isClaimDue === true) return this.eventSlot.nextClaim()
+    if ((!this.isClaimDue && !hasAcks) || this.admission?.isExhausted === true) return null
     if (this.admission !== null) return this.nextAdmittedClaim(this.admission)
     // Prefetched jobs start first, so a ready batch would never get a slot while prefetching continues.
     const isBatchWaiting = this.batcher !== null && this.batcher.readyCount > 0
@@ -400,7 +412,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
         this.ackQueue.postpone(pending)
         return
       }
-      this.options.keeper.drop(pending.actor)
+      this.drop(pending.actor)
       if (unreadSignals !== undefined && ackResults[index] === 'applied') {
         const { env, job } = pending.actor
         env.unreadSignals.report(
@@ -410,6 +422,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       }
       this.options.onAcknowledged(pending, ackResults[index] ?? 'gone')
     })
+  }
+
+  private drop(actor: JobActor): void {
+    this.options.keeper.drop(actor)
+    this.eventSlot?.onDropped(actor)
   }
 
   private onClaimResult(call: SentCall, result: ClaimResult | undefined): void {
@@ -423,6 +440,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     }
     this.claimHealth.recordReply(result.unavailable, this.options.queues)
     if (result.deadlined.length > 0) this.options.onDeadlined(result.deadlined)
+    this.eventSlot?.onClaimResult(result)
+    if (call.claim.lifted !== undefined) {
+      this.admit(result.jobs, call.sentAt, call.claim.lifted)
+      if (result.more && result.jobs.length === 0) this.eventSlot?.claimAgain(call.claim.queues)
+      // This claim took the place of a regular one.
+      this.wake()
+      return
+    }
     const now = this.options.env.clock.monotonic()
     this.claims.recordReply(result, now - call.sentAt)
     this.pacing?.recordReply(result, call.sentAt, now)
@@ -445,14 +470,18 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private get isCallDue(): boolean {
-    return this.ackQueue.size > 0 || (this.isClaimDue && this.freeSlots > 0)
+    return this.ackQueue.size > 0 || (this.isClaimDue && this.freeSlots > 0) || this.isEventClaimDue
+  }
+
+  private get isEventClaimDue(): boolean {
+    return this.eventSlot?.isClaimDue === true && !this.areClaimsStopped
   }
 
   /**
    * Accepts claimed jobs. They all pass through the prefetch buffer, the batcher or the quarantine, even if a slot is
-   * free.
+   * free. Only a claim of the event slot has `lifted`.
    */
-  private admit(jobs: readonly ClaimedJob[], claimedAt: number): void {
+  private admit(jobs: readonly ClaimedJob[], claimedAt: number, lifted?: LiftedLimits): void {
     const { backend, env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, ack) => this.tell({ type: 'attemptFinished', actor, ack })
     const startDelay: JobHooks['startDelay'] = (job) => replayDelay(backend, env, job)
@@ -466,13 +495,37 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       isRefused ||= !this.claims.mayPrefetch(job) && prefetchModeOf(job.token) !== null
       const actor = new JobActor(job, env, this.batcher?.handles(job) === true ? batchHooks : hooks)
       const isRecalled = this.pendingRecalls.length > 0 && this.pendingRecalls.some((matches) => matches(job))
-      if (!this.isDraining && !isRecalled && !isRefused && this.tryBuffer(actor, now)) keeper.hold(actor)
+      if (this.isDraining || isRecalled || isRefused) this.releaseUnstarted([actor])
+      else if (lifted !== undefined) this.admitToEventSlot(actor, lifted, now)
+      else if (this.tryBuffer(actor, now)) keeper.hold(actor)
       else this.releaseUnstarted([actor])
     }
     if (this.pendingRecalls.length > 0) this.pendingRecalls = []
     if (jobs[0] !== undefined) this.options.onStoreTime?.(Number.parseInt(jobs[0].token, 10) / 1000)
     // @guard late-claim-verifies-lease
     if (jobs.length > 0) keeper.verifyClaim(claimedAt)
+  }
+
+  /** A job that fits within all limits takes a regular slot. A task or a suspected poison job must wait for one. */
+  private admitToEventSlot(actor: JobActor, lifted: LiftedLimits, now: number): void {
+    const { eventSlot, options } = this
+    const { env, job } = actor
+    if (this.freeSlots > 0 && !appliesTo(lifted, job.concurrencyKey) && this.tryBuffer(actor, now))
+      options.keeper.hold(actor)
+    else if (eventSlot === null || eventSlot.isOccupied) this.releaseUnstarted([actor])
+    else if (isTask(job) || isSuspect(crashCountsOf(env, job))) {
+      this.admission?.release(actor)
+      this.ackQueue.add({ actor, ack: { ...ackRelease(env, job, null), delayMs: eventSlot.postpone(actor) } })
+    } else {
+      options.keeper.hold(actor)
+      eventSlot.occupy(actor)
+      this.running += 1
+      this.counts.started += 1
+      // The lease of a late claim is verified first.
+      void Promise.resolve()
+        .then(() => actor.renewIfStalled())
+        .then(() => actor.start(env.clock.monotonic()))
+    }
   }
 
   /**
@@ -507,6 +560,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       if (actor === undefined) break
       this.running += 1
       this.counts.started += 1
+      this.eventSlot?.onStart(actor)
       if (this.batcher?.handles(actor.job) === true) this.batcher.start([actor], now)
       else if (this.admission === null) actor.start(now)
       else this.admission.begin([actor], now, (startedAt) => actor.start(startedAt))
@@ -572,6 +626,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private onAttemptFinished(actor: JobActor, attemptAck: Ack | null): void {
     this.running -= 1
+    this.eventSlot?.onFinished(actor)
     this.prefetch.recordDuration(actor.durationMs)
     this.pacing?.recordDuration(actor.durationMs)
     this.wasSynchronous = this.slice.isOpen
@@ -600,7 +655,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     // The last claim may have omitted the jobs that need these resources.
     if (this.admission?.release(actor) === true) this.isClaimDue = true
     if (ack === null) {
-      this.options.keeper.drop(actor)
+      this.drop(actor)
       this.isClaimDue = true
       this.options.onLost(actor)
     } else {
@@ -614,7 +669,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const soleAck = call.pendingAcks.length === 1 ? call.pendingAcks[0] : undefined
     // An ack that the store rejects permanently, even when it is sent alone, can never be delivered.
     if (!error.retryable && soleAck !== undefined) {
-      this.options.keeper.drop(soleAck.actor)
+      this.drop(soleAck.actor)
       this.options.onLost(soleAck.actor)
     } else this.ackQueue.putBack(call.pendingAcks, !error.retryable)
     if (call.claim !== null) this.ackQueue.unansweredClaim = error.retryable ? call.claim : null

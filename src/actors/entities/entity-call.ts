@@ -90,16 +90,9 @@ export class EntityCall extends HandlerCall {
 
   async #startTask(read: RecordRead): Promise<void> {
     const { owner } = this
-    const { entities, warnOnce } = owner.env
+    const { entities } = owner.env
     if (read.address.task?.id !== owner.job.id)
       return this.#skip('the job of a task cannot be replayed. Its machine has received its result or its failure')
-    if (entities.taskSlots.isShared)
-      warnOnce(
-        { code: 'TASK_BLOCKS_EVENTS', type: owner.job.type },
-        'this worker has one slot, so it handles no event or timer while a promise runs. Set concurrency to at least 2',
-      )
-    if (!(await entities.taskSlots.acquire(owner))) return this.#snooze(entities.nextDelay())
-    void entities.taskLimits.check(owner.job, entities.taskSlots.jobs, warnOnce)
     // Messages run beside a task, so the record may have changed since the claim.
     await this.#load(entities.read(owner.job) ?? read)
   }

@@ -8,8 +8,6 @@ import type { ActorServices } from '../kernel/backend-actor.ts'
 import { batched, batchedWrites } from '../kernel/merger.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { Commit, PrepareMessage } from './commit.ts'
-import { TaskLimitCheck } from './task-limit-check.ts'
-import { TaskSlots } from './task-slots.ts'
 
 /** A state can be as large as a payload. */
 const READ_BATCH_SIZE = 100
@@ -31,8 +29,6 @@ export interface WriteObserver {
 
 interface Services extends ActorServices {
   readonly meter: MeterSwitch
-  /** Returns the worker's current number of slots. */
-  readonly concurrency: () => number
   readonly cancelRunning: (id: JobId) => void
   readonly onFinished: (id: JobId) => void
 }
@@ -56,8 +52,6 @@ export interface RecordRead extends Pick<ReadBatch, 'records'> {
 }
 
 export class EntityService {
-  readonly taskSlots: TaskSlots
-  readonly taskLimits: TaskLimitCheck
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
@@ -72,8 +66,6 @@ export class EntityService {
     readonly prepare: PrepareMessage,
   ) {
     this.#services = services
-    this.taskSlots = new TaskSlots(services, services.concurrency)
-    this.taskLimits = new TaskLimitCheck(services)
   }
 
   async #readRecords(queries: readonly EntityAddress[]): Promise<Records> {

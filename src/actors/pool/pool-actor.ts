@@ -13,6 +13,7 @@ import { groupBy } from '../../core/values/chunks.ts'
 import { environmentFor } from '../../definitions/environment.ts'
 import type { ThreadHandler } from '../../definitions/handler.ts'
 import { NO_RESOURCES } from '../../definitions/resources.ts'
+import { runsTasks } from '../../entities/task.ts'
 import { DevicePool } from './device-pool.ts'
 import { HandlerProcess, type ProcessOptions } from './handler-process.ts'
 import { HandlerThread } from './handler-thread.ts'
@@ -211,7 +212,8 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
 
   #limitOf(handlers: Handlers<Entry>, slots: number): number {
     const total = handlers.reduce((sum, handler) => sum + (this.#options.maxRunning?.(handler) ?? slots), 0)
-    return Math.min(slots, total)
+    // The dispatcher's event slot needs a member while promises use all others.
+    return Math.min(slots, total) + (handlers.some(runsTasks) ? 1 : 0)
   }
 
   #indexOf({ module }: Entry): number {

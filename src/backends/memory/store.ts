@@ -331,7 +331,9 @@ export class MemoryStore {
       const ready = queue.readyFor(types, claim.partitions?.[name])
       const limiter = queue.limiter?.affectsClaims === true ? queue.limiter : null
       const limitedClaim =
-        limiter === null ? null : this.takeLimited(queue, limiter, { ready, requested, types, now, load })
+        limiter === null
+          ? null
+          : this.takeLimited(queue, limiter, { ready, requested, types, now, load, lifted: claim.lifted })
       for (const row of limitedClaim?.rows ?? takeReadyJobs(requested, ready, load)) {
         this.startLease(row, claim, now, rows.length)
         queue.topic?.start(row)

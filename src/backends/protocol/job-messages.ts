@@ -198,6 +198,16 @@ export interface Claim extends DeadRetention {
   readonly sharedTopics?: readonly string[]
   /** Also claims from queues with a due backlog, although the jobs may be out of order. See `dueBacklogs`. */
   readonly ignoresDueBacklogs?: true
+  /** Requires `omitsHandlers`. Does not apply to topics. */
+  readonly lifted?: LiftedLimits
+}
+
+/** The concurrency limits for which a claim does not count the running jobs. Pauses and rate limits still apply. */
+export interface LiftedLimits {
+  /** The queue's `maxInFlight`. */
+  readonly queue: boolean
+  /** The limits of these concurrency keys. */
+  readonly keys: readonly string[]
 }
 
 /** A job with a new lease. Times are on the store's clock. */

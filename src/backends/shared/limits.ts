@@ -3,7 +3,7 @@
  * The memory, SQLite and PostgreSQL backends use them, and Redis has the same logic in Lua.
  */
 import { CLOCK_TOLERANCE_MS } from '../protocol/clock-messages.ts'
-import type { QueueLimits, RateLimit, ThrottleReason } from '../protocol/index.ts'
+import type { LiftedLimits, QueueLimits, RateLimit, ThrottleReason } from '../protocol/index.ts'
 
 /**
  * The state of a token bucket. `debt` is the tokens used and not yet refilled at store time `at`, multiplied by
@@ -74,6 +74,18 @@ export const limitsClaims = ({ maxInFlight, rate, maxPerKey, ratePerKey = null }
 /** True if the queue has any limit, on claims or on enqueues, or is fair. */
 export const isLimited = (limits: QueueLimits): boolean =>
   limitsClaims(limits) || limits.enqueueRate !== null || limits.fair === true
+
+/** The running jobs of a queue, in total and per concurrency key. */
+interface RunningCounts {
+  readonly inFlight: number
+  readonly keys: Map<string, number>
+}
+
+export function withoutLifted(counts: RunningCounts, lifted: LiftedLimits | undefined): RunningCounts {
+  if (lifted === undefined) return counts
+  const keys = new Map([...counts.keys].filter(([key]) => !lifted.keys.includes(key)))
+  return { inFlight: lifted.queue ? 0 : counts.inFlight, keys }
+}
 
 /** The number of jobs that a claim may start under the in-flight limit (`slots`) and the rate limit (`tokens`). */
 export interface Allowance {

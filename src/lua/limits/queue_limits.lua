@@ -31,12 +31,12 @@ end
 
 -- Returns what the limits allow now:
 -- - running: the running jobs. Those that this call has completed still have their leases, but do not count.
--- - slots: how many more jobs may run at once.
+-- - slots: how many more jobs may run at once. With `is_lifted`, the running jobs use none.
 -- - total: how many jobs may start, given both the slots and the rate limit.
 -- - max_jobs: how many of them this claim may take, which is at most the `requested` number.
-local function read_allowance(limits, requested, completed_count)
+local function read_allowance(limits, requested, completed_count, is_lifted)
   local running = redis.call('ZCARD', Key.leases) - completed_count
-  local slots = limits.in_flight and math.max(0, limits.in_flight - running) or math.huge
+  local slots = limits.in_flight and math.max(0, limits.in_flight - (is_lifted and 0 or running)) or math.huge
   local total = math.min(slots, limits.rate and token_bucket.available_tokens(limits.rate, limits.debt) or math.huge)
   local max_jobs = math.min(requested, total)
   return { running = running, slots = slots, total = total, requested = requested, max_jobs = max_jobs }

@@ -116,19 +116,9 @@ export function promisesSuite({ harness }: SuiteContext): void {
       expect(withCode('MACHINE_CHANGED')).toHaveLength(count)
     })
 
-    it.each(['maxPerKey', 'maxInFlight'])('causes a warning if it leaves events no room under %s', async (limit) => {
-      const { logger, withCode } = captureWarnings()
-      const hf = await harness().connect({ logger })
-      await hf.setPolicy('default', { [limit]: 1 })
-      const keyed = defineMachine('errand', errand.machine, { concurrencyKey: (key) => key })
-      await startErrand(hf, 'resolve', 'k', keyed)
-      await hf.runUntilEmpty({ handlers: [handleMachine(keyed)] })
-      expect(await eventually(() => withCode('TASK_BLOCKS_EVENTS')[0], 'the warning')).toMatchObject({ limit })
-    })
-
     it('leaves a slot for events while other promises hang', async () => {
       const hf = await harness().connect()
-      await harness().worker(hf, { handlers, concurrency: 2 })
+      await harness().worker(hf, { handlers, concurrency: 1 })
       const hanging = await startErrand(hf, 'hang')
       await hangingTask(hf)
       const surplus = await startErrand(hf, 'resolve', 'surplus')

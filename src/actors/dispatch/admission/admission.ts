@@ -178,6 +178,13 @@ export class Admission {
     })
   }
 
+  /** Returns the handlers that could not start a job even if only `actors` were running. */
+  blockedBy(actors: readonly JobActor[], handlers: readonly AnyHandler[]): readonly AnyHandler[] {
+    const held = this.#capacity.sum(actors.flatMap((actor) => this.#handlerOf(actor) ?? []))
+    const remaining = add(new Map(this.#capacity.total), held, -1)
+    return handlers.filter((handler) => held.size > 0 && this.#planner.shortageOf(handler, remaining) !== null)
+  }
+
   usedOf(resource: string): number {
     return fromUnits(amountOf(this.#capacity.used, resource))
   }

@@ -5,6 +5,7 @@
 import {
   FULL_KEYS_MAX,
   type KeyChange,
+  type LiftedLimits,
   type QueueLimits,
   type QueueUsage,
   type Throttle,
@@ -23,6 +24,7 @@ import {
   takeTokens,
   throttleOf,
   tokensAt,
+  withoutLifted,
 } from '../../shared/limits.ts'
 import { isBefore, type ReadyRows } from '../jobs/deferred-types.ts'
 import type { JobRow } from '../jobs/row.ts'
@@ -41,6 +43,7 @@ export interface ClaimContext {
   readonly types: Types
   readonly now: number
   readonly load: ByteLimit
+  readonly lifted: LiftedLimits | undefined
 }
 
 /** The state of one claim while it chooses jobs. */
@@ -133,8 +136,8 @@ export class Limiter {
   }
 
   /** Takes up to `requested` jobs, as far as the limits allow. */
-  take(ready: ReadyRows, requested: number, { running, types, now, load }: ClaimContext): LimitedClaim {
-    const { inFlight, keys: runningByKey } = countRunning(running)
+  take(ready: ReadyRows, requested: number, { running, types, now, load, lifted }: ClaimContext): LimitedClaim {
+    const { inFlight, keys: runningByKey } = withoutLifted(countRunning(running), lifted)
     const isFull = (key: string): boolean => this.keys.isFull(key, runningByKey.get(key) ?? 0)
     for (const key of this.blocked.takeFreed(now, isFull)) this.index.unblock(key)
     const allowance = allowanceOf(this.limits, this.startBucket, inFlight, now)

@@ -170,7 +170,11 @@ export class AckAndClaimCall {
     const types = claim === null ? [] : this.listener.mixedQueues.typesFor(claim.claim, queue)
     const reply = listOf(
       items.length === 0 && !isTopic
-        ? await this.session.run('job_claim', queue, [...claimArguments(claimArgs), ...types])
+        ? await this.session.run('job_claim', queue, [
+            ...claimArguments(claimArgs),
+            ...types,
+            ...liftedArguments(claim),
+          ])
         : await this.runAckAndClaim(queue, items, claimArgs),
     )
     return this.handleReply(queue, readClaimReply(reply, { queue, workerId, nonce, ordinal }), claim?.claim ?? null)
@@ -327,6 +331,12 @@ const ROUNDS_MAX = 100
 const FIRST_GROUP_SIZE = 32
 
 const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.lastIndexOf('.') + 1))
+
+/** Encodes the lifted limits as `job_claim.lua` reads them. */
+function liftedArguments(queueClaim: QueueClaim | null): readonly string[] {
+  const lifted = queueClaim?.claim.lifted
+  return lifted === undefined ? [] : [...lifted.keys, ...(lifted.queue ? [''] : [])].map((key) => `\n${key}`)
+}
 
 /** Encodes the count, partitions and types of a topic claim, as `claim_heads.lua` reads them. */
 function topicLimitArgument(queueClaim: QueueClaim | null): string {

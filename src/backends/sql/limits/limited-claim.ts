@@ -9,7 +9,15 @@
  */
 import type { Throttle, ThrottleReason } from '../../protocol/index.ts'
 import { NEVER } from '../../shared/key-flow.ts'
-import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../shared/limits.ts'
+import {
+  allowanceOf,
+  limitsClaims,
+  mayClaimMore,
+  nextTokenInMs,
+  takeTokens,
+  throttleOf,
+  withoutLifted,
+} from '../../shared/limits.ts'
 import { AFTER_LABELS } from '../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { EMPTY_STATUS, KEYS_PER_BATCH, KeyIndex, type KeyStatus, readKeyStatus } from './keys/key-index.ts'
@@ -52,7 +60,9 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
     return { ...EMPTY_RESULT, more: true, isLimited: hasLimits, hasDueBacklog }
   }
 
-  const { inFlight, keys } = hasLimits ? yield* runningCounts(queue) : { inFlight: 0, keys: new Map<string, number>() }
+  const { inFlight, keys } = hasLimits
+    ? withoutLifted(yield* runningCounts(queue), claim.lifted)
+    : { inFlight: 0, keys: new Map<string, number>() }
   const allowance = allowanceOf(limits, storedBucket(row), inFlight, now)
   const maxJobs = Math.min(requested, allowance.slots, allowance.tokens)
   const picker = new KeyPicker(queueClaim, index, { running: keys, maxJobs, hasKeyLimits })

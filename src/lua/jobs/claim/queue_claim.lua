@@ -42,6 +42,7 @@ local function claim_jobs(queue, claim, result, types, claim_within_limits)
       claim = claim,
       count = tonumber(count_text),
       types = types,
+      lifted = claim.lifted or {}, -- see job_claim.lua
       completed_ids = queue.completed_ids, -- the jobs that this call has completed
       placeholder_count = queue.placeholder_count,
       waits_for_due_backlog = waits_for_due_backlog,

@@ -58,6 +58,7 @@ end
 local function is_full(pick, state)
   if not state.max then return false end
   local request = pick.request
+  if request.lifted[state.key] then return state.picked_count >= state.max end
   request.running_by_key = request.running_by_key or job_keys.count_running_by_key(request.completed_ids)
   return (request.running_by_key[state.key] or 0) + state.picked_count >= state.max
 end

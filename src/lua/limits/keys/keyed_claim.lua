@@ -165,7 +165,7 @@ local function claim_with_limits(queue, limits, policy, request, result)
   if result.has_more then return end
 
   -- Step 2: lease jobs.
-  local allowance = queue_limits.read_allowance(limits, request.count, #request.completed_ids)
+  local allowance = queue_limits.read_allowance(limits, request.count, #request.completed_ids, request.lifted[''])
   local has_unread_jobs = start_jobs(queue, policy, request, allowance, result)
   local has_jobs_of_own_types = prune_types(policy, request.types)
   queue_limits.use_tokens(limits, #result.ids)
