@@ -26,7 +26,7 @@ export type {
   EntityRef,
   MessageListOptions,
 } from './client/entities/entity-client.ts'
-export type { SendOptions } from './client/entities/message-job.ts'
+export type { EntityDeleteOptions, SendOptions } from './client/entities/message-job.ts'
 export type { StateWatch } from './client/entities/state-watch.ts'
 export type { JobHandle, ResultOptions, TypedJobHandle } from './client/jobs/job-handle.ts'
 export type { LogOptions } from './client/jobs/job-logs.ts'

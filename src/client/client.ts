@@ -60,6 +60,7 @@ import { finalizeClient } from './dashboard-client.ts'
 import { type DeduplicationClient, deduplicationCalls } from './deduplication/deduplication-client.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
 import { type EntityClient, entityCalls } from './entities/entity-client.ts'
+import { Erasure } from './entities/erasure.ts'
 import { prepareMessage } from './entities/message-job.ts'
 import { StateWatches } from './entities/state-watch.ts'
 import { TaskTrigger } from './entities/task-trigger.ts'
@@ -173,15 +174,15 @@ export interface Holdfast
   cancel(id: JobId, options?: { readonly force?: boolean }): Promise<'cancelled' | 'requested' | 'already_terminal'>
   /**
    * Deletes a job with its input, output, attempts, logs and idempotency key. Rejects with JOB_NOT_FOUND if the job
-   * does not exist, and with INVALID_STATE if it is running or a failure hook still needs it. Cancel a running job
-   * first.
+   * does not exist, and with INVALID_STATE if it is running, is a pending timer of an entity, or a failure hook still
+   * needs it. Cancel a running job or a timer first.
    */
   remove(id: JobId): Promise<void>
   /**
    * Deletes the jobs of a queue that match `options`, and returns how many were deleted. Each job is deleted with its
    * data, as in `remove()`. Jobs are deleted in small batches. An interrupted purge can be repeated safely. A job
    * that a failure hook still needs is kept, with the warning `PURGE_INCOMPLETE`. An unfinished hook job is kept too,
-   * with the warning `HOOK_JOBS_KEPT`.
+   * with the warning `HOOK_JOBS_KEPT`, and so is a pending timer of an entity, with `TIMER_JOBS_KEPT`.
    */
   purge(queue: string, options: PurgeOptions): Promise<number>
   /**
@@ -365,6 +366,7 @@ function createServices(platform: Platform) {
     enqueue: (job, input, enqueueOptions, added) => jobs.enqueue(job, input, enqueueOptions, added),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
     prepareMessage: (message, middleware) => prepareMessage(message, { ...shared.definition, middleware }),
+    eraseJobs: (attempt, key, entityHooks) => new Erasure(engine, attempt, key).run(entityHooks),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,
     callbackUrls: options.callbackUrls,
     checkSpace: () => warnOfFullStore(backend, warn),

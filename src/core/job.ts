@@ -376,7 +376,7 @@ export interface JobDetail extends JobRecord {
 export interface EntityMessage {
   /** The key of the entity. */
   readonly key: string
-  /** The message type. Holdfast's own types are `$delete`, `$idle` and `$cancel`. */
+  /** The message type. Holdfast's own types are `$delete`, `$erase`, `$idle` and `$cancel`. */
   readonly message: string
   /** The version of the sender's entity definition. */
   readonly version: number

@@ -4,7 +4,7 @@
  * origin have no overhead.
  */
 import { invalidArgument } from './errors.ts'
-import type { EntityMessage, HookCause, JobId, RetryPolicy } from './job.ts'
+import { type EntityMessage, type HookCause, isTerminal, type JobId, type JobState, type RetryPolicy } from './job.ts'
 
 export interface JobOrigin {
   /** Set on a replay with `allowMissingParents`. */
@@ -81,6 +81,10 @@ export const originOf = (metadata: Metadata | null): JobOrigin | null =>
 /** True for an entity's jobs that are not messages: timers, tasks and the cancellations of tasks. */
 export const isAuxiliaryJob = (job: { readonly metadata: Metadata | null; readonly sequence?: string }): boolean =>
   job.sequence === undefined && originOf(job.metadata)?.entity !== undefined
+
+/** True for the unfinished delayed job or message of an entity's timer. It has the only copy of the timer's payload. */
+export const isPendingTimer = (job: { readonly metadata: Metadata | null; readonly state: JobState }): boolean =>
+  !isTerminal(job.state) && originOf(job.metadata)?.entity?.timer !== undefined
 
 /** Returns the metadata for a replay of a job. */
 export function replayMetadata(metadata: Metadata | null, replayedAt: number): Metadata | null {

@@ -227,6 +227,11 @@ export const WARNINGS = {
       'Ignore it if you renamed the state. Otherwise [keep the old state](../guides/machines.md#deploy-a-changed-machine), so that the remaining instances get fresh timers',
     repeat: EVERY_TIME,
   },
+  MESSAGE_KEY_REUSED: {
+    meaning: 'A message or event was dropped, because one of another type has its idempotency key',
+    advice: 'Include the type in the key',
+    repeat: RATE_LIMITED,
+  },
   METADATA_REMOVED: {
     meaning: 'An update removed metadata',
     advice: 'See [middleware](../guides/middleware.md)',
@@ -534,6 +539,11 @@ export const WARNINGS = {
   TEMP_DIR_NOT_REMOVED: {
     meaning: 'A folder of `ctx.tempDir()` could not be removed. Holdfast tries again later',
     advice: 'End the programs that write to it before the handler returns, and check its permissions',
+    repeat: RATE_LIMITED,
+  },
+  TIMER_JOBS_KEPT: {
+    meaning: 'A purge kept the jobs of pending entity timers',
+    advice: 'To cancel a timer, cancel its job or delete its entity',
     repeat: RATE_LIMITED,
   },
   TIMER_OVERTAKEN: {

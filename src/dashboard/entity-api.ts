@@ -63,7 +63,7 @@ export interface EntityAdmin {
   /** `state` is not migrated. It is undefined if the entity has none. */
   get(address: EntityAddress): Promise<EntitySnapshot & { readonly state: unknown }>
   send(address: EntityAddress, message: MessageRequest): Promise<SentMessage>
-  delete(address: EntityAddress, options?: Pick<MessageRequest, 'idempotencyKey'>): Promise<SentMessage>
+  delete(address: EntityAddress, options?: DeleteRequest): Promise<SentMessage>
 }
 
 /** `GET entities` */
@@ -84,4 +84,9 @@ export interface EntityDetail extends ApiResponse, EntitySnapshot<JobRow> {
   readonly hasState: boolean
   /** Null unless the entity is a started machine. */
   readonly machine: MachineInstance | null
+}
+
+export interface DeleteRequest extends Pick<MessageRequest, 'idempotencyKey'> {
+  /** Also removes the retained jobs of the entity. */
+  readonly erase?: boolean
 }

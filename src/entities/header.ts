@@ -4,6 +4,8 @@ import type { MachineSummary } from './machine-state.ts'
 
 /** The message that `ref.delete()` sends. The application's message types cannot start with `$`. */
 export const DELETE_MESSAGE = '$delete'
+/** The message of `ref.delete({ erase: true })`. */
+export const ERASE_MESSAGE = '$erase'
 /** The name and the message type of the timer that applies the `idle` option. */
 export const IDLE_TIMER = '$idle'
 /** The type of the job that cancels the jobs of tasks. Its input lists their ids. */

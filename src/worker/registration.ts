@@ -83,13 +83,14 @@ function toPublished(handler: Handler<unknown>): PublishedDefinition | null {
 
 function toPublishedEntity(handler: Handler<unknown>): PublishedEntity | null {
   if (handler.entity === undefined) return null
-  const { job, version, messages, concurrencyKey } = handler.entity
+  const { job, version, messages, concurrencyKey, idleMs } = handler.entity
   const messageTypes = (handler.kind === 'inline' && handler.messageTypes) || Object.keys(messages ?? {})
   return {
     queue: job.queue,
     version,
     messageTypes,
     hasConcurrencyKey: concurrencyKey !== undefined,
+    ...(idleMs !== null && { idleMs }),
     ...toPublishedMachine(handler.entity),
   }
 }

@@ -57,6 +57,7 @@ import {
   type WorkerEngine,
   type WorkerSettings,
 } from './engine.ts'
+import { type IdleSweep, idleSweepsOf } from './idle-sweep.ts'
 import { publishDefinitions, registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { UsageReporter } from './usage-reporter.ts'
@@ -84,6 +85,7 @@ export class Runtime {
   private readonly heartbeats: HeartbeatSender
   private readonly partitionAssignment: PartitionAssignment
   private readonly scheduler: Scheduler
+  private readonly idleSweeps: readonly IdleSweep[]
   private readonly updates: UpdateWriter
   private readonly tempDirs: TempDirs
   /** Background store calls that a shutdown waits for briefly. None of them rejects. */
@@ -111,6 +113,7 @@ export class Runtime {
     const engine = bindEngine(shared)
     this.engine = engine
     this.published = { queues: settings.queues, ...publishDefinitions(settings) }
+    this.idleSweeps = idleSweepsOf(engine, settings)
     this.unattended = new UnattendedEvents(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
@@ -234,6 +237,7 @@ export class Runtime {
       devices: this.devices,
       shutdownSignal: this.shutdownSignal,
       tempDirs: this.tempDirs,
+      eraseJobs: this.engine.eraseJobs,
       callbackUrls: this.engine.callbackUrls,
       attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
       warnOnce,
@@ -265,6 +269,7 @@ export class Runtime {
         await this.supervisor.start(actor)
       }
       this.requireRunning()
+      for (const sweep of this.idleSweeps) sweep.start()
       // Other workers refresh after their first heartbeat, which reuses the same connection.
       if (this.partitionAssignment.isMember) void this.partitionAssignment.refresh()
     } catch (error) {
@@ -328,9 +333,11 @@ export class Runtime {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     await this.partitionAssignment.refresh()
     await this.scheduler.fireAll()
+    const sweeps = [...this.idleSweeps]
     const { dependencyResolver } = this.engine
     let seenRounds = 0
     const makeJobsReady = async (): Promise<boolean> => {
+      while (sweeps.length > 0) if (!(await sweeps.pop()?.run())) return true
       if (this.tasks.size > 0) await Promise.all(this.tasks)
       await dependencyResolver.flush()
       // A round that has already ended counts too. It may have released a job after the store answered the last claim.
@@ -387,6 +394,7 @@ export class Runtime {
 
   private async shutDown(drained: Promise<void>): Promise<void> {
     this.waitingSlots.stop()
+    for (const sweep of this.idleSweeps) sweep.stop()
     this.shutdownSignal.onShutdown()
     await drained
     this.shutdownSignal.stop()

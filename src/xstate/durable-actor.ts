@@ -9,7 +9,7 @@ import {
 } from 'xstate'
 import type { Holdfast } from '../client/client.ts'
 import { type EntityRef, failInTransaction } from '../client/entities/entity-client.ts'
-import type { SendOptions } from '../client/entities/message-job.ts'
+import type { EntityDeleteOptions, SendOptions } from '../client/entities/message-job.ts'
 import type { InternalWatch, WatchServices } from '../client/entities/state-watch.ts'
 import type { JobHandle } from '../client/jobs/job-handle.ts'
 import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
@@ -84,7 +84,7 @@ export interface DurableActor<Machine extends MachineLike = AnyStateMachine> {
   /** Accepts an inspector that has the types of the application's own copy of XState. */
   inspect(inspector: InspectorOf<Machine>): DurableSubscription
   /** Deletes the instance after its earlier events, and cancels its timers and invocations. No exit action runs. */
-  delete(): Promise<JobHandle<void>>
+  delete(options?: EntityDeleteOptions): Promise<JobHandle<void>>
 }
 
 /** Returns a reference to the instance with this key, without calling the store. */
@@ -145,8 +145,8 @@ class ActorClient {
   readonly sendTx = (transaction: Transaction, event: unknown, options?: SendOptions): Sent =>
     this.#sendTx(transaction, () => parseEvent(event), options)
 
-  delete(): Promise<JobHandle<void>> {
-    return this.#inOrder(() => this.#ref.delete())
+  delete(options?: EntityDeleteOptions): Promise<JobHandle<void>> {
+    return this.#inOrder(() => this.#ref.delete(options))
   }
 
   async getSnapshot(): Promise<AnyMachineSnapshot | undefined> {

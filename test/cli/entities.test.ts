@@ -50,6 +50,9 @@ it('sends first messages, runs them with work, and lists, shows and deletes the 
   )
   await work()
   expect(await json(...show)).toMatchObject({ record: null, pendingCount: 0, history: { jobs: [{}, { id }] } })
+  const erasure = await json('entity', 'delete', 'cart', 'a b', '--erase', '--yes')
+  await work()
+  expect((await json(...show)).history.jobs).toMatchObject([{ id: erasure.id }])
 })
 
 it('rejects mistyped names, types and flags without sending a message', async () => {

@@ -76,6 +76,9 @@ test('sends the first message of a kind once, deletes the entity, and audits bot
   expect(await api(`${CARTS}/entity?key=ada`)).toMatchObject({ record: null, hasState: false })
   expect((await api(`${CARTS}/delete`, { key: 'ada' })).status).toBe(409)
   expect(actions).toEqual(['send', 'delete-entity'].map((action) => ({ action, subject: 'shop/cart/ada', by: 'anna' })))
+  const { id: erasureId } = await api(`${CARTS}/delete`, { key: 'ada', erase: true })
+  await hf.result(erasureId)
+  expect((await hf.entity(cart, 'ada').messages()).jobs).toMatchObject([{ id: erasureId }])
 })
 
 test('rejects a message type that no live worker handles, unless it is forced', async () => {

@@ -11,6 +11,7 @@ import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { HookTargets } from '../../core/hooks.ts'
 import { type Failure, failureClass, type Payload, type RetryPolicy, type SnoozeScope } from '../../core/job.ts'
+import type { FailureHooks } from '../../core/origin.ts'
 import { ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
@@ -92,6 +93,8 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   /** Null if the client lacks the `callbacks` option. */
   readonly callbackUrls: CallbackUrls | null
   readonly entities: EntityService
+  /** Removes the jobs of the entity whose erase message is running. Rejects if the message must run again later. */
+  readonly eraseJobs: (attempt: ErasingAttempt, key: string, hooks: FailureHooks | undefined) => Promise<void>
   /**
    * Stores the hooks that the job was enqueued without, or returns null if it has them all. Resolves to false if the
    * handler must not start, because the store is unavailable or the job has finished.
@@ -335,3 +338,8 @@ export interface ParentsReader extends Pick<ClaimedJob, 'id' | 'metadata'> {
 /** Runs `call` in the worker's async context, and in the job's span if tracing is on. */
 export const inJobContext = <T>({ inContext, spans: { on } }: AttemptEnvironment, job: ClaimedJob, call: () => T): T =>
   inContext(on === null ? call : () => on.within(job, call))
+
+export interface ErasingAttempt {
+  readonly job: ClaimedJob
+  readonly abortedBy: HoldfastError | null
+}

@@ -95,6 +95,18 @@ export class CommitBuilder {
     return this.#buildCommit(NO_STATE, this.loaded.header)
   }
 
+  /** Deletes the record of an entity whose tasks are already removed. */
+  erasure(): Commit {
+    this.#tasks = []
+    return this.deletion()
+  }
+
+  /** Sets the idle timer of a dormant entity. */
+  idleTimer(dueAt: number): Commit {
+    this.#checkIdleBy(dueAt)
+    return this.#buildCommit(this.loaded.state, this.loaded.header)
+  }
+
   /** Deletes the entity if it was idle at `dueAt`. Otherwise checks again at the earliest time at which it can be. */
   afterIdleTimer(dueAt: number): Commit {
     const { entity, header, state } = this.loaded

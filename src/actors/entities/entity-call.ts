@@ -2,6 +2,7 @@
  * The handler call for a job of an entity. It reads the entity's record first, and attaches the changes to the ack. A
  * message is the head of its sequence, so nothing else can write the record while the job holds its lease.
  */
+
 import { decodeValue } from '../../backends/codec.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { InContext } from '../../core/async-context.ts'
@@ -25,10 +26,12 @@ import {
   CANCEL_TASKS,
   DELETE_MESSAGE,
   type EntityHeader,
+  ERASE_MESSAGE,
   IDLE_TIMER,
   parseHeader,
   type StoredTimer,
 } from '../../entities/header.ts'
+import { isIdleCheck, missingIdleTime } from '../../entities/idle.ts'
 import { NO_STATE, newerVersionError } from '../../entities/state.ts'
 import { postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
@@ -108,6 +111,7 @@ export class EntityCall extends HandlerCall {
     if (renewal !== null) await renewal
     if (owner.isOver) return
     this.#loaded = { entity, job, address, header, state: record?.state ?? NO_STATE }
+    if (isIdleCheck(address) && record !== null) return this.#checkIdle()
     const timer = header.timers.find(({ id }) => id === address.timer?.id)
     // @guard entity-skips-replaced-timer
     if (address.timer !== undefined && timer === undefined)
@@ -146,10 +150,25 @@ export class EntityCall extends HandlerCall {
     const { entity, address, header, state } = this.#loaded
     const version = Math.max(address.version, header.version)
     if (address.message === DELETE_MESSAGE) this.#commit(this.#builder.deletion(), '')
+    else if (address.message === ERASE_MESSAGE) this.#erase()
     else if (version > entity.version) this.#postpone(newerVersionError(entity, version))
     else if (timer?.name === IDLE_TIMER) this.#commit(this.#builder.afterIdleTimer(timer.dueAt), '')
     else if (isWrapped(state)) postponeIfUnreadable(this.owner, unreadableError(state))
     else super.start()
+  }
+
+  #checkIdle(): void {
+    const dueAt = missingIdleTime(this.#loaded.header, this.#entity.idleMs, this.owner.env.entities.storeTime)
+    if (dueAt === null) this.#skip('the entity needs no new idle timer')
+    else this.#commit(this.#builder.idleTimer(dueAt), '')
+  }
+
+  #erase(): void {
+    const { owner } = this
+    owner.env
+      .eraseJobs(owner, this.#loaded.address.key, this.#entity.job.hooks)
+      .then(() => owner.isOver || this.#commit(this.#builder.erasure(), ''))
+      .catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
   }
 
   get #builder(): CommitBuilder {

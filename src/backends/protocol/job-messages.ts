@@ -342,6 +342,8 @@ export interface ListQuery {
    * scanning until it finds jobs or reaches the end.
    */
   readonly timeLimitMs?: number
+  /** The store may skip jobs whose metadata, as JSON, lacks this text. Requires `queue` and `type`. */
+  readonly metadataHint?: string
 }
 
 export interface JobProtocol {

@@ -13,6 +13,8 @@ export interface PublishedEntity {
   /** Empty if the handlers are in a module, and the definition does not list the types. */
   readonly messageTypes: readonly string[]
   readonly hasConcurrencyKey: boolean
+  /** The `idle` option. Absent if it is not set, or if the worker's release does not publish it. */
+  readonly idleMs?: number
   /** The compressed chart of a machine, or null if it is too large. Absent for other entities. */
   readonly chart?: string | null
 }

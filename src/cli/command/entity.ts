@@ -122,16 +122,17 @@ const ACTIONS = new Map([
   ['send', sendMessage],
   ['delete', deleteEntity],
 ])
-const ACTION_OF_FLAG = { force: 'send', 'idempotency-key': 'send', yes: 'delete' }
+const ACTION_OF_FLAG = { force: 'send', 'idempotency-key': 'send', yes: 'delete', erase: 'delete' }
 
 export const entityCommand: Command = {
   name: 'entity',
-  usage: 'entity show NAME KEY | entity send NAME KEY TYPE [JSON] | entity delete NAME KEY --yes',
+  usage: 'entity show NAME KEY | entity send NAME KEY TYPE [JSON] | entity delete NAME KEY [--erase] --yes',
   summary: "show an entity's state, timers and messages, send it a message, or delete it",
   options: {
     queue: QUEUE_FLAG,
     force: { type: 'boolean', meaning: 'send the message even if no live worker is known to handle its type' },
     'idempotency-key': { type: 'string', meaning: 'skip the send if the entity still has a message with this key' },
+    erase: { type: 'boolean', meaning: 'also remove the retained jobs of the deleted entity, including dead letters' },
     yes: { type: 'boolean', meaning: 'confirm the deletion of the state and the timers' },
   },
   words: [1, 5],
@@ -162,7 +163,11 @@ async function showEntity({ output }: CommandContext, store: Holdfast, address: 
       ['updated', instantCell(record?.updatedAt ?? null)],
       ['state', state === undefined ? '-' : valueCell(state)],
       ...(record?.timers ?? []).map(
-        (timer) => ['timer', `${timer.name} sends ${timer.message} at ${instantCell(timer.dueAt)}`] as const,
+        (timer) =>
+          [
+            'timer',
+            `${timer.name} sends ${timer.message} at ${instantCell(timer.dueAt)} (to cancel: holdfast cancel ${timer.id})`,
+          ] as const,
       ),
     ])
     showMessages(output, `Pending messages (${showNumber(pendingCount)})`, pending)
@@ -192,7 +197,9 @@ async function sendMessage(context: CommandContext, store: Holdfast, address: Ad
 async function deleteEntity(context: CommandContext, store: Holdfast, address: Address): Promise<void> {
   if (context.flags.yes !== true)
     throw new UsageError("this permanently deletes the entity's state and timers; pass --yes to confirm")
-  showSent(context, await entityAdmin(store).delete(address), '  deletes the entity after its earlier messages')
+  const erase = context.flags.erase === true
+  const sent = await entityAdmin(store).delete(address, { erase })
+  showSent(context, sent, `  ${erase ? 'erases' : 'deletes'} the entity after its earlier messages`)
 }
 
 function showSent({ output, warn }: CommandContext, { id, deduplicated, warning }: SentMessage, note: string): void {

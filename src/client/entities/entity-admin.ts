@@ -2,6 +2,7 @@
  * Serves the entity screens of the dashboard and the entity commands of the CLI. Neither has the application's
  * definitions, so the message types and the version come from the heartbeats of the live workers.
  */
+
 import { createHash } from 'node:crypto'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { decodeForDisplay } from '../../backends/codec.ts'
@@ -18,12 +19,19 @@ import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, parseName, show } from '../../core/options/config.ts'
 import { isPlainObject } from '../../core/values/type-checks.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
-import type { EntityAdmin, EntityRecord, KindInfo, MessageRequest, SentMessage } from '../../dashboard/entity-api.ts'
+import type {
+  DeleteRequest,
+  EntityAdmin,
+  EntityRecord,
+  KindInfo,
+  MessageRequest,
+  SentMessage,
+} from '../../dashboard/entity-api.ts'
 import type { PublishedCharts } from '../../dashboard/machine-api.ts'
 import type { ClientMethods } from '../../dashboard/server/data-source.ts'
 import { parseEntityKey, parseUnreservedName } from '../../definitions/entity.ts'
 import { defineJob } from '../../definitions/job-definition.ts'
-import { DELETE_MESSAGE, parseHeader, sequenceOf } from '../../entities/header.ts'
+import { parseHeader, sequenceOf } from '../../entities/header.ts'
 import { isSendable, isWildcard, matchesEvent } from '../../entities/machine-chart.ts'
 import { MACHINE_MESSAGES } from '../../entities/machine-state.ts'
 import { unpackChart } from '../../entities/packed-chart.ts'
@@ -34,7 +42,8 @@ import { clientInternals } from '../client-internals.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 import { toRecord } from '../jobs/job-record.ts'
 import { listEntities } from './entity-client.ts'
-import { addressed, parseSendOptions } from './message-job.ts'
+import { readKeyConflict } from './key-conflict.ts'
+import { addressed, deletionType, parseSendOptions } from './message-job.ts'
 
 const KEY_COUNT_MAX = 10_000
 const PENDING_MAX = 20
@@ -204,14 +213,19 @@ function requireHandler({ queue, name }: EntityKind, type: string, definitions: 
 async function deleteEntity(
   context: AdminContext,
   address: EntityAddress,
-  options: Pick<MessageRequest, 'idempotencyKey'>,
+  { erase = false, ...options }: DeleteRequest,
 ): Promise<SentMessage> {
   const { stored, pendingCount } = await readStored(context.backend, address)
   // A mistyped key must not look like a successful deletion.
-  if (stored === null && pendingCount === 0)
+  const isMissing = stored === null && pendingCount === 0
+  if (isMissing && !erase)
     throw new HoldfastError('INVALID_STATE', `'${address.name}' has no entity ${show(address.key)}. Check the key`)
   const definitions = ofKind(await liveDefinitions(context.backend), address)
-  return enqueueMessage(context, address, { ...options, type: DELETE_MESSAGE, input: undefined }, definitions)
+  const message = { ...options, type: deletionType({ erase }), input: undefined }
+  const sent = await enqueueMessage(context, address, message, definitions)
+  if (!isMissing) return sent
+  const missing = `'${address.name}' has no state for ${show(address.key)}, so only retained jobs are erased`
+  return { ...sent, warning: sent.warning === null ? missing : `${missing}, and ${sent.warning}` }
 }
 
 async function enqueueMessage(
@@ -233,6 +247,8 @@ async function enqueueMessage(
       sequenceOf(name, key),
     ),
   )
+  const conflict = deduplicated && (await readKeyConflict(id, type, backend))
+  if (conflict) return { id, deduplicated, warning: conflict }
   if (definitions.length === 0)
     return { id, deduplicated, warning: `the message will wait, because no live worker handles '${name}'` }
   const isKeyMissing = concurrencyKey === null && definitions.some(({ hasConcurrencyKey }) => hasConcurrencyKey)

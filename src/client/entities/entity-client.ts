@@ -1,8 +1,10 @@
 /** `hf.entity()` and `hf.entities()`. */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EntityKind, ListedEntity } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseShortText, refuseUnknown } from '../../core/options/config.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import {
   type AnyEntity,
   type EntityDefinition,
@@ -14,13 +16,20 @@ import {
 } from '../../definitions/entity.ts'
 import { markClasses, restoreClasses } from '../../definitions/entity-classes.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
-import { DELETE_MESSAGE, sequenceOf } from '../../entities/header.ts'
+import { sequenceOf } from '../../entities/header.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { type EnqueueTxRequest, throughTransaction } from '../jobs/enqueue-tx.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
 import { listJobs } from '../jobs/job-list.ts'
 import type { JobOperations } from '../jobs/job-operations.ts'
-import { messageJob, parseSendOptions, type SendOptions } from './message-job.ts'
+import { checkKeyConflict } from './key-conflict.ts'
+import {
+  deletionType,
+  type EntityDeleteOptions,
+  messageJob,
+  parseSendOptions,
+  type SendOptions,
+} from './message-job.ts'
 import { type StateWatch, type StateWatches, stateOf } from './state-watch.ts'
 
 /** A reference to one entity, as returned by `hf.entity()`. The entity need not exist yet. */
@@ -50,7 +59,7 @@ export interface EntityRef<State = unknown, Messages = Record<string, unknown>, 
   /** Returns one page of the entity's unfinished and retained messages, newest first. */
   messages(options?: MessageListOptions): Promise<JobPage>
   /** Sends a message that deletes the state and the timers. Earlier messages run first, and later ones start over. */
-  delete(): Promise<JobHandle<void>>
+  delete(options?: EntityDeleteOptions): Promise<JobHandle<void>>
 }
 
 /** Options of `ref.messages()`. */
@@ -91,6 +100,7 @@ export interface EntityClient {
 interface EntityServices {
   readonly backend: BackendActor
   readonly clock: Clock
+  readonly warn: Warn
   readonly jobs: JobOperations
   readonly stateWatches: StateWatches
 }
@@ -98,7 +108,11 @@ interface EntityServices {
 const MESSAGE_LIST_OPTIONS = new Set(['state', 'order', 'since', 'until', 'limit', 'cursor', 'within'])
 const ENTITY_LIST_OPTIONS = new Set(['prefix', 'limit', 'cursor'])
 
-function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entity: AnyEntity, key: string): EntityRef {
+function createRef(
+  { backend, clock, warn, jobs, stateWatches }: EntityServices,
+  entity: AnyEntity,
+  key: string,
+): EntityRef {
   const { type: name, queue } = entity.job
   const sequence = sequenceOf(name, key)
   const toRequest = (type: string, input: unknown, options: SendOptions = {}): EnqueueTxRequest => ({
@@ -112,6 +126,7 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
       const { job, input, options } = toRequest(...message)
       const handle = await jobs.enqueue(job, input, options)
       stateWatches.afterSend({ queue, name, key })
+      if (handle.deduplicated) await checkKeyConflict(handle, message[0], { backend, warn })
       return withRestoredReply(entity, handle) as JobHandle<never>
     },
     sendTx(transaction, ...message) {
@@ -124,7 +139,11 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
       const sent = jobs.enqueueTx(transaction, request) as Promise<JobHandle<never>>
       // The caller must get the original promise, whose rejection the transaction may already have handled.
       sent.then(
-        (handle) => withRestoredReply(entity, handle),
+        (handle) => {
+          // The read may need the connection that the transaction holds, so the send cannot wait for it.
+          if (handle.deduplicated) void checkKeyConflict(handle, message[0], { backend, warn })
+          withRestoredReply(entity, handle)
+        },
         () => undefined,
       )
       return sent
@@ -138,7 +157,8 @@ function createRef({ backend, clock, jobs, stateWatches }: EntityServices, entit
       refuseUnknown(options, MESSAGE_LIST_OPTIONS, 'options')
       return await listJobs({ ...options, queue, type: name, sequence }, { backend, clock })
     },
-    delete: () => jobs.enqueue(messageJob(entity, key, DELETE_MESSAGE), undefined) as Promise<JobHandle<void>>,
+    delete: async (options) =>
+      jobs.enqueue(messageJob(entity, key, deletionType(options)), undefined) as Promise<JobHandle<void>>,
   }
 }
 

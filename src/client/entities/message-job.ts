@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto'
 import { decodeValue } from '../../backends/codec.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import type { EntityMessage, JobDefinition } from '../../core/job.ts'
-import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
+import { LIMITS, parseFlag, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { type AnyEntity, concurrencyKeyOf, schemaOf } from '../../definitions/entity.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { OutgoingMessage } from '../../entities/exchange.ts'
-import { sequenceOf } from '../../entities/header.ts'
+import { DELETE_MESSAGE, ERASE_MESSAGE, sequenceOf } from '../../entities/header.ts'
 import { type DefinitionContext, ENQUEUE_OPTIONS, type EnqueueTarget, prepareJob } from '../jobs/enqueue.ts'
 
 const FIXED_DESTINATION = 'the entity decides where its messages go'
@@ -29,11 +29,29 @@ const REJECTED_OPTIONS = {
  */
 export type SendOptions = Omit<EnqueueOptions, keyof typeof REJECTED_OPTIONS>
 
+/** Options of `ref.delete()` and `actor.delete()`. */
+export interface EntityDeleteOptions {
+  /**
+   * Also removes the earlier messages, dead letters, timers and promises, with their failure hooks and attached
+   * sub-jobs. Default false.
+   */
+  readonly erase?: boolean
+}
+
+const DELETE_OPTIONS = new Set(['erase'])
+
+/** Returns the type of the message that deletes an entity. */
+export function deletionType(options: EntityDeleteOptions = {}): string {
+  refuseUnknown(options, DELETE_OPTIONS, 'options')
+  return parseFlag(options.erase, 'erase') ? ERASE_MESSAGE : DELETE_MESSAGE
+}
+
 /** Returns a definition whose jobs carry `address` and join the sequence of that entity. */
 export const addressed = (job: JobContract, address: EntityMessage): JobContract & EnqueueTarget => ({
   ...job,
   sequence: () => sequenceOf(job.type, address.key),
-  entityMessage: address,
+  // An older release cannot erase. The version makes its workers postpone the message.
+  entityMessage: address.message === ERASE_MESSAGE ? { ...address, version: Number.MAX_SAFE_INTEGER } : address,
 })
 
 /** Returns the job definition that enqueues one type of message for one key. */

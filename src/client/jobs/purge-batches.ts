@@ -1,28 +1,31 @@
 /**
- * Deletes the jobs of a purge in batches, and spares unfinished hook jobs. A store cannot tell those from other jobs,
- * so it deletes unfinished jobs in bulk only after a scan has found no hook job among them.
+ * Deletes the jobs of a purge in batches, and spares unfinished hook jobs and timers. A store cannot tell those from
+ * other jobs, so it deletes unfinished jobs in bulk only after a scan has found neither among them.
  *
  * Deleting the head of a sequence changes the state of the next job, and with it whether the purge selects that job. A
  * queue with sequences is therefore purged by id, newest first.
  */
+
 import type { Reply, Request, StoredJob } from '../../backends/protocol/index.ts'
-import { isTerminal, JOB_STATES, type JobId, type JobState } from '../../core/job.ts'
-import { originOf } from '../../core/origin.ts'
+import { isTerminal, type JobId } from '../../core/job.ts'
+import { isPendingTimer, originOf } from '../../core/origin.ts'
 import type { Engine } from '../../worker/engine.ts'
+import { BATCH_SIZE, listPages, UNFINISHED_STATES } from './list-pages.ts'
 
 type Context = Pick<Engine, 'backend' | 'clock'>
 type Selection = Pick<Request<'queue.purge'>, 'queue' | 'states' | 'olderThanMs'>
 type Order = 'oldest' | 'newest'
-/** `hookIds` lists the unfinished hook jobs (`onDead`, `onCancelled`) that the batch has spared. */
-type PurgedBatch = Omit<Reply<'queue.purge'>, 'cursor'> & { readonly hookIds?: readonly JobId[] }
+/** Also lists the unfinished hook jobs (`onDead`, `onCancelled`) and the timers that the batch has spared. */
+type PurgedBatch = Omit<Reply<'queue.purge'>, 'cursor'> & {
+  readonly hookIds?: readonly JobId[]
+  readonly timerIds?: readonly JobId[]
+}
 
-/** Jobs per store call. Each call blocks other clients for a few milliseconds. */
-const BATCH_SIZE = 200
 /** Covers the time that a request needs to reach the store, which measures the age of a job only then. */
 const IN_FLIGHT_MS = 60_000
-const UNFINISHED_STATES = JOB_STATES.filter((state) => !isTerminal(state))
 
 const isHookJob = ({ metadata }: StoredJob): boolean => originOf(metadata)?.hookOf !== undefined
+const isSpared = (job: StoredJob): boolean => isHookJob(job) || isPendingTimer(job)
 
 export async function* purgeBatches(selection: Selection, context: Context): AsyncGenerator<PurgedBatch> {
   const { queue, states, olderThanMs } = selection
@@ -31,8 +34,8 @@ export async function* purgeBatches(selection: Selection, context: Context): Asy
     const startedAt = context.clock.monotonic()
     // The scan misses jobs that are enqueued after it began, so jobs below this age are checked and deleted by id.
     const scannedAgeMs = (): number => Math.ceil(context.clock.monotonic() - startedAt) + IN_FLIGHT_MS
-    const { hasHooks, hasSequences } = await scanUnfinished(queue, context)
-    const allowsBulk = !hasHooks && !hasSequences
+    const { hasSpared, hasSequences } = await scanUnfinished(queue, context)
+    const allowsBulk = !hasSpared && !hasSequences
     if (allowsBulk) yield* deleteInBulk(unfinished, context, scannedAgeMs)
     if (!allowsBulk || olderThanMs < scannedAgeMs())
       yield* deleteById(unfinished, hasSequences ? 'newest' : 'oldest', context)
@@ -40,35 +43,15 @@ export async function* purgeBatches(selection: Selection, context: Context): Asy
   if (states.some(isTerminal)) yield* deleteInBulk({ ...selection, states: states.filter(isTerminal) }, context)
 }
 
-async function* listPages(
-  queue: string,
-  states: readonly JobState[],
-  order: Order,
-  { backend }: Context,
-): AsyncGenerator<readonly StoredJob[]> {
-  const query = {
-    queue,
-    states,
-    type: null,
-    limit: BATCH_SIZE,
-    ...(order === 'oldest' && { isOldestFirst: true as const }),
+/** Scans every unfinished state, because a spared job may enter a selected state during the purge. */
+async function scanUnfinished(queue: string, context: Context): Promise<{ hasSpared: boolean; hasSequences: boolean }> {
+  let hasSpared = false
+  const query = { queue, states: UNFINISHED_STATES, type: null, isOldestFirst: true } as const
+  for await (const jobs of listPages(query, context.backend)) {
+    hasSpared ||= jobs.some(isSpared)
+    if (jobs.some(({ sequence }) => sequence !== undefined)) return { hasSpared, hasSequences: true }
   }
-  let cursor: string | null = null
-  do {
-    const page: Reply<'job.list'> = await backend.ask('job.list', { ...query, cursor })
-    if (page.jobs.length > 0) yield page.jobs
-    cursor = page.cursor
-  } while (cursor !== null)
-}
-
-/** Scans every unfinished state, because a hook job may enter a selected state during the purge. */
-async function scanUnfinished(queue: string, context: Context): Promise<{ hasHooks: boolean; hasSequences: boolean }> {
-  let hasHooks = false
-  for await (const jobs of listPages(queue, UNFINISHED_STATES, 'oldest', context)) {
-    hasHooks ||= jobs.some(isHookJob)
-    if (jobs.some(({ sequence }) => sequence !== undefined)) return { hasHooks, hasSequences: true }
-  }
-  return { hasHooks, hasSequences: false }
+  return { hasSpared, hasSequences: false }
 }
 
 async function* deleteInBulk(
@@ -93,12 +76,14 @@ async function* deleteById(
   const { backend } = context
   const cutoff =
     olderThanMs === 0 ? Number.POSITIVE_INFINITY : (await backend.ask('store.health', {})).nowMs - olderThanMs
-  for await (const page of listPages(queue, states, order, context)) {
+  const query = { queue, states, type: null, ...(order === 'oldest' && { isOldestFirst: true as const }) }
+  for await (const page of listPages(query, backend)) {
     const jobs = page.filter(({ createdAt }) => createdAt <= cutoff)
-    const ids = jobs.filter((job) => !isHookJob(job)).map(({ id }) => id)
+    const ids = jobs.filter((job) => !isSpared(job)).map(({ id }) => id)
     const reply: Reply<'job.remove'> =
       ids.length === 0 ? { outcomes: [] } : await backend.ask('job.remove', { ids, states })
     const removed = reply.outcomes.filter((outcome) => outcome === 'removed').length
-    yield { ...reply, removed, hookIds: jobs.filter(isHookJob).map(({ id }) => id) }
+    const timerIds = jobs.filter(isPendingTimer).map(({ id }) => id)
+    yield { ...reply, removed, timerIds, hookIds: jobs.filter(isHookJob).map(({ id }) => id) }
   }
 }

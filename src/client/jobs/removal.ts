@@ -7,6 +7,7 @@ import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { parseName, refuseUnknown } from '../../core/options/config.ts'
+import { isPendingTimer } from '../../core/origin.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { needsRecord, type TriggerKind, triggerId } from '../../core/trigger.ts'
 import type { Engine } from '../../worker/engine.ts'
@@ -42,6 +43,7 @@ export async function removeJob(id: JobId, context: Context & { readonly results
   // Check first that the job exists, because a resend after a lost reply reports `not_found` for a job that it
   // removed.
   const { states } = await backend.ask('job.states', { ids: [id] })
+  if (states[0] && !isTerminal(states[0])) await refuseTimer(id, context)
   const reply = await backend.ask('job.remove', { ids: [id] })
   const [outcome] = reply.outcomes[0] === 'pending' ? await removeAfterTriggers([id], context) : reply.outcomes
   if (outcome === 'running') {
@@ -58,6 +60,17 @@ export async function removeJob(id: JobId, context: Context & { readonly results
   if (outcome === 'not_found' && states[0] === null) throw notFound(id, namespace)
   results.notify(id)
   await warnIfUnfinished(reply, context)
+}
+
+async function refuseTimer(id: JobId, { backend }: Context): Promise<void> {
+  const reply = await backend.ask('job.get', { ids: [id] }).catch((error: HoldfastError) => {
+    // A damaged job cannot run, and must remain removable.
+    if (error.code !== 'STORE_CORRUPT') throw error
+  })
+  const job = reply?.jobs[0]
+  if (!job || !isPendingTimer(job)) return
+  const problem = `the job is a pending timer of an entity. To cancel the timer, cancel the job (holdfast cancel ${id})`
+  throw invalidState(problem, { jobId: id, state: job.state })
 }
 
 /**
@@ -109,6 +122,7 @@ export async function purgeJobs(context: Context, name: string, options: Partial
   let removed = 0
   const keptIds: JobId[] = []
   const hookIds: JobId[] = []
+  const timerIds: JobId[] = []
   for await (const reply of purgeBatches({ queue, states, olderThanMs }, context)) {
     await warnIfUnfinished(reply, context)
     const { pending = [] } = reply
@@ -116,7 +130,13 @@ export async function purgeJobs(context: Context, name: string, options: Partial
     removed += reply.removed + outcomes.filter((outcome) => outcome === 'removed').length
     keptIds.push(...pending.filter((_, index) => outcomes[index] === 'pending'))
     hookIds.push(...(reply.hookIds ?? []))
+    timerIds.push(...(reply.timerIds ?? []))
   }
+  if (timerIds.length > 0)
+    context.warn(
+      { code: 'TIMER_JOBS_KEPT', queue, job_id: timerIds[0], count: timerIds.length },
+      `the purge kept ${timerIds.length} pending timer(s) of entities. To cancel a timer, cancel its job (holdfast cancel ID) or delete its entity`,
+    )
   if (hookIds.length > 0)
     context.warn(
       { code: 'HOOK_JOBS_KEPT', queue, job_id: hookIds[0], count: hookIds.length },

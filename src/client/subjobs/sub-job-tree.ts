@@ -22,7 +22,7 @@ export interface SubJobTreeContext {
 /** An attempt can end while its enqueue is in flight. Its sub-jobs are expected for this long afterwards. */
 const LATE_ENQUEUE_MS = 10_000
 
-const attachedGroups = (kind: TriggerKind, triggers: readonly string[]): readonly Group[] =>
+export const attachedGroups = (kind: TriggerKind, triggers: readonly string[]): readonly Group[] =>
   triggers
     .filter((trigger) => trigger.startsWith(triggerId(kind)))
     .map(parseGroupTrigger)

@@ -64,6 +64,7 @@ archive.state = {state} AND archive.state <> 'completed'
 SELECT *
 FROM holdfast.archive AS archive
 WHERE archive.namespace_id = :ns AND {condition} AND @matches_listing(input)
+  AND (input.hint IS NULL OR strpos(archive.metadata::text, input.hint) > 0)
 ORDER BY archive.seq DESC
 LIMIT input."limit"
 
@@ -71,7 +72,7 @@ LIMIT input."limit"
 -- Lists a queue's archived jobs. For a state other than `completed`, it scans the queue index or the state index,
 -- whichever has fewer records according to the counters. `unindexed` rules out the other index.
 --! reversible
---! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint
+--! rows: before bigint, type text, limit bigint, queue text, state text, floor bigint, hint text
 WITH totals AS MATERIALIZED (
   SELECT queue, state, sum(jobs) AS jobs
   FROM holdfast.counter

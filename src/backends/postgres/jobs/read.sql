@@ -84,13 +84,14 @@ seq < :before AND seq >= :floor
 
 -- fragment: matches_filters
 (:type IS NULL OR type = :type)
+AND (:hint IS NULL OR strpos(metadata::text, :hint) > 0)
   AND (:queue IS NULL OR queue = :queue)
   AND (:states IS NULL OR state IN (SELECT json_array_elements_text(:states::json)))
 
 -- name: job_list
 -- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
 --! reversible
---! args: before bigint, type text, queue text, states text, limit bigint, floor bigint
+--! args: before bigint, type text, queue text, states text, limit bigint, floor bigint, hint text
 SELECT @unfinished_columns, E'\\x' AS payload, NULL::text AS output
 FROM holdfast.job AS job
 WHERE @is_in_page AND namespace_id = :ns AND @matches_filters
@@ -171,7 +172,7 @@ END AS seqs
 -- name: job_list_by_seq
 -- Like `job_list`, but restricted to the JSON array `seqs`.
 --! reversible
---! args: seqs text, type text, queue text, states text, limit bigint
+--! args: seqs text, type text, queue text, states text, limit bigint, hint text
 SELECT @unfinished_columns, E'\\x' AS payload, NULL::text AS output
 FROM holdfast.job AS job
 WHERE seq = ANY (ARRAY(SELECT json_array_elements_text(:seqs::json)::bigint))

@@ -37,19 +37,22 @@ export interface Filter {
   readonly waitingStates: string
   /** Empty means every type. */
   readonly type: string
+  /** Text that a job's definition must contain. It may be empty. */
+  readonly hint: string
   readonly order: 'newest' | 'oldest'
 }
 
 /** Returns whether the filter can reject jobs from its sources. */
 export const isFiltering = ({ waitingStates, type }: Filter): boolean => waitingStates !== '' || type !== ''
 
-export function buildFilter({ states, type, isOldestFirst }: Request<'job.list'>): Filter {
+export function buildFilter({ states, type, isOldestFirst, metadataHint }: Request<'job.list'>): Filter {
   const selectedStates = states ?? (Object.keys(SOURCES) as JobState[])
   const waitingStates = selectedStates.flatMap((state) => WAITING_STATE_LETTERS[state] ?? [])
   return {
     sources: [...new Set(selectedStates.flatMap((state) => [...SOURCES[state]]))].join(''),
     waitingStates: waitingStates.length === Object.keys(WAITING_STATE_LETTERS).length ? '' : waitingStates.join(''),
     type: type ?? '',
+    hint: metadataHint ?? '',
     order: isOldestFirst ? 'oldest' : 'newest',
   }
 }
@@ -130,9 +133,9 @@ const LIST_COLUMNS = 4
 /** Continues the scan of one queue. Returns how many jobs were scanned. */
 export async function continueScan(session: RedisSession, scan: QueueScan, request: ScanRequest): Promise<number> {
   const { queue, before } = scan
-  const { count, since, sources, waitingStates, type, order } = request
+  const { count, since, sources, waitingStates, type, order, hint } = request
   const scanMax = request.isRare ? SCAN_MAX : Math.min(count, SCAN_MAX)
-  const args = [before, since, count, scanMax, sources, waitingStates, type, order]
+  const args = [before, since, count, scanMax, sources, waitingStates, type, order, hint]
   const isQueueEmpty = (reply: RedisReply): boolean => {
     const [next, , scanned] = listOf(reply).slice(LIST_COLUMNS).map(numberOf)
     return next === 0 && scanned === 0

@@ -124,7 +124,7 @@ const scansArchive = ({ query, finishedStates }: Filter): boolean =>
 /** Returns the position of the next job that the scan would reach, plus one. */
 function* nextUpperBound(filter: Filter, before: number): Plan<number> {
   const bounds = { before, floor: 0, limit: 1 }
-  const query = { ...filter.query, type: null }
+  const { metadataHint: _hint, ...query } = { ...filter.query, type: null }
   const finishedStates = scansArchive(filter) ? TERMINAL_STATES : filter.finishedStates
   const live = yield* liveRows({ ...filter, query: { ...query, queue: null }, liveStates: null }, bounds)
   const archived = yield* archivedRows({ ...filter, query, finishedStates }, bounds)
@@ -175,6 +175,7 @@ function* liveRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
     ...toSequences(query, bounds),
     queue: query.queue,
     type: query.type,
+    hint: query.metadataHint ?? null,
     states: liveStates && JSON.stringify(liveStates),
   }
   if (candidateSeqs === null) return yield* readInOrder(query, 'job_list', [row])
@@ -190,7 +191,7 @@ function* archivedRows({ query, finishedStates }: Filter, bounds: Bounds): Plan<
     return yield* readInOrder(
       query,
       'archive_list_queue',
-      finishedStates.map((state) => ({ ...row, queue, state })),
+      finishedStates.map((state) => ({ ...row, queue, state, hint: query.metadataHint ?? null })),
     )
   if (finishedStates.length === TERMINAL_STATES.length)
     return yield* readInOrder(query, 'archive_list', [{ ...row, state: null }])

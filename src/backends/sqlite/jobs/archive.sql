@@ -38,6 +38,7 @@ WHERE namespace_id = :ns
   AND state = :state
   AND @is_in_page
   AND (:type IS NULL OR type = :type)
+  AND (:hint IS NULL OR instr(metadata, :hint) > 0)
 ORDER BY seq DESC
 LIMIT :limit
 

@@ -201,6 +201,7 @@ seq < :before AND seq >= :floor
 -- fragment: matches_filters
 (:queue IS NULL OR queue = :queue)
   AND (:type IS NULL OR type = :type)
+  AND (:hint IS NULL OR instr(metadata, :hint) > 0)
   AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
 
 -- fragment: in_queue_range(table)

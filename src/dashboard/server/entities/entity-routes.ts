@@ -23,7 +23,7 @@ const SEARCH_KEYS_MAX = 10_000
 const SEARCH_READS_MAX = 40
 const STATUSES = ['active', 'done', 'error', 'stopped']
 const SEND_FIELDS = new Set(['requestId', 'key', 'type', 'input', 'force'])
-const DELETE_FIELDS = new Set(['requestId', 'key'])
+const DELETE_FIELDS = new Set(['requestId', 'key', 'erase'])
 
 type Write = (ctx: RouteContext, address: EntityAddress, idempotencyKey: string) => Promise<SentMessage>
 
@@ -149,5 +149,5 @@ const sendMessage: Write = ({ source, body }, address, idempotencyKey) => {
 const deleteEntity: Write = (ctx, address, idempotencyKey) => {
   requireAbility(ctx, 'remove')
   refuseUnknown(ctx.body, DELETE_FIELDS, 'body')
-  return ctx.source.entityAdmin.delete(address, { idempotencyKey })
+  return ctx.source.entityAdmin.delete(address, { idempotencyKey, erase: parseFlag(ctx.body?.erase, 'erase') })
 }

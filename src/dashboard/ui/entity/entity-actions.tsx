@@ -1,13 +1,13 @@
 /** The buttons and dialogs that send a message to an entity, and that delete it. */
 
-import { signal } from '@preact/signals'
+import { type Signal, signal } from '@preact/signals'
 import type { EntityAddress } from '../../../backends/protocol/index.ts'
 import { type AcceptedEvent, isWildcard } from '../../../entities/machine-chart.ts'
 import type { EntityKinds, SentMessage } from '../../entity-api.ts'
 import type { ApiResponse } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
-import { SelectField, TextField } from '../parts/form.tsx'
+import { Checkbox, SelectField, TextField } from '../parts/form.tsx'
 import { JsonField, parseJson } from '../parts/json-field.tsx'
 import { Banner } from '../parts/notice.tsx'
 import { Text } from '../parts/text.tsx'
@@ -90,19 +90,32 @@ export function promptEvent(address: EntityAddress, event: AcceptedEvent): void 
   })
 }
 
-const confirmDelete = (address: EntityAddress): void =>
+const EraseCheckbox = ({ erase }: { erase: Signal<boolean> }) => (
+  <Checkbox
+    label="Also erase its message history and dead letters"
+    isChecked={erase.value}
+    onChange={(isChecked) => (erase.value = isChecked)}
+  />
+)
+
+function confirmDelete(address: EntityAddress): void {
+  const erase = signal(false)
   openDialog({
     title: 'Delete this entity?',
     body: (
-      <p>
-        A worker permanently deletes the state and the timers of{' '}
-        <Text as="code" class="id">
-          {address.key}
-        </Text>{' '}
-        after its pending messages have run. A later message starts from the initial state.
-      </p>
+      <>
+        <p>
+          A worker permanently deletes the state and the timers of{' '}
+          <Text as="code" class="id">
+            {address.key}
+          </Text>{' '}
+          after its pending messages have run. A later message starts from the initial state.
+        </p>
+        <EraseCheckbox erase={erase} />
+      </>
     ),
     label: 'Delete entity',
     isDestructive: true,
-    run: () => post(address, 'delete'),
+    run: () => post(address, 'delete', { erase: erase.value }),
   })
+}

@@ -79,7 +79,9 @@ function Entity({ address, entity }: EntityProps) {
       {machine && <Instance address={address} instance={machine} />}
       <StateSection address={address} entity={entity} />
       {machine === null && (
-        <JobSection name="Timers" columns={TIMER_COLUMNS} rows={record?.timers ?? []} empty="No timers." />
+        <JobSection name="Timers" columns={TIMER_COLUMNS} rows={record?.timers ?? []} empty="No timers.">
+          {Boolean(record?.timers.length) && 'To cancel a timer, open its job and cancel it.'}
+        </JobSection>
       )}
       <JobSection name="Pending messages" columns={MESSAGE_COLUMNS} rows={pending} empty="No pending messages.">
         {pendingCount > pending.length && `Showing the first ${pending.length} of ${number(pendingCount)}.`}

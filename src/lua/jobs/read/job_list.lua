@@ -13,6 +13,7 @@
 --!   states    the states to match in `Key.waiting_index`, each as a `StateCode`. Empty means all
 --!   type      the job type to match. Empty means all
 --!   order     `newest`, or `oldest` to mirror all sequences and times (see newest_first.lua)
+--!   hint      text that the definition must contain. It may be empty
 --! returns:
 --!   ids              the matching jobs. Three lists in the same order follow: sequences, creation times and sizes
 --!   continue_before  the `before` of the next page, or 0 at the end
@@ -116,6 +117,7 @@ end
 
 local function matches_filters(job, definition)
   if type ~= '' and Definition.job_type(definition) ~= type then return false end
+  if hint ~= '' and not string.find(definition, hint, 1, true) then return false end
   if not job.needs_state_check then return true end
   -- Mirroring again restores the stored sequence, which is needed to look the job up in the sets of delayed jobs.
   local sequence, priority =
