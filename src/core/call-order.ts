@@ -55,3 +55,6 @@ export class CallOrder {
     return Promise.all([validation, earlier]).then(sendNow).finally(release)
   }
 }
+
+/** Returns the sequence key of an entity's messages. The name cannot contain a slash. */
+export const sequenceOf = (name: string, key: string): string => `${name}/${key}`

@@ -76,6 +76,11 @@ export const ERROR_CODES = {
   ),
   STEP_FAILED: rule('handler', false, 'A step with a `retry` has no attempts left. `cause` is its last failure.'),
   INVOKE_FAILED: rule('handler', false, 'A sub-job was dead-lettered, cancelled or removed. `cause` is its failure.'),
+  ASK_CYCLE: rule(
+    'handler',
+    false,
+    '`ctx.ask` would wait for an entity that waits for the calling job. The message has no effect.',
+  ),
   ENTITY_MISMATCH: rule(
     'conflict',
     false,

@@ -73,6 +73,7 @@ export const FAILURE_CLASSES = {
   BAD_EMIT: 'permanent',
   STEP_FAILED: 'permanent',
   INVOKE_FAILED: 'permanent',
+  ASK_CYCLE: 'permanent',
   UNKNOWN_JOB_TYPE: 'permanent',
   PERMANENT: 'permanent',
   PERMANENT_ERROR: 'permanent',

@@ -1,6 +1,8 @@
 /** Entity definitions. Like a job definition, one does not import its handlers, so producers and workers share it. */
+
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { invalidArgument } from '../core/errors.ts'
+import type { EntityMessage } from '../core/job.ts'
 import {
   LIMITS,
   parseInteger,
@@ -10,10 +12,12 @@ import {
   refuseUnknown,
   show,
 } from '../core/options/config.ts'
+import { sequenceOf } from '../core/call-order.ts'
+import { PREPARE_ASK, type PreparedAsk } from '../core/steps/ask.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 import { type ClassesOption, type ListedClass, parseClasses } from '../core/values/classes.ts'
 import { resolveConcurrencyKey } from './concurrency-key.ts'
-import { schemaWithClasses } from './entity-classes.ts'
+import { markClasses, restoreClasses, schemaWithClasses } from './entity-classes.ts'
 import type { HookContract } from './failure-hooks.ts'
 import { type ContractOptions, defineJob, type JobContract, parseSchema, parseSchemas } from './job-definition.ts'
 
@@ -119,6 +123,7 @@ export function defineEntity(name: string, options: EntityOptions): AnyEntity {
   const { initial, state, messages, classes, version = 1, migrate, idle, concurrencyKey, ...jobOptions } = options
   return Object.freeze({
     name,
+    [PREPARE_ASK]: prepareAsk,
     job: defineJob(name, jobOptions),
     initial: parseFunction(initial, 'initial', '(key) => state'),
     state: state === undefined ? null : parseSchema(state, 'state'),
@@ -181,3 +186,37 @@ export const concurrencyKeyOf = (entity: AnyEntity, key: string): string | null 
   entity.concurrencyKey === undefined
     ? null
     : resolveConcurrencyKey({ type: entity.name, concurrencyKey: entity.concurrencyKey }, key, undefined)
+
+/** Returns a definition whose jobs carry `address` and join the sequence of that entity. */
+export const addressed = (
+  job: JobContract,
+  address: EntityMessage,
+): JobContract & { readonly entityMessage: EntityMessage } => ({
+  ...job,
+  sequence: () => sequenceOf(job.type, address.key),
+  entityMessage: address,
+})
+
+/** Returns the job definition that enqueues one type of message for one key. */
+export const messageJob = (
+  entity: AnyEntity,
+  key: string,
+  type: string,
+  more?: Partial<EntityMessage>,
+): JobContract => ({
+  ...addressed(entity.job, { key, message: type, version: entity.version, ...more }),
+  input: schemaOf(entity, type),
+  concurrencyKey: () => concurrencyKeyOf(entity, key),
+})
+
+function prepareAsk(this: AnyEntity, key: unknown, type: unknown, message: unknown): PreparedAsk {
+  if ('machine' in this)
+    throw invalidArgument('entity', `'${this.name}' is a machine, which does not reply. Send the event in a step`)
+  const { classes } = this
+  return {
+    // The stubs of a rehearsal need the classes.
+    job: { ...messageJob(this, parseEntityKey(key), parseMessageType(this, type)), classes },
+    input: markClasses(this, message),
+    restoreReply: classes === undefined ? null : (reply) => restoreClasses(this, reply),
+  }
+}

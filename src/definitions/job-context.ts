@@ -6,6 +6,7 @@ import type { AppContext } from './app-context.ts'
 import type { Callback, CallbackOptions } from './callback.ts'
 import type { DeduplicationChoice } from './deduplication.ts'
 import type { AfterChoice, ParentJob } from './dependencies.ts'
+import type { EntityDefinition, EntityKey, ReplyOf } from './entity.ts'
 import type { EnqueueOptions, JobContract } from './job-definition.ts'
 import type { Resources } from './resources.ts'
 import type { SignalSchemas, TypedWaits } from './signals.ts'
@@ -140,6 +141,18 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
     inputs: readonly Input[],
     options?: InvokeManyOptions<Settle>,
   ): Promise<(Settle extends true ? SubJobResult<Output> : Output)[]>
+  /**
+   * Sends a message to an entity exactly once, and returns the reply. The message is a sub-job, as in `invoke`, so this
+   * job holds no worker slot while it waits. Rejects with INVOKE_FAILED if the message fails, and with ASK_CYCLE if the
+   * entity is waiting for this job.
+   */
+  ask<Messages, Replies, Type extends keyof Messages & string>(
+    name: string,
+    entity: EntityDefinition<unknown, Messages, Replies, unknown>,
+    key: EntityKey,
+    type: Type,
+    message: NoInfer<Messages>[Type],
+  ): Promise<ReplyOf<Replies, Type>>
   /**
    * Publishes an event to a stream, in the same way as `stream.publish()`. The event is not rolled back if this attempt
    * fails.

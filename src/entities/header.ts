@@ -43,5 +43,4 @@ export interface EntityHeader {
 
 export const parseHeader = (text: string): EntityHeader => JSON.parse(text) as EntityHeader
 
-/** Returns the sequence key of an entity's messages. The name cannot contain a slash. */
-export const sequenceOf = (name: string, key: string): string => `${name}/${key}`
+export { sequenceOf } from '../core/call-order.ts'

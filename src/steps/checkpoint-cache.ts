@@ -37,6 +37,7 @@ export interface NamedCheckpoints {
   readonly isLost?: boolean
   /** True if all sub-jobs of an `invoke` are enqueued. */
   readonly isEnqueued?: boolean
+  readonly closesCycle?: true | undefined
   /** The encoded hash of the inputs of an enqueued `invoke`. Empty if an earlier version has enqueued it. */
   readonly inputsDigest?: Payload
   /** The progress that the sub-jobs of an `invoke` inherit in a replay. */
@@ -117,7 +118,12 @@ export class CheckpointCache {
         continue
       }
       if (stored !== undefined && head.isEnqueued === true) {
-        this.#checkpointsByName.set(name, { ...stored, isEnqueued: true, inputsDigest: step.value })
+        this.#checkpointsByName.set(name, {
+          ...stored,
+          isEnqueued: true,
+          inputsDigest: step.value,
+          closesCycle: head.closesCycle,
+        })
         continue
       }
       const isOpen = outcome === 'open'

@@ -1,5 +1,8 @@
 /** Rehearses one message of an entity as an ordinary job, and reports the changes instead of storing them. */
 
+import { askCycleError } from '../core/steps/ask.ts'
+import { misuse } from '../core/steps/misuse.ts'
+import type { JobContext } from '../definitions/job-context.ts'
 import { decodeValue } from '../backends/codec.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { LIMITS, parseInteger, refuseUnknown } from '../core/options/config.ts'
@@ -76,13 +79,22 @@ export async function messageAsJob(
   let exchange: Exchange
   const run: InlineHandler<unknown>['run'] = (message, context) => {
     exchange = { delivery, middleware, outcome: null }
-    return runMessage(message, context, exchange)
+    return runMessage(message, refusingOwnKey(context, entity, delivery.key), exchange)
   }
   return {
     handler: { kind: 'inline', contract: { ...entity.job, input: schemaOf(entity, delivery.type) }, run },
     input: markClasses(entity, given.message),
     readChanges: () => decodeChanges(entity, exchange.outcome as EntityChanges),
   }
+}
+
+/** A rehearsed message is not in its entity's sequence, where a worker would find this cycle. */
+function refusingOwnKey(context: JobContext<unknown>, own: AnyEntity, ownKey: string): JobContext<unknown> {
+  const ask: JobContext['ask'] = (name, entity, key, ...message) =>
+    entity?.name === own.name && entity.job.queue === own.job.queue && String(key) === ownKey
+      ? Promise.reject(misuse('ask', name, askCycleError(own.name)))
+      : context.ask(name, entity, key, ...message)
+  return new Proxy(context, { get: (target, member) => (member === 'ask' ? ask : Reflect.get(target, member)) })
 }
 
 /** A message to another entity keeps its markers if only the receiver lists their classes. */

@@ -34,7 +34,7 @@ export interface RehearseOptions<Context = AppContext> {
    */
   readonly results?: Readonly<Record<string, unknown>>
   /**
-   * Stubs for `ctx.invoke` and `ctx.invokeMany`, keyed by step name. Every call with inputs needs one. A sub-job fails,
+   * Stubs for `invoke`, `invokeMany` and `ask`, keyed by step name. Every call with inputs needs one. A sub-job fails,
    * without retries, if its stub is an `Error`, returns one or throws.
    */
   readonly subJobs?: Readonly<Record<string, SubJobStub>>

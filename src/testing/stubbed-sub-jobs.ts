@@ -2,6 +2,7 @@
  * Replaces the sub-jobs of a rehearsal with stubs. The caller's side of a call is real: its validation, checkpoints,
  * wait and errors. Only the enqueue is replaced. It computes the outcome and resumes the caller immediately.
  */
+
 import { types } from 'node:util'
 import type { CallOutcome, PreparedSubJobs, SubJobRequest, SubJobService } from '../actors/steps/sub-job-service.ts'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
@@ -12,6 +13,7 @@ import { toFailure } from '../core/failure.ts'
 import type { JobId } from '../core/job.ts'
 import { LIMITS, show } from '../core/options/config.ts'
 import type { InvokeMethod } from '../core/steps/invoke-arguments.ts'
+import { type HasClasses, markClasses, restoreClasses } from '../definitions/entity-classes.ts'
 import type { SubJobResult } from '../definitions/sub-jobs.ts'
 import type { StoredCall } from '../steps/sub-jobs.ts'
 import type { Invocation, SubJobStub } from './rehearsal.ts'
@@ -50,8 +52,9 @@ export class StubbedSubJobs {
         // No sub-job is stored, and `rehearse` compares the inputs of the runs itself.
         digest: () => '',
         matches: async () => true,
+        checkDeadlock: async () => false,
         enqueue: async (call) => {
-          await this.#host.holdTime(this.#runOnce(call, request.method, inputs))
+          await this.#host.holdTime(this.#runOnce(call, request.method, inputs, Object(request.entries[0]?.job)))
           await resumeCaller(call.group)
           return null
         },
@@ -61,25 +64,41 @@ export class StubbedSubJobs {
       prepare,
       register: async () => true,
       advance: async () => undefined,
+      cancel: async () => undefined,
       // A call without inputs is never enqueued, so it runs here.
-      readOutcome: (call, method) => this.#runOnce(call, method, []),
+      readOutcome: (call, method) => this.#runOnce(call, method, [], {}),
     }
   }
 
-  #runOnce(call: StoredCall, method: InvokeMethod, inputs: readonly unknown[]): Promise<CallOutcome> {
+  #runOnce(
+    call: StoredCall,
+    method: InvokeMethod,
+    inputs: readonly unknown[],
+    target: HasClasses,
+  ): Promise<CallOutcome> {
     const { name, head } = call
     const { baseline } = this.#host
     if (!this.invocations.has(name))
-      this.invocations.set(name, { step: name, type: head.type, queue: head.queue, inputs })
+      this.invocations.set(name, {
+        step: name,
+        type: head.type,
+        queue: head.queue,
+        inputs: restoreClasses(target, inputs),
+      })
     const outcome =
       this.#outcomes.get(name) ??
       (baseline === null ? undefined : baseline.#outcomes.get(name)) ??
-      this.#run(call, method, inputs)
+      this.#run(call, method, inputs, target)
     this.#outcomes.set(name, outcome)
     return outcome
   }
 
-  async #run(call: StoredCall, method: InvokeMethod, inputs: readonly unknown[]): Promise<CallOutcome> {
+  async #run(
+    call: StoredCall,
+    method: InvokeMethod,
+    inputs: readonly unknown[],
+    target: HasClasses,
+  ): Promise<CallOutcome> {
     const { stubs } = this.#host
     const problem = inputs.length === 0 ? null : findProblem(stubs, call, method)
     if (problem !== null) {
@@ -89,7 +108,9 @@ export class StubbedSubJobs {
     const stub = stubs[call.name]
     const results: SubJobResult<unknown>[] = []
     for (const [index, input] of inputs.entries())
-      results.push(await runStub(method === 'invokeMany' && Array.isArray(stub) ? stub[index] : stub, input, index))
+      results.push(
+        await runStub(method === 'invokeMany' && Array.isArray(stub) ? stub[index] : stub, input, index, target),
+      )
     return toOutcome(call, method, results, LIMITS.payloadBytes)
   }
 }
@@ -98,18 +119,25 @@ function findProblem(stubs: StubHost['stubs'], { name, head }: StoredCall, metho
   if (!Object.hasOwn(stubs, name))
     return `ctx.${method}('${name}') has no stub, and a rehearsal does not run the job '${head.type}'. Pass { subJobs: { '${name}': (input) => output } }`
   const stub = stubs[name]
-  if (method === 'invoke' || typeof stub === 'function' || types.isNativeError(stub)) return null
+  if (method !== 'invokeMany' || typeof stub === 'function' || types.isNativeError(stub)) return null
   if (Array.isArray(stub) && stub.length === head.count) return null
   const actual = Array.isArray(stub) ? `an array of length ${stub.length}` : show(stub)
   return `expected a function, an Error or an array of length ${head.count} for ctx.invokeMany('${name}'); got ${actual}`
 }
 
-async function runStub(stub: unknown, input: unknown, index: number): Promise<SubJobResult<unknown>> {
+async function runStub(
+  stub: unknown,
+  input: unknown,
+  index: number,
+  target: HasClasses,
+): Promise<SubJobResult<unknown>> {
   try {
     // The stub gets its own copy, so that it cannot change the recorded input.
-    const output = await (typeof stub === 'function' ? stub(copyValue(input, 'input'), index) : stub)
+    const output = await (typeof stub === 'function'
+      ? stub(restoreClasses(target, copyValue(input, 'input')), index)
+      : stub)
     if (types.isNativeError(output)) throw output
-    return { status: 'fulfilled', value: copyValue(output, 'output') }
+    return { status: 'fulfilled', value: copyValue(markClasses(target, output), 'output') }
   } catch (error) {
     return { status: 'rejected', reason: toFailure(error) }
   }

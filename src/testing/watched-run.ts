@@ -102,6 +102,7 @@ export class WatchedRun {
       tempDir: () => this.holdTime(this.#unlessKilled(real.tempDir)),
       invoke: (name, ...call) => this.#track(name, () => real.invoke(name, ...call)),
       invokeMany: (name, ...call) => this.#track(name, () => real.invokeMany(name, ...call)),
+      ask: (name, ...call) => this.#track(name, () => real.ask(name, ...call)),
       enqueue: async (job, input, options) => {
         const enqueued = await this.#unlessKilled(() => real.enqueue(job, input, options))
         if (!enqueued.deduplicated)

@@ -5,6 +5,7 @@
  */
 
 import type { JobId } from '../../core/job.ts'
+import { ask } from '../../core/steps/ask.ts'
 import { race } from '../../core/steps/awaited.ts'
 import { type FailureMonitor, monitorOf } from '../../core/steps/failure-monitor.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
@@ -168,6 +169,12 @@ export class HandlerContext implements Context {
   }
   get invokeMany(): Context['invokeMany'] {
     return (...args) => this.#pending.step(() => this.#transport.steps.invoke('invokeMany', ...args)) as Promise<never>
+  }
+  get ask(): Context['ask'] {
+    return (...args) =>
+      this.#pending.step(() =>
+        ask(args, (job, input) => this.#transport.steps.invoke('ask', args[0], job, input)),
+      ) as Promise<never>
   }
   get callback(): Context['callback'] {
     return (name, options) =>

@@ -108,6 +108,7 @@ const SINGLE_JOB_CALLS = Object.fromEntries(
     'race',
     'invoke',
     'invokeMany',
+    'ask',
     'callback',
     'patched',
     'parents',

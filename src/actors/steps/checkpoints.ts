@@ -11,6 +11,8 @@ import { requireReadable } from '../../backends/value/envelope.ts'
 import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
+import { askCycleError } from '../../core/steps/ask.ts'
+import { misuse } from '../../core/steps/misuse.ts'
 import { extended } from '../../core/values/extended.ts'
 import { expandProperties } from '../../core/values/failure-properties.ts'
 import { warnOnce } from '../../core/warnings.ts'
@@ -311,6 +313,7 @@ function decodeResult(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): unkno
     })
   }
   if (kind === 'invoke') {
+    if (failure?.code === 'ASK_CYCLE') throw misuse('ask', name, askCycleError(head.subJobs?.type ?? ''))
     const code = failure?.code === 'PAYLOAD_TOO_LARGE' ? failure.code : 'INVALID_PAYLOAD'
     const error = new HoldfastError(code, `'${name}': ${reason}`, { details: { step: name, field: 'results' } })
     throw Object.assign(error, { permanent: true })

@@ -9,6 +9,7 @@ import type { StoredSignal } from '../../backends/protocol/index.ts'
 import type { CallOrder, CallPosition } from '../../core/call-order.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
+import { askCycleError } from '../../core/steps/ask.ts'
 import { type InvokeMethod, parseInvokeArguments } from '../../core/steps/invoke-arguments.ts'
 import { misuse } from '../../core/steps/misuse.ts'
 import type { StepHead } from '../../steps/checkpoint.ts'
@@ -20,7 +21,7 @@ import { describeCall, groupSignal, type InheritedResult, type StoredCall } from
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import type { Checkpoints } from './checkpoints.ts'
 import type { OpenWait } from './step-waits.ts'
-import type { PreparedSubJobs } from './sub-job-service.ts'
+import type { CallOutcome, PreparedSubJobs } from './sub-job-service.ts'
 
 export interface Invocation {
   readonly name: string
@@ -103,17 +104,24 @@ interface Recorded {
   readonly result: Promise<unknown>
 }
 
+function refusal({ head }: StoredCall): CallOutcome {
+  const { code, message } = askCycleError(head.type)
+  return { value: '', failure: { code, message } }
+}
+
 export class SubJobCall {
   readonly #parts: SubJobCallParts
   readonly #startedAt: number
   /** Null unless an earlier run has stored the start. */
   readonly #call: StoredCall | null = null
   #position: CallPosition | null = null
+  #closesCycle: boolean
 
   constructor(parts: SubJobCallParts) {
     this.#parts = parts
     const { checkpoints, earlier, name } = parts
     this.#startedAt = checkpoints.owner.env.clock.monotonic()
+    this.#closesCycle = earlier?.closesCycle === true
     const { step, head } = earlier?.begin ?? {}
     if (step === undefined || head?.subJobs === undefined) return
     const inherited = decodeValue(step.value) as readonly InheritedResult[] | undefined
@@ -129,6 +137,9 @@ export class SubJobCall {
       isEnqueued && this.#call !== null ? this.#call : await this.#start().finally(() => this.#position?.release())
     // The previous attempt may have died between the marker and its own check.
     if (isEnqueued && checkpoints.owner.job.attempt > 1 && call.group.size > 0) await this.#advance(call)
+    // The cycle may end elsewhere first. The message can then still complete, so the call waits for its outcome as usual.
+    if (this.#closesCycle)
+      await checkpoints.retryWhileUnavailable(() => checkpoints.owner.env.subJobs.cancel(call.group))
     this.#parts.onEnqueued()
     if (call.group.size === 0) return (await this.#recordOutcome(call, null)).result
     for (;;) {
@@ -171,7 +182,8 @@ export class SubJobCall {
       return prepared
     } catch (error) {
       if (earlier === null) checkpoints.cache.free(name)
-      const isMisuse = isHoldfastError(error) && /^(?:INVALID_|UNSUPPORTED|VALIDATION_|PAYLOAD_)/.test(error.code)
+      const isMisuse =
+        isHoldfastError(error) && /^(?:INVALID_|UNSUPPORTED|VALIDATION_|PAYLOAD_|ASK_CYCLE)/.test(error.code)
       throw isMisuse ? misuse(method, name, error) : error
     }
   }
@@ -195,10 +207,16 @@ export class SubJobCall {
     let isMarked = false
     try {
       const retryAfterMs = await checkpoints.retryWhileUnavailable(() => env.spans.on?.within(job, send) ?? send())
+      this.#closesCycle = await checkpoints.retryWhileUnavailable(() => prepared.checkDeadlock(call))
       if (retryAfterMs !== null) return retryAfterMs
       // The hash could reveal short inputs, so it is stored as a value, which a codec encrypts.
       const digest = encodeValue(prepared.digest(), 'digest')
-      const marked = checkpoints.store({ ...this.#openHead(call), isEnqueued: true }, digest).then(() => true)
+      const marker: Omit<StepHead, 'leaseEpoch'> = {
+        ...this.#openHead(call),
+        isEnqueued: true,
+        ...(this.#closesCycle && { closesCycle: true }),
+      }
+      const marked = checkpoints.store(marker, digest).then(() => true)
       isMarked = await Promise.race([marked, attemptEnded.then(() => false)])
       if (!isMarked) checkpoints.requireActive()
       return null
@@ -233,7 +251,8 @@ export class SubJobCall {
     const { env } = checkpoints.owner
     const failedId = decodeValue(signal?.value ?? '') as JobId | undefined
     const reading = checkpoints.retryWhileUnavailable(() => env.subJobs.readOutcome(call, method, failedId))
-    const recorded = reading.then(({ value, ...failureFields }) => {
+    const recorded = reading.then((read) => {
+      const { value, ...failureFields } = this.#closesCycle && read.failure?.code === 'CANCELLED' ? refusal(call) : read
       checkpoints.requireActive()
       const durationMs = earlier === null ? Math.round(env.clock.monotonic() - this.#startedAt) : null
       const outcome = failureFields.failure === undefined ? 'done' : 'failed'

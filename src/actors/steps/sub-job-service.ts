@@ -32,6 +32,8 @@ export interface PreparedSubJobs {
    * stored, or the time until the queue's enqueue rate limit accepts more.
    */
   enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null>
+  /** Call it after `enqueue`. Returns true if a `ctx.ask` has closed a cycle. Any other deadlock is logged. */
+  checkDeadlock(call: StoredCall): Promise<boolean>
 }
 
 /** The contents of a call's end checkpoint. */
@@ -47,6 +49,7 @@ export interface SubJobService {
   register(group: Group): Promise<boolean>
   /** Does what the trigger of a sub-job does: starts, cancels or reports the group's jobs, as their states require. */
   advance(group: Group): Promise<void>
+  cancel(group: Group): Promise<unknown>
   /** Reads the outcome of a call whose signal has arrived. `failedId` is the value of the signal. */
   readOutcome(call: StoredCall, method: InvokeMethod, failedId: JobId | undefined): Promise<CallOutcome>
 }

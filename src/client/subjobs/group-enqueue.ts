@@ -34,7 +34,7 @@ import {
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
 import { rejectInvokeCycle } from './invoke-cycle.ts'
-import { warnOfInvokeDeadlock } from './invoke-deadlock.ts'
+import { findDeadlock, warnOfInvokeDeadlock } from './invoke-deadlock.ts'
 
 export interface GroupEnqueueContext
   extends Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'> {
@@ -43,7 +43,11 @@ export interface GroupEnqueueContext
 
 const isAvailable = (option: string): boolean => !UNAVAILABLE_OPTIONS.includes(option)
 const SHARED_OPTIONS = [...ENQUEUE_OPTIONS, 'settle', 'detached'].filter(isAvailable)
-const VALID_OPTIONS = { invoke: new Set(SHARED_OPTIONS), invokeMany: new Set([...SHARED_OPTIONS, 'concurrency']) }
+const VALID_OPTIONS = {
+  invoke: new Set(SHARED_OPTIONS),
+  invokeMany: new Set([...SHARED_OPTIONS, 'concurrency']),
+  ask: new Set(SHARED_OPTIONS),
+}
 const DIGEST_CHARS = 12
 
 export class GroupEnqueue implements PreparedSubJobs {
@@ -104,24 +108,36 @@ export class GroupEnqueue implements PreparedSubJobs {
     if (this.#entries[0]?.job.keyHash === undefined && this.sequenced.length === 0) return
     const { queue, detached } = this.settings
     const sequences = new Set(this.sequenced.map(({ sequence }) => sequence))
-    const call = { caller: this.#caller, queue, sequences, isDetached: detached === true }
+    const call = {
+      caller: this.#caller,
+      queue,
+      sequences,
+      isDetached: detached === true,
+      isAsk: this.#request.method === 'ask',
+    }
     this.#mayDeadlock = await rejectInvokeCycle(call, backend, warn)
   }
 
   async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null> {
     this.#remaining ??= isResumed ? await this.#withoutStored(this.#build(call)) : this.#build(call)
-    const { spans, backend, warn } = this.#context
-    const retryAfterMs =
-      this.#remaining.length === 0
-        ? null
-        : await traced(spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
-    if (this.#mayDeadlock) await warnOfInvokeDeadlock(call.group, backend, warn)
-    return retryAfterMs
+    if (this.#remaining.length === 0) return null
+    return await traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
+  }
+
+  async checkDeadlock({ group }: StoredCall): Promise<boolean> {
+    const { backend, warn } = this.#context
+    const deadlock = this.#mayDeadlock ? await findDeadlock(group, backend, 'all') : null
+    if (deadlock === null) return false
+    if (this.#request.method === 'ask' && (await findDeadlock(group, backend, 'attached')) !== null) return true
+    warnOfInvokeDeadlock(group, deadlock, warn)
+    return false
   }
 
   digest(): string {
     const digest = createHash('sha256').update(this.settings.type)
     for (const { job } of this.#entries) digest.update(`\n${job.payload.length}\n`).update(job.payload)
+    const address = this.#entries[0]?.target.entityMessage
+    if (this.#request.method === 'ask') digest.update(JSON.stringify([address?.key, address?.message]))
     return digest.digest('base64url').slice(0, DIGEST_CHARS)
   }
 

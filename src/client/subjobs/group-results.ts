@@ -70,7 +70,7 @@ export async function readOutcome(
   const failedIds = ids.filter((id) => !results.has(id))
   for await (const job of eachJob(failedIds, backend)) results.set(job.id, rejected(describeFailure(job), method))
   const ordered = ids.map((id) => (results.has(id) ? results.get(id) : rejected(describeFailure(null), method)))
-  return encodeOutcome(method === 'invoke' ? ordered[0] : ordered, bytesMax)
+  return encodeOutcome(method === 'invokeMany' ? ordered : ordered[0], bytesMax)
 }
 
 /** Builds the outcome of a call from results in input order, for sub-jobs that are not in the store. */
@@ -87,7 +87,7 @@ export function toOutcome(
     else if (isSettled) values.push(rejected(result.reason, method))
     else return { value: '', failure: result.reason, failedSubJob: { id: subJobId(call.group, index), index } }
   }
-  return encodeOutcome(method === 'invoke' ? values[0] : values, PAYLOADS_MAX * payloadBytesMax)
+  return encodeOutcome(method === 'invokeMany' ? values : values[0], PAYLOADS_MAX * payloadBytesMax)
 }
 
 /** Only a single call keeps the cause and the properties, because thousands of them would exceed the size limit. */

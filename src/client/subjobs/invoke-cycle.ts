@@ -7,6 +7,7 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
+import { askCycleError } from '../../core/steps/ask.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
 import { parseGroupTrigger } from '../../steps/sub-jobs.ts'
@@ -17,6 +18,7 @@ interface OrderedCall {
   /** The sequence keys of the sub-jobs. Empty if the queue is a topic. */
   readonly sequences: ReadonlySet<string | undefined>
   readonly isDetached: boolean
+  readonly isAsk: boolean
 }
 
 const SUB_JOB_TRIGGER_PREFIX = triggerId('subjob')
@@ -24,7 +26,8 @@ const SUB_JOB_TRIGGER_PREFIX = triggerId('subjob')
 /**
  * Follows the callers upwards. Throws INVALID_ARGUMENT if one blocks the sub-jobs. If a call in between is detached,
  * this only logs a warning, because a handler need not await such a call. Returns true if there is no such cycle, but
- * a caller blocks another topic or sequence.
+ * a caller blocks another topic or sequence. For `ctx.ask`, the error is ASK_CYCLE, and `findDeadlock` checks a cycle
+ * with a detached call.
  */
 export async function rejectInvokeCycle(call: OrderedCall, backend: BackendActor, warn: Warn): Promise<boolean> {
   const { queue, sequences } = call
@@ -34,6 +37,8 @@ export async function rejectInvokeCycle(call: OrderedCall, backend: BackendActor
     const [job = null] = (await backend.ask('job.get', { ids: [id], childrenAfter: SUB_JOB_TRIGGER_PREFIX })).jobs
     if (job === null || isTerminal(job.state)) return blocksOtherJobs
     if (job.queue === queue && (sequences.size === 0 || sequences.has(job.sequence))) {
+      if (call.isAsk && !isDetached) throw askCycleError(job.type)
+      if (call.isAsk) return true
       reportCycle(job, { ...call, isDetached }, warn)
       return false
     }

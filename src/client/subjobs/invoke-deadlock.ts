@@ -14,8 +14,21 @@ import { triggerId } from '../../core/trigger.ts'
 import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachWithTriggers } from '../dependencies/relatives.ts'
 
-/** Only warns, because a handler may race its call against a timeout, or may not await a detached call. */
-export async function warnOfInvokeDeadlock(group: Group, backend: BackendActor, warn: Warn): Promise<void> {
+interface Deadlock {
+  readonly hasSequences: boolean
+  readonly topics: readonly string[]
+}
+
+async function unfinishedOf(ids: readonly JobId[], backend: BackendActor): Promise<readonly JobId[]> {
+  return [...(await readStates(ids, backend))].flatMap(([id, state]) => (state === null || isTerminal(state) ? [] : id))
+}
+
+/** `followed` selects the calls that count as waiting. A handler need not await a detached call. */
+export async function findDeadlock(
+  group: Group,
+  backend: BackendActor,
+  followed: 'all' | 'attached',
+): Promise<Deadlock | null> {
   const backlogsByTopic = new Map<string, readonly PartitionBacklog[]>()
   const visitedSequences = new Set<string>()
   const sequenceHead = async (job: StoredJob): Promise<readonly JobId[]> => {
@@ -34,26 +47,35 @@ export async function warnOfInvokeDeadlock(group: Group, backend: BackendActor, 
     return backlogs.filter((each) => each.isOld || each.partition === partition).map(({ head }) => head.id)
   }
   // A breadth-first search over the jobs that the call waits for. Reaching the caller means that there is a cycle.
-  const awaited = new Set(subJobIds(group))
-  for (let visited = 0; !awaited.has(group.caller); ) {
-    if (visited === awaited.size) return
-    const states = await readStates([...awaited].slice(visited), backend)
-    visited = awaited.size
-    const unfinished = [...states].flatMap(([id, state]) => (state === null || isTerminal(state) ? [] : [id]))
+  const waiterOf = new Map<JobId, JobId | undefined>(subJobIds(group).map((id) => [id, undefined]))
+  for (let visited = 0; !waiterOf.has(group.caller); ) {
+    if (visited === waiterOf.size) return null
+    const unfinished = await unfinishedOf([...waiterOf.keys()].slice(visited), backend)
+    visited = waiterOf.size
     for await (const [job, triggers] of eachWithTriggers(unfinished, backend)) {
       const calls = triggers.filter((trigger) => trigger.startsWith(triggerId('caller'))).map(parseGroupTrigger)
       const heads = await (job.partition === null ? sequenceHead(job) : partitionHeads(job))
-      for (const id of [...heads, ...calls.flatMap((call) => subJobIds(call))]) awaited.add(id)
+      const subJobs = calls.flatMap((call) => (call.isDetached && followed === 'attached' ? [] : subJobIds(call)))
+      for (const id of [...heads, ...subJobs]) if (!waiterOf.has(id)) waiterOf.set(id, job.id)
     }
   }
-  if (visitedSequences.size > 0)
+  const cycle: JobId[] = []
+  for (let id = waiterOf.get(group.caller); id !== undefined; id = waiterOf.get(id)) cycle.push(id)
+  // The reads are not atomic. If one of these jobs has finished since, their waits may never have overlapped.
+  if ((await unfinishedOf(cycle, backend)).length < cycle.length) return findDeadlock(group, backend, followed)
+  return { hasSequences: visitedSequences.size > 0, topics: [...backlogsByTopic.keys()] }
+}
+
+/** Only warns, because a handler may race its call against a timeout, or may not await a detached call. */
+export function warnOfInvokeDeadlock(group: Group, { hasSequences, topics }: Deadlock, warn: Warn): void {
+  if (hasSequences)
     warn(
       { code: 'SEQUENCE_DEADLOCK', job_id: group.caller },
       'a sub-job is behind a job that in turn waits for its caller, so their sequences are blocked for as long as both wait. Cancel this job to end the deadlock, and use ctx.enqueue in one direction',
     )
   else
     warn(
-      { code: 'TOPIC_DEADLOCK', job_id: group.caller, topics: [...backlogsByTopic.keys()] },
+      { code: 'TOPIC_DEADLOCK', job_id: group.caller, topics },
       'a sub-job is behind a topic job that in turn waits for its caller, so their partitions are blocked for as long as both wait. Cancel this job to end the deadlock, and invoke between topics in one direction only',
     )
 }

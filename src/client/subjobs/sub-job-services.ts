@@ -2,7 +2,7 @@
 import type { TriggerHandlers } from '../../actors/dependencies/triggers.ts'
 import type { SubJobService } from '../../actors/steps/sub-job-service.ts'
 import type { JobId } from '../../core/job.ts'
-import type { Group } from '../../steps/sub-jobs.ts'
+import { type Group, subJobIds } from '../../steps/sub-jobs.ts'
 import { GroupEnqueue, type GroupEnqueueContext } from './group-enqueue.ts'
 import { readOutcome } from './group-results.ts'
 import { GroupStore, type GroupStoreContext } from './group-store.ts'
@@ -31,6 +31,7 @@ export function createSubJobs(context: SubJobsContext): SubJobs {
       prepare: (caller, request) => new GroupEnqueue(caller, request, context),
       register: (group) => store.register(group),
       advance: (group) => groups.advance(group),
+      cancel: (group) => store.cancel(group, subJobIds(group)),
       readOutcome: (call, method, failedId) => readOutcome(call, method, failedId, results),
     },
     triggers: { subjob: groups.subjob, caller: groups.caller },

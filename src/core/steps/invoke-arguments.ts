@@ -2,7 +2,7 @@
 import { HoldfastError, invalidArgument, isHoldfastError } from '../errors.ts'
 import { DEFAULTS, parseFlag, parseInteger, parseJobType, parseName, show } from '../options/config.ts'
 
-export type InvokeMethod = 'invoke' | 'invokeMany'
+export type InvokeMethod = 'invoke' | 'invokeMany' | 'ask'
 
 const INVOKE_INPUTS_MAX = 10_000
 
@@ -58,7 +58,7 @@ export function parseInvokeArguments(
     ...(parseFlag(settle, 'settle') && { settle: true }),
     ...(parseFlag(detached, 'detached') && { detached: true }),
   }
-  return { settings, inputs: method === 'invoke' ? [input] : parseInputs(input), enqueueOptions }
+  return { settings, inputs: method === 'invokeMany' ? parseInputs(input) : [input], enqueueOptions }
 }
 
 function parseInputs(inputs: unknown): readonly unknown[] {
@@ -80,6 +80,6 @@ function rejectUnavailableOptions(definition: Fields, options: Fields): void {
 
 /** Adds the position of the input to an error of `ctx.invokeMany`. */
 export function withInputIndex<Thrown>(method: InvokeMethod, index: number, error: Thrown): Thrown | HoldfastError {
-  if (method === 'invoke' || !isHoldfastError(error)) return error
+  if (method !== 'invokeMany' || !isHoldfastError(error)) return error
   return new HoldfastError(error.code, `inputs[${index}]: ${error.message}`, { details: { ...error.details, index } })
 }
