@@ -1,6 +1,7 @@
 /** Entity definitions. Like a job definition, one does not import its handlers, so producers and workers share it. */
 
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import { sequenceOf } from '../core/call-order.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { EntityMessage } from '../core/job.ts'
 import {
@@ -12,7 +13,6 @@ import {
   refuseUnknown,
   show,
 } from '../core/options/config.ts'
-import { sequenceOf } from '../core/call-order.ts'
 import { PREPARE_ASK, type PreparedAsk } from '../core/steps/ask.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 import { type ClassesOption, type ListedClass, parseClasses } from '../core/values/classes.ts'

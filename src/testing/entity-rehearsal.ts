@@ -1,14 +1,14 @@
 /** Rehearses one message of an entity as an ordinary job, and reports the changes instead of storing them. */
 
-import { askCycleError } from '../core/steps/ask.ts'
-import { misuse } from '../core/steps/misuse.ts'
-import type { JobContext } from '../definitions/job-context.ts'
 import { decodeValue } from '../backends/codec.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { LIMITS, parseInteger, refuseUnknown } from '../core/options/config.ts'
+import { askCycleError } from '../core/steps/ask.ts'
+import { misuse } from '../core/steps/misuse.ts'
 import { type AnyEntity, type EntityKey, parseEntityKey, parseMessageType, schemaOf } from '../definitions/entity.ts'
 import { markClasses, restoreClasses } from '../definitions/entity-classes.ts'
 import type { InlineHandler } from '../definitions/handler.ts'
+import type { JobContext } from '../definitions/job-context.ts'
 import type { Middleware } from '../definitions/middleware.ts'
 import type { Delivery, EntityChanges, Exchange, OutgoingMessage, RunMessage } from '../entities/exchange.ts'
 import { decodeState, encodeState, loadState, NO_STATE } from '../entities/state.ts'

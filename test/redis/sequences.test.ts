@@ -144,6 +144,48 @@ describe('the relay', () => {
     expect([...early, ...(await members('far'))]).toEqual(idsOf(jobs))
   })
 
+  describe('of a process that died after its ack', () => {
+    const metadata = { $holdfast: { entity: { key: 'k', message: 'add', version: 1 } } }
+    const message = (queue: string) => definition({ queue, sequence: 'k', metadata })
+
+    async function leaveInOutbox(queue: string): Promise<JobDefinition> {
+      const job = message(queue)
+      const { backend } = await startProcess((name) => name === 'outbox_read' && unavailable())
+      await sendAck(backend, await completion([job]))
+      return job
+    }
+
+    it.each(['far', 'default'])('is not overtaken by a client that sends to %s', async (queue) => {
+      // This client has read the list of outboxes before the source was in it.
+      const first = message(queue)
+      await healthy.call('job.enqueue', { jobs: [first] })
+      await consume(queue)
+      const jobs = [await leaveInOutbox(queue), message(queue)]
+      await healthy.call('job.enqueue', { jobs: jobs.slice(1) })
+      await reap()
+      expect(await members(queue)).toEqual(idsOf(jobs))
+    })
+
+    it('is not overtaken by an entity in a third queue', async () => {
+      const jobs = [await leaveInOutbox('far'), message('far')]
+      await put(healthy, { queue: 'third' })
+      const ack = complete(await claimOne(healthy, { queues: ['third'] }))
+      await sendAck(healthy, { ...ack, effects: { entity: null, jobs: jobs.slice(1) } } as Ack)
+      await reap()
+      expect(await members('far')).toEqual(idsOf(jobs))
+    })
+
+    it('fails a later send that cannot relay it, but no other job', async () => {
+      await leaveInOutbox('far')
+      const { backend } = await startProcess((name) => name === 'outbox_read' && unavailable())
+      const sent = backend.call('job.enqueue', { jobs: [message('far')] })
+      await expect(sent).rejects.toMatchObject({ details: { outcome: 'notDone' } })
+      const jobs = sequenced(1, 'far')
+      await backend.call('job.enqueue', { jobs })
+      expect(await members('far')).toEqual(idsOf(jobs))
+    })
+  })
+
   it('serves other targets while one is unavailable, and retries that one', async () => {
     let isDown = true
     const source = await startProcess((_name, keys) => isDown && keys.includes(':far}') && unavailable())

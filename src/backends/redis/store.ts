@@ -31,7 +31,7 @@ import type { QueueListener } from './notify/wake.ts'
 import { QueueRegistry } from './queue-registry.ts'
 import { changeSchedules, listSchedules, type ScheduleContext } from './schedules/schedule.ts'
 import { getEntities, listEntities, readEntityKinds } from './sequences/entities.ts'
-import { hasEffects, Outbox } from './sequences/outbox.ts'
+import { hasEffects, isEntityMessage, Outbox } from './sequences/outbox.ts'
 import { readSequence } from './sequences/sequences.ts'
 import type { RedisSession } from './session.ts'
 import { enqueueWithSteps, inheritsSteps, signal, steps } from './steps/checkpoints.ts'
@@ -92,7 +92,10 @@ export class RedisStore {
   private readonly statesOf = async (ids: readonly string[]) => (await states(this.session, { ids })).states
 
   readonly handlers = {
-    'job.enqueue': (request) => (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.context, request),
+    'job.enqueue': (request) => {
+      const run = () => (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.context, request)
+      return request.jobs.some(isEntityMessage) ? this.outbox.beforeEnqueue(request.jobs).then(run) : run()
+    },
     'job.ackAndClaim': async (request) => {
       // After a server change, leases must be renewed before any job is claimed.
       // @guard redis-renews-before-claiming

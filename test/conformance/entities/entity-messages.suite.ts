@@ -1,5 +1,7 @@
 /** Tests the path of a message through the public API: its state, reply, timers and sends. */
+
 import { defineEntity, handleEntity, PermanentError } from 'holdfast'
+import { encryption } from 'holdfast/encryption'
 import { describe, expect, it } from 'vitest'
 import { HOUR } from '../../support/deduplication.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -40,6 +42,24 @@ export function entityMessagesSuite({ harness }: SuiteContext): void {
       ])
       await (await ref.delete()).result()
       expect([await ref.state(), (await hf.entities(list)).keys]).toEqual([undefined, []])
+    })
+
+    it('delivers its sends before a message that a client sends after it has seen the state', async () => {
+      const codec = encryption({ current: 'a', keys: { a: Buffer.alloc(32) } })
+      const [hf, other] = [await harness().connect({ codec }), await harness().connect({ codec })]
+      const far = defineEntity('far', { queue: 'far', initial: () => 0 })
+      const near = defineEntity('near', { initial: () => 0 })
+      await harness().worker(other, {
+        handlers: [handleEntity(near, { go: (_, ctx) => ctx.send(far, ctx.key, 'first', null) })],
+      })
+      const seen: string[] = []
+      for (let key = 0; key < 10; key++) {
+        await hf.entity(near, key).send('go', null)
+        while ((await hf.entity(near, key).state()) === undefined) await new Promise(setImmediate)
+        const { id } = await hf.entity(far, key).send('second', null)
+        seen.push(`${(await hf.get(id))?.state}`)
+      }
+      expect(seen).toEqual(seen.map(() => 'waiting'))
     })
 
     // Guarantees: Y4.

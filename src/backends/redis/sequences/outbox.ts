@@ -5,10 +5,15 @@
  *
  * The target keeps a receipt with the last number from each source, and every relay starts at the oldest job. So a relay
  * that is repeated, concurrent or late can neither duplicate nor reorder jobs.
+ *
+ * A completion is visible before its jobs are relayed. A process that sends a message to an entity therefore first
+ * relays the jobs that wait for that queue, because its message may be a reaction to their completion.
  */
+
 import { type Timers, withDeadline } from '../../../core/clock.ts'
-import { HoldfastError } from '../../../core/errors.ts'
+import { HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition } from '../../../core/job.ts'
+import { originOf } from '../../../core/origin.ts'
 import type { Warn } from '../../../core/telemetry.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { Sender } from '../../../lua/key-map/records.ts'
@@ -21,6 +26,7 @@ import { decodeJobs } from '../jobs/job-json.ts'
 import { listOf, textOf } from '../reply.ts'
 import { BATCH, groupByQueue } from '../session.ts'
 import { readGroups } from './member-groups.ts'
+import { PendingSources } from './pending-sources.ts'
 
 /** How long a reply waits for relays. A slower relay continues in the background. */
 const WAIT_MS = 1_000
@@ -48,25 +54,64 @@ interface OutboxEntry {
 
 export const hasEffects = (ack: Ack): boolean => ack.kind === 'complete' && ack.effects !== undefined
 
+export const isEntityMessage = ({ sequence, metadata }: JobDefinition): boolean =>
+  sequence !== undefined && originOf(metadata)?.entity !== undefined
+
 export class Outbox {
   private readonly routes = new Map<string, Route>()
+  private readonly pendingSources: PendingSources
   private isClosed = false
 
-  constructor(private readonly context: OutboxContext) {}
+  constructor(private readonly context: OutboxContext) {
+    this.pendingSources = new PendingSources(context)
+  }
+
+  /** Relays the jobs that these messages must not overtake. If this rejects, the messages must not be stored. */
+  async beforeEnqueue(jobs: readonly JobDefinition[]): Promise<void> {
+    const targets = new Set(jobs.filter(isEntityMessage).map(({ queue }) => queue))
+    try {
+      await Promise.all([...targets].map((target) => this.drainInto(target)))
+    } catch (error) {
+      if (!isHoldfastError(error) || error.details.outcome !== 'unknown') throw error
+      // Only the outcome of the relay is unknown.
+      throw new HoldfastError(error.code, error.message, {
+        details: { ...error.details, outcome: 'notDone' },
+        cause: error,
+      })
+    }
+  }
+
+  /** Never rejects, because an unavailable queue must not hold back the acks of the others. */
+  private async beforeAck({ source, target, isFailing }: Route): Promise<void> {
+    if (isFailing) return
+    await this.inTime(this.drainInto(target, source)).catch((error: unknown) =>
+      this.warn({ queue: source, target }, error),
+    )
+  }
+
+  /** The outbox of `ownSource` is skipped, because new jobs join its end. */
+  private async drainInto(target: string, ownSource?: string): Promise<void> {
+    const sources = (await this.pendingSources.find(target)).filter((source) => source !== ownSource)
+    await Promise.all(sources.map((source) => this.route(source, target).drain()))
+  }
 
   /** Registers the queues of these acks, so that other processes find their effects. Then acknowledges, and relays. */
   async withEffects<T>(acks: readonly Ack[], acknowledge: (skippedQueues: string[]) => Promise<T>): Promise<T> {
     const routes = new Set<Route>()
+    const messageRoutes = new Set<Route>()
     const skippedQueues: string[] = []
     for (const { queue, items } of groupByQueue(acks.filter(hasEffects), ({ id }) => id)) {
       if (this.context.session.isDown(queue) || !(await this.context.registry.registerEffects(queue))) {
         skippedQueues.push(queue)
         continue
       }
-      for (const { item } of items)
-        if (item.kind === 'complete')
-          for (const job of item.effects?.jobs ?? []) routes.add(this.route(queue, job.queue))
+      for (const job of items.flatMap(({ item }) => (item.kind === 'complete' ? (item.effects?.jobs ?? []) : []))) {
+        const route = this.route(queue, job.queue)
+        routes.add(route)
+        if (isEntityMessage(job)) messageRoutes.add(route)
+      }
     }
+    await Promise.all([...messageRoutes].map((route) => this.beforeAck(route)))
     const reply = await acknowledge(skippedQueues)
     await Promise.all([...routes].map((route) => (route.isFailing ? this.retrySoon(route) : this.relay(route))))
     return reply
