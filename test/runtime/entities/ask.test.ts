@@ -1,4 +1,6 @@
 /** Tests `ctx.ask` in every kind of handler. */
+import { gate } from '../../support/event.ts'
+import { over } from '../../support/faulty-backend.ts'
 import { defineEntity, defineJob, handle, inThread, PermanentError } from 'holdfast'
 import { rehearse } from 'holdfast/testing'
 import { expect, expectTypeOf, it } from 'vitest'
@@ -65,4 +67,35 @@ it('does not send again when a dead letter is resumed', async () => {
   await hf.replay(id, { resume: true })
   await hf.runUntilEmpty({ handlers: [inline, workflow] })
   expect([replies, await hf.entity(relays, 'k').state()]).toEqual([[new Count(1), new Count(1)], 1])
+})
+
+it('ends a deadlock whose worker stopped before it could cancel the message', async () => {
+  const harness = await memoryHarness()
+  const hf = await harness.connect()
+  const [cancelling, fail] = [gate(), gate()]
+  const stuck = await harness.connect({
+    wrap: (backend) =>
+      over(backend, {
+        call: async (type, request) => {
+          if (type !== 'job.cancel') return backend.call(type, request)
+          cancelling.open()
+          await fail.passed
+          throw new Error('never sent')
+        },
+      }),
+  })
+  const jobs = [await hf.entity(relays, 'a').send('meet', 'b'), await hf.entity(relays, 'b').send('meet', 'a')]
+  for (const { id } of jobs) {
+    await hf.runUntilEmpty({ handlers: [inline] })
+    await hf.signal(id, 'go', null)
+  }
+  const worker = await harness.worker(stuck, { handlers: [inline] })
+  await cancelling.passed
+  await worker.stop({ drain: 0 })
+  fail.open()
+  for (let round = 0; round < 3; round++) {
+    await hf.runUntilEmpty({ handlers: [inline] })
+    await harness.advance(7_200_000)
+  }
+  expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(['replied', 'ASK_CYCLE'])
 })
