@@ -101,8 +101,9 @@ export class ClaimRequests {
    * Restricts a claim to the jobs for which the worker has resources. Its first queue is random: only some claims name a
    * given type, and in a rotation those claims could always start at the same queue.
    */
-  narrowed(claim: Claim, { handlers, maxJobs, firstQueues }: ClaimPlan): Claim {
-    const { handlers: table, random } = this.options.env
+  narrowed(claim: Claim, { handlers: planned, maxJobs, firstQueues }: ClaimPlan): Claim {
+    const { handlers: table, random, entities } = this.options.env
+    const handlers = entities.postponements.claimable(planned)
     const offset = Math.floor(random.next() * claim.queues.length)
     const { queueTypes: _queueTypes, ...rest } = claim
     return {
@@ -149,6 +150,13 @@ export class ClaimRequests {
     return this.build(this.queues.next(this.shouldPrefetch, topics !== undefined), requested, topics)
   }
 
+  private claimableTypes(): HandledTypes & Pick<Claim, 'omitsHandlers'> {
+    const { pool, handlers, entities } = this.options.env
+    if (!entities.postponements.isHandingOver) return pool?.moduleFailures.startable(handlers) ?? this.types
+    const startable = handlers.values().filter((handler) => pool?.moduleFailures.blocks(handler) !== true)
+    return { ...handlers.handledBy(entities.postponements.claimable(startable)), omitsHandlers: true }
+  }
+
   private build(queues: readonly string[], requested: number, topics?: TopicFields): Claim {
     const { backend, env, leaseMs } = this.options
     return {
@@ -157,7 +165,7 @@ export class ClaimRequests {
       queues,
       ...this.sizeLimiter.next(Math.min(requested, backend.backend.limits.claimJobs)),
       leaseMs,
-      ...(env.pool?.moduleFailures.startable(env.handlers) ?? this.types),
+      ...this.claimableTypes(),
       ...this.deadRetention,
       ...topics,
       ...this.dueBacklogWait.nextClaimFields(),

@@ -275,7 +275,15 @@ export class EntityCall extends HandlerCall {
     const { env, job, isOver } = this.owner
     if (isOver) return
     this.#warn(caughtCode(failure), `postponed a message without using an attempt: ${failure.message}`)
-    this.#snooze(env.entities.nextPostponement(job))
+    const version = failure.code === 'ENTITY_MISMATCH' ? this.#neededVersion : null
+    void env.entities.postponements.delayFor(job, version).then((delayMs) => {
+      if (!this.owner.isOver) this.#snooze(delayMs)
+    })
+  }
+
+  get #neededVersion(): number {
+    const { entity, address, header } = this.#loaded
+    return Math.max(entity.version + 1, address.version, header.version)
   }
 
   #snooze(retryAfterMs: number): void {

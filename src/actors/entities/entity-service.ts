@@ -1,4 +1,5 @@
 /** The store calls that a worker makes for entities, apart from the acks. Concurrent messages share each call. */
+
 import type { ClaimedJob, CompletionEffects, EntityAddress, StoredEntity } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { type EntityMessage, isTerminal, type JobId, type JobState } from '../../core/job.ts'
@@ -8,15 +9,11 @@ import type { ActorServices } from '../kernel/backend-actor.ts'
 import { batched, batchedWrites } from '../kernel/merger.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { Commit, PrepareMessage } from './commit.ts'
+import { Postponements } from './postponements.ts'
 
 /** A state can be as large as a payload. */
 const READ_BATCH_SIZE = 100
 const CANCEL_BATCH_SIZE = 100
-
-const POSTPONE_MIN_MS = 1_000
-const POSTPONE_MAX_MS = 60_000
-/** Postponed messages become due this far apart, so that many blocked entities do not keep the worker busy. */
-const POSTPONE_SPACING_MS = 10
 
 export type WrittenEntity = Pick<StoredEntity, 'header' | 'state' | 'writtenBy'>
 export type RecordListener = (record: WrittenEntity | null) => void
@@ -52,13 +49,13 @@ export interface RecordRead extends Pick<ReadBatch, 'records'> {
 }
 
 export class EntityService {
+  readonly postponements: Postponements
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
   /** An upper bound on the store's time minus the monotonic time. A lower value would make timers fire early. */
   #clockOffsetMs = Number.POSITIVE_INFINITY
   #openBatch: ReadBatch | null = null
-  #lastPostponedTo = Number.NEGATIVE_INFINITY
 
   constructor(
     services: Services,
@@ -66,6 +63,7 @@ export class EntityService {
     readonly prepare: PrepareMessage,
   ) {
     this.#services = services
+    this.postponements = new Postponements(services)
   }
 
   async #readRecords(queries: readonly EntityAddress[]): Promise<Records> {
@@ -147,19 +145,6 @@ export class EntityService {
         if (outcomes[index] === 'requested') cancelRunning(id)
         else onFinished(id)
     }
-  }
-
-  /** Returns how long to postpone a message that this worker cannot handle, in milliseconds. */
-  nextPostponement(job: ClaimedJob): number {
-    this.#services.meter.on?.messagePostponed?.(job)
-    return this.nextDelay()
-  }
-
-  nextDelay(): number {
-    const now = this.#services.clock.monotonic()
-    const spaced = Math.max(now + POSTPONE_MIN_MS, this.#lastPostponedTo + POSTPONE_SPACING_MS)
-    this.#lastPostponedTo = Math.min(now + POSTPONE_MAX_MS, spaced)
-    return Math.round(this.#lastPostponedTo - now)
   }
 
   beforeCommit({ id, queue }: ClaimedJob, { effects, obsoleteTimers }: Commit): void {

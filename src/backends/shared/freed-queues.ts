@@ -57,8 +57,12 @@ export function queuesToHandOver(
   reply: Reply<'job.ackAndClaim'>,
 ): readonly string[] {
   const topics = topicsToHandOver(request, reply)
-  return request.acks.some(isSurplus) ? [...topics, ...queuesOf(request.acks.filter(isSurplus))] : topics
+  const isLeft = request.claims[0]?.omitsHandlers === true ? isSurplusOrPostponed : isSurplus
+  return request.acks.some(isLeft) ? [...topics, ...queuesOf(request.acks.filter(isLeft))] : topics
 }
+
+/** To leave an entity's message to a newer worker, a worker postpones it by 0 ms and omits its type from the claim. */
+const isSurplusOrPostponed = (ack: Ack): boolean => isSurplus(ack) || (ack.kind === 'release' && ack.delayMs === 0)
 
 const isSurplus = (ack: Ack): boolean =>
   ack.kind === 'release' && !ack.started && ack.delayMs === undefined && isBatchClaim(ack.token)

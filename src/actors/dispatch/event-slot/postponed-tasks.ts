@@ -42,7 +42,10 @@ export class PostponedTasks {
   add({ id, queue, type, concurrencyKey }: ClaimedJob): number {
     const now = this.env.clock.monotonic()
     const since = this.#tasks.get(id)?.since ?? now
-    const delayMs = Math.max(this.env.entities.nextDelay(), Math.min(BACKOFF_MAX_MS, Math.round(now - since)))
+    const delayMs = Math.max(
+      this.env.entities.postponements.nextDelay(),
+      Math.min(BACKOFF_MAX_MS, Math.round(now - since)),
+    )
     this.#tasks.set(id, { id, queue, type, concurrencyKey, since, dueAt: now + delayMs, isStored: false })
     return delayMs
   }
