@@ -1,10 +1,11 @@
 /** Tests `ctx.ask` in every kind of handler. */
-import { gate } from '../../support/event.ts'
-import { over } from '../../support/faulty-backend.ts'
+
 import { defineEntity, defineJob, handle, inThread, PermanentError } from 'holdfast'
 import { rehearse } from 'holdfast/testing'
 import { expect, expectTypeOf, it } from 'vitest'
 import { ask, entityModule, memoryHarness } from '../../support/entities.ts'
+import { gate } from '../../support/event.ts'
+import { over } from '../../support/faulty-backend.ts'
 
 const module = entityModule('relays.mjs')
 const { relays, Count, default: inline } = await import(module.href)
@@ -91,7 +92,7 @@ it('ends a deadlock whose worker stopped before it could cancel the message', as
   }
   const worker = await harness.worker(stuck, { handlers: [inline] })
   await cancelling.passed
-  await worker.stop({ drain: 0 })
+  await worker.stop({ deadline: 10 })
   fail.open()
   for (let round = 0; round < 3; round++) {
     await hf.runUntilEmpty({ handlers: [inline] })
