@@ -217,14 +217,7 @@ export const WARNINGS = {
   MACHINE_FAILED: {
     meaning:
       'A promise of a [machine](../guides/machines.md#errors) rejected without an `onError`, so the instance has ended',
-    advice: 'Add `onError`. Delete the instance to start it again',
-    repeat: EVERY_TIME,
-  },
-  MACHINE_TIMER_INHERITED: {
-    meaning:
-      "`migrate` moved an instance to a new state, which continues the old state's timer with another delay or target",
-    advice:
-      'Ignore it if you renamed the state. Otherwise [keep the old state](../guides/machines.md#deploy-a-changed-machine), so that the remaining instances get fresh timers',
+    advice: 'Add `onError`. Call `actor.resume()` to run the promise again',
     repeat: EVERY_TIME,
   },
   MESSAGE_KEY_REUSED: {

@@ -20,6 +20,8 @@ export interface Delivery {
   readonly sentAt: number
   /** Set if the job is this task instead of a message. The handler returns the task's value, and changes nothing. */
   readonly task?: string
+  /** The number of checkpoints in which failed attempts have stored the finished actions of a machine. */
+  readonly actionCheckpoints?: number
 }
 
 /** A message that a handler has sent, or has set a timer for. */

@@ -4,6 +4,10 @@
 export const MACHINE_MESSAGES = {
   /** Carries the machine's input. */
   start: 'xstate.init',
+  /** Carries the snapshot from which an instance starts. */
+  import: 'xstate.import',
+  /** Returns a failed instance to its `RecoveryPoint`. */
+  resume: 'xstate.resume',
   /** Carries the name of a `MachineTimer`. */
   timer: 'xstate.timer',
   /** Carries the `TaskResult` of a promise actor. */
@@ -141,6 +145,12 @@ export interface MachineState {
   /** The latest of the `emitCount` events that the root machine has emitted, oldest first. */
   readonly emitted: readonly EmittedEvent[]
   readonly emitCount: number
+  readonly recovery?: RecoveryPoint
+}
+
+/** The state of a failed instance before the rejection. A null context stands for that of the failed snapshot. */
+export interface RecoveryPoint extends Pick<MachineState, 'version' | 'snapshot' | 'machines' | 'timers'> {
+  readonly failedAt: number
 }
 
 /** Stored in the entity's header, so that instances can be counted without reading their states. */

@@ -24,6 +24,11 @@ export const markerName = (method: MarkerMethod, name: string): string => `~${me
 
 export const isPatchMarker = (name: unknown): boolean => typeof name === 'string' && name.startsWith('~patched/')
 
+/** Names the step in which a failed attempt stores the finished actions of a machine. */
+export const actionsMarker = (number: number): string => `~actions/${number}`
+
+export const isActionsMarker = (name: string): boolean => name.startsWith('~actions/')
+
 /** True for the marker of a callback, and for its signal. */
 export const isCallbackName = (name: string): boolean => name.startsWith('~callback/')
 

@@ -62,6 +62,10 @@ export class ActorTree implements ActorNumbers {
     return this.#actors.get(ROOT_ACTOR) as AnyActorRef
   }
 
+  get actors(): Iterable<AnyActorRef> {
+    return this.#actors.values()
+  }
+
   find(number: number): AnyActorRef | undefined {
     return this.#actors.get(number)
   }

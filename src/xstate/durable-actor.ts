@@ -1,4 +1,5 @@
 /** `durableActor`: sends events to one instance of a machine and reads its snapshots, from any process. */
+
 import {
   type AnyEventObject,
   type AnyMachineSnapshot,
@@ -23,6 +24,7 @@ import type { Transaction } from '../transactions/caller-transaction.ts'
 import { ActorTree } from './actor-tree.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import type { EventResult } from './handler.ts'
+import { startMessage } from './imported-snapshot.ts'
 import { Inspection } from './inspect.ts'
 import type { EmittedOf, EventOf, InputOf, InspectorOf, MachineLike, SnapshotOf } from './portable-types.ts'
 import { FirstReads, lastStepOf, SendBarrier } from './send-order.ts'
@@ -38,9 +40,18 @@ export interface SnapshotWaitOptions {
   readonly signal?: AbortSignal
 }
 
+/** Options of `actor.start()`. The options of `send()` apply too. */
+export interface StartOptions extends SendOptions {
+  /**
+   * Continues from the result of XState's `getPersistedSnapshot()`, and ignores the input. Running promises are called
+   * again, and each active `after` starts with its full delay. Rejects with INVALID_ARGUMENT if it does not fit.
+   */
+  readonly snapshot?: object | null | undefined
+}
+
 type StartArguments<Input> = undefined extends Input
-  ? [input?: Input, options?: SendOptions]
-  : [input: Input, options?: SendOptions]
+  ? [input?: Input, options?: StartOptions]
+  : [input: Input, options?: StartOptions] | [input: undefined, options: StartOptions & { readonly snapshot: object }]
 
 /** One instance of a machine, as returned by `durableActor()`. The instance need not exist yet. */
 export interface DurableActor<Machine extends MachineLike = AnyStateMachine> {
@@ -54,6 +65,11 @@ export interface DurableActor<Machine extends MachineLike = AnyStateMachine> {
   send(event: EventOf<Machine>, options?: SendOptions): Promise<JobHandle<EventResult>>
   /** Sends an event inside your own database transaction, like `hf.enqueueTx()`. */
   sendTx(transaction: Transaction, event: EventOf<Machine>, options?: SendOptions): Promise<JobHandle<EventResult>>
+  /**
+   * Continues an instance with the status `error`, and does nothing for any other. The failed promise runs again, and so
+   * do the promises that the failure has stopped. Timers continue with their remaining time.
+   */
+  resume(options?: SendOptions): Promise<JobHandle<EventResult>>
   /** Returns the stored snapshot, or undefined until a worker has started the instance. Rejects with ENTITY_MISMATCH. */
   getSnapshot(): Promise<SnapshotOf<Machine> | undefined>
   /**
@@ -121,6 +137,12 @@ export function parseEvent(event: unknown): Message {
   return [type, fields]
 }
 
+function withoutSnapshot(options: StartOptions | undefined): SendOptions | undefined {
+  if (!('snapshot' in Object(options))) return options
+  const { snapshot: _, ...sendOptions } = options as StartOptions
+  return sendOptions
+}
+
 class ActorClient {
   readonly key: string
   readonly #engine: WatchServices
@@ -138,12 +160,14 @@ class ActorClient {
     this.#ref = ref
   }
 
-  readonly start = (input: unknown, options?: SendOptions): Sent => this.#send([MACHINE_MESSAGES.start, input], options)
-  readonly send = async (event: unknown, options?: SendOptions): Sent => this.#send(parseEvent(event), options)
-  readonly startTx = (transaction: Transaction, input: unknown, options?: SendOptions): Sent =>
-    this.#sendTx(transaction, () => [MACHINE_MESSAGES.start, input], options)
+  readonly start = async (input: unknown, options?: StartOptions): Sent =>
+    this.#send(this.#startMessage(input, options), withoutSnapshot(options))
+  readonly send = async (event: unknown, options?: SendOptions): Sent => this.#send(this.#eventMessage(event), options)
+  readonly resume = (options?: SendOptions): Sent => this.#send([MACHINE_MESSAGES.resume, null], options)
+  readonly startTx = (transaction: Transaction, input: unknown, options?: StartOptions): Sent =>
+    this.#sendTx(transaction, () => this.#startMessage(input, options), withoutSnapshot(options))
   readonly sendTx = (transaction: Transaction, event: unknown, options?: SendOptions): Sent =>
-    this.#sendTx(transaction, () => parseEvent(event), options)
+    this.#sendTx(transaction, () => this.#eventMessage(event), options)
 
   delete(options?: EntityDeleteOptions): Promise<JobHandle<void>> {
     return this.#inOrder(() => this.#ref.delete(options))
@@ -282,12 +306,16 @@ class ActorClient {
     return subscription
   }
 
-  #mark([type, value]: Message): Message {
+  #startMessage(input: unknown, options: StartOptions | undefined): Message {
+    return startMessage(this.#definition, this.key, input, options?.snapshot)
+  }
+
+  #eventMessage(event: unknown): Message {
+    const [type, value] = parseEvent(event)
     return [type, new ActorTree(this.#definition, this.key).values.mark(value)]
   }
 
-  async #send(message: Message, options: SendOptions | undefined): Sent {
-    const marked = this.#mark(message)
+  async #send(marked: Message, options: SendOptions | undefined): Sent {
     return this.#inOrder(() => this.#ref.send(...marked, options))
   }
 
@@ -302,7 +330,7 @@ class ActorClient {
   #sendTx(transaction: Transaction, parse: () => Message, options: SendOptions | undefined): Sent {
     let marked: Message
     try {
-      marked = this.#mark(parse())
+      marked = parse()
     } catch (error) {
       return failInTransaction(this.#engine.backend, transaction, error)
     }

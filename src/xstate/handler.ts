@@ -21,15 +21,18 @@ import { NO_STATE } from '../entities/state.ts'
 import { toStorable } from '../entities/task.ts'
 import { ActorTree } from './actor-tree.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
+import { blameSnapshot, fitImported } from './imported-snapshot.ts'
 import { type PromiseOutcome, type RelayedEvent, runInvocation } from './invocation.ts'
 import { fitState } from './migration.ts'
 import type { MachineLike } from './portable-types.ts'
+import { recoverIfAsked, withRecoveryPoint } from './recovery.ts'
 import { MachineRunner } from './runner.ts'
+import { pruneFinishedChildren } from './state-size.ts'
 import { hasEvent, requireDurableActors } from './structure.ts'
 
 /** The result of the job of an event. */
 export interface EventResult {
-  /** False if the machine had no transition for the event, or if the instance was already started. */
+  /** False if the machine had no transition for the event, or if `start` or `resume` had nothing to do. */
   readonly isHandled: boolean
   /** The state value after the event. */
   readonly value: StoredStateValue
@@ -60,6 +63,9 @@ export function handleMachine<Machine extends MachineLike>(
   }
 }
 
+/** These messages carry no event for an existing instance. */
+const LIFECYCLE_MESSAGES = new Set<string>([MACHINE_MESSAGES.start, MACHINE_MESSAGES.import, MACHINE_MESSAGES.resume])
+
 class MachineHandler {
   constructor(private readonly definition: MachineDefinition) {}
 
@@ -89,15 +95,20 @@ class MachineHandler {
     const { definition } = this
     const { delivery } = exchange
     const runner = new MachineRunner(definition, delivery, context)
+    await runner.finishedActions.load(delivery.actionCheckpoints)
     let isHandled = true
     if (stored !== null) {
-      runner.resume(await fitState(definition, stored))
-      isHandled = deliver(runner, delivery, message)
+      const current = recoverIfAsked(stored, delivery)
+      runner.resume(await fitState(definition, current))
+      isHandled = deliver(runner, delivery, message) || current !== stored
       if (!isHandled) this.#warnIfUnknown(delivery.type, context)
     } else if (delivery.type === MACHINE_MESSAGES.start) runner.start(message)
+    else if (delivery.type === MACHINE_MESSAGES.import)
+      blameSnapshot(() => runner.resume(fitImported(definition, message, context.jobId, delivery.now)))
     else throw notStarted(definition, delivery)
     await runner.awaitActions()
-    const state = runner.toState()
+    const pruned = pruneFinishedChildren(runner.toState(), runner.tree, delivery.payloadBytesMax)
+    const state = withRecoveryPoint(stored, pruned, delivery)
     this.#warnOfLostClasses(runner.tree, context)
     exchange.outcome = await toChanges(new EntityDraft(definition, exchange, state), stored, state)
     return { isHandled, value: state.snapshot.value, status: state.snapshot.status }
@@ -129,7 +140,7 @@ class MachineHandler {
   /** XState ignores such an event too. Here it can mean that the sender has a newer deployment than the worker. */
   #warnIfUnknown(type: string, { log }: JobContext<unknown>): void {
     const { name, machine } = this.definition
-    if (type === MACHINE_MESSAGES.start || hasEvent(machine, type)) return
+    if (LIFECYCLE_MESSAGES.has(type) || hasEvent(machine, type)) return
     log.warn(
       { code: 'MACHINE_EVENT_UNKNOWN' satisfies UnlimitedCode },
       `ignored the event ${show(type)}, which no state of the machine '${name}' handles. If the event is new, raise the version and replay this job`,
@@ -155,7 +166,7 @@ function deliver(runner: MachineRunner, { type, sentAt, now }: Delivery, message
     return true
   }
   runner.timers.fireBefore(Math.min(sentAt, now))
-  if (type === MACHINE_MESSAGES.start) return false
+  if (LIFECYCLE_MESSAGES.has(type)) return false
   if (type === MACHINE_MESSAGES.result) runner.settle(message as TaskResult)
   else if (type === MACHINE_MESSAGES.relay) runner.relay(message as RelayedEvent)
   else return runner.send({ ...parseEventFields(message ?? {}), type })

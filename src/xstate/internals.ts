@@ -13,7 +13,14 @@ import type {
 import type { MachineStep } from '../entities/machine-state.ts'
 
 interface Action {
+  readonly type: string
   readonly exec?: (...args: unknown[]) => unknown
+}
+
+/** One call of a function that the application has written. */
+export interface CustomAction extends Required<Action> {
+  readonly info: { readonly context: object; readonly event: AnyEventObject }
+  readonly params: unknown
 }
 
 interface PrivateActor {
@@ -75,6 +82,16 @@ export function onActionResult(actor: AnyActorRef, listener: (result: unknown) =
   scope.actionExecutor = (action) => {
     const { exec } = action
     execute(exec === undefined ? action : { ...action, exec: (...args) => listener(exec(...args)) })
+  }
+}
+
+/** Calls `run` in place of each custom action. Call this after `onActionResult`, which hides the action's function. */
+export function interceptActions(actor: AnyActorRef, run: (action: CustomAction) => unknown): void {
+  const scope = privateOf(actor)._actorScope
+  const execute = scope.actionExecutor
+  scope.actionExecutor = (action) => {
+    const isCustom = action.exec !== undefined && !action.type.startsWith('xstate.')
+    execute(isCustom ? { ...action, exec: () => run(action as CustomAction) } : action)
   }
 }
 

@@ -1,4 +1,5 @@
 /** Runs one promise actor as a task of its entity, concurrently with the events of the instance. */
+
 import type { AnyActorRef, AnyEventObject } from 'xstate'
 import { messageJob } from '../client/entities/message-job.ts'
 import { isHoldfastError } from '../core/errors.ts'
@@ -6,6 +7,7 @@ import { snoozeScopeOf } from '../core/failure.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { MACHINE_MESSAGES, type MachineState } from '../entities/machine-state.ts'
 import type { ActorTree } from './actor-tree.ts'
+import { endSubscriptions } from './copied-actors.ts'
 import type { MachineDefinition } from './definition.ts'
 import { callPromise, divertEvents } from './internals.ts'
 import { setHost } from './job-context.ts'
@@ -53,6 +55,7 @@ export async function runInvocation(actor: AnyActorRef, run: InvocationRun): Pro
     // The `await` below reports the error.
     relayed.catch(() => undefined)
   })
+  endSubscriptions(tree.actors)
   let outcome: PromiseOutcome
   try {
     outcome = { isRejected: false, data: mark(await callPromise(actor, context.signal), 'output') }

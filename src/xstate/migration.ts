@@ -19,7 +19,7 @@ import { mismatchError } from '../entities/state.ts'
 import type { MachineDefinition } from './definition.ts'
 import { invokesOf } from './fingerprint.ts'
 import { activeNodesOf } from './internals.ts'
-import { type Comparison, isDoubtfulRename, isOtherInlineLogic, pair } from './pairing.ts'
+import { type Comparison, isOtherInlineLogic, isOtherTimer, pair } from './pairing.ts'
 import { actorsOf, aftersOf, findLogic, isGeneratedName, isMachine, resolveValue, statesOf } from './structure.ts'
 import { numberedName } from './timers.ts'
 
@@ -34,11 +34,12 @@ export interface FittedState {
   readonly additions: readonly Addition[]
   /** The pending timers and running invocations that the machine no longer declares. */
   readonly removals: readonly Declaration[]
-  /** Each stored `after` that a different one in a new state continues, with that successor. */
-  readonly doubtfulRenames: readonly (readonly [Declaration, Declaration])[]
   /** The numbers of the machines that have a newly active state with an `always` transition. */
   readonly movedActors: readonly number[]
 }
+
+export const fitWithoutMigration = (definition: MachineDefinition, state: MachineState): FittedState =>
+  new Fitting(definition, state).apply(state.snapshot)
 
 /** Rejects with ENTITY_MISMATCH if the snapshot does not fit, even after `migrate`. */
 export async function fitState(definition: MachineDefinition, state: MachineState): Promise<FittedState> {
@@ -47,7 +48,7 @@ export async function fitState(definition: MachineDefinition, state: MachineStat
     throw mismatchError(definition, 'is a machine, but a plain entity stored this state. Give the machine another name')
   if (migrate === null || state.version === version) {
     try {
-      return new Fitting(definition, state).apply(state.snapshot)
+      return fitWithoutMigration(definition, state)
     } catch (cause) {
       const problem = `cannot restore the snapshot: ${toFailure(cause).message}. Convert it with the migrate option`
       if (migrate === null) throw mismatchError(definition, problem, cause)
@@ -164,7 +165,6 @@ class Fitting {
   #lastNumber: number
   readonly #additions: Addition[] = []
   readonly #removals: Declaration[] = []
-  readonly #doubtfulRenames: [Declaration, Declaration][] = []
   readonly #movedActors: number[] = []
 
   constructor(
@@ -183,7 +183,6 @@ class Fitting {
       state,
       additions: this.#additions,
       removals: this.#removals,
-      doubtfulRenames: this.#doubtfulRenames,
       movedActors: this.#movedActors,
     }
   }
@@ -234,9 +233,11 @@ class Fitting {
     const canChange = (before: Declaration, after: Declaration): boolean =>
       this.#timers.some(({ source, id }) => source === actor && id === before.id) &&
       (before.state === after.state || !Number.isNaN(delayChange(before, after)))
-    const { successors, added } = pair(comparison, stored, activeNodes.flatMap(aftersOf), { canChange })
+    const { successors, added } = pair(comparison, stored, activeNodes.flatMap(aftersOf), {
+      canChange,
+      isExcluded: (before, after) => isOtherTimer(comparison, before, after),
+    })
     this.#additions.push(...added.map((each): Addition => ({ ...each, kind: 'after', actor })))
-    for (const each of successors) if (isDoubtfulRename(comparison, ...each)) this.#doubtfulRenames.push(each)
     this.#timers = this.#timers.flatMap((timer) => {
       const declaration = timer.source === actor ? stored.find(({ id }) => id === timer.id) : undefined
       if (declaration === undefined) return timer

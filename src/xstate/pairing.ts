@@ -21,6 +21,8 @@ interface Allowances {
   readonly canChange: Rule
   /** Allows a successor in any state, because `migrate` has asked for it. */
   readonly isChosen?: Rule
+  /** Forbids a successor, whichever rule allows it. */
+  readonly isExcluded?: Rule
 }
 
 export interface Pairing {
@@ -47,7 +49,7 @@ const isWithin = (node: AnyStateNode | undefined, id: string): boolean =>
   node !== undefined && (node.id === id || isWithin(node.parent, id))
 
 /** A new state that replaces a removed one looks like a rename, unless its `after` has another delay or target. */
-export function isDoubtfulRename(
+export function isOtherTimer(
   { allNodes, stateHashes }: Comparison,
   stored: Declaration,
   current: Declaration,
@@ -99,7 +101,9 @@ export function pair(
   let added = current
   for (const rules of rulesOf(comparison, allowances))
     for (const declaration of stored.filter((each) => !successors.has(each))) {
-      const successor = added.find((each) => rules.every((matches) => matches(declaration, each)))
+      const successor = added.find(
+        (each) => !allowances.isExcluded?.(declaration, each) && rules.every((matches) => matches(declaration, each)),
+      )
       if (successor === undefined) continue
       successors.set(declaration, successor)
       added = added.filter((each) => each !== successor)

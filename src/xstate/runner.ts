@@ -2,6 +2,7 @@
  * Applies one message to an instance, with XState's own interpreter. The actors live only for that message. The result
  * is plain data, which lists the timers and invocations that the instance now waits for.
  */
+
 import { format } from 'node:util'
 import type { AnyActorRef, AnyEventObject, AnyMachineSnapshot, InspectionEvent } from 'xstate'
 import { isThenable } from '../actors/attempt/user-values.ts'
@@ -22,6 +23,7 @@ import { ActorTree } from './actor-tree.ts'
 import { startAdditions } from './additions.ts'
 import type { MachineDefinition } from './definition.ts'
 import { invokesOf, stateHashesOf } from './fingerprint.ts'
+import { FinishedActions } from './finished-actions.ts'
 import {
   activeNodesOf,
   divertEvents,
@@ -42,6 +44,7 @@ import { aftersOf, kindOf, requireConsistentValue, resolveValue } from './struct
 import { MachineTimers, numberedName } from './timers.ts'
 
 export class MachineRunner {
+  readonly finishedActions: FinishedActions
   readonly tree: ActorTree
   readonly timers: MachineTimers
   #journal: Journal
@@ -63,6 +66,7 @@ export class MachineRunner {
       inspect: (event) => this.#inspect(event),
       logger: (...values) => context.log.info(format(...values)),
     })
+    this.finishedActions = new FinishedActions(this.tree, context)
     this.timers = new MachineTimers(this.tree, delivery.now)
     this.#journal = new Journal(delivery.now)
   }
@@ -76,13 +80,12 @@ export class MachineRunner {
   }
 
   /** Throws ENTITY_MISMATCH. */
-  resume({ state, additions, movedActors, removals, doubtfulRenames }: FittedState): void {
+  resume({ state, additions, movedActors, removals }: FittedState): void {
     const { tree, timers } = this
     this.#stored = state
     this.#journal = new Journal(this.delivery.now, state)
     tree.restore(state)
     if (state.version === this.definition.version) for (const removal of removals) this.#warnOfRemoval(removal)
-    for (const [stored, current] of doubtfulRenames) this.#warnOfInheritedTimer(stored, current)
     // A deployment may have removed the actor that set a timer.
     timers.pending = state.timers.filter(({ source }) => tree.find(source)?.getSnapshot().status === 'active')
     // A starting child reports its snapshot to its parent, which has already seen it.
@@ -138,7 +141,9 @@ export class MachineRunner {
         `dropped the event '${type}', which an action sent after it had returned. Await it in the action, or use a delayed raise`,
       ),
     )
-    if (this.#thrown !== null) throw this.#thrown.error
+    if (this.#thrown === null) return
+    await this.finishedActions.store()
+    throw this.#thrown.error
   }
 
   toState(): MachineState {
@@ -166,13 +171,6 @@ export class MachineRunner {
     )
   }
 
-  #warnOfInheritedTimer(stored: Declaration, current: Declaration): void {
-    this.context.log.warn(
-      { code: 'MACHINE_TIMER_INHERITED' satisfies UnlimitedCode, key: this.delivery.key },
-      `the new state '${current.state}' continues a timer of '${stored.state}' as if it was renamed, although the delay or target differs. To start a fresh timer, keep '${stored.state}' as an empty state and raise the version`,
-    )
-  }
-
   #findRunning(number: number | undefined): AnyActorRef | undefined {
     const actor = number === undefined ? undefined : this.tree.find(number)
     return actor !== undefined && isRunning(actor) ? actor : undefined
@@ -181,6 +179,7 @@ export class MachineRunner {
   #inspect(event: InspectionEvent): void {
     const actor = event.actorRef as AnyActorRef
     if (event.type === '@xstate.actor') this.#attach(actor)
+    this.finishedActions.inspect(event)
     if (event.type !== '@xstate.microstep') return
     const transitions = transitionsOf(event)
     const { value } = event.snapshot as AnyMachineSnapshot

@@ -11,9 +11,11 @@ import type { Exchange, MessageOutcome, RunMessage } from '../entities/exchange.
 import { type Invocation, MACHINE_MESSAGES, type MachineState } from '../entities/machine-state.ts'
 import { NO_STATE, newerVersionError } from '../entities/state.ts'
 import { ActorTree } from './actor-tree.ts'
+import { endSubscriptions } from './copied-actors.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import { parseEvent } from './durable-actor.ts'
 import { handleMachine } from './handler.ts'
+import { startMessage } from './imported-snapshot.ts'
 import { callPromise, divertEvents } from './internals.ts'
 import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
 import { setHost } from './job-context.ts'
@@ -61,6 +63,8 @@ export interface TestMachineOptions<Machine extends MachineLike = AnyStateMachin
   readonly resources?: Resources
   /** Continues an instance from `save()` instead of starting one. Another definition may have saved it. */
   readonly from?: SavedInstance
+  /** Starts from a snapshot that XState has persisted, as in `actor.start()`. */
+  readonly snapshot?: object
 }
 
 /** A stored instance, as returned by `save()` in a test. It can be kept in a JSON file. */
@@ -91,11 +95,24 @@ export interface MachineTest<Machine extends MachineLike = AnyStateMachine> {
   resolve(name: string, output?: unknown): Promise<SnapshotOf<Machine>>
   /** Rejects the oldest invocation with this `id`, or else with this `src`. */
   reject(name: string, error: unknown): Promise<SnapshotOf<Machine>>
+  /** Continues an instance with the status `error`, like `actor.resume()`. */
+  resume(): Promise<SnapshotOf<Machine>>
   /** Returns the stored instance, for the `from` option. */
   save(): SavedInstance
 }
 
-const OPTIONS = new Set(['input', 'actors', 'actions', 'guards', 'delays', 'key', 'context', 'resources', 'from'])
+const OPTIONS = new Set([
+  'input',
+  'actors',
+  'actions',
+  'guards',
+  'delays',
+  'key',
+  'context',
+  'resources',
+  'from',
+  'snapshot',
+])
 /** Stubs take no virtual time, so a retry without a delay would never end. */
 const MESSAGES_PER_INSTANT_MAX = 1_000
 
@@ -106,8 +123,10 @@ export function testMachine<Machine extends MachineLike>(
 ): Promise<MachineTest<Machine>>
 export async function testMachine(definition: MachineDefinition, options: TestMachineOptions = {}): Promise<unknown> {
   refuseUnknown(options, OPTIONS, 'options')
+  if (options.from && options.snapshot)
+    throw invalidArgument('snapshot', 'cannot be combined with from; omit one of them')
   const instance = new TestInstance(requireMachineDefinition(definition), options)
-  await instance.start(options.input)
+  await instance.start(options)
   return instance
 }
 
@@ -168,8 +187,8 @@ class TestInstance implements MachineTest {
   }
 
   /** For a saved instance, this message only applies the new definition. */
-  start(input: unknown): Promise<AnyMachineSnapshot> {
-    return this.#call(() => this.#deliver(MACHINE_MESSAGES.start, this.#tree.values.mark(input)))
+  start({ input, snapshot }: TestMachineOptions): Promise<AnyMachineSnapshot> {
+    return this.#call(() => this.#deliver(...startMessage(this.#definition, this.#key, input, snapshot)))
   }
 
   send(event: unknown): Promise<AnyMachineSnapshot> {
@@ -196,6 +215,10 @@ class TestInstance implements MachineTest {
 
   reject(name: string, error: unknown): Promise<AnyMachineSnapshot> {
     return this.#call(() => this.#settle(this.#findPending(name), true, error))
+  }
+
+  resume(): Promise<AnyMachineSnapshot> {
+    return this.#call(() => this.#deliver(MACHINE_MESSAGES.resume, null))
   }
 
   save(): SavedInstance {
@@ -248,6 +271,7 @@ class TestInstance implements MachineTest {
     const { startedBy } = this.#state
     const tree = await readInstance(this.#definition, this.#key, this.#state)
     const { values } = tree
+    endSubscriptions(tree.actors)
     const relayed: RelayedEvent[] = []
     divertEvents(tree.root, (_, receiver, event) =>
       relayed.push({

@@ -38,6 +38,7 @@ import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
 import { serializeLogLine } from '../attempt/log-line.ts'
 import { failureOf, type Schema } from '../attempt/user-values.ts'
 import type { ThreadOutcome } from '../pool/thread-run.ts'
+import { countActionCheckpoints } from './action-checkpoints.ts'
 import { type Commit, CommitBuilder, type LoadedMessage } from './commit.ts'
 import type { RecordRead } from './entity-service.ts'
 
@@ -53,6 +54,7 @@ const mayRunOutsideSequence = ({ message, timer, task }: EntityMessage): boolean
 
 export class EntityCall extends HandlerCall {
   readonly #entity: AnyEntity
+  #actionCheckpoints = 0
   /** Set before the handler is called. */
   #loaded!: LoadedMessage
   #sentAt = 0
@@ -107,6 +109,8 @@ export class EntityCall extends HandlerCall {
     const record = (await records)[index] ?? null
     const header = record === null ? NEW_ENTITY : parseHeader(record.header)
     this.#sentAt = header.machine === undefined ? readUlidTime(job.id) : await this.#readSentAt(header, address)
+    if (owner.job.resumed === true && this.#taskName === undefined && 'machine' in this.#entity)
+      this.#actionCheckpoints = await countActionCheckpoints(owner)
     const renewal = owner.renewIfStalled()
     if (renewal !== null) await renewal
     if (owner.isOver) return
@@ -185,6 +189,7 @@ export class EntityCall extends HandlerCall {
       type: address.message,
       state,
       stateVersion: header.version,
+      actionCheckpoints: this.#actionCheckpoints,
       payloadBytesMax,
       now: entities.storeTime,
       sentAt: this.#sentAt,

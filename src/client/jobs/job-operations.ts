@@ -24,7 +24,7 @@ import type { OutputReader } from '../live-output/output-reader.ts'
 import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
-import { inheritedSteps } from '../steps/replay-steps.ts'
+import { stepsOfReplay } from '../steps/replay-steps.ts'
 import { warnIfStepsRepeat, warnOfResumeAfterHook, warnOfResumedMessage } from '../steps/replay-warnings.ts'
 import type { StepClient } from '../steps/step-operations.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
@@ -219,7 +219,7 @@ export class JobOperations {
         details: { jobId: id, state: source.state },
       })
     }
-    const steps = await inheritedSteps(id, options, this.#context)
+    const steps = await stepsOfReplay(source, options, this.#context)
     const replay = await buildReplay(source, options, this.#context)
     if ('input' in options) warnIfInputSkipsHooks(id, this.#context.definition.middleware, this.#context.warn)
     await warnIfStepsRepeat([source], options, this.#context)

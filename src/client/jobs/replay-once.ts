@@ -14,7 +14,7 @@ import type { Engine } from '../../worker/engine.ts'
 import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
 import { warnOfDroppedReplay } from '../dependencies/replay-positions.ts'
-import { inheritedSteps } from '../steps/replay-steps.ts'
+import { stepsOfReplay } from '../steps/replay-steps.ts'
 import { warnIfStepsRepeat, warnOfResumeAfterHook, warnOfResumedMessage } from '../steps/replay-warnings.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
 import { requireAccepted } from './enqueue-errors.ts'
@@ -85,7 +85,7 @@ async function planReplay(
   const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
   const job = await buildReplay(source, replayOptions, { backend, clock, definition, warn })
   if ('input' in options) warnIfInputSkipsHooks(source.id, context.middleware, warn)
-  const inherited = await inheritedSteps(source.id, options, context)
+  const inherited = await stepsOfReplay(source, options, context)
   warnOfResumedMessage(source, inherited, warn)
   await warnOfResumeAfterHook(source, inherited, { backend, warn })
   return { ...job, ...inherited }

@@ -6,13 +6,14 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
-import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
+import type { StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'
-import type { JobDefinition, JobId, Payload } from '../../core/job.ts'
+import type { Checkpoint, JobDefinition, JobId, Payload } from '../../core/job.ts'
 import { parseFlag, show } from '../../core/options/config.ts'
+import { originOf } from '../../core/origin.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { headOf, headText, isReceipts, type StepHead } from '../../steps/checkpoint.ts'
-import { isCallbackName, markerName, nameInMarker } from '../../steps/markers.ts'
+import { isActionsMarker, isCallbackName, markerName, nameInMarker } from '../../steps/markers.ts'
 import { encodeProgress } from '../../steps/sub-job-progress.ts'
 import { SUB_JOBS_SIGNAL_PREFIX, storedCalls } from '../../steps/sub-jobs.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
@@ -21,6 +22,25 @@ import { warnOfStaleResults } from './replay-warnings.ts'
 
 /** How many names an error lists. */
 const NAMES_MAX = 20
+
+const copyOf = (step: StoredCheckpoint): Checkpoint => ({
+  number: step.number,
+  head: headText({ ...headOf(step), leaseEpoch: COPIED_EPOCH }),
+  value: step.value,
+})
+
+/** Like `inheritedSteps`, but the plain replay of a machine's failed message also inherits its finished actions. */
+export async function stepsOfReplay(
+  source: StoredJob,
+  options: ReplayOptions,
+  context: ResumeContext,
+): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
+  const isPlain = options.resume === undefined && options.fromStep === undefined && !('input' in options)
+  if (!isPlain || source.state === 'completed' || originOf(source.metadata)?.entity === undefined)
+    return inheritedSteps(source.id, options, context)
+  const steps = (await readSteps(source.id, context.backend)).filter((step) => isActionsMarker(headOf(step).name))
+  return steps.length === 0 ? {} : { steps: steps.map(copyOf), signals: [] }
+}
 
 /** Without `resume` or `fromStep`, both fields are absent. Otherwise both are set, even if they are empty. */
 export async function inheritedSteps(
@@ -39,11 +59,10 @@ export async function inheritedSteps(
   if (isResumed) warnOfStaleResults(source, checkpoints.map(headOf), 'input' in options, context.warn)
   const reader = new ProgressReader(context, (subJob) => inheritedSteps(subJob, { resume: true }, context))
   const inherited = await adaptInheritedCalls(source, selected, reader)
-  const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: COPIED_EPOCH })
   const signals = await unconsumedSignals(source, checkpoints.at(-1)?.number ?? 0, backend)
   const callbacks = new Set(inherited.map((step) => headOf(step).callback?.signal))
   return {
-    steps: inherited.map((step) => ({ number: step.number, head: inheritedHead(step), value: step.value })),
+    steps: inherited.map(copyOf),
     signals: signals.filter(({ name }) => !isCallbackName(name) || callbacks.has(name)),
   }
 }

@@ -1,4 +1,5 @@
 /** Warns about replays that repeat or skip steps in a way that the caller may not intend. */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
@@ -8,6 +9,7 @@ import { hasWarned, warnOnce } from '../../core/warnings.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { readHookStatus } from '../../explain/hook-status.ts'
 import { headOf, isReceipts, type StepHead } from '../../steps/checkpoint.ts'
+import { isActionsMarker } from '../../steps/markers.ts'
 import { isWait } from '../../steps/waterfall.ts'
 
 const LOGGED_NAMES_MAX = 10
@@ -32,6 +34,7 @@ export async function warnIfStepsRepeat(
       .map(headOf)
       .filter((head) => head.outcome === 'done' && !isReceipts(head) && (head.kind === 'invoke' || !isWait(head.kind)))
       .map(({ name }) => name)
+      .filter((name) => !isActionsMarker(name))
     if (steps.length === 0) continue
     warnOnce(
       scope,
@@ -67,7 +70,11 @@ export function warnOfResumedMessage(
   { steps = [] }: Pick<JobDefinition, 'steps'>,
   warn: Warn,
 ): void {
-  if (steps.length === 0 || originOf(source.metadata)?.entity === undefined) return
+  if (
+    steps.every(({ head }) => isActionsMarker(JSON.parse(head).name)) ||
+    originOf(source.metadata)?.entity === undefined
+  )
+    return
   warn(
     { code: 'RESUMED_STALE_RESULTS', job_id: source.id },
     `the replay reuses steps of ${source.id} that saw an earlier state of the entity. If their results depend on the state, cancel the replay and replay with fromStep`,

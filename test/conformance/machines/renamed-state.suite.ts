@@ -70,14 +70,14 @@ export function renamedStateSuite({ harness }: SuiteContext): void {
   })
 
   it.each([
-    ['another delay', 2 * HOUR, 'expired', ['expired'], 1],
-    ['another target', HOUR, 'approved', ['expired', 'approved'], 1],
-    ['the same timer', HOUR, 'expired', ['expired'], 0],
-    ['a renamed target', HOUR, 'late', ['late'], 0],
-    ['the old state kept', 2 * HOUR, 'expired', ['expired', 'paying'], 0],
-  ])('warns if a new state inherits a different timer (%s)', async (_, delay, target, others, count) => {
-    const { logger, withCode } = captureWarnings()
-    const hf = await harness().connect({ logger })
+    ['another delay', 2 * HOUR, 'expired', ['expired'], 120],
+    ['a shorter delay', 10 * MINUTE, 'expired', ['expired'], 10],
+    ['another target', HOUR, 'approved', ['expired', 'approved'], 60],
+    ['the same timer', HOUR, 'expired', ['expired'], 20],
+    ['a renamed target', HOUR, 'late', ['late'], 20],
+    ['the old state kept', 2 * HOUR, 'expired', ['expired', 'paying'], 120],
+  ])('continues a timer in a new state only if it is the same (%s)', async (_, delay, target, others, minutesLeft) => {
+    const hf = await harness().connect()
     const deploy = async (initial: string, after: Record<number, string>, keys: string[], options: MachineOptions) => {
       const states = { [initial]: { after, on: { PING: {} } }, ...Object.fromEntries(keys.map((key) => [key, {}])) }
       const order = defineMachine<AnyStateMachine>('order', createMachine({ initial, states }), options)
@@ -85,11 +85,16 @@ export function renamedStateSuite({ harness }: SuiteContext): void {
       if (initial === 'paying') await actor.start(undefined)
       await actor.send({ type: 'PING' })
       await hf.runUntilEmpty({ handlers: [handleMachine(order)] })
-      expect((await actor.getSnapshot())?.value).toBe(initial)
+      return (await actor.getSnapshot())?.value
     }
-    await deploy('paying', { [HOUR]: 'expired' }, ['expired'], {})
-    await deploy('charging', { [delay]: target }, others, { version: 2, migrate })
-    expect(withCode('MACHINE_TIMER_INHERITED')).toHaveLength(count)
+    const valueAfter = async (minutes: number) => {
+      await harness().advance(minutes * MINUTE)
+      return deploy('charging', { [delay]: target }, others, { version: 2, migrate })
+    }
+    expect(await deploy('paying', { [HOUR]: 'expired' }, ['expired'], {})).toBe('paying')
+    expect(await valueAfter(40)).toBe('charging')
+    expect(await valueAfter(minutesLeft - 1)).toBe('charging')
+    expect(await valueAfter(2)).toBe(target)
   })
 
   it('warns only of an ignored event that no state of the deployed machine handles', async () => {

@@ -153,7 +153,11 @@ function eventNamer({ chart }: MachineInstance): (type: string) => string {
     .flatMap(({ root }) => allStates(root))
     .flatMap((state) => state.transitions)
   const labels = new Map(transitions.map((each) => [each.on, eventLabel(each)]))
-  labels.set('', 'always').set('xstate.init', 'started').set('$idle', 'delete when idle')
+  labels
+    .set('', 'always')
+    .set('xstate.init', 'started')
+    .set('xstate.resume', 'resumed')
+    .set('$idle', 'delete when idle')
   return (on) => {
     const delay = /^xstate\.after\.(\d+)\./.exec(on)?.[1]
     return labels.get(on) ?? eventLabel({ on, targets: [], ...(delay && { delay: Number(delay) }) })
