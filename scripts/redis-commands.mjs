@@ -16,12 +16,14 @@ const CONTAINERS = ['CONFIG', 'CLUSTER']
 /** HELLO needs no permission, and CONFIG GET is optional. */
 const NOT_NEEDED = ['hello', 'config|get']
 
-/** Commands that only some server setups need. A command that any feature needs belongs in the base rules. */
+/** Commands that only some server setups or operator tasks need. Any other command belongs in the base rules. */
 export const CONDITIONAL = {
   asking: 'a Cluster',
   'cluster|nodes': 'a Cluster',
   'cluster|shards': 'a Cluster',
   'cluster|slots': 'a Cluster',
+  hscan: '`holdfast reencrypt`',
+  persist: '`holdfast reencrypt`',
   select: 'a database other than 0',
   wait: '`waitReplicas`',
 }

@@ -13,6 +13,7 @@ export type {
 export type { TransactionHandle, TransactionRows, TransactionValue } from './backends/transactional.ts'
 export type { Holdfast } from './client/client.ts'
 export { connect } from './client/client.ts'
+export type { Reencrypted, ReencryptOptions } from './client/codec/reencrypt.ts'
 export type { ConnectOptions, StoreClient, StorePool } from './client/connect-options.ts'
 export type {
   DeduplicationClient,

@@ -28,6 +28,7 @@ import { machineCommand } from './command/machine.ts'
 import { benchCommand, maintainCommand, migrateCommand } from './command/maintenance.ts'
 import { pauseCommand, queuesCommand, resumeCommand, statsCommand } from './command/queue.ts'
 import { explainCommand, jobCommand, logsCommand, stepsCommand } from './command/read.ts'
+import { reencryptCommand } from './command/reencrypt.ts'
 import { scheduleCommand, schedulesCommand } from './command/schedule.ts'
 import { streamCommand, streamsCommand } from './command/stream.ts'
 import { tailCommand } from './command/tail.ts'
@@ -78,6 +79,7 @@ const COMMANDS: readonly Command[] = [
   keysCommand,
   purgeCommand,
   maintainCommand,
+  reencryptCommand,
   migrateCommand,
   importCommand,
   doctorCommand,

@@ -48,6 +48,7 @@ import {
 } from '../worker/worker.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import { registerInternals } from './client-internals.ts'
+import type { Reencrypted, ReencryptOptions } from './codec/reencrypt.ts'
 import {
   type ConnectOptions,
   type Platform,
@@ -217,6 +218,12 @@ export interface Holdfast
    * worker also does this periodically.
    */
   maintain(): Promise<Maintained>
+  /**
+   * Encrypts all values of this namespace that use the key `keyId` again, with the current key. It can run beside
+   * workers, and can be interrupted and repeated. Make the new key current in every process first. The old key can be
+   * removed once `remaining` is 0. Rejects with INVALID_ARGUMENT if the client's codec does not have the key.
+   */
+  reencrypt(keyId: string, options?: ReencryptOptions): Promise<Reencrypted>
   /** Starts a worker. Resolves when the worker is ready to claim jobs. */
   worker<Context = AppContext, Keys extends PropertyKey = never>(
     options: WorkerOptions<Context> & GivesContext<Context, Keys>,
@@ -275,7 +282,7 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
     codec === undefined
       ? platform.backend
       : (await import('./codec/codec-backend.ts')).withCodec(platform.backend, codec, warn, platform.clock)
-  const services = createServices({ ...platform, backend })
+  const services = createServices({ ...platform, backend }, platform.backend)
   const client = createClient(services)
   registerInternals(client, services)
   try {
@@ -292,7 +299,7 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
 export const connectWith = (platform: Platform): Holdfast => createClient(createServices(platform))
 
 /** Creates the services of a client and connects them to each other. */
-function createServices(platform: Platform) {
+function createServices(platform: Platform, rawBackend: Platform['backend'] = platform.backend) {
   const { clock, timers, random } = platform
   const options = parseConnectOptions(platform.options ?? {})
   const { namespace, retention, unknownTypeMs, payloadBytesMax, logger, middleware, release, inspect } = options
@@ -372,7 +379,13 @@ function createServices(platform: Platform) {
     checkSpace: () => warnOfFullStore(backend, warn),
     parents: (job) => parentsOf(job, backend, warn),
   }
-  const store = storeCalls({ ...engine, fireSchedules: () => schedules.fireDue(), workers: () => [...runtimes] })
+  const store = storeCalls({
+    ...engine,
+    rawBackend,
+    codec: platform.options?.codec ?? null,
+    fireSchedules: () => schedules.fireDue(),
+    workers: () => [...runtimes],
+  })
   const metrics = createMetrics({ ...shared, topics, streams, runtimes, outputs, registry: options.metrics })
   const operations = { jobs, schedules, store, topics, streams }
   return { ...shared, ...waiters, ...operations, engine, stateWatches, runtimes, metrics, feed: options.feed }

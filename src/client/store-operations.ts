@@ -17,6 +17,7 @@ import type { Engine } from '../worker/engine.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/unattended-events.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
 import { listWorkers } from '../worker/worker-list.ts'
+import type { ReencryptContext, ReencryptOptions } from './codec/reencrypt.ts'
 
 /** The job counts of one queue. */
 export interface QueueStats extends StoredQueueStats, LaneAlias {}
@@ -141,7 +142,7 @@ export interface Maintained extends MaintainResult {
   readonly fired: number
 }
 
-export function storeCalls(context: StoreOperationsContext) {
+export function storeCalls(context: StoreOperationsContext & ReencryptContext) {
   const queues = async (): Promise<readonly QueueStats[]> =>
     (await context.backend.ask('queue.stats', { queues: null })).queues.map(withLane)
   return {
@@ -151,6 +152,8 @@ export function storeCalls(context: StoreOperationsContext) {
     workers: () => listWorkers(context.backend),
     health: (options?: HealthOptions) => health(context, options),
     maintain: () => maintain(context),
+    reencrypt: async (keyId: string, options?: ReencryptOptions) =>
+      (await import('./codec/reencrypt.ts')).reencrypt(context, keyId, options),
   }
 }
 

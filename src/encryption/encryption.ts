@@ -5,14 +5,12 @@
  */
 import { createCipheriv, createDecipheriv, type KeyObject, randomBytes } from 'node:crypto'
 import type { Codec } from '../core/values/codec.ts'
-import { type EncryptionOptions, isKeyId, parseKeys } from './keys.ts'
+import { keyHeader, keyIdOf, missingKeyMessage, NONCE_BYTES, TAG_BYTES } from '../core/values/key-header.ts'
+import { type EncryptionOptions, parseKeys } from './keys.ts'
 
 export type { EncryptionKey, EncryptionOptions } from './keys.ts'
 
 const ALGORITHM = 'aes-256-gcm'
-const VERSION = 1
-const NONCE_BYTES = 12
-const TAG_BYTES = 16
 
 /**
  * Returns a codec for `connect()` that encrypts values with AES-256-GCM. It encrypts with the `current` key, and
@@ -20,7 +18,7 @@ const TAG_BYTES = 16
  */
 export function encryption(options: EncryptionOptions): Codec {
   const { currentId, currentKey, keys } = parseKeys(options)
-  const header = Buffer.concat([Uint8Array.of(VERSION, currentId.length), Buffer.from(currentId)])
+  const header = keyHeader(currentId)
   return Object.freeze({
     encode: (bytes: Uint8Array) => encrypt(bytes, header, currentKey),
     decode: (bytes: Uint8Array) => decrypt(bytes, keys),
@@ -38,11 +36,10 @@ function decrypt(stored: Uint8Array, keys: ReadonlyMap<string, KeyObject>): Uint
   const nonceStart = 2 + (stored[1] ?? 0)
   const textStart = nonceStart + NONCE_BYTES
   const tagStart = stored.length - TAG_BYTES
-  const id = Buffer.from(stored.subarray(2, nonceStart)).toString('latin1')
-  if (stored[0] !== VERSION || tagStart < textStart || !isKeyId(id))
-    throw new Error('the value is damaged, or was written by another codec')
+  const id = keyIdOf(stored)
+  if (id === null || tagStart < textStart) throw new Error('the value is damaged, or was written by another codec')
   const key = keys.get(id)
-  if (key === undefined) throw new Error(`the key '${id}' is missing; add it to the keys of encryption()`)
+  if (key === undefined) throw new Error(missingKeyMessage(id))
   const decipher = createDecipheriv(ALGORITHM, key, stored.subarray(nonceStart, textStart), {
     authTagLength: TAG_BYTES,
   })

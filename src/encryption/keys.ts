@@ -2,6 +2,7 @@
 import { createSecretKey, type KeyObject } from 'node:crypto'
 import { types } from 'node:util'
 import { invalidArgument } from '../core/errors.ts'
+import { isKeyId } from '../core/values/key-header.ts'
 
 /** A 32-byte key: a `Buffer` or `Uint8Array`, a secret `KeyObject` of `node:crypto`, or base64 or hex text. */
 export type EncryptionKey =
@@ -27,9 +28,6 @@ interface ParsedKeys {
 const KEY_BYTES = 32
 const HEX_KEY = /^[0-9a-f]{64}$/i
 const BASE64_KEY = /^[\w+/-]{43}=?$/
-
-/** An id is shorter than any key in text form, so a message can show a valid id. */
-export const isKeyId = (id: string): boolean => /^[\w.-]{1,32}$/.test(id)
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   Object.prototype.toString.call(value) === '[object Object]'

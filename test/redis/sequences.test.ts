@@ -1,14 +1,17 @@
 /** Tests the Redis-specific parts of sequences and entities: split enqueues, repairs, and failures of the relay. */
+import { connect } from 'holdfast'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, EntityWrite } from '#dist/src/backends/protocol/index.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { BATCH, RedisSession } from '#dist/src/backends/redis/session.js'
 import { RedisStore } from '#dist/src/backends/redis/store.js'
+import { wrapPayload } from '#dist/src/backends/value/envelope.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { aclRules, redisCommands } from '../../scripts/redis-commands.mjs'
+import { keyed } from '../conformance/codec/workload.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { HOUR } from '../support/deduplication.ts'
 import { eventually } from '../support/event.ts'
@@ -184,6 +187,19 @@ describe('the relay', () => {
       await backend.call('job.enqueue', { jobs })
       expect(await members('far')).toEqual(idsOf(jobs))
     })
+  })
+
+  it('leaves no undelivered job with a key that has been re-encrypted', async () => {
+    const jobs = sequenced(40, 'far').map((job) => ({ ...job, payload: wrapPayload('1', keyed(1).codec) }))
+    const { backend } = await startProcess((name) => /outbox_read|job_add|job_enqueue/.test(name) && unavailable())
+    await sendAck(backend, await completion(jobs.slice(1)))
+    const tick = { id: 's', from: null, to: { revision: 'r', checkAt: null, body: '' }, jobs: jobs.slice(0, 1) }
+    await backend.call('schedule.change', { changes: [tick] })
+    const hf = await connect(server.url, { namespace: NAMESPACE, ...keyed(1, 2) })
+    onTestFinished(() => hf.close())
+    expect([await members('far'), (await hf.reencrypt('k1', { dryRun: true })).remaining]).toEqual([[], 40])
+    expect(await hf.reencrypt('k1')).toMatchObject({ reencrypted: 40, remaining: 0 })
+    expect((await hf.reencrypt('k2', { dryRun: true })).remaining).toBe(40)
   })
 
   it('serves other targets while one is unavailable, and retries that one', async () => {

@@ -39,6 +39,7 @@ import { changePolicy, policyOf, restrictionsOf, usageOf } from './limits/policy
 import { readOutputPage } from './live-output/chunks.ts'
 import { ClockMark, repairJobs } from './maintenance/clock.ts'
 import { deferredTypesIn, maintain, purge } from './maintenance/maintenance.ts'
+import { StoredValues } from './maintenance/values.ts'
 import { Series, Workers } from './maintenance/workers.ts'
 import { Schedules } from './schedules/schedules.ts'
 import { Entities } from './sequences/entities.ts'
@@ -89,6 +90,7 @@ export class MemoryStore {
   private readonly jobKeys = new JobKeys(this.context)
   private readonly sequences = new Sequences(this.context)
   private readonly entities = new Entities()
+  private readonly values = new StoredValues(this.jobs, this.entities, this.streams)
 
   constructor(private readonly clock: Clock) {}
 
@@ -153,6 +155,8 @@ export class MemoryStore {
       this.sequences.pruneReceipts(this.clock.now())
       return this.dependencies.withFinishedParents(maintain(this.context, request, this.clock.now()))
     },
+    'value.scan': (request) => this.values.scan(request),
+    'value.swap': (request) => this.values.swap(request),
     'clock.mark': (request) => this.clockMark.mark(request, this.clock.now()),
     'clock.repair': ({ aheadMs, until }) => {
       const now = this.clock.now()

@@ -16,6 +16,7 @@ import type { StepProtocol } from './step-messages.ts'
 import type { StoreProtocol } from './store-messages.ts'
 import type { StreamProtocol } from './stream-messages.ts'
 import type { TopicProtocol } from './topic-messages.ts'
+import type { ValueProtocol } from './value-messages.ts'
 import type { WorkerProtocol } from './worker-messages.ts'
 
 export interface BackendProtocol
@@ -32,6 +33,7 @@ export interface BackendProtocol
     StoreProtocol,
     StreamProtocol,
     TopicProtocol,
+    ValueProtocol,
     WorkerProtocol {}
 
 export interface LockWait {
@@ -64,4 +66,5 @@ export * from './step-messages.ts'
 export * from './store-messages.ts'
 export * from './stream-messages.ts'
 export type * from './topic-messages.ts'
+export type * from './value-messages.ts'
 export * from './worker-messages.ts'

@@ -25,6 +25,8 @@ export const seriesNamesKey = (namespace: string): string => `${PREFIX}{${namesp
 /** The time series bucket of length `everyMs` that starts at `startsAt`. */
 export const seriesKey = (namespace: string, everyMs: number, startsAt: number): string =>
   `${PREFIX}{${namespace}}:${Key.series}:${everyMs}:${startsAt}`
+/** The jobs of schedule ticks that are not enqueued yet. */
+export const scheduleJobsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.schedule_jobs}`
 export const keyspaceKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.keyspace}`
 /** The namespace-level keys that a script declares. Each key is named after its role. */
 export const namespaceKeys = (namespace: string, { keys }: LuaScript): readonly string[] =>

@@ -26,6 +26,7 @@ import { markClock, repairTimes } from './maintenance/clock.ts'
 import { Inspector, inspectSpace } from './maintenance/inspector.ts'
 import { readSeries } from './maintenance/series.ts'
 import { skippedTypes } from './maintenance/unknown-types.ts'
+import { scanValues, swapValue } from './maintenance/values.ts'
 import { heartbeat, listWorkers } from './maintenance/workers.ts'
 import type { QueueListener } from './notify/wake.ts'
 import { QueueRegistry } from './queue-registry.ts'
@@ -160,6 +161,8 @@ export class RedisStore {
       // The feed is pruned last, so that a problem with a stream cannot block job maintenance.
       return reply.more ? reply : { ...reply, more: await this.streams.pruneFeed() }
     },
+    'value.scan': (request) => scanValues(this.context, request),
+    'value.swap': (request) => swapValue(this.context, this.outbox, request),
     'clock.mark': (request) => markClock(this.session, request),
     'clock.repair': (request) => repairTimes(this.context, request),
     'topic.describe': (request) => describeTopics(this.context, request),

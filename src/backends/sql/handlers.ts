@@ -26,6 +26,7 @@ import { liveOutput } from './live-output/chunks.ts'
 import { markClock, repairTimes } from './maintenance/clock.ts'
 import { maintain, skippedTypes } from './maintenance/maintenance.ts'
 import { Trim } from './maintenance/retention-by-count.ts'
+import { scanValues, swapValue } from './maintenance/values.ts'
 import { heartbeat, listSeries, workers } from './maintenance/workers.ts'
 import type { Plan } from './plan.ts'
 import { changeSchedules, listSchedules } from './schedules/schedule.ts'
@@ -89,6 +90,8 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'queue.skipped': skippedTypes,
     'queue.purge': purge,
     'store.maintain': (request) => maintain(request, trim, fence),
+    'value.scan': scanValues,
+    'value.swap': swapValue,
     'clock.mark': markClock,
     'clock.repair': repairTimes,
     'topic.describe': describeTopics,
@@ -132,6 +135,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'worker.list',
   'store.series',
   'stream.read',
+  'value.scan',
 ])
 
 /** Returns true if the message writes nothing and therefore does not have to wait for writers. */

@@ -251,6 +251,9 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'stream.group': NO_VALUES,
   'stream.prune': NO_VALUES,
   'topic.describe': NO_VALUES,
+  // These two carry values in their stored form.
+  'value.scan': NO_VALUES,
+  'value.swap': NO_VALUES,
   'worker.heartbeat': NO_VALUES,
   'worker.list': NO_VALUES,
 }

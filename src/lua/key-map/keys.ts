@@ -77,6 +77,7 @@ export const Key = {
 
   // A stream partition: `hf:{NAMESPACE:$STREAM/PARTITION}:`.
   events: 'events', // stream: entry `<offset>-0` maps `<time> <type>[\n<key>]` to the payload, and may have `trace`
+  events_copy: 'events_copy', // stream: replaces `events` once it is complete (see stream_rewrite.lua)
   positions: 'positions', // hash: consumer group to `GroupPosition`
   nonces_even: 'sent_even', // hash: the nonce of each publish in an even minute to its first offset
   nonces_odd: 'sent_odd', // hash: the same for odd minutes
@@ -148,6 +149,8 @@ export const StreamMeta = {
   LATEST_JOIN: 'joins', // the join number of the newest consumer group
   PUBLISH_MINUTE: 'minute', // the minute of the last publish
   AWAITED_UNTIL: 'waited', // until when a consumer waits for events
+  COPY_TOKEN: 'copy_token', // identifies the calls that are building `events_copy`
+  COPIED_OFFSET: 'copied', // the last offset in `events_copy`
   RELAYED_PREFIX: 'from ', // followed by a queue: the last position relayed from its `feed`
 } as const
 

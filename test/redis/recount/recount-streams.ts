@@ -4,8 +4,15 @@
  */
 import type { Column, Dump } from '../dump.ts'
 
-const META_FIELDS = ['end', 'joins', 'minute', 'waited']
-const TYPES = { meta: 'hash', events: 'stream', positions: 'hash', sent_even: 'hash', sent_odd: 'hash' } as const
+const META_FIELDS = ['end', 'joins', 'minute', 'waited', 'copy_token', 'copied']
+const TYPES = {
+  meta: 'hash',
+  events: 'stream',
+  events_copy: 'stream',
+  positions: 'hash',
+  sent_even: 'hash',
+  sent_odd: 'hash',
+} as const
 
 /** Parses a key such as `hf:{NS:$STREAM/PARTITION}:ROLE`. Returns null if it is not a stream key. */
 export const streamKeyOf = (name: string): RegExpExecArray | null => /^hf:\{[^:]*:\$(.*)\/(\d+)\}:(.*)$/.exec(name)

@@ -10,7 +10,7 @@ const kindId = ({ queue, name }: EntityKind): string => `${queue}\n${name}`
 const compareBytes = (left: string, right: string): number => Buffer.compare(Buffer.from(left), Buffer.from(right))
 
 export class Entities {
-  private readonly recordsByKind = new Map<string, KindRecords>()
+  readonly recordsByKind = new Map<string, KindRecords>()
 
   /** Stores the state that a completed job wrote. A null `content` deletes the entity. */
   write({ id, queue }: JobDefinition, { name, key, content }: EntityWrite, now: number): void {

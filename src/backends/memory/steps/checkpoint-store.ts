@@ -22,7 +22,7 @@ export class CheckpointStore {
   signalCount = 0
   /** The replays that continue this finished job. */
   readonly replays: JobId[] = []
-  private readonly steps: StoredCheckpoint[] = []
+  readonly steps: StoredCheckpoint[] = []
   signals: StoredSignal[] = []
   private readonly signalKeys = new Set<string>()
 

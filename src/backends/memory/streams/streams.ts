@@ -44,7 +44,7 @@ const firstOffsetOf = ({ events, prunedCount, end }: Partition): number => event
 const boundsOf = (part: Partition): StreamPartition => ({ first: firstOffsetOf(part), end: part.end })
 
 export class Streams {
-  private readonly logs = new Map<string, StreamLog>()
+  readonly logs = new Map<string, StreamLog>()
   /** The job event feed, or null if it is disabled. */
   private feed: StreamLog | null = null
   /** True if the feed also reports state changes that do not finish a job. */
