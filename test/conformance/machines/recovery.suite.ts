@@ -42,7 +42,7 @@ export function recoverySuite({ harness }: SuiteContext): void {
   ])("skips a timer's finished action in retries, and follows the replay options %j", async (options, count) => {
     const texts: string[] = []
     const mail = vi.fn().mockRejectedValue(new Error('mail is down'))
-    const actions = [assign({ at: () => Math.random() }), ({ context }) => texts.push(context.phone), () => mail()]
+    const actions = [assign({ at: () => texts.length }), ({ context }) => texts.push(context.phone), () => mail()]
     const states = { open: { after: { [MINUTE]: { target: 'reminded', actions } } }, reminded: {} }
     const { hf, actor, run, withCode } = await deploy(
       createMachine({ context: { phone: '555' }, initial: 'open', states }),
