@@ -98,8 +98,7 @@ export class Postponements {
       if (dueAt > now) break
       delayed.delete(id)
     }
-    // Promoting a job with steps could end its sleep.
-    if (job.resumed !== true && delayed.size < REMEMBERED_MAX) delayed.set(job.id, now + delayMs)
+    if (delayed.size < REMEMBERED_MAX) delayed.set(job.id, now + delayMs)
     return delayMs
   }
 
@@ -108,8 +107,11 @@ export class Postponements {
     const delayed = [...(this.#delayed.get(key) ?? [])]
     if (this.#delayed.delete(key) && this.#delayed.size === 0) this.#lastDueAt = Number.NEGATIVE_INFINITY
     for (const batch of batchesOf(delayed, PROMOTE_BATCH_SIZE)) {
+      const { jobs } = await backend.ask('job.steps', { queries: batch.map(([id]) => ({ id, after: 0 })) })
+      // Promoting a job with steps could end its sleep.
+      const withoutSteps = batch.filter((_, index) => jobs[index]?.steps.length === 0 && !jobs[index].more)
       // A message that is due soon may have run by the time of this call, and may then wait for a retry.
-      const ids = batch.flatMap(([id, dueAt]) => (dueAt > clock.monotonic() + DELAY_MIN_MS ? id : []))
+      const ids = withoutSteps.flatMap(([id, dueAt]) => (dueAt > clock.monotonic() + DELAY_MIN_MS ? id : []))
       if (ids.length > 0) await backend.ask('job.promote', { ids })
     }
   }
