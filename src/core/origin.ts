@@ -34,6 +34,8 @@ export interface JobOrigin {
   readonly hookOf?: HookCause
   /** Set on the messages and timers of an entity. */
   readonly entity?: EntityMessage
+  /** The job's definition has `holdSequence`. It has no effect on a job outside a sequence. */
+  readonly holdsSequence?: true
   /** The options that the enqueue has set to their default value, which the worker's definition must not replace. */
   readonly overrides?: readonly Override[]
 }
@@ -85,6 +87,8 @@ export const isAuxiliaryJob = (job: { readonly metadata: Metadata | null; readon
 /** True for the unfinished delayed job or message of an entity's timer. It has the only copy of the timer's payload. */
 export const isPendingTimer = (job: { readonly metadata: Metadata | null; readonly state: JobState }): boolean =>
   !isTerminal(job.state) && originOf(job.metadata)?.entity?.timer !== undefined
+
+export const holdsSequence = (metadata: Metadata | null): boolean => originOf(metadata)?.holdsSequence === true
 
 /** Returns the metadata for a replay of a job. */
 export function replayMetadata(metadata: Metadata | null, replayedAt: number): Metadata | null {

@@ -28,7 +28,15 @@ export type EntityKey = string | number | bigint
 export interface EntityOptions<State = unknown>
   extends Pick<
       ContractOptions,
-      'queue' | 'retry' | 'timeout' | 'progressTimeout' | 'maxCrashes' | 'keepResult' | 'lease' | 'signals'
+      | 'queue'
+      | 'retry'
+      | 'timeout'
+      | 'progressTimeout'
+      | 'maxCrashes'
+      | 'keepResult'
+      | 'lease'
+      | 'signals'
+      | 'holdSequence'
     >,
     HookContract<unknown> {
   /** Returns the state of an entity that has none. It must return the same value every time. */
@@ -101,6 +109,7 @@ type Inferred<Schemas, Side extends 'input' | 'output'> = {
 }
 
 const ENTITY_OPTIONS = new Set([
+  'holdSequence',
   ...['queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease', 'signals', 'onDead', 'onCancelled'],
   ...['initial', 'state', 'messages', 'classes', 'version', 'migrate', 'idle', 'concurrencyKey', 'progressTimeout'],
 ])

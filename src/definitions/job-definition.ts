@@ -132,6 +132,8 @@ export interface JobContract<
   readonly concurrencyKey?: (input: never) => string | null
   /** Returns the sequence key for an input, if the definition sets one. */
   readonly sequence?: (input: never) => DeduplicationKey | null
+  /** True if a dead letter keeps its sequence blocked. */
+  readonly holdSequence?: boolean
   /** The validated `unique` option, if any. */
   readonly unique?: NonNullable<ParsedDeduplication<KeyFunction>['unique']>
   /** The validated `debounce` option, if any. */
@@ -164,7 +166,7 @@ const CONTRACT_OPTIONS = new Set([
     'keepResult',
     'lease',
   ],
-  ...['topic', 'key', 'concurrencyKey', 'sequence', 'unique', 'debounce', 'onDead', 'onCancelled'],
+  ...['topic', 'key', 'concurrencyKey', 'sequence', 'holdSequence', 'unique', 'debounce', 'onDead', 'onCancelled'],
 ])
 
 /** The options of a job definition whose input type is given as a type parameter and not inferred from a schema. */

@@ -10,6 +10,11 @@ export interface SequenceContract<Input> {
    * and key run one at a time, in enqueue order. It is called at enqueue, before the input is validated.
    */
   readonly sequence?: (input: Input) => DeduplicationKey | null
+  /**
+   * Keeps the key blocked while its head is a dead letter. A replay takes the head's place, and removing the dead letter
+   * releases the key. Default false.
+   */
+  readonly holdSequence?: boolean
 }
 
 const FIELD = 'sequence'
@@ -27,11 +32,15 @@ export const conflictsWithSequence = (option: keyof typeof CONFLICTS): HoldfastE
 export function parseSequenceContract(
   options: SequenceContract<never> & { readonly topic?: unknown; readonly debounce?: unknown },
 ): SequenceContract<never> {
-  const { sequence } = options
-  if (sequence === undefined) return {}
+  const { sequence, holdSequence = false } = options
+  if (typeof holdSequence !== 'boolean')
+    throw invalidArgument('holdSequence', `expected true or false; got ${show(holdSequence)}`)
+  if (sequence === undefined && !holdSequence) return {}
   if (options.topic !== undefined) throw conflictsWithSequence('topic')
   if (options.debounce !== undefined) throw conflictsWithSequence('debounce')
-  if (typeof sequence === 'function') return { sequence }
+  // The key can also come from the enqueue options, or from an entity.
+  if (sequence === undefined) return { holdSequence }
+  if (typeof sequence === 'function') return { sequence, ...(holdSequence && { holdSequence }) }
   const problem = `expected a function of the input, such as (input) => input.accountId; got ${show(sequence)}`
   throw invalidArgument(FIELD, problem)
 }

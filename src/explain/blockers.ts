@@ -416,7 +416,8 @@ function sequenceBlocker({ sequence }: JobRecord, { inSequence, nowMs }: Explain
   if (inSequence === undefined)
     return { kind: 'behind_in_sequence', sequence, jobId: null, state: null, ahead: null, text: waiting }
   const { head, ahead } = inSequence
-  const text = `${waiting} behind ${pluralize(ahead, 'job')}; the head ${head.id} ${describeHead(head, nowMs)}`
+  const status = head.state === 'dlq' ? 'is a dead letter that holds the sequence' : describeHead(head, nowMs)
+  const text = `${waiting} behind ${pluralize(ahead, 'job')}; the head ${head.id} ${status}`
   return { kind: 'behind_in_sequence', sequence, jobId: head.id, state: head.state, ahead, text }
 }
 

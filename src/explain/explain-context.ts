@@ -193,7 +193,7 @@ async function readSequencePosition(job: StoredJob, backend: BackendActor): Prom
   const { ids, position } = await backend.ask('sequence.get', { queue, key, id, limit: 1 })
   if (ids[0] === undefined || position === null || position === 0) return null
   const head = await readHead(ids[0], backend)
-  return head === null || isTerminal(head.state) ? null : { head, ahead: position }
+  return head === null || (isTerminal(head.state) && head.state !== 'dlq') ? null : { head, ahead: position }
 }
 
 async function readHead(id: JobId, backend: BackendActor): Promise<Head | null> {

@@ -281,6 +281,8 @@ function adviceForBlockers(blockers: readonly Blocker[]): string | null {
 /** A timed pause needs no action. Neither does waiting for a parent, unless that parent has failed. */
 function adviceFor(blocker: Blocker): string | undefined {
   if ((blocker.kind === 'paused' || blocker.kind === 'key_paused') && blocker.until !== undefined) return undefined
+  if (blocker.kind === 'behind_in_sequence' && blocker.state === 'dlq')
+    return `Fix the cause and replay the dead letter (holdfast replay ${blocker.jobId}), or remove it to continue without it.`
   if (blocker.kind === 'sub_jobs') {
     const advice = adviceForBlockers(blocker.blockers)
     const isDeepest = blocker.blockers[0]?.kind !== 'sub_jobs'

@@ -41,7 +41,7 @@ export interface MachineDefinition<Machine extends MachineLike = AnyStateMachine
 
 const MACHINE_OPTIONS = new Set([
   ...['queue', 'retry', 'timeout', 'progressTimeout', 'maxCrashes', 'keepResult', 'lease', 'onDead', 'onCancelled'],
-  ...['version', 'migrate', 'errors', 'classes', 'idle', 'concurrencyKey'],
+  ...['version', 'migrate', 'errors', 'classes', 'idle', 'concurrencyKey', 'holdSequence'],
 ])
 
 /**

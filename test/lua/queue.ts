@@ -193,7 +193,7 @@ export class Queue {
     await this.redis.zadd(this.key('sequences'), 0, `${position}r1`)
     await this.redis.hset(this.key('sequence_positions'), 'r1', position)
     const script = loadEnqueue(false, { ordered: 'client' })
-    await this.call(script, ['q2', '', 't\n\nu', 1, 'key', 'sender00'], this.keys.of(script))
+    await this.call(script, ['q2', '', 't\n\nu', 1, 'key', '', 'sender00'], this.keys.of(script))
     await this.redis.zadd(this.key('outbox'), 0, 'far 0000000000000001 []')
   }
 

@@ -319,7 +319,14 @@ export async function ackFailure(
     case 'cancel':
       return { kind: 'cancel', ...failed, retentionMs: cancelledMs }
     case 'dead':
-      return { kind: 'dead', ...failed, code: decision.code, crashes: decision.crashes, retentionMs: deadMs }
+      return {
+        kind: 'dead',
+        ...failed,
+        code: decision.code,
+        crashes: decision.crashes,
+        retentionMs: deadMs,
+        ...(env.handlers.get(job)?.contract.holdSequence && { holdsSequence: true }),
+      }
     case 'retry': {
       const { delayMs, crashes } = decision
       // If cancellation was requested in the meantime, the store cancels the job instead of retrying it.

@@ -80,6 +80,7 @@ export class MemoryStore {
     enqueue: (jobs: readonly JobDefinition[]) => this.enqueue({ jobs }),
     forget: (row: JobRow) => this.forget(row),
     onFinished: (row: JobRow) => this.onFinished(row),
+    holdsSequence: (row: JobRow): boolean => this.sequences.isHead(row),
     onReleased: () => {
       this.releasedCount += 1
     },
@@ -276,6 +277,7 @@ export class MemoryStore {
       for (const { name } of row.run.steps.signals) unreadSignals?.push({ id: ack.id, name })
     this.running.delete(row)
     if (ackResult === 'applied' && isYield(ack)) this.sequences.reorder(row, yieldOrder(ack))
+    else if (ack.kind === 'dead') this.onFinished(row, ack.holdsSequence)
     else this.afterTransition(row)
     if (ack.kind === 'complete' && ack.effects !== undefined) this.applyEffects(row.definition, ack.effects, now)
     return ackResult
@@ -286,18 +288,19 @@ export class MemoryStore {
     else this.queue(row.definition.queue).add(row)
   }
 
-  private onFinished(row: JobRow): void {
+  private onFinished(row: JobRow, isHeldByAck = false): void {
     this.streams.onFinished(row)
     this.dependencies.onFinished(row)
     if (row.definition.deduplication !== undefined) this.jobKeys.free(row, row.definition.deduplication)
-    if (row.definition.sequence !== undefined) this.sequences.leave(row, row.definition.sequence)
+    if (row.definition.sequence !== undefined) this.sequences.onFinished(row, row.definition.sequence, isHeldByAck)
     const isRetentionOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
     if (isRetentionOver && !this.dependencies.parents.isPinned(row.definition.id, row.updatedAt)) this.forget(row)
     else if (row.run.keepUntil !== null || row.run.outputUntil !== null) this.expiring.add(row)
   }
 
   private forget(row: JobRow): void {
-    const { id, queue } = row.definition
+    const { id, queue, sequence } = row.definition
+    if (sequence !== undefined && row.state === 'dlq') this.sequences.leave(row, sequence, this.clock.now())
     this.jobs.delete(id)
     this.queue(queue).index.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)

@@ -552,8 +552,11 @@ CREATE TABLE holdfast.sequence (
   namespace_id integer NOT NULL,
   queue text COLLATE "C" NOT NULL,
   key text COLLATE "C" NOT NULL,
+  -- The dead letter that keeps the sequence blocked.
+  held_by text COLLATE "C",
   PRIMARY KEY (namespace_id, queue, key)
 ) WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000);
+CREATE INDEX sequence_held_by ON holdfast.sequence (namespace_id, held_by) WHERE held_by IS NOT NULL;
 
 -- Sequences that may lack a head, because the application's transaction added a job, or the next job was locked.
 CREATE TABLE holdfast.sequence_deferred (

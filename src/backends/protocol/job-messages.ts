@@ -112,6 +112,8 @@ export type Ack =
     })
   | (AckBase & {
       readonly kind: 'dead'
+      /** The worker's definition has `holdSequence`. It applies even if the job was enqueued without that option. */
+      readonly holdsSequence?: true
       readonly code: string
       readonly failure: Failure
       readonly crashes: number

@@ -7,6 +7,9 @@
  * - The other jobs are `waiting`. They can be edited, signalled, cancelled and removed, and their deadlines apply.
  * - When the head finishes in any way or is removed, the next job is released. It is `scheduled` if its run time is
  *   still ahead. Otherwise it is `queued` with the current time as its run time, so that busy keys take turns.
+ * - The exception is a head that is dead-lettered with `holdsSequence` in its origin or its ack. It *holds* the sequence:
+ *   it stays the head until it is removed, or until a replay in the same sequence takes its place. It gets no expiry
+ *   time, and retention counts skip it while it holds.
  * - A running head can *yield* with a `release` ack. The jobs in `yieldTo` that wait in its sequence move to the front,
  *   in that order. The head follows them, unless `yieldTo` lists it too. If another job is now first, that job is
  *   released and the former head is `waiting`.
@@ -44,7 +47,7 @@ export interface SequenceQuery {
 }
 
 export interface StoredSequence {
-  /** The first unfinished jobs in order, starting with the head. */
+  /** The first unfinished jobs in order, starting with the head. A dead letter that holds counts as unfinished. */
   readonly ids: readonly JobId[]
   /** The number of unfinished jobs. */
   readonly length: number

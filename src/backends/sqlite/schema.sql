@@ -457,6 +457,16 @@ CREATE INDEX holdfast_schedule_check ON holdfast_schedule (namespace_id, check_a
 -- Sequences and entities
 -- ======================
 
+-- The sequences that are blocked by the dead letter `held_by`.
+CREATE TABLE holdfast_sequence_hold (
+  namespace_id INTEGER NOT NULL,
+  queue TEXT NOT NULL,
+  key TEXT NOT NULL,
+  held_by TEXT NOT NULL,
+  PRIMARY KEY (namespace_id, queue, key)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX holdfast_sequence_held_by ON holdfast_sequence_hold (namespace_id, held_by);
+
 -- The number of the last job that each client has created in a queue, so that a resend cannot repeat a deleted job.
 CREATE TABLE holdfast_enqueue_receipt (
   namespace_id INTEGER NOT NULL,

@@ -93,6 +93,7 @@ export type EnqueueTarget = Pick<
   | 'unique'
   | 'debounce'
   | 'sequence'
+  | 'holdSequence'
   | 'hooks'
 > & { readonly entityMessage?: EntityMessage }
 
@@ -202,11 +203,13 @@ function toDefinition(
   return sequence === null ? keyed : withSequence(keyed, sequence, target)
 }
 
-function withSequence(job: JobDefinition, sequence: string, { entityMessage: entity }: EnqueueTarget): JobDefinition {
+function withSequence(job: JobDefinition, sequence: string, target: EnqueueTarget): JobDefinition {
   if (job.keyHash !== undefined) throw conflictsWithSequence('topic')
   if (job.deduplication?.kind === 'debounce') throw conflictsWithSequence('debounce')
   if (job.after !== undefined) throw conflictsWithSequence('after')
-  return Object.assign(job, { sequence }, entity && { metadata: withOrigin(job.metadata, { entity }) })
+  const { entityMessage: entity, holdSequence } = target
+  const metadata = holdSequence ? withOrigin(job.metadata, { holdsSequence: true }) : job.metadata
+  return Object.assign(job, { sequence, metadata: entity ? withOrigin(metadata, { entity }) : metadata })
 }
 
 export const parsePriority = (value: unknown): number =>

@@ -3,9 +3,9 @@
 -- - A unique or debounce key has up to two holders: the job that owns it, and a follow-up, which is a debounced job
 --   that waits for the owner to finish. The follow-up is released and becomes the owner.
 
--- Frees both kinds of key.
-local function free(queue, ids)
-  if queue.has_sequences and require('sequences/advance_sequences').leave(queue, ids) then
+-- Frees both kinds of key. A dead letter that holds its sequence frees only its deduplication key.
+local function free(queue, ids, holds_sequence)
+  if queue.has_sequences and not holds_sequence and require('sequences/advance_sequences').leave(queue, ids) then
     queue.has_released = true
   end
   if queue.has_dedupe_keys then require('deduplication/follow_ups').leave_keys(queue, ids) end

@@ -15,7 +15,7 @@ export const ArgCount = {
   UPDATE_HEADER: 5,
   CHECKPOINT: 3,
   NOTIFICATION: 7,
-  SEND_ORDER: 2,
+  SEND_ORDER: 3,
   EFFECT: 4,
   ENTITY: 2,
   SIGNAL: 4,

@@ -62,7 +62,7 @@ export const Key = {
 
   // Sequences and entities.
   sequences: 'sequences', // sorted set: a `SequenceMember` per unfinished job that has a sequence key
-  sequence_positions: 'sequence_positions', // hash: id to `SequenceMember.position`. Ignore any text after it
+  sequence_positions: 'sequence_positions', // hash: id to `SequenceMember.position`. A `SequenceHold` may follow
   receipts: 'receipts', // hash: `Sender` to the number of its last job that was created
   receipt_times: 'receipt_times', // sorted set: the senders whose receipts expire, by last change
   entities: 'entities', // hash: `<name>\n<key>` to `EntityRecord`

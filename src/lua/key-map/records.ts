@@ -459,6 +459,13 @@ export const SequenceMember = {
   position: slice(1, 34),
 }
 
+/** Follows a job's position: the job will hold its sequence if it is dead-lettered as the head, or it does so now. */
+export const SequenceHold = {
+  IF_DEAD: 'h',
+  HOLDING: 'H',
+  argument_fields: capture('^(h?) (.*)$'), // of an enqueue: `<IF_DEAD or empty> <the job that it replays, or empty>`
+}
+
 /** The name of a client, or RELAY_PREFIX and the queue from whose outbox the jobs come. */
 export const Sender = { RELAY_PREFIX: 'from ', is_relay: matches('^from ') }
 

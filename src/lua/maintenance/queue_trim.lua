@@ -16,9 +16,20 @@ local permissions = require('lib/permissions')
 local finish = require('jobs/ack/finish')
 local parent_side = Variant.DEPENDENCIES and require('dependencies/parent_side')
 
+local function without_holders(ids)
+  local others = {}
+  for _, id in ipairs(ids) do
+    if not require('sequences/hold_sequence').is_holding(id) then others[#others + 1] = id end
+  end
+  return others
+end
+
 -- Returns up to `max_removed` jobs to remove from the `surplus` oldest jobs of `set`.
-local function select_surplus(set, surplus, max_removed)
-  if not Variant.DEPENDENCIES then return redis.call('ZRANGE', set, 0, math.min(surplus, max_removed) - 1) end
+local function select_surplus(queue, set, surplus, max_removed)
+  local may_hold = queue.has_sequences and set == Key.dlq -- a dead letter that holds its sequence must stay
+  if not Variant.DEPENDENCIES and not may_hold then
+    return redis.call('ZRANGE', set, 0, math.min(surplus, max_removed) - 1)
+  end
   -- A parent (a job that others depend on) must stay until its children have finished, so it is pinned: marked for
   -- later removal. Parents could fill the first page forever, so the page to scan changes every second.
   local PAGE_SIZE = 1000
@@ -26,7 +37,10 @@ local function select_surplus(set, surplus, max_removed)
   local page_start = page_number * PAGE_SIZE
   local ids = redis.call('ZRANGE', set, page_start, math.min(page_start + PAGE_SIZE, surplus) - 1)
   local childless_ids = {}
-  for index, parent_record in ipairs(bulk.read('HMGET', Key.parents, ids)) do
+  if may_hold then ids = without_holders(ids) end
+  local parent_records = Variant.DEPENDENCIES and bulk.read('HMGET', Key.parents, ids) or {}
+  for index = 1, #ids do
+    local parent_record = parent_records[index]
     if parent_record and parent_side.has_flag(parent_side.parse(parent_record), ParentFlag.HAS_CHILDREN) then
       parent_side.pin(ids[index])
     elseif #childless_ids < max_removed then
@@ -41,7 +55,7 @@ local function trim(queue, set, max_retained, max_removed)
   if max_retained == '' or max_removed <= 0 then return 0 end
   local surplus = redis.call('ZCARD', set) - max_retained
   if surplus <= 0 then return 0 end
-  local ids = select_surplus(set, surplus, max_removed)
+  local ids = select_surplus(queue, set, surplus, max_removed)
   if #ids > 0 then finish.remove_finished(queue, ids) end
   return #ids
 end

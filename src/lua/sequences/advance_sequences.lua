@@ -22,6 +22,7 @@ local LOST_JOBS_MAX = 300
 -- `header` is nil for a deleted or corrupt job. A job with a lease is never lost, because its handler may still run.
 local function is_lost(id, header)
   if redis.call('ZSCORE', Key.leases, id) then return false end
+  if header and require('sequences/hold_sequence').is_holding(id) then return false end
   return not header or RunRecord.is_finished(redis.call('HGET', Key.runs, id) or '')
 end
 

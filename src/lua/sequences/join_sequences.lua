@@ -16,11 +16,30 @@ end
 -- The last `SequenceMember` of each sequence that this call has appended to, and the arguments for `save`.
 local last_member_by_key, new_members, new_positions = {}, {}, {}
 
+-- Gives a replay the position of its source, if that dead letter holds the sequence. Returns whether it does.
+local function replace_holder(id, digest, hold_flag, source)
+  local stored = redis.call('HGET', Key.sequence_positions, source) or ''
+  local is_holding = SequenceMember.after_position(stored) == SequenceHold.HOLDING
+  if not is_holding or SequenceMember.digest(stored) ~= digest then return false end
+  local position = SequenceMember.position(stored)
+  -- These writes cannot wait for `save`, because the later jobs of this call must see them.
+  redis.call('ZREM', Key.sequences, position .. source)
+  redis.call('ZADD', Key.sequences, Score.LEXICAL, position .. id)
+  redis.call('HDEL', Key.sequence_positions, source)
+  bulk.add_pair(new_positions, id, position .. hold_flag)
+  return true
+end
+
 -- Appends a job, and returns whether it has to wait for an earlier job.
-local function join(id, key, number)
+local function join(id, key, number, hold_argument)
   local predecessor = last_member_by_key[key]
   -- A member starts with the digest, so a known member saves hashing the key again.
   local digest = SequenceMember.digest(predecessor or redis.sha1hex(key))
+  local hold_flag, source = '', ''
+  if hold_argument ~= '' then
+    hold_flag, source = SequenceHold.argument_fields(hold_argument)
+  end
+  if source ~= '' and replace_holder(id, digest, hold_flag, source) then return false end
   if not predecessor then
     -- Read the last stored member of the sequence.
     local max, min = '(' .. digest .. SortsAfter.DIGITS, '[' .. digest
@@ -28,7 +47,7 @@ local function join(id, key, number)
   end
   last_member_by_key[key] = digest .. number .. id
   bulk.add_pair(new_members, Score.LEXICAL, last_member_by_key[key])
-  bulk.add_pair(new_positions, id, digest .. number)
+  bulk.add_pair(new_positions, id, digest .. number .. hold_flag)
   return predecessor ~= nil
 end
 

@@ -5,7 +5,8 @@
 -- - receipt: the number of the sender's last job that this queue has created. It stops a resend from creating a job
 --   again, even if that job has been deleted since.
 --
--- The arguments end with the number and the sequence key of each job, and then the sender. Each of them may be empty.
+-- The arguments end with the number, the sequence key and the hold argument (see `SequenceHold`) of each job, and then
+-- the sender. Each of them may be empty.
 
 local clock = require('lib/clock')
 
@@ -19,12 +20,14 @@ local function read(args, job_count)
     is_relay = Sender.is_relay(sender), -- whether the jobs come from the outbox of a queue
     numbers = {}, -- by position in the call
     sequence_keys = {}, -- by position, or false for a job without a key
+    holds = {}, -- by position
     received_count = 0, -- how many jobs at the start of the call an earlier call has already delivered
     last_created = nil, -- the position of the last job that this call created, which the enqueue sets
   }
   for index = 1, job_count do
     local last_arg = args_before + index * ArgCount.SEND_ORDER
-    local number, key = args[last_arg - 1], args[last_arg]
+    local number, key = args[last_arg - 2], args[last_arg - 1]
+    order.holds[index] = args[last_arg]
     order.numbers[index], order.sequence_keys[index] = number, key ~= '' and key
     -- @guard redis-receipt-stops-resend
     if sender ~= '' and tonumber(number) <= receipt then order.received_count = index end

@@ -11,6 +11,8 @@ type JobMaker = fc.Arbitrary<(pair: Pair) => JobDefinition>
 const QUEUES = ['a', 'b']
 /** The keys of sequences and of entities. One is a prefix of another. */
 const KEYS = ['s', 's/ü 1']
+/** A dead letter holds this sequence. */
+const HELD_KEY = KEYS[1]
 const ENTITY_NAME = 'cart'
 
 const jobLike = (plain: PlainJob, idempotencyKeys: readonly (string | null)[]): JobMaker =>
@@ -28,7 +30,8 @@ const jobLike = (plain: PlainJob, idempotencyKeys: readonly (string | null)[]): 
       const id = `${fields.queue}/${pair.ids.length}`
       pair.ids.push(id)
       const deadlineAt = deadlineIn === null ? null : pair.clock.now() + deadlineIn
-      return { ...plain, ...fields, id, runAt: null, deadlineAt, ...(sequence !== null && { sequence }) }
+      const metadata = sequence === HELD_KEY ? { $holdfast: { holdsSequence: true } } : plain.metadata
+      return { ...plain, ...fields, id, metadata, runAt: null, deadlineAt, ...(sequence !== null && { sequence }) }
     })
 
 const numberedEnqueues = new WeakMap<Pair, readonly Request<'job.enqueue'>[]>()

@@ -15,7 +15,8 @@ export function sequenceFaults(columns: ReadonlyMap<string, Column>): readonly s
   const unfinished = entries('defs').flatMap(([id, text]) => {
     const options = text.split('\n', 3)[2] ?? ''
     const hasSequence = options.includes('"sequence"') && JSON.parse(options).sequence !== undefined
-    return hasSequence && !/^[CKD]/.test(runs.get(id) ?? '') ? id : []
+    const isHolding = runs.get(id)?.startsWith('D') && positions.get(id)?.slice(34) === 'H'
+    return hasSequence && (isHolding || !/^[CKD]/.test(runs.get(id) ?? '')) ? id : []
   })
   const members = names('sequences')
   const behindHead = members.filter((member, index) => members[index - 1]?.startsWith(member.slice(0, 20)))

@@ -25,6 +25,8 @@ export interface StoreAccess {
   queue(name: string): Queue
   forget(row: JobRow): void
   onFinished(row: JobRow): void
+  /** Whether this finished job keeps its sequence blocked. */
+  holdsSequence(row: JobRow): boolean
   /** Called when finishing a job has made another job ready or scheduled. */
   onReleased(): void
   deadLetterExpired(queue: Queue, now: number, retentionMs: number | null): readonly JobId[]

@@ -46,7 +46,7 @@ export const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
   queue.skippedTypes().map((type) => ({ queue: queue.name, type }))
 
 function prune(
-  { jobs, expiring, dependencies: { parents }, forget }: StoreAccess,
+  { jobs, expiring, dependencies: { parents }, forget, holdsSequence }: StoreAccess,
   { limit, retentionCounts }: Request<'store.maintain'>,
   now: number,
 ) {
@@ -68,7 +68,7 @@ function prune(
   }
   for (const row of retentionCounts === undefined ? [] : findExcessJobs(jobs.values(), retentionCounts)) {
     if (pruned + outputsDropped >= limit) break
-    if (parents.isPinned(row.definition.id, now)) continue
+    if (holdsSequence(row) || parents.isPinned(row.definition.id, now)) continue
     forget(row)
     pruned += 1
   }

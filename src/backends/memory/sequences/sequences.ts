@@ -4,6 +4,7 @@
  * resend even after the job was removed. `sequence-messages.ts` states the rules.
  */
 import type { JobId } from '../../../core/job.ts'
+import { holdsSequence } from '../../../core/origin.ts'
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
 import type { StoreAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'
@@ -35,12 +36,28 @@ export class Sequences {
       this.sequences.set(name, { head: row, moved: [], waiting, cursor: waiting.values() })
       return
     }
+    if (sequence.head.state === 'dlq' && sequence.head.definition.id === row.definition.replayOf) {
+      sequence.head = row
+      return
+    }
     row.state = 'waiting'
     sequence.waiting.add(row)
   }
 
+  /** A finished row is the head only while it holds its sequence. */
+  isHead(row: JobRow): boolean {
+    const { queue, sequence: key } = row.definition
+    return key !== undefined && this.sequences.get(inQueue(queue, key))?.head === row
+  }
+
+  onFinished(row: JobRow, key: string, isHeldByAck: boolean): void {
+    const holds = row.state === 'dlq' && (isHeldByAck || holdsSequence(row.definition.metadata)) && this.isHead(row)
+    if (holds) row.run.keepUntil = null
+    else this.leave(row, key, row.updatedAt)
+  }
+
   /** Removes a row that has finished. If it was the head, the next job is released. */
-  leave(row: JobRow, key: string): void {
+  leave(row: JobRow, key: string, now: number): void {
     const name = inQueue(row.definition.queue, key)
     const sequence = this.sequences.get(name)
     if (sequence !== undefined && sequence.head !== row && !sequence.waiting.delete(row))
@@ -53,7 +70,7 @@ export class Sequences {
       return
     }
     sequence.waiting.delete(next)
-    this.release(sequence, next, row.updatedAt)
+    this.release(sequence, next, now)
   }
 
   /** Applies the yield of `head`, which has just been released, and adds the row to its queue. */

@@ -271,6 +271,7 @@ WITH expired_parents AS (
     FROM holdfast.parent AS pinned
     WHERE @has_queue_and_state(pinned)
       AND pinned.seq <= :last
+      AND @holds_no_sequence(pinned.id)
       AND (pinned.keep_until IS NULL OR pinned.keep_until > clock.now)
     ORDER BY pinned.seq
     LIMIT :limit
@@ -284,6 +285,7 @@ picked AS MATERIALIZED (
   WHERE @has_queue_and_state(surplus)
     AND surplus.seq > :after
     AND surplus.seq <= :last
+    AND @holds_no_sequence(surplus.id)
     AND @has_no_row(parent, seq, @has_queue_and_state(parent) AND parent.seq = surplus.seq)
   ORDER BY surplus.seq
   LIMIT :limit

@@ -5,6 +5,10 @@ LOCK TABLE ONLY holdfast.batch_lease, ONLY holdfast.job IN ACCESS EXCLUSIVE MODE
 -- Lets jobs move to the front of their sequence.
 CREATE INDEX job_sequence_moved ON holdfast.job (namespace_id, queue, sequence, position) WHERE position < 0;
 
+-- Lets a dead letter keep its sequence blocked.
+ALTER TABLE holdfast.sequence ADD COLUMN held_by text COLLATE "C";
+CREATE INDEX sequence_held_by ON holdfast.sequence (namespace_id, held_by) WHERE held_by IS NOT NULL;
+
 -- The routines create this trigger again, on `batch_lease`.
 DROP TRIGGER IF EXISTS batch_lease_guard ON holdfast.job;
 

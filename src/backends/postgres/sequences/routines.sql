@@ -6,6 +6,7 @@
 -- - B: there is no head. The first waiting job is released, and becomes the head.
 -- - C: there are no jobs. The sequence is deleted, and no row is returned.
 -- - D: as B, but another session has locked that job. A row in `sequence_deferred` causes a retry.
+-- A sequence that a dead letter holds (`held_by`) does not change, and no row is returned.
 --
 -- Unlike a statement, a function sees the jobs that were committed while it waited for its locks. The SET clauses make
 -- every query read an index, whatever the table statistics are. `LIMIT 1` and `= ANY` force one lookup per sequence.
@@ -26,13 +27,14 @@ BEGIN
     SELECT input.queue, input.key, stored.row_id, stored.head_seq IS NULL AS is_new, head.id, head.state
     FROM unnest(queues, keys) AS input (queue, key)
     CROSS JOIN LATERAL (
-      SELECT ctid AS row_id, head_seq FROM holdfast.sequence
+      SELECT ctid AS row_id, head_seq, held_by FROM holdfast.sequence
       WHERE namespace_id = in_ns AND queue = input.queue AND key = input.key
       LIMIT 1
     ) AS stored
     LEFT JOIN LATERAL (SELECT job.id, job.state FROM holdfast.job WHERE seq = stored.head_seq LIMIT 1) AS head
       -- A head that has yielded its place is waiting again.
       ON head.state <> 'waiting'
+    WHERE stored.held_by IS NULL
   ),
   -- The sequences without a head, each with its first waiting job (`next_id`), if any.
   headless AS MATERIALIZED (

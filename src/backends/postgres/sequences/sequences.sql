@@ -27,6 +27,36 @@ sequence IS NOT NULL AND state = 'waiting'
 -- With `=` in place of BETWEEN, the planner could get the order from the primary key, and scan all jobs.
 namespace_id = :ns AND queue = :queue AND sequence BETWEEN :key AND :key AND state = 'waiting'
 
+-- fragment: holds_no_sequence(id)
+(:state <> 'dlq' OR (SELECT 1 FROM holdfast.sequence WHERE namespace_id = :ns AND held_by = {id} LIMIT 1) IS NULL)
+
+-- name: sequence_lock
+-- Creates or locks sequences, in the same order as `sequence_advance`. Returns the dead letter that holds each.
+--! rows: queue text, key text
+INSERT INTO holdfast.sequence AS stored (namespace_id, queue, key)
+SELECT :ns, queue, key
+FROM :input_rows
+ORDER BY queue COLLATE "C", key COLLATE "C"
+ON CONFLICT (namespace_id, queue, key) DO UPDATE SET held_by = stored.held_by
+RETURNING queue, key AS sequence, held_by AS id
+
+-- name: sequence_find_hold
+-- Returns the sequences that these dead letters hold.
+--! rows: id text
+SELECT held.queue, held.key AS sequence, input.id
+FROM :input_rows
+CROSS JOIN LATERAL (
+  SELECT queue, key FROM holdfast.sequence WHERE namespace_id = :ns AND held_by = input.id LIMIT 1
+) AS held
+
+-- name: sequence_set_hold
+-- Sets the dead letter that holds each sequence. NULL ends the hold. The caller has locked the sequences.
+--! rows: queue text, key text, held_by text
+INSERT INTO holdfast.sequence (namespace_id, queue, key, held_by)
+SELECT :ns, queue, key, held_by
+FROM :input_rows
+ON CONFLICT (namespace_id, queue, key) DO UPDATE SET held_by = excluded.held_by
+
 -- name: sequence_move
 -- Places each job before all waiting jobs of its sequence, so the last row comes first. The caller has locked the jobs.
 --! rows: id text, queue text, key text
@@ -86,7 +116,7 @@ SELECT
 --! args: queue text, key text, limit bigint, id text
 SELECT
   (
-    SELECT (SELECT job.id FROM holdfast.job AS job WHERE job.seq = sequence.head_seq)
+    SELECT coalesce(held_by, (SELECT job.id FROM holdfast.job AS job WHERE job.seq = sequence.head_seq))
     FROM holdfast.sequence AS sequence
     WHERE namespace_id = :ns AND queue = :queue AND key = :key
   ) AS head_id,

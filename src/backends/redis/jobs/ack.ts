@@ -169,6 +169,7 @@ function detailsArgument(item: Ack): string {
       .flatMap((id) => (id.startsWith(prefix) ? id.slice(prefix.length) : []))
       .join('\n')
   }
+  if (item.kind === 'dead' && item.holdsSequence) return 'hold'
   if ('isUnhandled' in item) return 'unhandled'
   if ('isInterrupted' in item) return JSON.stringify(INTERRUPTION)
   if (item.kind === 'wait') return [item.signalsSeen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')

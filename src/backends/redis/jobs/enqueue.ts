@@ -14,6 +14,7 @@ import { dependencyArguments, hasDependencies, hasParents, STATES } from '../dep
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { decodeLetter, listOf, numberOf, optionalText, textOf } from '../reply.ts'
+import { holdArgument } from '../sequences/sequences.ts'
 import { BATCH, chunksOf, type QueueGroup, type RedisSession, splitJobId } from '../session.ts'
 import { packDefinition, packSpec } from './definition.ts'
 
@@ -184,7 +185,7 @@ class QueueWriter {
     if (this.numbering !== null || jobs.some(hasSequence)) {
       // send_order.lua decodes these arguments.
       const { sender = '', numbers = [] } = this.numbering ?? {}
-      for (const { index, job } of chunk) args.push(numbers[index] ?? '', job.sequence ?? '')
+      for (const { index, job } of chunk) args.push(numbers[index] ?? '', job.sequence ?? '', holdArgument(job))
       args.push(sender)
       variant = { ...variant, ordered: sender.startsWith(Sender.RELAY_PREFIX) ? 'relay' : 'client' }
     }

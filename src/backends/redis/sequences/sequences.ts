@@ -2,9 +2,19 @@
  * Reads and maintains sequences, which run the jobs with one key one at a time, in order. `advance_sequences.lua`
  * explains how they are stored.
  */
+import type { JobDefinition } from '../../../core/job.ts'
+import { holdsSequence } from '../../../core/origin.ts'
+import { SequenceHold } from '../../../lua/key-map/records.ts'
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
 import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { BATCH, type RedisSession, splitJobId } from '../session.ts'
+
+/** Encodes `SequenceHold.argument_fields`. The argument is empty if both fields are. */
+export function holdArgument({ queue, metadata, replayOf }: JobDefinition): string {
+  const source = replayOf?.startsWith(`${queue}/`) ? replayOf.slice(queue.length + 1) : ''
+  if (holdsSequence(metadata)) return `${SequenceHold.IF_DEAD} ${source}`
+  return source === '' ? '' : ` ${source}`
+}
 
 export async function readSequence(session: RedisSession, query: SequenceQuery): Promise<StoredSequence> {
   const { queue, key, limit, id = '' } = query

@@ -34,6 +34,7 @@ import {
   type Written,
   write,
 } from '../plan.ts'
+import { findHolders } from '../sequences/holds.ts'
 import { advanceSequences, isSequenced } from '../sequences/sequences.ts'
 import { unlessLocked } from '../skip-locked.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
@@ -95,11 +96,13 @@ export function* finishInTransaction(
     const rows = yield* lockRelated(finishes, applyEffects !== undefined)
     const relatedFinishes = finishes.filter(({ id }) => rows.has(id))
     const signals = yield* signalsOfCompleting(relatedFinishes, rows)
-    const finished = yield* finishRelated(relatedFinishes, rows)
+    const holders = yield* findHolders(relatedFinishes, rows)
+    const finished = yield* finishRelated(relatedFinishes, rows, holders)
     const finishedRows = finished.appliedFinishes.flatMap(({ id }) => rows.get(id) ?? [])
     const { released: followUps, hasDeferred } = yield* freeKeys(finishedRows)
     const newJobs = applyEffects === undefined ? [] : yield* applyEffects(finished.appliedFinishes)
-    const heads = yield* advanceSequences([...finishedRows, ...newJobs])
+    const holds = finishedRows.filter(({ id }) => holders.has(id))
+    const heads = yield* advanceSequences([...finishedRows, ...newJobs], holds)
     const unsequencedIds = newJobs.filter((job) => !isSequenced(job)).map(({ id }) => id)
     return { ...finished, signals, hasDeferred, readyIds: [...followUps, ...heads, ...unsequencedIds] }
   })
@@ -168,7 +171,14 @@ interface RelatedFinish {
   readonly finishedParents: readonly FinishedParent[]
 }
 
-function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId, RelatedRow>): Plan<RelatedFinish> {
+function* finishRelated(
+  finishes: readonly JobFinish[],
+  rows: ReadonlyMap<JobId, RelatedRow>,
+  holders: ReadonlySet<JobId>,
+): Plan<RelatedFinish> {
+  // A dead letter that holds its sequence must not expire.
+  const withHold = (jobFinish: JobFinish): JobFinish =>
+    holders.has(jobFinish.id) ? { ...jobFinish, retentionMs: null } : jobFinish
   const isParent = ({ id }: JobFinish): boolean => rows.get(id)?.is_parent === 1
   // A parent's record is pinned until its children have finished, unless the parent is being removed.
   const isPinned = (jobFinish: JobFinish): boolean => isParent(jobFinish) && jobFinish.isRemoval !== true
@@ -176,9 +186,12 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
     'job_finish',
     // @guard sql-retention-keeps-needed-parent
     finishes.map((jobFinish) =>
-      finishRow(isPinned(jobFinish) ? { ...jobFinish, retentionMs: null, outputRetentionMs: null } : jobFinish, {
-        callerFollowsUp: true,
-      }),
+      finishRow(
+        isPinned(jobFinish) ? { ...jobFinish, retentionMs: null, outputRetentionMs: null } : withHold(jobFinish),
+        {
+          callerFollowsUp: true,
+        },
+      ),
     ),
   )
   const appliedFinishes = finishes.filter((_, index) => {
@@ -187,7 +200,7 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
   })
   yield* change('child_drop', byId(appliedFinishes.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
   const parents = appliedFinishes.filter(isParent)
-  yield* change('parent_finish', parents.map(parentRow))
+  yield* change('parent_finish', parents.map(withHold).map(parentRow))
   const resolved: ParentRow[] = []
   for (const { id, to } of appliedFinishes)
     if (to === 'completed')

@@ -230,9 +230,17 @@ function completedFinish(ack: Complete): JobFinish {
 }
 
 function deadLetterFinish(ack: AckOfKind<'dead'>, ifExpired: boolean): JobFinish {
-  const { failure, crashes, code } = ack
+  const { failure, crashes, code, holdsSequence } = ack
   const outcome = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED' ? 'crashed' : 'failed'
-  return { ...finishFields(ack, 'dlq'), attempt: { outcome, failure }, failure, crashes, dlqCode: code, ifExpired }
+  return {
+    ...finishFields(ack, 'dlq'),
+    attempt: { outcome, failure },
+    failure,
+    crashes,
+    dlqCode: code,
+    ifExpired,
+    holdsSequence,
+  }
 }
 
 function cancelledFinish(ack: Ack, ifExpired: boolean): JobFinish {

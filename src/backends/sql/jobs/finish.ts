@@ -33,6 +33,8 @@ export interface JobFinish {
   readonly ifExpired: boolean
   /** The job is being removed, so it is deleted even if children wait for it. */
   readonly isRemoval?: true
+  /** The ack asks that the dead letter holds its sequence. */
+  readonly holdsSequence?: true | undefined
   /** The changes that must commit together with the completion. */
   readonly effects?: CompletionEffects | undefined
 }

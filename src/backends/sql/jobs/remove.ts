@@ -7,8 +7,10 @@ import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../..
 import type { FinishedParent, RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
 import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/cursor.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
-import { finishJobs } from '../dependencies/parent.ts'
-import { byId, change, type Plan, read, unwrittenItems, write } from '../plan.ts'
+import { type FinishResult, finishJobs, releasedJobsEntry } from '../dependencies/parent.ts'
+import { atomically, byId, change, type Plan, read, unwrittenItems, write } from '../plan.ts'
+import type { Hold } from '../sequences/holds.ts'
+import { releaseHolds } from '../sequences/sequences.ts'
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
 import { FINISH_DEFAULTS } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
@@ -62,7 +64,7 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<Removal> {
   const kept = yield* read<{ parent: JobId }>('dependency_pending_trigger', byId(archived.map(({ id }) => id)))
   const keptIds = kept.map(({ parent }) => parent)
   const finished = archived.filter(({ id }) => !keptIds.includes(id))
-  const archiveRemoval = yield* write('archive_remove', byId(finished.map(({ id }) => id)))
+  const archiveRemoval = yield* removeArchived(finished)
   yield* change('parent_drop', byId(finished.map(({ id }) => id)))
   const deletions = pending.map(({ id, state, token }) => ({ id, from: state, token }))
   const pendingRemoval = yield* write('job_delete', deletions)
@@ -73,7 +75,18 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<Removal> {
   )
   const unremoved = new Set([...unwrittenItems(finished, archiveRemoval), ...unwrittenItems(undeleted, cancellation)])
   const ids = [...finished, ...pending].flatMap((row) => (unremoved.has(row) ? [] : [row.id]))
-  return { ids, keptIds, finishedParents: cancellation.finishedParents }
+  return { ids, keptIds, finishedParents: [...archiveRemoval.finishedParents, ...cancellation.finishedParents] }
+}
+
+/** A dead letter that holds its sequence is deleted in the transaction that releases the next job. */
+function* removeArchived(rows: readonly RemovableRow[]): Plan<FinishResult> {
+  const deadIds = rows.filter(({ state }) => state === 'dlq').map(({ id }) => id)
+  const holds = yield* read<Hold>('sequence_find_hold', byId(deadIds))
+  function* removeAll(): Plan<FinishResult> {
+    const removal = yield* write('archive_remove', byId(rows.map(({ id }) => id)))
+    return { ...removal, finishedParents: releasedJobsEntry(holds[0]?.id ?? '', yield* releaseHolds(holds)) }
+  }
+  return yield* holds.length === 0 ? removeAll() : atomically(removeAll)
 }
 
 interface ScannedRow extends RemovableRow {

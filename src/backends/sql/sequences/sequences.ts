@@ -12,6 +12,7 @@ import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { change, type Plan, type Row, read } from '../plan.ts'
+import { addHolds, endHolds, type Hold } from './holds.ts'
 
 interface SequenceMember {
   readonly queue: string
@@ -33,9 +34,19 @@ function bySequence(jobs: readonly SequenceMember[]): readonly Row[] {
 }
 
 /** Advances the sequences of jobs that were added or have finished. Returns the heads that need a worker. */
-export function* advanceSequences(jobs: readonly SequenceMember[]): Plan<readonly JobId[]> {
+export function* advanceSequences(
+  jobs: readonly SequenceMember[],
+  newHolds: readonly Hold[] = [],
+): Plan<readonly JobId[]> {
+  if (newHolds.length > 0) yield* addHolds(newHolds, bySequence(jobs))
   const heads = yield* read<HeadRow>('sequence_advance', bySequence(jobs))
   return heads.filter(({ state }) => state !== 'running').map(({ id }) => id)
+}
+
+/** Continues the sequences whose dead letters were removed. Returns the heads that need a worker. */
+export function* releaseHolds(holds: readonly Hold[]): Plan<readonly JobId[]> {
+  yield* endHolds(holds, bySequence(holds))
+  return yield* advanceSequences(holds)
 }
 
 /** Places these jobs before the other waiting jobs of their sequences, in this order. */
@@ -49,7 +60,13 @@ export function* joinSequences(
   results: readonly EnqueueResult[],
 ): Plan<readonly EnqueueResult[]> {
   const created = jobs.filter((_, index) => results[index]?.outcome === 'created')
-  const heads = yield* read<HeadRow>('sequence_join', bySequence(created))
+  const sequences = bySequence(created)
+  const replays = created.flatMap(({ id, queue, sequence, replayOf }) =>
+    replayOf === null || sequence === undefined ? [] : { queue, sequence, id: replayOf, replayId: id },
+  )
+  const replaced = yield* endHolds(replays, sequences)
+  yield* moveToFront(replaced.map((hold) => ({ ...hold, id: hold.replayId })))
+  const heads = yield* read<HeadRow>(replaced.length > 0 ? 'sequence_advance' : 'sequence_join', sequences)
   const headStates = new Map(heads.map(({ id, state }) => [id, state]))
   return results.map((result) =>
     'state' in result ? { ...result, state: headStates.get(result.id) ?? result.state } : result,

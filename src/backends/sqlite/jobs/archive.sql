@@ -154,7 +154,8 @@ ORDER BY seq DESC
 LIMIT 1 OFFSET :count
 
 -- fragment: surplus_jobs(limit)
--- Selects the archived jobs of a queue and state up to sequence number `last`, except pinned parents.
+-- Selects the archived jobs of a queue and state up to sequence number `last`, except pinned parents and the dead
+-- letters that hold a sequence.
 SELECT seq
 FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
 WHERE namespace_id = :ns
@@ -169,6 +170,7 @@ WHERE namespace_id = :ns
       AND parent.seq = holdfast_archive.seq
   )
   AND seq <= :last
+  AND @holds_no_sequence(holdfast_archive.id)
 ORDER BY seq
 LIMIT {limit}
 
@@ -187,6 +189,7 @@ WHERE namespace_id = :ns
       AND state = :state
       AND (keep_until IS NULL OR keep_until > :now)
       AND seq <= :last
+      AND @holds_no_sequence(id)
     ORDER BY seq
     LIMIT :limit
   );

@@ -35,6 +35,7 @@ SELECT
         FROM holdfast_job INDEXED BY holdfast_job_sequence
         WHERE @is_waiting_in(new_job.ns, new_job.queue, new_job.sequence)
       )
+      OR EXISTS (@select_holder(new_job.ns, new_job.queue, new_job.sequence))
     ) THEN 'waiting'
     WHEN new_job.run_at > new_job.now THEN 'scheduled'
     ELSE 'queued'

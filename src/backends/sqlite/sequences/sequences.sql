@@ -1,7 +1,7 @@
 -- Sequences, and the receipts of their enqueues.
 --
 -- The jobs with the same queue and key (the column `sequence`) run one at a time, in enqueue order (`seq`). Only the
--- first, the head, may run. The others are `waiting`. A sequence has no row of its own.
+-- first, the head, may run. The others are `waiting`. A sequence has no row of its own, unless a dead letter holds it.
 --
 -- A job that was moved to the front has a negative `position`. Such jobs come first, in the order of their positions.
 --
@@ -20,6 +20,33 @@ namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state = 
 
 -- fragment: is_head_of(namespace, queue, key)
 namespace_id = {namespace} AND queue = {queue} AND sequence = {key} AND state <> 'waiting'
+
+-- fragment: select_holder(namespace, queue, key)
+SELECT held_by FROM holdfast_sequence_hold WHERE namespace_id = {namespace} AND queue = {queue} AND key = {key}
+
+-- fragment: holds_no_sequence(id)
+(:state <> 'dlq' OR NOT EXISTS (SELECT 1 FROM holdfast_sequence_hold WHERE namespace_id = :ns AND held_by = {id}))
+
+-- name: sequence_lock
+-- Returns the dead letter that holds a sequence. It needs no lock, because SQLite has a single writer.
+SELECT queue, key AS sequence, held_by AS id
+FROM holdfast_sequence_hold
+WHERE namespace_id = :ns AND queue = :queue AND key = :key
+
+-- name: sequence_find_hold
+-- Returns the sequence that a dead letter holds.
+SELECT queue, key AS sequence, held_by AS id
+FROM holdfast_sequence_hold INDEXED BY holdfast_sequence_held_by
+WHERE namespace_id = :ns AND held_by = :id
+
+-- name: sequence_set_hold
+-- Sets the dead letter that holds a sequence. NULL ends the hold.
+DELETE FROM holdfast_sequence_hold
+WHERE namespace_id = :ns AND queue = :queue AND key = :key;
+
+INSERT INTO holdfast_sequence_hold (namespace_id, queue, key, held_by)
+SELECT :ns, :queue, :key, :held_by
+WHERE :held_by IS NOT NULL
 
 -- fragment: from_moved_jobs
 FROM holdfast_job INDEXED BY holdfast_job_sequence_moved
@@ -50,6 +77,7 @@ WHERE seq = coalesce(
     LIMIT 1
   )
 )
+  AND NOT EXISTS (@select_holder(:ns, :queue, :key))
   AND NOT EXISTS (
     SELECT 1
     FROM holdfast_job INDEXED BY holdfast_job_sequence_head
@@ -68,7 +96,10 @@ SELECT id, state FROM holdfast_job INDEXED BY holdfast_job_sequence_head WHERE @
 -- Returns a sequence's head, its first `limit` moved and other waiting jobs as JSON arrays, and how many jobs wait.
 -- `waiting_ahead` counts those ahead of the job `id`, and is NULL unless that job waits in this sequence.
 SELECT
-  (SELECT id FROM holdfast_job INDEXED BY holdfast_job_sequence_head WHERE @is_head_of(:ns, :queue, :key)) AS head_id,
+  coalesce(
+    (SELECT id FROM holdfast_job INDEXED BY holdfast_job_sequence_head WHERE @is_head_of(:ns, :queue, :key)),
+    (@select_holder(:ns, :queue, :key))
+  ) AS head_id,
   (SELECT json_group_array(id) FROM (SELECT id @from_moved_jobs ORDER BY position LIMIT :limit)) AS moved_ids,
   (
     SELECT json_group_array(id)

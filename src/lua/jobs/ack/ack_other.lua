@@ -25,6 +25,7 @@ local function read_other_ack(offset)
   local is_valid = kind == 'dead' or kind == 'cancel' or kind == 'requeue'
   if kind == 'dead' then
     ack.code = delay_or_code -- the error code of the dead letter
+    ack.holds_sequence = details == 'hold'
   elseif kind == 'retry' then
     ack.delay_ms, ack.retry_settings = tonumber(delay_or_code), details
     is_valid = ack.delay_ms
@@ -184,6 +185,7 @@ local function apply(queue, ack)
   if ack.is_reaped then run.token = job_record.revoked_token(run.token) end
   if kind == 'dead' then
     local final = { set = Key.dlq, state = RunState.DEAD, retention_ms = ack.retention_ms, code = ack.code }
+    final.holds_sequence = ack.holds_sequence
     finish.finish_job(queue, ack.id, run, final)
   elseif kind == 'cancel' then
     local final = { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = ack.retention_ms, code = '' }

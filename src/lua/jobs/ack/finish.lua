@@ -63,13 +63,21 @@ end
 -- - state, set: the job's last `RunState`, and the sorted set that lists the jobs in that state.
 -- - code: the error code of a dead letter, or empty.
 -- - retention_ms: how long to retain the job, as a string, or a `Retention`.
+-- - holds_sequence: true if the ack asks that the dead letter keeps its sequence blocked.
 local function finish_job(queue, id, run, final)
+  local is_holding = queue.has_sequences
+    and final.state == RunState.DEAD
+    and require('sequences/hold_sequence').try_hold(id, final.holds_sequence)
+  -- Callers share `final` between jobs, so it is copied.
+  if is_holding then
+    final = { state = final.state, set = final.set, code = final.code, retention_ms = Retention.FOREVER }
+  end
   if Variant.DEPENDENCIES then finish_hooks.before_job_finished(id, run, final) end
   if Variant.TOPIC then partition_queue.leave_partitions({ id }) end
   if final.retention_ms == Retention.NONE then
     delete_jobs(queue, { id })
   else
-    free_keys.free(queue, { id })
+    free_keys.free(queue, { id }, is_holding)
     run.state = final.state
     run.updated = clock.now_text
     -- The record of a finished job has two more fields: its flags and its error code.

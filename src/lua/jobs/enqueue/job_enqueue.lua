@@ -89,7 +89,7 @@ local function add_job(batch, queue, index, sequence)
   bulk.add_pair(writes.definitions, id, header .. '\n' .. definition)
   enqueue_batch.add_options(batch, id, spec)
   local sequence_key = batch.order and batch.order.sequence_keys[index]
-  if Variant.ORDERED and sequence_key and join_sequences.join(id, sequence_key, sequence) then
+  if Variant.ORDERED and sequence_key and join_sequences.join(id, sequence_key, sequence, batch.order.holds[index]) then
     -- An earlier job has the same sequence key. This job is never due until that job releases it.
     bulk.add_pair(writes.scheduled, Time.NEVER, Delayed.member(sequence, spec.priority, id))
     bulk.add_pair(writes.waiting_index, sequence, id)
