@@ -20,7 +20,12 @@
 -- name: value_scan_job
 -- Reads a page of `job`.
 --! args: id text, limit bigint
-SELECT id, payload_bytes, progress_bytes, last_failure::text AS last_failure, short_log::text AS short_log
+SELECT
+  id,
+  payload_bytes AS payload,
+  progress_bytes AS progress,
+  last_failure::text AS last_failure,
+  short_log::text AS short_log
 FROM holdfast.job
 WHERE namespace_id = :ns AND id > :id
 ORDER BY id
@@ -116,9 +121,9 @@ WHERE job_seq = :job_seq AND number = :number AND @is_of_own_job
 --! args: queue text, seq bigint, limit bigint
 SELECT
   queue, seq, id,
-  payload_bytes,
-  progress_bytes,
-  output_bytes,
+  payload_bytes AS payload,
+  progress_bytes AS progress,
+  output_bytes AS output,
   last_failure::text AS last_failure,
   history::text AS history,
   log::text AS log,
@@ -149,7 +154,7 @@ WHERE @in_namespace(archive) AND id = :id AND seq = :seq
 -- name: value_scan_chunk
 -- Reads a page of `job_chunk`.
 --! args: job_seq bigint, last_number bigint, limit bigint
-SELECT job_seq, last_number, CASE WHEN NOT is_text AND @is_of_own_emitter THEN data END AS data
+SELECT job_seq, 0 AS job_created_at, last_number, CASE WHEN NOT is_text AND @is_of_own_emitter THEN data END AS data
 FROM holdfast.job_chunk AS scanned
 WHERE (job_seq, last_number) > (:job_seq, :last_number)
 ORDER BY job_seq, last_number
@@ -166,7 +171,7 @@ WHERE job_seq = :job_seq AND last_number = :last_number AND NOT is_text AND @is_
 -- name: value_scan_entity
 -- Reads a page of `entity`.
 --! args: queue text, name text, key text, limit bigint
-SELECT queue, name, key, state_bytes
+SELECT queue, name, key, state_bytes AS state
 FROM holdfast.entity
 WHERE namespace_id = :ns AND (queue, name, key) > (:queue, :name, :key)
 ORDER BY queue, name, key
@@ -183,7 +188,7 @@ WHERE namespace_id = :ns AND queue = :queue AND name = :name AND key = :key
 -- name: value_scan_waiting_event
 -- Reads a page of `event_waiting`.
 --! args: partition_id bigint, seq bigint, limit bigint
-SELECT partition_id, seq, CASE WHEN @is_of_own_stream THEN payload_bytes END AS payload_bytes
+SELECT partition_id, seq, CASE WHEN @is_of_own_stream THEN payload_bytes END AS payload
 FROM holdfast.event_waiting AS scanned
 WHERE (partition_id, seq) > (:partition_id, :seq)
 ORDER BY partition_id, seq
@@ -200,7 +205,7 @@ WHERE partition_id = :partition_id AND seq = :seq AND @is_of_own_stream
 -- name: value_scan_event
 -- Reads a page of `event`.
 --! args: partition_id bigint, event_offset bigint, limit bigint
-SELECT partition_id, event_offset, CASE WHEN @is_of_own_stream THEN payload_bytes END AS payload_bytes
+SELECT partition_id, event_offset, CASE WHEN @is_of_own_stream THEN payload_bytes END AS payload
 FROM holdfast.event AS scanned
 WHERE (partition_id, event_offset) > (:partition_id, :event_offset)
 ORDER BY partition_id, event_offset

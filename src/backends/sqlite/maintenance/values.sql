@@ -19,7 +19,7 @@ CASE WHEN typeof({column}) = 'blob' THEN {column} END
 
 -- name: value_scan_job
 -- Reads a page of `holdfast_job`.
-SELECT id, @if_blob(payload) AS payload, @if_blob(progress) AS progress, last_failure
+SELECT id, @if_blob(payload) AS payload, @if_blob(progress) AS progress, last_failure, NULL AS short_log
 FROM holdfast_job INDEXED BY holdfast_job_id
 WHERE namespace_id = :ns AND id > :id
 ORDER BY id
@@ -102,7 +102,11 @@ WHERE job_seq = :job_seq AND number = :number
 
 -- name: value_scan_archive
 -- Reads a page of `holdfast_archive`.
-SELECT id, @if_blob(payload) AS payload, @if_blob(progress) AS progress, @if_blob(output) AS output, last_failure
+SELECT
+  queue, seq, id,
+  @if_blob(payload) AS payload, @if_blob(progress) AS progress, @if_blob(output) AS output, last_failure,
+  -- Only PostgreSQL moves these into the archive.
+  NULL AS history, NULL AS log, NULL AS steps
 FROM holdfast_archive INDEXED BY holdfast_archive_id
 WHERE namespace_id = :ns AND id > :id
 ORDER BY id
@@ -153,11 +157,11 @@ WHERE namespace_id = :ns AND queue = :queue AND name = :name AND key = :key
 
 -- name: value_scan_waiting_event
 -- Returns nothing, because SQLite gives each event its offset when it is published.
-SELECT 1 WHERE :limit < 0
+SELECT 0 AS partition_id, 0 AS seq, NULL AS payload WHERE :limit < 0
 
 -- name: value_swap_waiting_event
 -- Never runs, because the scan returns nothing.
-SELECT 1 WHERE :seq < 0
+UPDATE holdfast_event SET payload = payload WHERE seq = -1
 
 -- name: value_scan_event
 -- Reads a page of `holdfast_event`.
