@@ -194,6 +194,7 @@ export type {
 export type { EntityContext } from './entities/context.ts'
 export type { InlineEntityHandler, MessageHandlers } from './entities/handler.ts'
 export { handleEntity } from './entities/handler.ts'
+export type { TimerOptions } from './entities/timers.ts'
 export type { Blocker } from './explain/blockers.ts'
 export type { WorkerShortage } from './explain/capacity-status.ts'
 export type { ExplainEvent, Explanation, NextAction } from './explain/explain.ts'

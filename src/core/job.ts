@@ -377,7 +377,7 @@ export interface JobDetail extends JobRecord {
 export interface EntityMessage {
   /** The key of the entity. */
   readonly key: string
-  /** The message type. Holdfast's own types are `$delete`, `$erase`, `$idle` and `$cancel`. */
+  /** The message type. Holdfast's own types start with `$`, such as `$delete`. */
   readonly message: string
   /** The version of the sender's entity definition. */
   readonly version: number
@@ -385,6 +385,25 @@ export interface EntityMessage {
   readonly timer?: { readonly name: string; readonly id: JobId }
   /** Set on the job that runs a machine's promise, which is not in a sequence, and on the message with its result. */
   readonly task?: { readonly name: string; readonly id: JobId }
+  /** Set on a message that was sent with `delay` or `runAt`. */
+  readonly isDelayed?: true
+  /** Set on the replay of a dead letter with `holdSequence`: when the original message was sent. */
+  readonly sentAt?: number
+  /** Set on a tick of a repeating timer: its due time in epoch milliseconds. */
+  readonly tickAt?: number
+  /** Set on the result of a promise: when the promise was called, and how long it ran. */
+  readonly run?: { readonly startedAt: number; readonly durationMs: number }
+  /** Set on an event that a running promise has sent: the job of that promise. */
+  readonly sentByTask?: JobId
+  /** Set by `ref.setTimer` and `ref.clearTimer`: the timer, and its new schedule and message type. */
+  readonly timerChange?: {
+    readonly name: string
+    readonly set?: {
+      readonly due: { readonly until: number } | { readonly spanMs: number }
+      readonly everyMs?: number
+      readonly type: string
+    }
+  }
 }
 
 /** The name of a failure hook. */

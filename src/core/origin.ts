@@ -85,8 +85,10 @@ export const isAuxiliaryJob = (job: { readonly metadata: Metadata | null; readon
   job.sequence === undefined && originOf(job.metadata)?.entity !== undefined
 
 /** True for the unfinished delayed job or message of an entity's timer. It has the only copy of the timer's payload. */
-export const isPendingTimer = (job: { readonly metadata: Metadata | null; readonly state: JobState }): boolean =>
-  !isTerminal(job.state) && originOf(job.metadata)?.entity?.timer !== undefined
+export const isPendingTimer = (job: { readonly metadata: Metadata | null; readonly state: JobState }): boolean => {
+  const { timer, timerChange } = originOf(job.metadata)?.entity ?? {}
+  return !isTerminal(job.state) && (timer ?? timerChange) !== undefined
+}
 
 export const holdsSequence = (metadata: Metadata | null): boolean => originOf(metadata)?.holdsSequence === true
 

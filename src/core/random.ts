@@ -73,6 +73,17 @@ export function readUlidTime(id: string): number {
   return timeMs
 }
 
+/**
+ * Derives a second id from an id that ends in a generated ULID. Its time is at least `timeMs`. It sets the top random
+ * bit, which the generator leaves clear, so it equals no generated id.
+ */
+export function companionId(id: string, timeMs: number): string {
+  const text = Buffer.from(id.slice(-TIME_CHARS - RANDOM_CHARS), 'latin1')
+  writeTime(text, Math.max(readUlidTime(id), Math.floor(timeMs)))
+  text[TIME_CHARS] = CROCKFORD[CROCKFORD.indexOf(text[TIME_CHARS] ?? 0) ^ 16] ?? 0
+  return id.slice(0, -text.length) + text.toString('latin1')
+}
+
 function writeTime(text: Uint8Array, timeMs: number): void {
   for (
     let index = TIME_CHARS - 1, remainingMs = Math.max(0, timeMs);

@@ -539,11 +539,6 @@ export const WARNINGS = {
     advice: 'To cancel a timer, cancel its job or delete its entity',
     repeat: RATE_LIMITED,
   },
-  TIMER_OVERTAKEN: {
-    meaning: 'A message replaced or cleared a timer that was overdue when the message was sent, so the timer never ran',
-    advice: 'Keep a strict deadline in the state, and check it in the handler',
-    repeat: RATE_LIMITED,
-  },
   TOPIC_CYCLE: {
     meaning: 'A sub-job may wait forever behind one of its callers',
     advice: '[Use another topic](../guides/sub-jobs.md#limits)',

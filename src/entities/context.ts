@@ -4,9 +4,9 @@ import type { Duration } from '../core/time/duration.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import type { EntityDefinition, EntityKey } from '../definitions/entity.ts'
 import type { JobContext } from '../definitions/job-context.ts'
-import { parseWaitEnd } from '../steps/options.ts'
 import type { EntityDraft } from './draft.ts'
 import { StepGuard } from './step-guard.ts'
+import { parseTimerSchedule, type TimerOptions } from './timers.ts'
 
 /**
  * The second argument of an entity's handlers. The state, the timers and the sends take effect together, and only if the
@@ -16,6 +16,11 @@ export interface EntityContext<State = unknown, Messages = Record<string, unknow
   extends JobContext<Context> {
   /** The key of the entity. */
   readonly key: string
+  /**
+   * When the message was sent or its timer was due, in epoch milliseconds on the store's clock. Messages and timers are
+   * handled in this order. Use it instead of `Date.now()`, so that a backlog does not change the outcome.
+   */
+  readonly sentAt: number
   /** The state. Change it in place, or assign a new value. Every run of a handler starts from the same state. */
   state: State
   /**
@@ -27,6 +32,7 @@ export interface EntityContext<State = unknown, Messages = Record<string, unknow
     due: Duration | Date,
     type: Type,
     message: Messages[Type],
+    options?: TimerOptions,
   ): void
   /** Removes a timer, if it exists. Its message is not handled, even if the timer is already due. */
   clearTimer(name: string): void
@@ -79,6 +85,9 @@ class EntityMembers implements OwnMembers {
   get key(): string {
     return this.#draft.exchange.delivery.key
   }
+  get sentAt(): number {
+    return this.#draft.exchange.delivery.sentAt
+  }
   get state(): unknown {
     return this.#steps.readState()
   }
@@ -86,8 +95,8 @@ class EntityMembers implements OwnMembers {
     this.#change('state', (draft) => draft.setState(state))
   }
   get setTimer(): OwnMembers['setTimer'] {
-    return (name, due, type, message) =>
-      this.#change('setTimer', (draft) => draft.setTimer(name, parseWaitEnd(due, 'due'), type, message))
+    return (name, due, type, message, options) =>
+      this.#change('setTimer', (draft) => draft.setTimer(parseTimerSchedule(name, due, options), type, message))
   }
   get clearTimer(): OwnMembers['clearTimer'] {
     return (name) => this.#change('clearTimer', (draft) => draft.clearTimer(name))

@@ -24,6 +24,7 @@ import {
   outgoingMessage,
 } from './exchange.ts'
 import { checkState, decodeState, encodeState, NO_STATE } from './state.ts'
+import type { TimerSchedule } from './timers.ts'
 
 /** The sends and timers of one message can total this many times the payload limit. */
 const OUTGOING_PAYLOADS_MAX = 4
@@ -73,11 +74,11 @@ export class EntityDraft {
     this.#timers = []
   }
 
-  setTimer(name: string, due: NewTimer['due'], type: unknown, message: unknown): void {
+  setTimer(schedule: TimerSchedule, type: unknown, message: unknown): void {
     const outgoing = this.#prepare(this.entity, this.exchange.delivery.key, type, message)
-    this.clearTimer(name)
+    this.clearTimer(schedule.name)
     if (this.#timers.length >= LIMITS.entityTimers) throw tooManyTimers()
-    this.#timers = [...this.#timers, { ...outgoing, name, due }]
+    this.#timers = [...this.#timers, { ...outgoing, ...schedule }]
   }
 
   clearTimer(name: string): void {
@@ -86,8 +87,8 @@ export class EntityDraft {
     this.#timers = this.#timers.filter((timer) => timer.name !== name)
   }
 
-  startTask(name: string, resultType: string, input: unknown): void {
-    this.#tasks.push({ ...this.#prepare(this.entity, this.exchange.delivery.key, resultType, input), name })
+  startTask(task: Pick<NewTask, 'name' | 'stopsClock'>, resultType: string, input: unknown): void {
+    this.#tasks.push({ ...this.#prepare(this.entity, this.exchange.delivery.key, resultType, input), ...task })
   }
 
   cancelTask(name: string): void {

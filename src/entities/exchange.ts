@@ -4,8 +4,8 @@ import { type AnyEntity, concurrencyKeyOf } from '../definitions/entity.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import type { JobContract } from '../definitions/job-definition.ts'
 import type { Middleware } from '../definitions/middleware.ts'
-import type { WaitEnd } from '../steps/options.ts'
 import type { MachineSummary } from './machine-state.ts'
+import type { TimerSchedule } from './timers.ts'
 
 /** What a handler needs in addition to the message and the job's context. */
 export interface Delivery {
@@ -16,8 +16,10 @@ export interface Delivery {
   readonly payloadBytesMax: number
   /** The current time on the store's clock, in epoch milliseconds. */
   readonly now: number
-  /** When the message was sent, in epoch milliseconds. It is on the store's clock if a machine has an overdue timer. */
+  /** When the message was sent or its timer was due, on the store's clock. For a machine, it is the machine's time. */
   readonly sentAt: number
+  /** How late the last action or promise before this message has run. See `StoredTimer`. */
+  readonly lagMs?: number
   /** Set if the job is this task instead of a message. The handler returns the task's value, and changes nothing. */
   readonly task?: string
   /** The number of checkpoints in which failed attempts have stored the finished actions of a machine. */
@@ -34,10 +36,7 @@ export interface OutgoingMessage {
   readonly metadata: Readonly<Record<string, unknown>> | null
 }
 
-export interface NewTimer extends OutgoingMessage {
-  readonly name: string
-  readonly due: WaitEnd
-}
+export interface NewTimer extends OutgoingMessage, TimerSchedule {}
 
 /**
  * A job that runs beside the entity's messages. Unless the entity cancels it, its end sends the entity one message with
@@ -45,6 +44,8 @@ export interface NewTimer extends OutgoingMessage {
  */
 export interface NewTask extends OutgoingMessage {
   readonly name: string
+  /** True if the machine's clock stands still while the task waits for a worker. */
+  readonly stopsClock: boolean
 }
 
 /** `failure` means that the job of the task was dead-lettered, or that an operator has cancelled it. */

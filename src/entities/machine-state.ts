@@ -99,6 +99,8 @@ export interface MachineTimer {
   readonly event: { readonly type: string }
   /** Epoch milliseconds on the store's clock. */
   readonly dueAt: number
+  /** See `StoredTimer`. */
+  readonly lagMs?: number
 }
 
 /** A running promise actor. */
@@ -108,6 +110,8 @@ export interface Invocation {
   readonly actor: number
   readonly src: string
   readonly startedAt: number
+  /** Set for `fromJob`. */
+  readonly isJob?: true
 }
 
 /** One microstep of one actor. */

@@ -33,3 +33,13 @@ export const parseTaskTrigger = (id: string): TaskAddress =>
 export function toStorable(value: unknown, { task, payloadBytesMax }: Delivery): unknown {
   return (decodeValue(encodeValue({ task, value }, 'result', payloadBytesMax)) as { value: unknown }).value
 }
+
+/** A task stores this as its progress when it calls its promise, because a claimed job may still wait for a thread. */
+export interface StartMarker {
+  readonly promiseStartedAt: number
+  /** The promise has thrown `Snooze` or `RateLimited`, so it waits on purpose. */
+  readonly hasSnoozed?: true
+}
+
+export const isStartMarker = (progress: unknown): progress is StartMarker =>
+  typeof (progress as Partial<StartMarker> | null | undefined)?.promiseStartedAt === 'number'

@@ -26,6 +26,8 @@ export interface RehearsedMessage<Type = string, Message = unknown> {
   readonly type: Type
   /** The value of the message. */
   readonly message: Message
+  /** The value of `ctx.sentAt`. Default: the current time. */
+  readonly sentAt?: number | Date
 }
 
 /** The result of `rehearse()` for an entity handler. */
@@ -35,7 +37,7 @@ export interface EntityRehearsal<State = unknown, Reply = unknown> extends Rehea
   /** The new state, or undefined if the handler has deleted it. */
   readonly state: State | undefined
   /** The timers that the handler has set. `due` is a duration in milliseconds, or a time. */
-  readonly timers: readonly { name: string; due: number | Date; type: string; message: unknown }[]
+  readonly timers: readonly { name: string; due: number | Date; every?: number; type: string; message: unknown }[]
   /** The names of the timers that the handler has cleared and not set again, or `all` after `ctx.deleteState()`. */
   readonly clearedTimers: readonly string[] | 'all'
   /** The calls of `ctx.send`, in order. `entity` is the name of the receiver's definition. */
@@ -50,7 +52,7 @@ export interface RehearsedJob {
   readChanges(): Readonly<Record<string, unknown>>
 }
 
-const FIELDS = new Set(['key', 'state', 'version', 'type', 'message'])
+const FIELDS = new Set(['key', 'state', 'version', 'type', 'message', 'sentAt'])
 
 /** Rejects with ENTITY_MISMATCH if a worker would postpone the message. */
 export async function messageAsJob(
@@ -73,7 +75,7 @@ export async function messageAsJob(
     stateVersion: parseInteger(given.version ?? entity.version, 'version', 1, Number.MAX_SAFE_INTEGER),
     payloadBytesMax,
     now: Date.now(),
-    sentAt: Date.now(),
+    sentAt: parseInteger(Number(given.sentAt ?? Date.now()), 'sentAt', 0, Number.MAX_SAFE_INTEGER),
   }
   if (delivery.state !== NO_STATE) await loadState(entity, delivery.state, delivery.stateVersion)
   let exchange: Exchange
@@ -119,9 +121,10 @@ function decodeChanges(
   const staysCleared = (name: string): boolean => !timers.some((timer) => timer.name === name)
   return {
     state: state === NO_STATE ? undefined : decodeState(entity, state),
-    timers: timers.map(({ name, due, ...timer }) => ({
+    timers: timers.map(({ name, due, everyMs, ...timer }) => ({
       name,
       due: 'until' in due ? new Date(due.until) : due.spanMs,
+      ...(everyMs !== undefined && { every: everyMs }),
       ...contentOf(entity, timer),
     })),
     clearedTimers: clearedTimers === 'all' ? 'all' : [...new Set(clearedTimers)].filter(staysCleared),

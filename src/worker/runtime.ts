@@ -24,6 +24,7 @@ import { Notifier } from '../actors/dispatch/notifier.ts'
 import { CLAIM_PAUSE_MS } from '../actors/dispatch/quarantine.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
 import { Shutdown } from '../actors/dispatch/shutdown.ts'
+import type { HeldMessages } from '../actors/entities/held-messages.ts'
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import { CancelWatch } from '../actors/lease/cancel-watch.ts'
 import { type Keeper, makeKeepers } from '../actors/lease/lease-keepers.ts'
@@ -95,6 +96,7 @@ export class Runtime {
   readonly published: Pick<Heartbeat, 'queues' | 'definitions'>
   private readonly actors: readonly Parameters<Supervisor['start']>[0][]
   private readonly pool: PoolActor<ThreadHandler> | null
+  private readonly heldMessages: HeldMessages
   private readonly devices: DevicePool
   private readonly shutdownSignal: ShutdownSignal
   private size: DispatcherSize
@@ -161,6 +163,7 @@ export class Runtime {
     const { pollMs } = settings
     const prefetch = prefetchLimitOf(settings, backend.backend.limits.prefetchJobs)
     const env = this.environment()
+    this.heldMessages = env.entities.heldMessages
     const waits = resultWaits(shared.timers)
     this.dispatcher = new Dispatcher({
       ...{ backend, env, keeper, waits, wakeUps: notifier, queues, leaseMs, size: this.size, prefetch, pollMs },
@@ -341,7 +344,8 @@ export class Runtime {
       if (this.tasks.size > 0) await Promise.all(this.tasks)
       await dependencyResolver.flush()
       // A round that has already ended counts too. It may have released a job after the store answered the last claim.
-      if (dependencyResolver.finishedRounds === seenRounds) return this.scheduler.fireAll()
+      if (dependencyResolver.finishedRounds === seenRounds)
+        return (await this.scheduler.fireAll()) || this.heldMessages.untilDue()
       seenRounds = dependencyResolver.finishedRounds
       return true
     }

@@ -160,14 +160,11 @@ class MachineHandler {
 }
 
 /** Returns false if the machine has ignored an event or a second start. */
-function deliver(runner: MachineRunner, { type, sentAt, now }: Delivery, message: unknown): boolean {
-  if (type === MACHINE_MESSAGES.timer) {
-    runner.timers.fireThrough(message)
-    return true
-  }
-  runner.timers.fireBefore(Math.min(sentAt, now))
+function deliver(runner: MachineRunner, { type }: Delivery, message: unknown): boolean {
+  runner.timers.beginMessage()
   if (LIFECYCLE_MESSAGES.has(type)) return false
-  if (type === MACHINE_MESSAGES.result) runner.settle(message as TaskResult)
+  if (type === MACHINE_MESSAGES.timer) runner.timers.fire(message)
+  else if (type === MACHINE_MESSAGES.result) runner.settle(message as TaskResult)
   else if (type === MACHINE_MESSAGES.relay) runner.relay(message as RelayedEvent)
   else return runner.send({ ...parseEventFields(message ?? {}), type })
   return true
@@ -191,11 +188,11 @@ function missingFrom<Item extends { readonly name: string }>(others: readonly It
 async function toChanges(draft: EntityDraft, before: MachineState | null, after: MachineState): Promise<EntityChanges> {
   const { timers = [], invocations = [] } = before ?? {}
   for (const { name } of missingFrom(after.timers, timers)) draft.clearTimer(name)
-  for (const { name, dueAt } of missingFrom(timers, after.timers))
-    draft.setTimer(name, { until: dueAt }, MACHINE_MESSAGES.timer, name)
+  for (const { name, dueAt, lagMs = 0 } of missingFrom(timers, after.timers))
+    draft.setTimer({ name, due: { until: dueAt }, lagMs }, MACHINE_MESSAGES.timer, name)
   for (const { name } of missingFrom(after.invocations, invocations)) draft.cancelTask(name)
-  for (const { name, src } of missingFrom(invocations, after.invocations))
-    draft.startTask(name, MACHINE_MESSAGES.result, { src })
+  for (const { name, src, isJob } of missingFrom(invocations, after.invocations))
+    draft.startTask({ name, stopsClock: !isJob }, MACHINE_MESSAGES.result, { src })
   const machine = { status: after.snapshot.status, states: after.machines[0]?.states ?? [] }
   return { ...(await draft.finish()), machine }
 }

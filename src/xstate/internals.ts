@@ -134,10 +134,20 @@ export function detachPromise(actor: AnyActorRef): void {
   privateOf(actor).logic = { ...logicOf(actor), start: () => undefined }
 }
 
-export function callPromise(self: AnyActorRef, signal: AbortSignal, logic: AnyActorLogic = logicOf(self)): unknown {
+/** Calls `listener` when XState would call the function of a detached promise. */
+export function onPromiseStart(actor: AnyActorRef, listener: () => void): void {
+  privateOf(actor).logic = { ...logicOf(actor), start: listener }
+}
+
+export function callPromise(
+  self: AnyActorRef,
+  signal: AbortSignal,
+  logic: AnyActorLogic = logicOf(self),
+  input: unknown = self.getSnapshot().input,
+): unknown {
   const run = logic.config as (args: object) => unknown
   // Only the listeners of the promise actor itself would receive its emitted events, and a stored actor has none.
-  return run({ input: self.getSnapshot().input, self, system: self.system, signal, emit: () => undefined })
+  return run({ input, self, system: self.system, signal, emit: () => undefined })
 }
 
 export const settlePromise = (actor: AnyActorRef, isRejected: boolean, data: unknown): void =>

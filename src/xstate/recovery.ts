@@ -37,6 +37,9 @@ export function recoverIfAsked(stored: MachineState, { type, key, now }: Deliver
   const { failedAt, ...earlier } = point
   const journal = new Journal(now, stored)
   journal.addStep({ actor: ROOT_ACTOR, event: type, transitions: [], value: earlier.snapshot.value })
-  const timers = earlier.timers.map((timer) => ({ ...timer, dueAt: now + Math.max(0, timer.dueAt - failedAt) }))
+  const timers = earlier.timers.map(({ lagMs = 0, ...timer }) => ({
+    ...timer,
+    dueAt: now + Math.max(0, timer.dueAt - lagMs - failedAt),
+  }))
   return { ...stored, ...earlier, timers, ...journal.entries() }
 }

@@ -37,9 +37,10 @@ import {
   transitionsOf,
 } from './internals.ts'
 import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
-import { setHost } from './job-context.ts'
+import { jobTypeOf, setHost } from './job-context.ts'
 import { Journal } from './journal.ts'
 import type { FittedState } from './migration.ts'
+import { SideEffects } from './side-effects.ts'
 import { aftersOf, kindOf, requireConsistentValue, resolveValue } from './structure.ts'
 import { MachineTimers, numberedName } from './timers.ts'
 
@@ -47,6 +48,7 @@ export class MachineRunner {
   readonly finishedActions: FinishedActions
   readonly tree: ActorTree
   readonly timers: MachineTimers
+  readonly #sideEffects = new SideEffects()
   #journal: Journal
   #stored: MachineState | null = null
   readonly #asyncActions: Promise<PromiseSettledResult<unknown>[]>[] = []
@@ -59,7 +61,7 @@ export class MachineRunner {
 
   constructor(
     private readonly definition: MachineDefinition,
-    private readonly delivery: Pick<Delivery, 'key' | 'now'>,
+    private readonly delivery: Pick<Delivery, 'key' | 'now' | 'sentAt' | 'lagMs'>,
     private readonly context: JobContext<unknown>,
   ) {
     this.tree = new ActorTree(definition, delivery.key, {
@@ -132,6 +134,7 @@ export class MachineRunner {
 
   /** Waits for asynchronous actions. Rejects if an action or guard has failed, so that the message is retried. */
   async awaitActions(): Promise<void> {
+    this.#sideEffects.callStoppedPromises()
     // The list can grow during the loop, because an action can send an event.
     for (const action of this.#asyncActions)
       for (const result of await action) if (result.status === 'rejected') this.#thrown ??= { error: result.reason }
@@ -148,6 +151,7 @@ export class MachineRunner {
 
   toState(): MachineState {
     const { tree } = this
+    this.timers.countFrom(this.delivery.sentAt, this.#sideEffects.lagMs(this.delivery))
     const running = new Set(tree.running().map((actor) => tree.numberOf(actor)))
     const children = tree.running().slice(1)
     const childrenOfKind = (kind: string): AnyActorRef[] => children.filter((each) => kindOf(logicOf(each)) === kind)
@@ -157,7 +161,10 @@ export class MachineRunner {
       snapshot: tree.persist(),
       machines: [tree.root, ...childrenOfKind('machine')].map((actor) => this.#toMachineActor(actor)),
       timers: this.timers.pending.filter(({ source, target }) => running.has(source) && running.has(target)),
-      invocations: childrenOfKind('promise').map((actor) => this.#toInvocation(actor)),
+      invocations: childrenOfKind('promise').map((actor) => ({
+        ...this.#toInvocation(actor),
+        ...(jobTypeOf(logicOf(actor)) !== undefined && { isJob: true }),
+      })),
       lastNumber: tree.lastNumber,
       ...this.#journal.entries(),
     }
@@ -178,6 +185,7 @@ export class MachineRunner {
 
   #inspect(event: InspectionEvent): void {
     const actor = event.actorRef as AnyActorRef
+    this.#sideEffects.inspect(event)
     if (event.type === '@xstate.actor') this.#attach(actor)
     this.finishedActions.inspect(event)
     if (event.type !== '@xstate.microstep') return

@@ -16,6 +16,7 @@ export const numberedName = (number: number, label: string): string =>
 
 export class MachineTimers implements Scheduler {
   pending: readonly MachineTimer[] = []
+  readonly #setByMessage = new Set<string>()
 
   constructor(
     private readonly tree: ActorTree,
@@ -40,6 +41,7 @@ export class MachineTimers implements Scheduler {
       event: tree.values.mark(event),
       dueAt: this.now + Math.max(0, Math.ceil(delay)),
     }
+    this.#setByMessage.add(timer.name)
     // As in XState, an earlier event with the same id still fires, and `cancel` applies to the later one.
     const earlier = this.pending.map((each) =>
       id !== null && each.source === source && each.id === id ? { ...each, id: null } : each,
@@ -57,27 +59,29 @@ export class MachineTimers implements Scheduler {
     this.pending = this.pending.filter((timer) => timer.source !== source)
   }
 
-  /** Delivers the events that were due before a message was sent, so that a backlog cannot change their order. */
-  fireBefore(time: number): void {
-    this.#fire(this.pending.filter(({ dueAt }) => dueAt < time))
-  }
-
-  /** Delivers the event of one timer, after those that are due earlier. */
-  fireThrough(name: unknown): void {
+  /** Delivers the event of one timer. The entity decides the order. */
+  fire(name: unknown): void {
     const timer = this.pending.find((each) => each.name === name)
     if (timer === undefined) return
-    // An operator can run a timer early, which must not fire other timers that are not due yet.
-    const earlier = this.pending.slice(0, this.pending.indexOf(timer)).filter(({ dueAt }) => dueAt <= this.now)
-    this.#fire([...earlier, timer])
+    this.pending = this.pending.filter((each) => each !== timer)
+    const receiver = this.tree.find(timer.target)
+    if (receiver !== undefined) relay(this.tree.find(timer.source), receiver, this.tree.values.restore(timer.event))
   }
 
-  #fire(timers: readonly MachineTimer[]): void {
-    for (const { name, source, target, event } of timers) {
-      // An earlier event may have cancelled this one.
-      if (!this.pending.some((timer) => timer.name === name)) continue
-      this.pending = this.pending.filter((timer) => timer.name !== name)
-      const receiver = this.tree.find(target)
-      if (receiver !== undefined) relay(this.tree.find(source), receiver, this.tree.values.restore(event))
-    }
+  /** The timers so far were added by a deployment, and count from the present. */
+  beginMessage(): void {
+    this.#setByMessage.clear()
+  }
+
+  /** Makes the timers of this message count from `lagMs` after the machine's time, instead of from the present. */
+  countFrom(machineTime: number, lagMs: number): void {
+    const shift = (timer: MachineTimer): MachineTimer => ({
+      ...timer,
+      dueAt: timer.dueAt - this.now + machineTime + lagMs,
+      ...(lagMs > 0 && { lagMs }),
+    })
+    this.pending = this.pending
+      .map((timer) => (this.#setByMessage.has(timer.name) ? shift(timer) : timer))
+      .sort((left, right) => left.dueAt - right.dueAt)
   }
 }

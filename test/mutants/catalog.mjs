@@ -815,6 +815,13 @@ export const MUTANTS = [
     test: 'sequenced jobs, messages and timers take effect once and in order',
   },
   {
+    guard: 'entity-yields-to-earlier-messages',
+    change: 'false',
+    file: 'test/conformance/entities/entities.test.ts',
+    store: 'memory',
+    test: 'comes before a message that was sent after its due time',
+  },
+  {
     guard: 'sql-enqueue-stores-receipt',
     change: 'drop',
     file: 'test/sqlite/model.test.ts',

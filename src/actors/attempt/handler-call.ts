@@ -13,6 +13,7 @@ import { callMonitored } from '../../core/steps/failure-monitor.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
+import type { StartMarker } from '../../entities/task.ts'
 import type { RecordRead } from '../entities/entity-service.ts'
 import type { ThreadOutcome, ThreadRun, ThreadTask } from '../pool/thread-run.ts'
 import { storedLogLevel } from './attempt.ts'
@@ -32,6 +33,8 @@ export interface CallOwner extends AttemptOwner {
   readonly deadlineInMs: number | null
   /** The read of the entity's record, if the job is a message or a timer. */
   readonly recordRead?: RecordRead | null
+  /** Set in place of `lastProgress` if the job runs a machine's promise again. */
+  readonly startMarker?: StartMarker
   /** Resolves once the lease is renewed after a stall of the event loop. Returns null if there was no stall. */
   renewIfStalled(): Promise<void> | null
   /** Called right before the handler. Returns false if the handler must not be called any more. */
@@ -213,13 +216,19 @@ export class HandlerCall {
     void this.startInPool(handler, input, null).then((outcome) => this.onThreadFinished(outcome))
   }
 
+  /** Null if the thread need not report that the handler has begun. */
+  protected get onThreadStart(): (() => void) | null {
+    const { owner } = this
+    return owner.job.timeoutMs === null && owner.activity === null ? null : () => owner.restartTimeout()
+  }
+
   protected startInPool(
     { module, isolation, needs }: ThreadHandler,
     input: unknown,
     inHooks: InContext | null,
   ): Promise<ThreadOutcome> {
     const { owner, isSentEncoded: isEncoded } = this
-    const { job, env, lastProgress } = owner
+    const { env, lastProgress } = owner
     if (env.pool === null) {
       const failure = { code: 'INTERNAL', message: 'the worker has a thread handler but no pool' }
       return Promise.resolve({ kind: 'failed', failure })
@@ -232,7 +241,7 @@ export class HandlerCall {
       isEncoded,
       logFrom: lowestEnabledLevel(env.logger, storedLogLevel(env)),
       startBefore: owner.deadlineInMs === null ? null : sharedMonotonic() + owner.deadlineInMs,
-      onStart: job.timeoutMs === null && owner.activity === null ? null : () => owner.restartTimeout(),
+      onStart: this.onThreadStart,
       job:
         lastProgress === undefined
           ? jobInfoOf(owner)

@@ -20,6 +20,7 @@ import { caughtCode } from '../../core/telemetry.ts'
 import { withoutProperties, withProperties } from '../../core/values/failure-properties.ts'
 import type { Handler } from '../../definitions/handler.ts'
 import type { Resources } from '../../definitions/resources.ts'
+import { isStartMarker, type StartMarker } from '../../entities/task.ts'
 import { EntityCall } from '../entities/entity-call.ts'
 import type { RecordRead } from '../entities/entity-service.ts'
 import { OutputBuffer } from '../live-output/output-buffer.ts'
@@ -104,6 +105,7 @@ export class JobActor implements CallOwner, Member {
   private readonly hooks: JobHooks
   abortedBy: HoldfastError | null = null
   lastProgress: unknown
+  declare startMarker?: StartMarker
   /** The encoded form of `lastProgress`, which the handler may modify. */
   private storedProgress: Payload | null = null
   activity: ProgressWatch | null = null
@@ -239,7 +241,9 @@ export class JobActor implements CallOwner, Member {
     if (progress === null || this.isOver) return
     this.storedProgress = progress
     try {
-      this.lastProgress = decodeValue(progress)
+      const value = decodeValue(progress)
+      if (this.recordRead && isStartMarker(value)) this.startMarker = value
+      else this.lastProgress = value
     } catch (error) {
       if (isUnreadableError(error)) this.end(this.postponeAck(error, null))
       else

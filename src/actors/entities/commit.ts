@@ -3,6 +3,7 @@
  *
  * A timer takes two jobs. A delayed job waits for the due time. Its completion enqueues the timer's message, behind the
  * entity's other messages. The record lists the current timers, and both jobs do nothing if their timer is not listed.
+ * The message of a repeating timer only sets the next one and enqueues a tick, so a failed tick cannot end the timer.
  *
  * A task takes two jobs in the same way. The first runs the handler outside the sequence, and the second has its result.
  */
@@ -28,8 +29,10 @@ import {
   type StoredTask,
   type StoredTimer,
 } from '../../entities/header.ts'
+import { advanceClock } from '../../entities/machine-clock.ts'
 import { NO_STATE } from '../../entities/state.ts'
 import { taskTrigger } from '../../entities/task.ts'
+import { dueTime, messageIdOf, nextTick, orderTimeOf, type TimerSchedule } from '../../entities/timers.ts'
 import { type SpanSwitch, traced } from '../kernel/spans.ts'
 
 /** Builds the job of a message. Messages that the application did not send itself skip its enqueue middleware. */
@@ -50,8 +53,20 @@ export interface LoadedMessage {
   readonly state: Payload
 }
 
+/** The place of a message among the entity's timers. */
+export interface MessageTime {
+  readonly sentAt: number
+  /** False for the message of a timer or a promise. */
+  readonly isFromOutside: boolean
+  /** The earlier timers that turned out to be cancelled or dead-lettered. */
+  readonly endedTimers: readonly StoredTimer[]
+}
+
 /** For jobs that run no application code. Crashes of their worker must not dead-letter them. */
 const UNLIMITED_ATTEMPTS = { maxAttempts: LIMITS.attempts, maxAttemptsFixed: true, maxCrashes: LIMITS.attempts }
+
+/** For jobs that messages wait for. No backlog or limit per key may delay them. */
+const URGENT = { ...UNLIMITED_ATTEMPTS, concurrencyKey: null, priority: LIMITS.priority }
 
 /** One instance builds one commit. `now` is on the store's clock. */
 export class CommitBuilder {
@@ -65,8 +80,12 @@ export class CommitBuilder {
     private readonly loaded: LoadedMessage,
     private readonly prepare: PrepareMessage,
     private readonly now: number,
+    private readonly time: MessageTime,
   ) {
-    this.#earlierTimers = loaded.header.timers.filter(({ id }) => id !== loaded.address.timer?.id)
+    this.#earlierTimers = timersAfter(
+      time,
+      loaded.header.timers.filter(({ id }) => id !== loaded.address.timer?.id),
+    )
     this.#timers = [...this.#earlierTimers]
     this.#tasks = loaded.header.tasks?.filter(({ id }) => id !== loaded.address.task?.id) ?? []
   }
@@ -76,16 +95,63 @@ export class CommitBuilder {
     const { version, idleMs } = this.loaded.entity
     this.#timers = this.#timers.filter(({ name }) => clearedTimers !== 'all' && !clearedTimers.includes(name))
     for (const send of sends) this.#jobs.push(this.prepare(send, false))
-    const dueAt = ({ due }: NewTimer): number => ('until' in due ? due.until : this.now + due.spanMs)
-    // `EntityCall` makes a due timer wait for the jobs of earlier timers, so those jobs must be stored first.
-    for (const timer of timers.toSorted((left, right) => dueAt(left) - dueAt(right)))
-      this.#addTimer(timer.name, dueAt(timer), timer)
-    if (this.#timers.filter(({ name }) => name !== IDLE_TIMER).length > LIMITS.entityTimers) throw tooManyTimers()
+    for (const timer of timers.toSorted((left, right) => dueTime(left.due, this.now) - dueTime(right.due, this.now)))
+      this.#addTimer(timer, machine ? dueTime(timer.due, this.now) : this.#dueTimeOf(timer), timer)
+    this.#checkTimerCount()
     this.#cancelTasks(this.#tasks.filter(({ name }) => cancelledTasks.includes(name)))
     if (this.#tasks.length + tasks.length > LIMITS.entityTasks) throw tooManyTasks()
     for (const task of tasks) this.#addTask(task)
     if (idleMs !== null && state !== NO_STATE) this.#checkIdleBy(this.now + idleMs)
-    return this.#buildCommit(state, { version, activeAt: this.now, ...(machine && { machine }) })
+    const continues = !this.time.isFromOutside && timers.length + tasks.length > 0
+    const clock = advanceClock(
+      this.time.isFromOutside ? undefined : this.loaded.header.clock,
+      this.time.sentAt,
+      this.now,
+      continues,
+    )
+    return this.#buildCommit(state, { version, activeAt: this.now, ...(machine && { machine, clock }) })
+  }
+
+  /** A timer that keeps setting a time before its own would stay ahead of the waiting messages for ever. */
+  #dueTimeOf({ due }: NewTimer): number {
+    const dueAt = dueTime(due, this.now)
+    return this.time.isFromOutside || dueAt > this.time.sentAt ? dueAt : this.now
+  }
+
+  #checkTimerCount(): void {
+    const counted = this.#timers.filter(({ name, isTick }) => name !== IDLE_TIMER && !isTick)
+    if (counted.length > LIMITS.entityTimers) throw tooManyTimers()
+  }
+
+  /** Applies `ref.setTimer` or `ref.clearTimer`. */
+  timerChange({ name, set }: NonNullable<EntityMessage['timerChange']>): Commit {
+    this.#timers = this.#timers.filter((timer) => timer.name !== name)
+    if (set !== undefined) this.#addTimer({ ...set, name }, dueTime(set.due, this.time.sentAt), this.#copyAs(set.type))
+    this.#checkTimerCount()
+    return this.#buildCommit(this.loaded.state, this.loaded.header)
+  }
+
+  /** Enqueues the due tick of a repeating timer, and sets the next one. */
+  tick({ name, dueAt, message }: StoredTimer, everyMs: number): Commit {
+    const { job, state, header } = this.loaded
+    const outgoing = this.#copyAs(message)
+    const tick = this.prepare(this.#toOwnQueue(outgoing), true)
+    const { sentAt: tickAt } = this.time
+    const entity = { ...outgoing.address, timer: { name, id: tick.id }, tickAt }
+    this.#jobs.push(inTraceOf(job, { ...tick, metadata: withOrigin(tick.metadata, { entity }) }))
+    this.#timers.unshift({ name, id: tick.id, dueAt: tickAt, message, isTick: true })
+    this.#addTimer({ name, everyMs }, nextTick(dueAt, everyMs, this.now), outgoing)
+    return this.#buildCommit(state, header)
+  }
+
+  /** Returns a message with the payload and the metadata of the claimed job. Its enqueue middleware has already run. */
+  #copyAs(type: string): OutgoingMessage & { readonly isCopy: true } {
+    const { entity, job, address } = this.loaded
+    return {
+      ...outgoingMessage(entity, address.key, type, job.payload),
+      metadata: ownMetadata(job.metadata),
+      isCopy: true,
+    }
   }
 
   /** Deletes the record, and with it the state, the timers and the tasks. */
@@ -122,9 +188,14 @@ export class CommitBuilder {
   }
 
   /** The job of a due timer only adds the timer's message to the sequence. */
-  dueTimer(spans: SpanSwitch): Commit {
+  dueTimer(timer: StoredTimer, spans: SpanSwitch): Commit {
     const { job } = this.loaded
-    const message = this.#followingMessage(job.payload)
+    const message = {
+      ...this.#followingMessage(job.payload),
+      // A replay of this job needs a new id.
+      ...(job.id === timer.id && { id: messageIdOf(timer) }),
+      ...(timer.everyMs !== undefined && UNLIMITED_ATTEMPTS),
+    }
     // Given the context of the handler that set the timer, the tracer starts a new trace that links to it.
     const trace = originOf(job.metadata)?.trace
     const jobs =
@@ -135,17 +206,13 @@ export class CommitBuilder {
   }
 
   /** The job of a task adds its result to the sequence, in the same trace. */
-  finishedTask(value: unknown): Commit {
+  finishedTask(value: unknown, run: EntityMessage['run']): Commit {
     const { job, address } = this.loaded
     const result = encodeValue({ task: address.task?.name, value }, 'result', Number.POSITIVE_INFINITY)
-    const message = this.#followingMessage(result)
-    const trace = originOf(job.metadata)?.trace
-    const inTrace = {
-      ...message,
-      traceId: job.traceId,
-      metadata: withOrigin(message.metadata, { ...(trace && { trace }) }),
-    }
-    return { effects: { entity: null, jobs: [asTaskJob(inTrace, address)] }, obsoleteTimers: [] }
+    const timed = { ...address, ...(run && { run }) }
+    const message = asTaskJob(inTraceOf(job, this.#followingMessage(result)), address)
+    const jobs = [{ ...message, metadata: withOrigin(message.metadata, { entity: timed }) }]
+    return { effects: { entity: null, jobs }, obsoleteTimers: [] }
   }
 
   /** Builds the message that the job of a timer or task sends. It has the address and the metadata of that job. */
@@ -155,14 +222,14 @@ export class CommitBuilder {
     return this.prepare(this.#toOwnQueue({ ...outgoing, address, metadata: ownMetadata(job.metadata) }), true)
   }
 
-  #addTask({ name, ...message }: NewTask): void {
+  #addTask({ name, stopsClock, ...message }: NewTask): void {
     const job = this.#auxiliaryJob(message, false)
     const task = { name, id: job.id }
-    this.#tasks.push(task)
+    this.#tasks.push(stopsClock ? { ...task, at: this.time.sentAt } : task)
     this.#jobs.push(asTaskJob(job, { ...message.address, task }))
   }
 
-  /** A job does the cancelling, so that a crash cannot lose it. No backlog or limit per key may delay that job. */
+  /** A job does the cancelling, so that a crash cannot lose it. */
   #cancelTasks(tasks: readonly StoredTask[]): void {
     if (tasks.length === 0) return
     this.#tasks = this.#tasks.filter((task) => !tasks.includes(task))
@@ -170,7 +237,7 @@ export class CommitBuilder {
     const job = this.#auxiliaryJob(outgoingMessage(entity, address.key, CANCEL_TASKS, ''), true)
     const ids = tasks.map(({ id }) => id)
     const payload = encodeValue(ids, 'tasks')
-    this.#jobs.push({ ...job, ...UNLIMITED_ATTEMPTS, payload, concurrencyKey: null, priority: LIMITS.priority })
+    this.#jobs.push({ ...job, ...URGENT, payload })
   }
 
   /** Builds a job outside the sequence. The hooks of an entity apply only to its messages. */
@@ -184,17 +251,28 @@ export class CommitBuilder {
     const pending = this.#timers.find(({ name }) => name === IDLE_TIMER)
     if (pending !== undefined && pending.dueAt > this.now && pending.dueAt <= time) return
     this.#timers = this.#timers.filter((timer) => timer !== pending)
-    this.#addTimer(IDLE_TIMER, time, outgoingMessage(this.loaded.entity, this.loaded.address.key, IDLE_TIMER, ''))
+    this.#addTimer(
+      { name: IDLE_TIMER },
+      time,
+      outgoingMessage(this.loaded.entity, this.loaded.address.key, IDLE_TIMER, ''),
+    )
   }
 
-  #addTimer(name: string, dueAt: number, message: OutgoingMessage): void {
-    const prepared = this.#auxiliaryJob(message, name === IDLE_TIMER)
+  #addTimer({ name, everyMs, lagMs = 0 }: Omit<TimerSchedule, 'due'>, dueAt: number, message: OutgoingMessage): void {
+    const prepared = this.#auxiliaryJob(message, name === IDLE_TIMER || 'isCopy' in message)
     const { id } = prepared
-    this.#timers.push({ name, id, dueAt, message: message.address.message })
+    this.#timers.push({
+      name,
+      id,
+      dueAt,
+      message: message.address.message,
+      ...(everyMs !== undefined && { everyMs }),
+      ...(lagMs > 0 && { lagMs, setAt: this.now }),
+    })
     this.#jobs.push({
       ...prepared,
       runAt: dueAt > this.now ? dueAt : null,
-      ...UNLIMITED_ATTEMPTS,
+      ...URGENT,
       metadata: withOrigin(prepared.metadata, { entity: { ...message.address, timer: { name, id } } }),
     })
   }
@@ -206,14 +284,35 @@ export class CommitBuilder {
 
   #buildCommit(state: Payload, fields: Omit<EntityHeader, 'timers'>): Commit {
     const timers = this.#timers.sort((left, right) => left.dueAt - right.dueAt)
+    const remaining = new Set(timers)
     const header: EntityHeader = { ...fields, timers, ...(this.#tasks.length > 0 && { tasks: this.#tasks }) }
     const content = state === NO_STATE && timers.length === 0 ? null : { header: JSON.stringify(header), state }
     const { entity, address } = this.loaded
     return {
       effects: { entity: { name: entity.name, key: address.key, content }, jobs: this.#jobs },
-      obsoleteTimers: this.#earlierTimers.filter((timer) => !timers.includes(timer)).map(({ id }) => id),
+      obsoleteTimers: this.#earlierTimers.filter((timer) => !remaining.has(timer)).map(({ id }) => id),
     }
   }
+}
+
+/** Updates the timers that a message has passed, so that later messages need not check them again. */
+function timersAfter(
+  { sentAt, isFromOutside, endedTimers }: MessageTime,
+  timers: readonly StoredTimer[],
+): StoredTimer[] {
+  const ended = new Set(endedTimers)
+  // A failed tick can be replayed without being listed. Otherwise a failing timer would fill the record.
+  return timers
+    .filter((timer) => !(timer.isTick && ended.has(timer)))
+    .map((timer) => {
+      if (ended.has(timer)) return { ...timer, hasEnded: true }
+      return isFromOutside && timer.lagMs !== undefined && orderTimeOf(timer) < sentAt ? { ...timer, lagMs: 0 } : timer
+    })
+}
+
+function inTraceOf(source: ClaimedJob, job: JobDefinition): JobDefinition {
+  const trace = originOf(source.metadata)?.trace
+  return { ...job, traceId: source.traceId, metadata: withOrigin(job.metadata, { ...(trace && { trace }) }) }
 }
 
 /** Gives the job of a task, or of its result, the address and the trigger that reports its failure. */

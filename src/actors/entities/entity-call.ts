@@ -2,12 +2,11 @@
  * The handler call for a job of an entity. It reads the entity's record first, and attaches the changes to the ack. A
  * message is the head of its sequence, so nothing else can write the record while the job holds its lease.
  */
-
 import { decodeValue } from '../../backends/codec.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { InContext } from '../../core/async-context.ts'
+import { snoozeScopeOf } from '../../core/failure.ts'
 import type { EntityMessage, Failure, JobId, Payload } from '../../core/job.ts'
-import { readUlidTime } from '../../core/random.ts'
 import { caughtCode, type WarningFields } from '../../core/telemetry.ts'
 import { fromCloneable } from '../../core/values/structured-clone.ts'
 import { type AnyEntity, schemaOf } from '../../definitions/entity.ts'
@@ -28,26 +27,29 @@ import {
   type EntityHeader,
   ERASE_MESSAGE,
   IDLE_TIMER,
-  parseHeader,
   type StoredTimer,
 } from '../../entities/header.ts'
 import { isIdleCheck, missingIdleTime } from '../../entities/idle.ts'
 import { NO_STATE, newerVersionError } from '../../entities/state.ts'
+import { messageIdOf } from '../../entities/timers.ts'
 import { postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
 import { serializeLogLine } from '../attempt/log-line.ts'
 import { failureOf, type Schema } from '../attempt/user-values.ts'
 import type { ThreadOutcome } from '../pool/thread-run.ts'
 import { countActionCheckpoints } from './action-checkpoints.ts'
-import { type Commit, CommitBuilder, type LoadedMessage } from './commit.ts'
+import { type Commit, CommitBuilder, type LoadedMessage, type MessageTime } from './commit.ts'
 import type { RecordRead } from './entity-service.ts'
+import { readOrder } from './message-order.ts'
+import { PromiseTiming } from './promise-timing.ts'
 
 const NEW_ENTITY: EntityHeader = { version: 0, timers: [], activeAt: 0 }
 
-/** How long a due timer waits for each earlier timer that has not joined the sequence yet. */
-const EARLIER_TIMER_MS = 10
-/** Allows for the time that a due timer needs to join the sequence, and for the clock of a message's sender. */
-const OVERTAKE_TOLERANCE_MS = 1_000
+/** A tick that has failed is no longer listed. Its replay runs as long as its timer repeats. */
+const isReplayedTick = ({ job, address: { timer, tickAt }, header }: LoadedMessage): boolean =>
+  tickAt !== undefined &&
+  job.id !== timer?.id &&
+  header.timers.some(({ name, everyMs }) => name === timer?.name && everyMs !== undefined)
 
 const mayRunOutsideSequence = ({ message, timer, task }: EntityMessage): boolean =>
   timer !== undefined || task !== undefined || message === CANCEL_TASKS
@@ -57,7 +59,10 @@ export class EntityCall extends HandlerCall {
   #actionCheckpoints = 0
   /** Set before the handler is called. */
   #loaded!: LoadedMessage
-  #sentAt = 0
+  #time: MessageTime = { sentAt: 0, isFromOutside: false, endedTimers: [] }
+  #lagMs = 0
+  /** Set if the job runs a `fromPromise`. */
+  #timing: PromiseTiming | null = null
   #result: Commit | { readonly mismatch: string } | null = null
 
   constructor(owner: CallOwner, handler: Handler<unknown>, entity: AnyEntity) {
@@ -107,47 +112,54 @@ export class EntityCall extends HandlerCall {
     const { job } = owner
     const entity = this.#entity
     const record = (await records)[index] ?? null
-    const header = record === null ? NEW_ENTITY : parseHeader(record.header)
-    this.#sentAt = header.machine === undefined ? readUlidTime(job.id) : await this.#readSentAt(header, address)
+    const header = record === null ? NEW_ENTITY : owner.env.entities.headerOf(record)
     if (owner.job.resumed === true && this.#taskName === undefined && 'machine' in this.#entity)
       this.#actionCheckpoints = await countActionCheckpoints(owner)
     const renewal = owner.renewIfStalled()
     if (renewal !== null) await renewal
     if (owner.isOver) return
     this.#loaded = { entity, job, address, header, state: record?.state ?? NO_STATE }
+    if (header.tasks?.some(({ id, at }) => id === job.id && at !== undefined)) this.#timing = new PromiseTiming(owner)
     if (isIdleCheck(address) && record !== null) return this.#checkIdle()
     const timer = header.timers.find(({ id }) => id === address.timer?.id)
     // @guard entity-skips-replaced-timer
-    if (address.timer !== undefined && timer === undefined)
+    if (address.timer !== undefined && timer === undefined && !isReplayedTick(this.#loaded))
       this.#skip('this timer was replaced, cleared or already handled')
-    else if (timer !== undefined && job.sequence === undefined) await this.#joinSequence(timer)
+    else if (timer !== undefined && job.sequence === undefined)
+      this.#commit(this.#builder.dueTimer(timer, owner.env.spans), '')
     else if (address.task !== undefined && !header.tasks?.some(({ id }) => id === address.task?.id))
       this.#skip('this task was cancelled or already has a result')
-    else this.#deliver(timer)
+    else if (job.sequence === undefined) this.#deliver(timer)
+    else await this.#deliverInOrder(timer)
   }
 
-  /** A machine fires the timers that were due before a message. The sender's clock must not decide which those are. */
-  async #readSentAt({ timers: [earliest] }: EntityHeader, { timer }: EntityMessage): Promise<number> {
-    const { env, job } = this.owner
-    const now = env.entities.storeTime
-    const isOverdue = earliest !== undefined && earliest.dueAt < now
-    const storedAt = isOverdue && timer === undefined ? await env.entities.createdAt(job.id) : null
-    return storedAt ?? Math.min(now, readUlidTime(job.id))
+  async #deliverInOrder(timer: StoredTimer | undefined): Promise<void> {
+    const { owner } = this
+    const {
+      job,
+      env: { entities },
+    } = owner
+    const now = entities.storeTime
+    const order = await readOrder(this.#loaded, timer, now, entities)
+    // Every run of a handler with steps must start from the same state, even if a 0.7.0 worker let it overtake a timer.
+    const mustWait =
+      (order.holdMs > 0 || order.earlier.length > 0) &&
+      ('machine' in this.#entity || !job.resumed || !(await entities.reader.hasCheckpoints(job.id)))
+    await owner.renewIfStalled()
+    if (owner.isOver) return
+    this.#time = order
+    if (timer !== undefined) this.#lagMs = job.id === messageIdOf(timer) ? (timer.lagMs ?? 0) : 0
+    else if (!order.isFromOutside) this.#lagMs = Math.max(0, (job.createdAt ?? now) - order.sentAt)
+    if (order.holdMs === 0) entities.heldMessages.release(job.id)
+    // @guard entity-yields-to-earlier-messages
+    if (mustWait && order.earlier.length > 0) owner.yieldTo(order.earlier)
+    else if (mustWait) this.#snooze(entities.heldMessages.nextCheckMs(job.id, order.holdMs))
+    else this.#deliver(timer)
   }
 
   #skip(reason: string): void {
     this.#log('info', {}, `no handler ran, because ${reason}`)
     this.owner.complete('')
-  }
-
-  /** After an outage, several timers are due at once. They must still join the sequence in the order of their times. */
-  async #joinSequence(timer: StoredTimer): Promise<void> {
-    const { entities, spans } = this.owner.env
-    const { timers } = this.#loaded.header
-    const earlier = timers.slice(0, timers.indexOf(timer)).filter(({ dueAt }) => dueAt <= entities.storeTime + 1)
-    const unfinished = await entities.countUnfinished(earlier.map(({ id }) => id))
-    if (unfinished === 0) this.#commit(this.#builder.dueTimer(spans), '')
-    else this.#snooze(unfinished * EARLIER_TIMER_MS)
   }
 
   #deliver(timer: StoredTimer | undefined): void {
@@ -158,6 +170,8 @@ export class EntityCall extends HandlerCall {
     else if (version > entity.version) this.#postpone(newerVersionError(entity, version))
     else if (timer?.name === IDLE_TIMER) this.#commit(this.#builder.afterIdleTimer(timer.dueAt), '')
     else if (isWrapped(state)) postponeIfUnreadable(this.owner, unreadableError(state))
+    else if (address.timerChange !== undefined) this.#changeTimer(address.timerChange)
+    else if (timer?.everyMs !== undefined) this.#commit(this.#builder.tick(timer, timer.everyMs), '')
     else super.start()
   }
 
@@ -175,9 +189,26 @@ export class EntityCall extends HandlerCall {
       .catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
   }
 
+  #changeTimer(change: NonNullable<EntityMessage['timerChange']>): void {
+    try {
+      this.#commit(this.#builder.timerChange(change), '')
+    } catch (error) {
+      this.owner.endWithError(asPermanent(error))
+    }
+  }
+
+  protected override get onThreadStart(): (() => void) | null {
+    const restartTimeout = super.onThreadStart
+    if (this.#timing === null) return restartTimeout
+    return () => {
+      restartTimeout?.()
+      this.#timing?.onStart()
+    }
+  }
+
   get #builder(): CommitBuilder {
     const { entities } = this.owner.env
-    return new CommitBuilder(this.#loaded, entities.prepare, entities.storeTime)
+    return new CommitBuilder(this.#loaded, entities.prepare, entities.storeTime, this.#time)
   }
 
   get #delivery(): Delivery {
@@ -192,7 +223,8 @@ export class EntityCall extends HandlerCall {
       actionCheckpoints: this.#actionCheckpoints,
       payloadBytesMax,
       now: entities.storeTime,
-      sentAt: this.#sentAt,
+      sentAt: this.#time.sentAt,
+      lagMs: this.#lagMs,
       ...(task !== undefined && { task }),
     }
   }
@@ -208,7 +240,11 @@ export class EntityCall extends HandlerCall {
   protected override inlineFunction({ run }: InlineHandler<unknown>): InlineHandler<unknown>['run'] {
     return async (message, context) => {
       const exchange: Exchange = { delivery: this.#delivery, middleware: [], outcome: null }
-      const reply = await (run as RunMessage)(message, context, exchange)
+      this.#timing?.onStart()
+      const reply = await Promise.resolve((run as RunMessage)(message, context, exchange)).catch((error: unknown) => {
+        if (snoozeScopeOf(error) !== undefined) this.#timing?.onSnooze()
+        throw error
+      })
       this.#accept(exchange.outcome, reply)
       return reply
     }
@@ -222,6 +258,7 @@ export class EntityCall extends HandlerCall {
     const { env, job } = this.owner
     const input: ModuleInput = { message, delivery: this.#delivery }
     const finished = await super.startInPool(handler, input, inHooks)
+    if (finished.kind === 'failed' && finished.failure.snoozeScope !== undefined) this.#timing?.onSnooze()
     if (finished.kind !== 'succeeded') return finished
     const { reply, outcome } = finished.output as ModuleOutput
     const output = fromCloneable(reply)
@@ -237,7 +274,8 @@ export class EntityCall extends HandlerCall {
   /** Call it in the handler's async context, from which enqueue middleware and tracing take their values. */
   #accept(outcome: MessageOutcome | null, reply: unknown): void {
     try {
-      if (outcome === null && this.#taskName !== undefined) this.#result = this.#builder.finishedTask(reply)
+      if (outcome === null && this.#taskName !== undefined)
+        this.#result = this.#builder.finishedTask(reply, this.#timing?.run)
       else this.#result = outcome === null || 'mismatch' in outcome ? outcome : this.#builder.afterHandler(outcome)
     } catch (error) {
       throw asPermanent(error)
@@ -254,25 +292,8 @@ export class EntityCall extends HandlerCall {
   }
 
   #commit(commit: Commit, reply: Payload | null): void {
-    if (commit.obsoleteTimers.length > 0) this.#warnOfOvertakenTimer(commit)
     this.owner.env.entities.beforeCommit(this.owner.job, commit)
     this.owner.complete(reply, commit.effects)
-  }
-
-  /** A worker adds a due timer to the sequence. During an outage or a backlog, a later message can get there first. */
-  #warnOfOvertakenTimer({ obsoleteTimers }: Commit): void {
-    const { address, header } = this.#loaded
-    // A machine fires its overdue timers itself, before the message.
-    if (address.timer !== undefined || header.machine !== undefined) return
-    const overtaken = header.timers.find(
-      ({ id, name, dueAt }) =>
-        dueAt + OVERTAKE_TOLERANCE_MS < this.#sentAt && name !== IDLE_TIMER && obsoleteTimers.includes(id),
-    )
-    if (overtaken === undefined) return
-    this.#warn(
-      'TIMER_OVERTAKEN',
-      `a message replaced or cleared the timer '${overtaken.name}', which was overdue and unhandled when the message was sent. For a strict deadline, keep the time in the state and check it in the handler`,
-    )
   }
 
   /** The message is not at fault, so it keeps its place and its attempts. */

@@ -2,14 +2,18 @@
 
 import type { ClaimedJob, CompletionEffects, EntityAddress, StoredEntity } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import { type EntityMessage, isTerminal, type JobId, type JobState } from '../../core/job.ts'
+import type { EntityMessage, JobId } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
+import { type EntityHeader, parseHeader } from '../../entities/header.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
-import { batched, batchedWrites } from '../kernel/merger.ts'
+import { earlierWorkerCheck } from '../kernel/earlier-workers.ts'
+import { batchedWrites } from '../kernel/merger.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { Commit, PrepareMessage } from './commit.ts'
+import { HeldMessages } from './held-messages.ts'
 import { Postponements } from './postponements.ts'
+import { SequenceReader } from './sequence-reader.ts'
 
 /** A state can be as large as a payload. */
 const READ_BATCH_SIZE = 100
@@ -50,6 +54,10 @@ export interface RecordRead extends Pick<ReadBatch, 'records'> {
 
 export class EntityService {
   readonly postponements: Postponements
+  readonly reader: SequenceReader
+  readonly heldMessages: HeldMessages
+  readonly hasEarlierWorkers: () => Promise<boolean>
+  readonly #headers = new WeakMap<StoredEntity, EntityHeader>()
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
@@ -64,6 +72,12 @@ export class EntityService {
   ) {
     this.#services = services
     this.postponements = new Postponements(services)
+    this.reader = new SequenceReader(services.backend)
+    this.heldMessages = new HeldMessages(services.clock, services.timers)
+    this.hasEarlierWorkers = earlierWorkerCheck(
+      (request) => services.backend.ask('worker.list', request),
+      services.clock,
+    )
   }
 
   async #readRecords(queries: readonly EntityAddress[]): Promise<Records> {
@@ -77,10 +91,6 @@ export class EntityService {
       if (entities[index] === null && !this.#checkedNames.has(address.name)) await this.#warnIfMoved(address)
     return entities
   }
-
-  readonly #readStates = batched<JobId, JobState | null>(
-    async (ids) => (await this.#services.backend.ask('job.states', { ids })).states,
-  )
 
   readonly #removeJobs = batchedWrites<JobId, unknown>(
     async (ids, wait) =>
@@ -97,7 +107,10 @@ export class EntityService {
     if (this.#openBatch === null || this.#openBatch.queries.length >= READ_BATCH_SIZE)
       this.#openBatch = this.#newBatch()
     const { queries, records } = this.#openBatch
-    return { address, records, index: queries.push({ queue, name, key: address.key }) - 1 }
+    const shared = queries.findIndex(
+      (query) => query.key === address.key && query.name === name && query.queue === queue,
+    )
+    return { address, records, index: shared >= 0 ? shared : queries.push({ queue, name, key: address.key }) - 1 }
   }
 
   /** The batch is sent in a microtask, after all jobs of the claim have joined it. */
@@ -128,13 +141,11 @@ export class EntityService {
     )
   }
 
-  async countUnfinished(ids: readonly JobId[]): Promise<number> {
-    return (await this.#readStates(ids)).filter((state) => state !== null && !isTerminal(state)).length
-  }
-
-  /** Returns when a job was enqueued on the store's clock, or null if the job no longer exists. */
-  async createdAt(id: JobId): Promise<number | null> {
-    return (await this.#services.backend.ask('job.get', { ids: [id] })).jobs[0]?.createdAt ?? null
+  /** The jobs of a thousand due timers share one record. */
+  headerOf(record: StoredEntity): EntityHeader {
+    const header = this.#headers.get(record) ?? parseHeader(record.header)
+    this.#headers.set(record, header)
+    return header
   }
 
   async cancelTasks(taskIds: readonly JobId[], retentionMs: number | null): Promise<void> {
@@ -148,6 +159,7 @@ export class EntityService {
   }
 
   beforeCommit({ id, queue }: ClaimedJob, { effects, obsoleteTimers }: Commit): void {
+    this.heldMessages.onCommit()
     if (effects.entity === null) return
     const { name, key, content } = effects.entity
     const listeners = this.watches.expectWrite({ queue, name, key })

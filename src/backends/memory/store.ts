@@ -132,6 +132,7 @@ export class MemoryStore {
     'sequence.get': (query) => this.sequences.get(query),
     'entity.get': (request) => this.entities.get(request, this.clock.now()),
     'entity.list': (query) => this.entities.list(query),
+    'effects.deliver': () => ({}),
     'entity.kinds': (request) => this.entities.kinds(request),
     'queue.stats': ({ queues }) => ({ queues: countJobsByQueue(queues, this.queues, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),

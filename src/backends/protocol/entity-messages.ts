@@ -66,6 +66,8 @@ export interface EntityListQuery extends EntityKind {
 }
 
 export interface EntityProtocol {
+  /** Enqueues the jobs that earlier completions in a queue have saved for that same queue, if any are left. */
+  'effects.deliver': { request: { readonly queue: string }; reply: Record<string, never> }
   /** An entry is null if the entity has no record. */
   'entity.get': {
     request: { readonly queries: readonly EntityQuery[] }

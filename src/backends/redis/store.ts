@@ -148,6 +148,7 @@ export class RedisStore {
     'sequence.get': (request) => readSequence(this.session, request),
     'entity.get': (request) => getEntities(this.session, request),
     'entity.list': (request) => listEntities(this.session, request),
+    'effects.deliver': ({ queue }) => this.outbox.deliverWithin(queue).then(() => ({})),
     'entity.kinds': async (request) => readEntityKinds(this.session, request, await this.registry.readEffectQueues()),
     'queue.stats': (request) => readStats(this.context, request),
     'queue.policy': (request) => policy(this.context, request),

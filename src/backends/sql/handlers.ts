@@ -30,6 +30,7 @@ import { scanValues, swapValue } from './maintenance/values.ts'
 import { heartbeat, listSeries, workers } from './maintenance/workers.ts'
 import type { Plan } from './plan.ts'
 import { changeSchedules, listSchedules } from './schedules/schedule.ts'
+import { deliverEffects } from './sequences/effects.ts'
 import { getEntities, listEntities, listEntityKinds } from './sequences/entities.ts'
 import { getSequence } from './sequences/sequences.ts'
 import { signal, steps } from './steps/checkpoints.ts'
@@ -81,6 +82,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'sequence.get': getSequence,
     'entity.get': getEntities,
     'entity.list': listEntities,
+    'effects.deliver': deliverEffects,
     'entity.kinds': listEntityKinds,
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
@@ -126,6 +128,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'entity.get',
   'entity.list',
   'entity.kinds',
+  'effects.deliver',
   'queue.stats',
   'queue.restrictions',
   'queue.skipped',

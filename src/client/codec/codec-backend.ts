@@ -2,6 +2,8 @@
  * Applies the `codec` option. It decorates a backend, encodes the values in each request and decodes those in each
  * reply. The rest of the engine and the handler threads see plain values, and the store never does.
  */
+
+import { earlierWorkerCheck } from '../../actors/kernel/earlier-workers.ts'
 import type { Backend } from '../../backends/backend.ts'
 import type { MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
@@ -11,12 +13,12 @@ import type { Payload } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { Codec } from '../../core/values/codec.ts'
 import { warnOnce } from '../../core/warnings.ts'
-import { earlierWorkerCheck, storesError } from './earlier-workers.ts'
+import { storesError } from './earlier-workers.ts'
 import { MESSAGE_VALUES, type MessageValues, mapDefinition, mapField } from './message-values.ts'
 import type { Transform } from './stored-errors.ts'
 
 export function withCodec(backend: Backend, codec: Codec, warn: Warn, clock: Clock): Backend {
-  const hasEarlierWorker = earlierWorkerCheck(backend, clock)
+  const hasEarlierWorker = earlierWorkerCheck((request) => backend.call('worker.list', request), clock)
   const checkInputs = plainInputCheck(warn)
   const wrap: Transform = (payload) => wrapPayload(payload, codec)
   const wrapValues: Transform = Object.assign((payload: Payload) => wrap(payload), { skipsErrors: true } as const)

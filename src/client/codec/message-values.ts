@@ -226,6 +226,7 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'dependency.due': NO_VALUES,
   // The failure of a notification names only the parent's id.
   'dependency.notify': NO_VALUES,
+  'effects.deliver': NO_VALUES,
   'entity.kinds': NO_VALUES,
   'entity.list': NO_VALUES,
   'job.keyHolders': NO_VALUES,

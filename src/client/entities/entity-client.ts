@@ -5,18 +5,21 @@ import type { EntityKind, ListedEntity } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseShortText, refuseUnknown } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
+import type { Duration } from '../../core/time/duration.ts'
 import {
   type AnyEntity,
   type EntityDefinition,
   type EntityKey,
   parseEntityKey,
   parseMessageType,
+  parseUnreservedName,
   type ReplyOf,
   requireEntity,
 } from '../../definitions/entity.ts'
 import { markClasses, restoreClasses } from '../../definitions/entity-classes.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
 import { sequenceOf } from '../../entities/header.ts'
+import { parseTimerSchedule, type TimerOptions } from '../../entities/timers.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { type EnqueueTxRequest, throughTransaction } from '../jobs/enqueue-tx.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
@@ -29,6 +32,7 @@ import {
   messageJob,
   parseSendOptions,
   type SendOptions,
+  timerChangeJob,
 } from './message-job.ts'
 import { type StateWatch, type StateWatches, stateOf } from './state-watch.ts'
 
@@ -49,6 +53,19 @@ export interface EntityRef<State = unknown, Messages = Record<string, unknown>, 
     message: Messages[Type],
     options?: SendOptions,
   ): Promise<JobHandle<ReplyOf<Replies, Type>>>
+  /**
+   * Sets a timer like `ctx.setTimer()`, after the entity's earlier messages. A duration counts from this call. The
+   * handle is that of the message which stores the timer.
+   */
+  setTimer<Type extends keyof Messages & string>(
+    name: string,
+    due: Duration | Date,
+    type: Type,
+    message: Messages[Type],
+    options?: TimerOptions,
+  ): Promise<JobHandle<void>>
+  /** Removes a timer, if it exists. A timer that was due before this call still fires. */
+  clearTimer(name: string): Promise<JobHandle<void>>
   /**
    * Returns the state after the last completed message, or undefined if there is none. It needs no worker. Rejects with
    * ENTITY_MISMATCH if the state has a newer version, or cannot be migrated.
@@ -147,6 +164,15 @@ function createRef(
         () => undefined,
       )
       return sent
+    },
+    async setTimer(timerName, due, type, message, options) {
+      const { name, ...schedule } = parseTimerSchedule(timerName, due, options)
+      const job = timerChangeJob(entity, key, { name, set: { ...schedule, type: parseMessageType(entity, type) } })
+      return (await jobs.enqueue(job, markClasses(entity, message))) as JobHandle<void>
+    },
+    async clearTimer(timerName) {
+      const job = timerChangeJob(entity, key, { name: parseUnreservedName(timerName, 'name') })
+      return (await jobs.enqueue(job, undefined)) as JobHandle<void>
     },
     async state() {
       const { entities } = await backend.ask('entity.get', { queries: [{ queue, name, key }] })

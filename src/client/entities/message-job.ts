@@ -7,7 +7,7 @@ import { LIMITS, parseFlag, parseText, refuseUnknown } from '../../core/options/
 import { type AnyEntity, concurrencyKeyOf, schemaOf } from '../../definitions/entity.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { OutgoingMessage } from '../../entities/exchange.ts'
-import { DELETE_MESSAGE, ERASE_MESSAGE, sequenceOf } from '../../entities/header.ts'
+import { CHANGE_TIMER, DELETE_MESSAGE, ERASE_MESSAGE, sequenceOf } from '../../entities/header.ts'
 import { type DefinitionContext, ENQUEUE_OPTIONS, type EnqueueTarget, prepareJob } from '../jobs/enqueue.ts'
 
 const FIXED_DESTINATION = 'the entity decides where its messages go'
@@ -25,7 +25,7 @@ const REJECTED_OPTIONS = {
 
 /**
  * Options of one message. An `idempotencyKey` is scoped to the entity. A `delay` or `runAt` also delays all later
- * messages of the entity, so a timer is usually the better choice.
+ * messages of the entity, so `ref.setTimer()` is usually the better choice.
  */
 export type SendOptions = Omit<EnqueueOptions, keyof typeof REJECTED_OPTIONS>
 
@@ -55,11 +55,23 @@ export const addressed = (job: JobContract, address: EntityMessage): JobContract
 })
 
 /** Returns the job definition that enqueues one type of message for one key. */
-export const messageJob = (entity: AnyEntity, key: string, type: string): JobContract => ({
-  ...addressed(entity.job, { key, message: type, version: entity.version }),
+export const messageJob = (
+  entity: AnyEntity,
+  key: string,
+  type: string,
+  more?: Partial<EntityMessage>,
+): JobContract => ({
+  ...addressed(entity.job, { key, message: type, version: entity.version, ...more }),
   input: schemaOf(entity, type),
   concurrencyKey: () => concurrencyKeyOf(entity, key),
 })
+
+/** The input of this job is the timer's message, so it has the schema of that message. */
+export const timerChangeJob = (
+  entity: AnyEntity,
+  key: string,
+  timerChange: NonNullable<EntityMessage['timerChange']>,
+): JobContract => messageJob(entity, key, timerChange.set?.type ?? CHANGE_TIMER, { message: CHANGE_TIMER, timerChange })
 
 export function parseSendOptions(options: SendOptions, sequence: string): EnqueueOptions {
   refuseUnknown(options, ENQUEUE_OPTIONS, 'options')

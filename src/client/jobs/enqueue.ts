@@ -207,7 +207,9 @@ function withSequence(job: JobDefinition, sequence: string, target: EnqueueTarge
   if (job.keyHash !== undefined) throw conflictsWithSequence('topic')
   if (job.deduplication?.kind === 'debounce') throw conflictsWithSequence('debounce')
   if (job.after !== undefined) throw conflictsWithSequence('after')
-  const { entityMessage: entity, holdSequence } = target
+  const { entityMessage, holdSequence } = target
+  const isDelayed = job.runAt !== null || job.delayMs > 0
+  const entity = entityMessage && isDelayed ? { ...entityMessage, isDelayed } : entityMessage
   const metadata = holdSequence ? withOrigin(job.metadata, { holdsSequence: true }) : job.metadata
   return Object.assign(job, { sequence, metadata: entity ? withOrigin(metadata, { entity }) : metadata })
 }

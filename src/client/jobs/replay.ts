@@ -8,7 +8,7 @@ import { invalidArgument } from '../../core/errors.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { parseName } from '../../core/options/config.ts'
-import { originOf, replayMetadata } from '../../core/origin.ts'
+import { originOf, replayMetadata, withOrigin } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { parseRunAt } from '../../core/time/instant.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
@@ -69,7 +69,7 @@ export function replayed(
     maxCrashes: source.maxCrashes,
     idempotencyKey: null,
     concurrencyKey: source.concurrencyKey,
-    metadata: replayMetadata(source.metadata, clock.now()),
+    metadata: replayMetadata(withSendTime(source), clock.now()),
     traceId: source.traceId,
     keepResultMs: source.keepResultMs,
     replayOf: source.id,
@@ -82,6 +82,14 @@ export function replayed(
     ...(deduplication !== undefined &&
       deduplication.kind !== 'throttle' && { deduplication: { kind: 'unique', key: deduplication.key } }),
   })
+}
+
+/** A replay that takes the place of an entity's dead head also takes its time, so that no later timer runs first. */
+function withSendTime({ metadata, state, createdAt }: StoredJob): StoredJob['metadata'] {
+  const { entity, holdsSequence } = originOf(metadata) ?? {}
+  if (entity === undefined || holdsSequence === undefined) return metadata
+  const { sentAt = createdAt, ...address } = entity
+  return withOrigin(metadata, { entity: state === 'dlq' ? { ...address, sentAt } : address })
 }
 
 /** Call this when a job's input is replaced without its definition, which alone could compute the key again. */

@@ -55,6 +55,8 @@ export function promisesSuite({ harness }: SuiteContext): void {
       await eventually(() => calls === 1, 'the first call')
       await actor.send({ type: 'STOP' }, { delay: '1h' })
       await actor.send({ type: 'RUN' })
+      // The promise settles after both events, even if it has started late.
+      await harness().advance(5_000)
       first.open('first')
       await taskIn(hf, 'waiting')
       await harness().advance(HOUR)

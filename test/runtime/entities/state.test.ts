@@ -67,15 +67,6 @@ describe('a timer', () => {
     expect((await hf.list({ state: 'scheduled' })).jobs[0]?.runAt).toBeGreaterThanOrEqual(repliedAt + HOUR - 1)
   })
 
-  it('is reported if a message that was sent after its due time replaces it', async () => {
-    const { harness, run, withCode } = await deploy()
-    await run(remind)
-    await run(remind)
-    await harness.advance(2 * HOUR)
-    const { id } = await run(remind)
-    expect(withCode('TIMER_OVERTAKEN')).toMatchObject([{ job_id: id }])
-  })
-
   it.each<[string, Script, unknown]>([
     ['replaced', (ctx) => ctx.setTimer('t', 0, 'add', 'new'), ['new']],
     ['cleared', (ctx) => ctx.clearTimer('t'), []],

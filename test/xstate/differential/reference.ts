@@ -92,11 +92,16 @@ export async function record(seed: number, count: (feature: string) => void): Pr
   for (let index = 0; index < STEP_COUNT; index += 1) {
     const step: Step = index === 0 ? { kind: 'start' } : isTick(index) ? { kind: 'tick' } : chooseStep()
     if (step.kind === 'start') actor.start()
-    if (step.kind === 'tick') clock.increment(TICK_MS)
+    if (step.kind === 'tick') {
+      // Each timer fires at its own time, so that the timers which it sets count from then.
+      clock.increment(TICK_MS - STEP_COUNT)
+      for (let ms = 0; ms < STEP_COUNT; ms += 1) clock.increment(1)
+    }
     // The deliberate difference: an error in the machine's own code changes nothing, so XState skips that event.
     if (step.kind === 'send' && step.event.type !== 'THROW') actor.send(step.event)
     if ('name' in step) promises.get(step.name)?.settle(outcomeOf(step.kind, step.name))
     await new Promise(setImmediate)
+    clock.increment(1)
     steps.push({ step, expected: describeSnapshot(actor.getSnapshot()) })
   }
   return { seed, steps }

@@ -131,6 +131,10 @@ export class Outbox {
     await Promise.all(relays)
   }
 
+  deliverWithin(queue: string): Promise<void> {
+    return this.route(queue, queue).drain()
+  }
+
   close(): void {
     this.isClosed = true
   }

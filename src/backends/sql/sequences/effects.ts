@@ -21,6 +21,12 @@ export function* applyEffects(completions: readonly Completion[]): Plan<readonly
   return [...inQueues.created.keys(), ...inTopics.created.keys()]
 }
 
+/** The completion's transaction has stored the jobs, so no statement is needed. */
+export function* deliverEffects(): Plan<Record<string, never>> {
+  yield* []
+  return {}
+}
+
 function* writeEntities(completions: readonly Completion[]): Plan<void> {
   // One statement cannot write a row twice, so only the last write of each entity is sent.
   const writes = new Map<string, Row>()
