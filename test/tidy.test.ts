@@ -69,6 +69,7 @@ const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['index', /^src\/(index|deprecated)\.ts$/],
   ['callbacks', /^src\/callbacks\//],
   ['encryption', /^src\/encryption\//],
+  ['blobs', /^src\/blobs\//],
   ['testing', /^src\/testing\//],
   ['xstate', /^src\/xstate\//],
   ['adapters', /^src\/adapters\//],

@@ -70,6 +70,7 @@ const PAGES = [
     'Codecs and the `holdfast/encryption` entry point',
     /^(encryption\/|core\/values\/codec)/,
   ],
+  ['blobs', 'Blob stores', 'The `holdfast/blobs` entry point', /^(blobs\/|core\/values\/blob-store)/],
   ['nestjs', 'NestJS', 'The module and decorators of `holdfast/nest`', /^adapters\/nest\/(?!dashboard)/],
   ['ai', 'AI agents', 'The `holdfast/ai` entry point', /^ai\//],
   ['testing', 'Testing', 'The `holdfast/testing` entry point', /^testing\//],
