@@ -1,7 +1,7 @@
 /**
  * A set whose members store their own array index, so that adding and removing take constant time without a hash table.
  * A `Set` rebuilds its table every few hundred removals. Once such a table is promoted to the old generation, it keeps
- * all later tables alive until the next full collection. Measured 2026-11-29 (memory store, 100 slots): with a `Set`,
+ * all later tables alive until the next full collection. On the memory store with 100 slots: with a `Set`,
  * half of the young generation survived each scavenge after the first full collection. With this class, almost nothing
  * survives.
  */

@@ -27,7 +27,7 @@ export function parseCron(value: unknown): string {
 function matchesAnyDate(text: string): boolean {
   if (text.startsWith('@')) return true
   const fieldCount = text.split(' ').length
-  // Limit the years: an unbounded search that finds nothing takes 100 ms (measured 2026-12-22).
+  // Limit the years: an unbounded search that finds nothing takes 100 ms.
   const bounded = `${fieldCount === 5 ? '0 ' : ''}${text} ${YEARS.first}-${YEARS.last}`
   const cron = new Cron(fieldCount === FIELDS_WITH_YEAR ? text : bounded, { utcOffset: 0 })
   return cron.nextRun(new Date(Date.UTC(YEARS.first - 1, 11, 31))) !== null

@@ -23,7 +23,7 @@ interface QueuedRequest<Q, R> extends Lockable<Q> {
 
 /**
  * The requests submitted in one event loop iteration. They share a deadline, because one deadline per request took a
- * tenth of the time of an enqueue (measured 2026-12-01).
+ * tenth of the time of an enqueue.
  */
 interface Round<Q, R> {
   readonly members: QueuedRequest<Q, R>[]

@@ -23,7 +23,7 @@ import { type PoolRun, runMessage } from './thread-run.ts'
 /**
  * The delay before log lines are acknowledged, which throttles the thread and leaves the event loop time for other work.
  * With the window of `workers/log-window.ts`, a thread that logs endlessly takes a sixth of the event loop, 10 ms at a
- * time (November 2026).
+ * time.
  */
 const ACKNOWLEDGE_AFTER_MS = 50
 /** How often, and at which interval, a thread's killed programs are checked before the thread is terminated anyway. */
@@ -62,7 +62,7 @@ export class HandlerThread extends PoolMember {
       minThreads: 1,
       maxThreads: 1,
       // 'sync' would stop the thread's event loop between tasks. It is also slower: with no-op tasks in bare piscina,
-      // 64 in flight and 2 threads on 2 cores, disabled ran 33 k/s, sync 26 k/s and async 25 k/s (November 2026).
+      // 64 in flight and 2 threads on 2 cores, disabled ran 33 k/s, sync 26 k/s and async 25 k/s.
       atomics: 'disabled',
       idleTimeout: Number.POSITIVE_INFINITY,
       recordTiming: false,

@@ -3,7 +3,7 @@
  *
  * The main thread writes each lease as soon as it is claimed, before a handler can block. The lease thread reads the
  * table periodically and records its own renewals. A lease that begins and ends between two checks therefore costs the
- * lease thread nothing. Writing a lease takes 0.1 µs (measured 2026-11-30 on Node 20).
+ * lease thread nothing. Writing a lease takes 0.1 µs (Node 20).
  *
  * Each cell has a single writer. Both threads use the same monotonic clock, in milliseconds.
  */

@@ -28,7 +28,7 @@ export interface ParsedStatement {
 
 /**
  * Turns a bound LIMIT into an expression. SQLite replans a statement each time a plain LIMIT parameter is bound, but
- * does not inspect expressions. An empty `ready_list` takes 0.7 µs instead of 12 µs (SQLite 3.53, December 2026).
+ * does not inspect expressions. An empty `ready_list` takes 0.7 µs instead of 12 µs (SQLite 3.53).
  */
 const avoidReplanning = (text: string): string => text.replaceAll('LIMIT :limit', 'LIMIT :limit + 0')
 

@@ -1,6 +1,6 @@
 /**
  * Tracks the deadlines of many calls with a single timer. Almost every call finishes long before its deadline, and
- * setting and clearing a timer per call cost more CPU than the rest of a store call (measured 2026-11-30).
+ * setting and clearing a timer per call cost more CPU than the rest of a store call.
  */
 import type { Clock, TimerHandle, Timers } from '../clock.ts'
 import { InFlightSet, type Member } from '../in-flight-set.ts'

@@ -8,7 +8,7 @@ local output_headers = require('live-output/output_headers')
 local sweep_limits = require('steps/sweep_limits')
 
 -- sweep_limits.lua limits the work of one call. A chunk counts as several deletions, so that a call deletes
--- at most 5,000 chunks. Deleting 20,000 blocked Redis for about 50 ms (measured 2026-12-26).
+-- at most 5,000 chunks. Deleting 20,000 blocked Redis for about 50 ms.
 local DELETIONS_PER_CHUNK = 4
 -- Deleting this many bytes counts as one more deletion.
 local BYTES_PER_DELETION = 4096

@@ -35,7 +35,7 @@ export const byDeadline: Order = (a, b) => (a.deadlineAt ?? 0) - (b.deadlineAt ?
 
 /**
  * Most rows arrive in order and are appended to a plain array. Only the others go into a heap. With a heap alone,
- * 200,000 jobs ran at 174 k ack-and-claim calls per second (measured 2026-11-29).
+ * 200,000 jobs ran at 174 k ack-and-claim calls per second.
  */
 export class RowQueue {
   /** The entries that arrived in order. Those before `head` have been removed. */

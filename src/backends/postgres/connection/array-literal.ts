@@ -1,6 +1,6 @@
 /**
  * Encodes a column of values as a PostgreSQL array literal. The driver's encoder quotes and scans every element, and
- * takes about twice as long for the columns of a batch (measured 2026-11-30).
+ * takes about twice as long for the columns of a batch.
  */
 
 /** Characters that must be escaped inside a quoted array element. */

@@ -1,7 +1,7 @@
 /**
  * Decides when a connection's cached plans should be discarded. A generic plan made while a table was small scans a
- * whole index for each row of a batch. With 5,000 running jobs, renewing 100 leases took 120 ms instead of 6 ms
- * (measured 2026-11-30), until the server analysed the table a minute later. Plans are therefore discarded
+ * whole index for each row of a batch. With 5,000 running jobs, renewing 100 leases took 120 ms instead of 6 ms,
+ * until the server analysed the table a minute later. Plans are therefore discarded
  * periodically, and soon after a slow statement. Replanning takes 1 to 10 ms per statement, so a connection that has
  * run only a few statements keeps its plans for longer. On a saturated server, every statement is slow, and hundreds of
  * connections would otherwise spend more time planning than working.

@@ -16,7 +16,7 @@ const QUIET_MS = 2
 
 /**
  * Takes the channel and the payload. On its own, NOTIFY writes no WAL, so its commit does not wait for the disk (500
- * notifications caused 3 flushes, measured 2026-11-30). Inside a transaction, it is delivered only on commit.
+ * notifications caused 3 flushes). Inside a transaction, it is delivered only on commit.
  */
 export const NOTIFY: Prepared = { name: 'notify', text: 'SELECT pg_notify($1, $2)' }
 

@@ -1,6 +1,6 @@
 /**
  * Builds ioredis commands whose RESP text is serialized in one pass. With 300 arguments, a call costs 36 µs of CPU
- * instead of the driver's 61 µs (measured 2026-11-30). Commands with binary arguments use the driver's serializer. A
+ * instead of the driver's 61 µs. Commands with binary arguments use the driver's serializer. A
  * text command does not retain its arguments, so they cannot leak into an error or a trace.
  */
 import { Command } from 'ioredis'
@@ -33,7 +33,7 @@ function isText(args: readonly RedisArgument[]): args is readonly (string | numb
 /**
  * Serializes an array of bulk strings (https://redis.io/docs/latest/develop/reference/protocol-spec/). The text is
  * nearly always ASCII, so one byte length check of the whole command replaces a check per argument. An ack-and-claim of
- * 100 jobs then costs 21 µs instead of 42 µs, including the write (measured 2026-11-30).
+ * 100 jobs then costs 21 µs instead of 42 µs, including the write.
  */
 function serialize(name: string, args: readonly (string | number)[]): string {
   const text = joinArguments(name, args, ({ length }) => length)

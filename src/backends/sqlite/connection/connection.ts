@@ -43,7 +43,7 @@ const BUSY_DEADLINE_MS = { open: 5_000, begin: 1_500 }
 /**
  * SQLite's busy timeout is disabled, and Holdfast retries instead, for two reasons. SQLite's wait has no jitter. Also,
  * a process aborts if it exits while a driver call is about to fail with SQLITE_BUSY: better-sqlite3 12.11 builds the
- * error with ToLocalChecked, which fails in a terminating thread (seen 2026-11-29). Between our own tries, the thread
+ * error with ToLocalChecked, which fails in a terminating thread. Between our own tries, the thread
  * sleeps at a point where it can be terminated safely.
  */
 const BUSY_TIMEOUT_MS = 0
@@ -52,7 +52,7 @@ const PAUSE_MS_MIN = 1
 const PAUSE_MS_MAX = 10
 /**
  * The WAL size, in pages, that triggers a checkpoint. While the WAL file is still growing, each commit also waits for
- * the file system's journal: 350 µs instead of 200 µs per insert. Measured on 2026-11-29 with 1,000 and 4,000 pages
+ * the file system's journal: 350 µs instead of 200 µs per insert. Measured with 1,000 and 4,000 pages
  * (medians of two rounds): awaited enqueues 2.7 k/s and 1.6 k/s, processing with 100 slots 40 k/s and 32 k/s,
  * processing with history 18 k/s and 15 k/s.
  */
