@@ -1,4 +1,4 @@
-// Renders the stored results into docs/performance.md, the README and the sizing guide. Rows without one are left out.
+// Renders the stored results into docs/performance.md and the README. Rows without one are left out.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PLAN } from './plan.mjs'
@@ -84,7 +84,7 @@ function serverCapacity(rows) {
   })
   if (rates.length === 0) return ''
   return wrapped(
-    `With [everyday jobs](../performance.md), \`enqueueMany\` and default settings, one server core handles ${rates.join(', and ')}.`,
+    `With everyday jobs, \`enqueueMany\` and default settings, one server core handles ${rates.join(', and ')}.`,
   )
 }
 
@@ -101,15 +101,15 @@ export function filesOf(stored, root) {
   const lines = rows.flatMap(linesOf)
   const everyday = lines.filter(({ isEveryday }) => isEveryday)
   const others = lines.filter(({ isEveryday }) => !isEveryday)
-  const headlines = everyday.filter(({ id }) => /\/(backlog|defaults|steady)$/.test(id))
+  const headlines = everyday.filter(({ id }) => id.endsWith('/backlog'))
   const blocks = {
     'README.md': [table('Everyday jobs', headlines), losses(lines)],
     'docs/performance.md': [
       table('Everyday jobs', everyday),
       table('Empty handlers', others),
+      serverCapacity(rows),
       conditions(rows.map(({ report }) => report)),
     ],
-    'docs/operations/sizing.md': [serverCapacity(rows)],
   }
   return Object.fromEntries(Object.entries(blocks).map(([path, each]) => [path, between(join(root, path), each)]))
 }
