@@ -36,11 +36,10 @@ local function select_surplus(queue, set, surplus, max_removed)
   local page_number = math.floor(clock.now / 1000) % math.ceil(surplus / PAGE_SIZE)
   local page_start = page_number * PAGE_SIZE
   local ids = redis.call('ZRANGE', set, page_start, math.min(page_start + PAGE_SIZE, surplus) - 1)
-  local childless_ids = {}
   if may_hold then ids = without_holders(ids) end
-  local parent_records = Variant.DEPENDENCIES and bulk.read('HMGET', Key.parents, ids) or {}
-  for index = 1, #ids do
-    local parent_record = parent_records[index]
+  if not Variant.DEPENDENCIES then return { unpack(ids, 1, math.min(#ids, max_removed)) } end
+  local childless_ids = {}
+  for index, parent_record in ipairs(bulk.read('HMGET', Key.parents, ids)) do
     if parent_record and parent_side.has_flag(parent_side.parse(parent_record), ParentFlag.HAS_CHILDREN) then
       parent_side.pin(ids[index])
     elseif #childless_ids < max_removed then
