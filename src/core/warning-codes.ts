@@ -107,7 +107,7 @@ export const WARNINGS = {
   },
   ENQUEUE_OUTSIDE_TRANSACTION: {
     meaning: 'A handler called `ctx.enqueue` inside `ctx.transaction`',
-    advice: '[Use `hf.enqueueTx`](../guides/transactional-steps.md#limits)',
+    advice: '[Use `hf.enqueueTx`](../guides/transactions.md#limits)',
     repeat: RATE_LIMITED,
   },
   ENTITY_MISMATCH: {
@@ -327,7 +327,7 @@ export const WARNINGS = {
   },
   PUBLISH_OUTSIDE_TRANSACTION: {
     meaning: 'A handler called `ctx.publish` inside `ctx.transaction`',
-    advice: '[Use `hf.publishTx`](../guides/transactional-steps.md#limits)',
+    advice: '[Use `hf.publishTx`](../guides/transactions.md#limits)',
     repeat: RATE_LIMITED,
   },
   PURGE_INCOMPLETE: {

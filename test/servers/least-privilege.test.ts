@@ -94,7 +94,7 @@ describe('PostgreSQL with the documented grants and no EXECUTE for PUBLIC', () =
     })
 
     test('can commit a transactional step', async () => {
-      const { db, hf } = await createRole('shop', grantsIn('transactional-steps'))
+      const { db, hf } = await createRole('shop', grantsIn('transactions'))
       const job = await hf.enqueue(task, 1)
       const handlers = [handle(task, (n, ctx) => ctx.transaction('book', () => n + 1))]
       await hf.runUntilEmpty({ handlers, transaction: (work) => inTransaction(db, work) })
