@@ -495,7 +495,7 @@ export const WARNINGS = {
   },
   STORE_NEARLY_FULL: {
     meaning: 'Redis is close to `maxmemory`, or the disk of a SQLite store is nearly full',
-    advice: 'Purge finished jobs and shorten their [retention](../operations/sizing.md#storage), or add space',
+    advice: 'Purge finished jobs and shorten their [retention](../performance.md#storage), or add space',
     repeat: checkedAt('About once a minute per worker'),
   },
   STREAM_RECREATED: {
