@@ -120,7 +120,7 @@ function selectValues(metrics: string, selector: string): number[] {
 }
 
 test('autoscaling: a client without a worker exports the series of the KEDA query', async () => {
-  const page = await readFile(join(root, 'docs/operations/kubernetes.md'), 'utf8')
+  const page = await readFile(join(root, 'docs/operations/graceful-shutdown.md'), 'utf8')
   const selectors = page.match(/holdfast_\w+\{[^}]*\}/g) ?? []
   const url = `sqlite:${join(project, 'autoscaling.db')}`
   // Each scrape uses a new client, because a client caches its counts.
