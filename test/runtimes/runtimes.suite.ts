@@ -1,4 +1,4 @@
-/** Runs the packed package in Jest, Bun and Deno, and lints it. See docs/operations/runtimes.md. */
+/** Runs the packed package in Jest, Bun and Deno, and lints it. See docs/operations/installing.md. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
