@@ -85,7 +85,7 @@ export const WARNINGS = {
   },
   DEDUPLICATED_AGAINST_SELF: {
     meaning: 'A job enqueued a job with its own key, so nothing was created',
-    advice: '[Use a follow-up](steps.md#continuing-in-a-new-job)',
+    advice: '[Use a follow-up](edge-cases.md#continuing-in-a-new-job)',
     repeat: RATE_LIMITED,
   },
   DEDUPLICATION_KEY_MISSING: {
@@ -336,7 +336,7 @@ export const WARNINGS = {
     repeat: RATE_LIMITED,
   },
   RECEIPTS_FULL: {
-    meaning: 'A step enqueued [too many jobs](steps.md#enqueueing-jobs-in-a-step) to record them all',
+    meaning: 'A step enqueued [too many jobs](edge-cases.md#enqueueing-jobs-in-a-step) to record them all',
     advice: 'Split the step',
     repeat: RATE_LIMITED,
   },
@@ -445,12 +445,12 @@ export const WARNINGS = {
   },
   SIGNALS_UNREAD: {
     meaning: 'A job completed with signals that it did not read',
-    advice: 'Check the signal names, and [read the remaining signals](steps.md#continuing-in-a-new-job)',
+    advice: 'Check the signal names, and [read the remaining signals](edge-cases.md#continuing-in-a-new-job)',
     repeat: RATE_LIMITED,
   },
   SIGNAL_INVALID: {
     meaning: 'A job ignored a signal that does not match its definition',
-    advice: 'Correct the [name or value](steps.md#signal-validation), and send it again with a new `key`',
+    advice: 'Correct the [name or value](edge-cases.md#signal-validation), and send it again with a new `key`',
     repeat: EVERY_TIME,
   },
   SLOTS_WAITING: {
@@ -475,7 +475,7 @@ export const WARNINGS = {
   },
   STEPS_NEAR_LIMIT: {
     meaning: 'A job has used 80 % of its checkpoint limit',
-    advice: '[Continue in a new job](steps.md#continuing-in-a-new-job)',
+    advice: '[Continue in a new job](edge-cases.md#continuing-in-a-new-job)',
     repeat: oncePer('attempt'),
   },
   STEPS_NOT_AWAITED: {
@@ -485,7 +485,7 @@ export const WARNINGS = {
   },
   STEPS_UNMATCHED: {
     meaning: 'A resumed job did not use some of its checkpoints, and ran steps with new names',
-    advice: '[Keep step names stable](steps.md#mistakes-that-cause-no-error). Ignore it if you removed those steps',
+    advice: '[Keep step names stable](edge-cases.md#mistakes-that-cause-no-error). Ignore it if you removed those steps',
     repeat: RATE_LIMITED,
   },
   STEP_NAME_HAS_TIME: {
