@@ -1,5 +1,5 @@
 // Generates documentation from the code: the API, error, warning and lifecycle references, and marked sections of
-// reference/redis-keys.md, reference/metrics.md and reference/cron.md. Run the build first. With `--check`, it writes
+// operations/redis.md, reference/metrics.md and reference/cron.md. Run the build first. With `--check`, it writes
 // nothing and fails if a page is out of date.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -217,14 +217,14 @@ function withSection(text, name, section) {
   return `${text.slice(0, from)}${begin}\n${section}\n${text.slice(to)}`
 }
 
-const keyspace = withSection(readFileSync(`${docs}reference/redis-keys.md`, 'utf8'), 'acl', permissions())
+const redis = withSection(readFileSync(`${docs}operations/redis.md`, 'utf8'), 'acl', permissions())
 
 export const PAGES = {
   'reference/lifecycle.md': lifecycle(),
   'reference/errors.md': errors(),
   'reference/warnings.md': warnings(),
   ...(await apiPages()),
-  'reference/redis-keys.md': keyspace,
+  'operations/redis.md': redis,
   'reference/metrics.md': withSection(readFileSync(`${docs}reference/metrics.md`, 'utf8'), 'series', series()),
   'reference/cron.md': withSection(
     readFileSync(`${docs}reference/cron.md`, 'utf8'),

@@ -89,8 +89,8 @@ test('an index links to every page', () => {
   expect(DOCS.filter((page) => !linked.has(page)).map((page) => relative(root, page))).toEqual([])
 })
 
-test('docs/reference/redis-keys.md lists every key of the key map, and no other', () => {
-  const text = readFileSync(join(root, 'docs/reference/redis-keys.md'), 'utf8')
+test('docs/internals/redis-keys.md lists every key of the key map, and no other', () => {
+  const text = readFileSync(join(root, 'docs/internals/redis-keys.md'), 'utf8')
   const firstColumn = text.slice(text.indexOf('## Keys'), text.indexOf('## Memory')).match(/^\|[^|]+/gm) ?? []
   const listed = [...firstColumn.join('').matchAll(/`([a-z_:]+)(?::[A-Z]+)*`/g)].map(([, role]) => role)
   expect(new Set(listed)).toEqual(new Set(Object.values(Key)))

@@ -10,7 +10,7 @@ function find(page: string, pattern: RegExp): readonly string[] {
 
 /** Returns the name and the rules of the Redis user `holdfast`, whose password is `secret`. */
 export function redisUser(namespace: string, { isCluster = false } = {}): string {
-  const page = 'reference/redis-keys.md'
+  const page = 'operations/redis.md'
   const additions = isCluster ? find(page, /(?<=^- Add `)\S+(?=` for a Cluster\.$)/gm) : []
   return [...find(page, /(?<=^ACL SETUSER ).+/gm), ...additions]
     .join(' ')

@@ -64,14 +64,14 @@ const TOO_MANY_CLIENTS = unavailable('has reached its connection limit; raise ma
 const ID_TAKEN = rule(
   'STORE_CORRUPT',
   'refused',
-  'has stream events beyond the last offset that Holdfast recorded; see docs/reference/redis-keys.md',
+  'has stream events beyond the last offset that Holdfast recorded; see docs/operations/redis.md',
 )
 const FAILED = rule('INTERNAL', 'unknown', 'could not run the command')
 /** Unlike NOPERM, this error can occur in the middle of a script. */
 const DENIED_IN_SCRIPT = rule(
   'STORE_DENIED',
   'unknown',
-  'denies this user a command that a script needs; see the list in docs/reference/redis-keys.md',
+  'denies this user a command that a script needs; see the list in docs/operations/redis.md',
 )
 
 /** Returns the prefix of an error reply, or `ERR` if it has none. */

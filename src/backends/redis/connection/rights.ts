@@ -33,7 +33,7 @@ export const ALL_FORMS: readonly string[] = [...COMMAND_FORMS, ...STREAM_FORMS, 
 const nameOf = (form: string): string => form.replace(/ .*/, '')
 
 /**
- * The required commands. A test compares this list and `docs/reference/redis-keys.md` with the commands that the code sends.
+ * The required commands. A test compares this list and `docs/operations/redis.md` with the commands that the code sends.
  */
 export const NEEDED_COMMANDS: readonly string[] = COMMAND_FORMS.map(nameOf)
 export const STREAM_COMMANDS: readonly string[] = STREAM_FORMS.map(nameOf)
