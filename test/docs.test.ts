@@ -49,10 +49,12 @@ test('every field in the API reference has a description', () => {
   expect(fields.filter(({ description }) => description === '').map(({ name }) => name)).toEqual([])
 })
 
-test('tests cite every guarantee in docs/reference/guarantees.md, and no unknown id', () => {
+test('tests cite every guarantee of the manual and of test/guarantees.md, and no unknown id', () => {
   const idsIn = (text: string, lines: RegExp): string[] =>
     (text.match(lines) ?? []).flatMap((line) => line.match(/\b[A-Z]\d+\b/g) ?? [])
-  const page = readFileSync(join(root, 'docs/reference/guarantees.md'), 'utf8')
+  const page = ['docs/reference/guarantees.md', 'test/guarantees.md']
+    .map((name) => readFileSync(join(root, name), 'utf8'))
+    .join('\n')
   const guaranteed = idsIn(page, /^\| [A-Z]\d[^|]*/gm)
   const notGuaranteed = idsIn(page, /^- [A-Z]\d+:/gm)
   const known = [...guaranteed, ...notGuaranteed]
@@ -72,6 +74,7 @@ const DOCS = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8'
 test('every link leads to a file and a heading that exist', () => {
   const pages = [
     ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'bench/README.md'].map((name) => join(root, name)),
+    join(root, 'test/guarantees.md'),
     ...DOCS,
   ]
   expect(brokenLinks(root, pages)).toEqual([])

@@ -44,7 +44,7 @@ export function parseJobState(text: string): JobState | null {
 /** A job id of the form `<queue>/<ulid>`. Treat it as opaque. Stores use the queue prefix to locate the job. */
 export type JobId = string
 
-/** A fencing token of the form `epoch:worker:nonce`, always compared as a whole. See `docs/reference/guarantees.md`. */
+/** A fencing token of the form `epoch:worker:nonce`, always compared as a whole. See `test/guarantees.md`. */
 export type LeaseToken = string
 
 /**
