@@ -47,6 +47,7 @@ function lifecycle() {
   const moves = Object.entries(TRANSITIONS).flatMap(([from, events]) =>
     Object.entries(events).map(([event, to]) => ({ from, event, to })),
   )
+  const events = [...new Set(moves.map(({ event }) => event))]
   const node = (state) => (state === 'new' ? '[*]' : state)
   const final = Object.entries(TRANSITIONS).flatMap(([state, events]) =>
     Object.keys(events).length === 0 ? [state] : [],
@@ -63,19 +64,17 @@ ${JOB_STATES.map((state) => `| \`${state}\` | ${STATES[state]} |`).join('\n')}
 
 ## Transitions
 
-The diagram and the table come from the state machine in \`src/core/job-machine.ts\`.
-
 \`\`\`mermaid
 stateDiagram-v2
 ${moves.map(({ from, event, to }) => `  ${node(from)} --> ${to}: ${event}`).join('\n')}
 ${final.map((state) => `  ${state} --> [*]`).join('\n')}
 \`\`\`
 
-| From | Event | To | When |
-|---|---|---|---|
-${moves.map(({ from, event, to }) => `| ${from === 'new' ? '(new)' : from} | ${event} | ${to} | ${MEANING[event]} |`).join('\n')}
+| Event | When |
+|---|---|
+${events.map((event) => `| ${event} | ${MEANING[event]} |`).join('\n')}
 
-\`${final.join('`, `')}\` are terminal states. Every store rejects a transition that is not in this table.
+\`${final.join('`, `')}\` are terminal states. Every store rejects a transition that is not in the diagram.
 `
 }
 

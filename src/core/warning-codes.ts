@@ -485,7 +485,8 @@ export const WARNINGS = {
   },
   STEPS_UNMATCHED: {
     meaning: 'A resumed job did not use some of its checkpoints, and ran steps with new names',
-    advice: '[Keep step names stable](edge-cases.md#mistakes-that-cause-no-error). Ignore it if you removed those steps',
+    advice:
+      '[Keep step names stable](edge-cases.md#mistakes-that-cause-no-error). Ignore it if you removed those steps',
     repeat: RATE_LIMITED,
   },
   STEP_NAME_HAS_TIME: {

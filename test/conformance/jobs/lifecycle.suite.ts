@@ -26,7 +26,7 @@ import {
 } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
-/** The transition table of docs/reference/lifecycle.md, duplicated here to check the state machine against it. */
+/** The transitions of docs/reference/lifecycle.md, duplicated here to check the state machine against it. */
 const LEGAL: Readonly<Record<JobState | 'new', readonly JobState[]>> = {
   new: ['waiting', 'scheduled', 'queued'],
   waiting: ['queued', 'scheduled', 'cancelled', 'dlq'],
