@@ -16,7 +16,7 @@ const START_ORDER = [
   // Chaos tests start many processes. Next to them, a file with one process would get a small share of the CPU.
   /\/chaos\//,
   /\/(applications|demo-kill|explore|damage|install|model|nest-example|refusal|scenario|simulation)\.test\.ts$/,
-  /\/test\/(conformance|media|operations)\/|\/(previous-release|rolling-deploy)\.test\.ts$/,
+  /\/test\/(conformance|media|operations|s3)\/|\/(previous-release|rolling-deploy)\.test\.ts$/,
   // These tests start servers or processes. The remaining files are mostly unit tests that take a second or two.
   /\/test\/(bundle|cli|dashboard|docs|pool|postgres|redis|released|servers|sqlite|support|transactional)\//,
 ]

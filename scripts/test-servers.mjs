@@ -1,36 +1,14 @@
 // Runs test/servers/features.suite.ts on the oldest and newest supported servers, and prints the versions that they report.
 //   npm run test:servers [-- TARGET...]
-// The servers are installed from conda-forge with micromamba on first use, and cached outside the repository.
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { homedir, tmpdir } from 'node:os'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { TARGETS } from '../test/servers/targets.mjs'
+import { install } from './conda.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-// PostgreSQL refuses to run as root, and the account that runs it instead cannot read root's home directory.
-const systemCache = process.getuid?.() === 0 ? '/var/cache' : (process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'))
-const cache = process.env.HOLDFAST_SERVERS_CACHE ?? join(systemCache, 'holdfast-test-servers')
-
-/** Returns the path of the server program of a conda-forge package such as `postgresql=18`. */
-function install(conda) {
-  const [name] = conda.split('=')
-  const prefix = join(cache, conda.replace('=', '-'))
-  // Written last, so that an interrupted install is repeated.
-  const marker = join(prefix, '.installed')
-  if (!existsSync(marker)) {
-    console.log(`> installing ${conda} into ${prefix}`)
-    rmSync(prefix, { recursive: true, force: true })
-    mkdirSync(cache, { recursive: true })
-    const args = ['create', '--quiet', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', conda]
-    const { status, error } = spawnSync('micromamba', args, { stdio: 'inherit' })
-    if (error) throw new Error(`could not run micromamba (${error.code}); install it and add it to the PATH`)
-    if (status !== 0) throw new Error(`micromamba could not install ${conda}`)
-    writeFileSync(marker, '')
-  }
-  return join(prefix, 'bin', name === 'postgresql' ? 'postgres' : name)
-}
 
 /** Returns the versions that the servers reported. Throws if a test failed. */
 function run({ conda, setup }) {

@@ -28,6 +28,8 @@ const SLOW = [
   /^test\/operations\//,
   // These tests need ffmpeg, which `npm test` neither requires nor installs.
   /^test\/media\//,
+  // These tests need micromamba, to install an S3 server.
+  /^test\/s3\//,
 ]
 const QUICK = /^test\/((model|runtime|simulation|sql|types)\/|(docs|tidy)\.test\.ts$)/
 const TOO_SLOW_FOR_QUICK = /\/(explore|heap|simulation)\.test\.ts$/

@@ -95,6 +95,7 @@ const OWNERS: Readonly<Record<string, RegExp>> = {
   croner: /^src\/schedules\//,
   'rendezvous-hash': /^src\/partitions\/rendezvous\.ts$/,
   pino: /^src\/core\/telemetry\.ts$/,
+  '@aws-sdk': /^src\/blobs\/s3-blobs\.ts$/,
   '@nestjs': /^src\/adapters\/nest\//,
   tinyqueue: /^src\/backends\/memory\/jobs\/row-heap\.ts$/,
   '@opentelemetry/api': /^src\/observe\/tracing\.ts$/,

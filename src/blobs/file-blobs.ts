@@ -3,11 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { mkdir, open, opendir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { invalidArgument } from '../core/errors.ts'
-import { parseText, refuseUnknown, show } from '../core/options/config.ts'
+import { parseText, refuseUnknown } from '../core/options/config.ts'
 import { type BlobOptions, type BlobStore, type ListedBlob, parseBlobOptions } from '../core/values/blob-store.ts'
-
-const KEY = /^[\w-]+(\/[\w-]+)*\/?$/
+import { isKey, parseKey } from './blob-key.ts'
 
 /**
  * Returns a blob store that keeps large values in `folder`, which it creates if necessary. Every process must see the
@@ -17,14 +15,11 @@ export function fileBlobs(folder: string | URL, options: BlobOptions = {}): Blob
   refuseUnknown(options, new Set(['above', 'grace']), 'fileBlobs')
   const isFileUrl = folder instanceof URL && folder.protocol === 'file:'
   const root = resolve(isFileUrl ? fileURLToPath(folder) : parseText(folder, 'fileBlobs.folder', 4096))
-  const pathOf = (key: string): string => {
-    if (KEY.test(key)) return join(root, key)
-    throw invalidArgument('key', `expected letters, digits, _ and - in segments separated by /, got ${show(key)}`)
-  }
+  const pathOf = (key: string): string => join(root, parseKey(key))
   async function* list(prefix: string): AsyncIterable<ListedBlob> {
     for await (const entry of (await opendir(pathOf(prefix)).catch(nullIfMissing)) ?? []) {
       const key = prefix + entry.name
-      if (!KEY.test(key)) continue
+      if (!isKey(key)) continue
       const stats = await stat(pathOf(key)).catch(nullIfMissing)
       if (entry.isDirectory()) yield* list(`${key}/`)
       else if (stats !== null) yield { key, modifiedAt: stats.mtimeMs }
