@@ -1,9 +1,9 @@
 /** Runs one promise actor as a task of its entity, concurrently with the events of the instance. */
 
 import type { AnyActorRef, AnyEventObject } from 'xstate'
-import { messageJob } from '../client/entities/message-job.ts'
 import { isHoldfastError } from '../core/errors.ts'
 import { snoozeScopeOf } from '../core/failure.ts'
+import { messageJob } from '../definitions/entity.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { MACHINE_MESSAGES, type MachineState } from '../entities/machine-state.ts'
 import type { ActorTree } from './actor-tree.ts'

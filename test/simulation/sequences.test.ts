@@ -68,11 +68,21 @@ class WatchedStore extends SimulatedStore {
 
   private recordAcks({ acks }: Request<'job.ackAndClaim'>, { ackResults }: Reply<'job.ackAndClaim'>): void {
     for (const [index, ack] of acks.entries()) {
+      if (ack.kind === 'release' && ack.yieldTo && ackResults[index] === 'applied') this.recordYield(ack.yieldTo)
       if (ack.kind !== 'complete') continue
       if (ack.effects !== undefined) this.count(`effects ${ackResults[index]}`)
       if (ackResults[index] !== 'applied') continue
       this.completed.add(ack.id)
       this.recordJobs(ack.effects?.jobs ?? [])
+    }
+  }
+
+  /** Only the message of a timer may move ahead. */
+  private recordYield(ids: readonly string[]): void {
+    for (const { id, sequence, metadata } of this.read('job.get', { ids: ids.toReversed() }).jobs) {
+      if (!metadata.$holdfast.entity.timer) this.problems.push(`${id} moved ahead, but is not a timer`)
+      this.idsBySequence.set(sequence, new Set([id, ...this.idsBySequence.get(sequence)]))
+      this.count('timer moved ahead')
     }
   }
 
@@ -146,6 +156,7 @@ const MINIMUMS = {
   'effects leaseLost': 20,
   'effects gone': 50,
   'waiting job cancelled': 5,
+  'timer moved ahead': 5,
   crossQueue: 20,
   timersFired: 50,
   timersWithdrawn: 20,

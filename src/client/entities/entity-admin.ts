@@ -29,7 +29,7 @@ import type {
 } from '../../dashboard/entity-api.ts'
 import type { PublishedCharts } from '../../dashboard/machine-api.ts'
 import type { ClientMethods } from '../../dashboard/server/data-source.ts'
-import { parseEntityKey, parseUnreservedName } from '../../definitions/entity.ts'
+import { addressed, parseEntityKey, parseUnreservedName } from '../../definitions/entity.ts'
 import { defineJob } from '../../definitions/job-definition.ts'
 import { parseHeader, sequenceOf } from '../../entities/header.ts'
 import { isSendable, isWildcard, matchesEvent } from '../../entities/machine-chart.ts'
@@ -43,7 +43,7 @@ import { eachJob } from '../dependencies/relatives.ts'
 import { toRecord } from '../jobs/job-record.ts'
 import { listEntities } from './entity-client.ts'
 import { readKeyConflict } from './key-conflict.ts'
-import { addressed, deletionType, parseSendOptions } from './message-job.ts'
+import { deletionType, parseSendOptions } from './message-job.ts'
 
 const KEY_COUNT_MAX = 10_000
 const PENDING_MAX = 20

@@ -10,6 +10,7 @@ import {
   type AnyEntity,
   type EntityDefinition,
   type EntityKey,
+  messageJob,
   parseEntityKey,
   parseMessageType,
   parseUnreservedName,
@@ -29,7 +30,6 @@ import { checkKeyConflict } from './key-conflict.ts'
 import {
   deletionType,
   type EntityDeleteOptions,
-  messageJob,
   parseSendOptions,
   type SendOptions,
   timerChangeJob,

@@ -4,11 +4,11 @@ import { decodeValue } from '../../backends/codec.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import type { EntityMessage, JobDefinition } from '../../core/job.ts'
 import { LIMITS, parseFlag, parseText, refuseUnknown } from '../../core/options/config.ts'
-import { type AnyEntity, concurrencyKeyOf, schemaOf } from '../../definitions/entity.ts'
+import { type AnyEntity, addressed, messageJob } from '../../definitions/entity.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { OutgoingMessage } from '../../entities/exchange.ts'
-import { CHANGE_TIMER, DELETE_MESSAGE, ERASE_MESSAGE, sequenceOf } from '../../entities/header.ts'
-import { type DefinitionContext, ENQUEUE_OPTIONS, type EnqueueTarget, prepareJob } from '../jobs/enqueue.ts'
+import { CHANGE_TIMER, DELETE_MESSAGE, ERASE_MESSAGE } from '../../entities/header.ts'
+import { type DefinitionContext, ENQUEUE_OPTIONS, prepareJob } from '../jobs/enqueue.ts'
 
 const FIXED_DESTINATION = 'the entity decides where its messages go'
 /** The enqueue options that a message cannot have, each with the reason for its error message. */
@@ -45,26 +45,6 @@ export function deletionType(options: EntityDeleteOptions = {}): string {
   refuseUnknown(options, DELETE_OPTIONS, 'options')
   return parseFlag(options.erase, 'erase') ? ERASE_MESSAGE : DELETE_MESSAGE
 }
-
-/** Returns a definition whose jobs carry `address` and join the sequence of that entity. */
-export const addressed = (job: JobContract, address: EntityMessage): JobContract & EnqueueTarget => ({
-  ...job,
-  sequence: () => sequenceOf(job.type, address.key),
-  // An older release cannot erase. The version makes its workers postpone the message.
-  entityMessage: address.message === ERASE_MESSAGE ? { ...address, version: Number.MAX_SAFE_INTEGER } : address,
-})
-
-/** Returns the job definition that enqueues one type of message for one key. */
-export const messageJob = (
-  entity: AnyEntity,
-  key: string,
-  type: string,
-  more?: Partial<EntityMessage>,
-): JobContract => ({
-  ...addressed(entity.job, { key, message: type, version: entity.version, ...more }),
-  input: schemaOf(entity, type),
-  concurrencyKey: () => concurrencyKeyOf(entity, key),
-})
 
 /** The input of this job is the timer's message, so it has the schema of that message. */
 export const timerChangeJob = (

@@ -9,14 +9,15 @@ import { queueOf } from '../../backends/shared/retention.ts'
 import { isWrapped } from '../../backends/value/envelope.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { Failure, JobDefinition, JobId } from '../../core/job.ts'
+import { withOrigin } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
+import { addressed } from '../../definitions/entity.ts'
 import { defineJob } from '../../definitions/job-definition.ts'
 import { parseHeader } from '../../entities/header.ts'
 import { parseTaskTrigger, type TaskAddress } from '../../entities/task.ts'
 import { envelopeOf } from '../codec/stored-errors.ts'
 import { type HookJobContext, toHookFailure } from '../hooks/hook-job.ts'
 import { prepareJob } from '../jobs/enqueue.ts'
-import { addressed } from './message-job.ts'
 
 interface TaskTriggerContext extends HookJobContext {
   readonly backend: BackendActor
@@ -73,7 +74,7 @@ export class TaskTrigger implements TriggerHandler {
     )
     if (source === null) return job
     const { concurrencyKey, traceId, metadata } = source
-    // The source's metadata has the same address, and may name hooks.
-    return withHookTrigger({ ...job, concurrencyKey, traceId, metadata })
+    // The source's metadata may name hooks. Its address may have the time of a result, which a failure must not take.
+    return withHookTrigger({ ...job, concurrencyKey, traceId, metadata: withOrigin(metadata, { entity: address }) })
   }
 }

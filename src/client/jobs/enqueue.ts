@@ -2,6 +2,7 @@
  * Converts the arguments of an enqueue to the job that is sent to the store. It validates the input and the options,
  * and encodes the values. Any invalid argument throws a typed error before the store is called.
  */
+
 import { types } from 'node:util'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -35,6 +36,7 @@ import { type Middleware, runEnqueueHooks, withHook } from '../../definitions/mi
 import { parseRetryPolicy } from '../../definitions/retry-policy.ts'
 import { conflictsWithSequence, resolveSequence } from '../../definitions/sequence.ts'
 import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
+import { ERASE_MESSAGE } from '../../entities/header.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import type { Engine } from '../../worker/engine.ts'
 
@@ -203,13 +205,19 @@ function toDefinition(
   return sequence === null ? keyed : withSequence(keyed, sequence, target)
 }
 
+const storedAddress = (address: EntityMessage, { runAt, delayMs }: JobDefinition): EntityMessage => ({
+  ...address,
+  ...((runAt !== null || delayMs > 0) && { isDelayed: true }),
+  // An older release cannot erase. The version makes its workers postpone the message.
+  ...(address.message === ERASE_MESSAGE && { version: Number.MAX_SAFE_INTEGER }),
+})
+
 function withSequence(job: JobDefinition, sequence: string, target: EnqueueTarget): JobDefinition {
   if (job.keyHash !== undefined) throw conflictsWithSequence('topic')
   if (job.deduplication?.kind === 'debounce') throw conflictsWithSequence('debounce')
   if (job.after !== undefined) throw conflictsWithSequence('after')
   const { entityMessage, holdSequence } = target
-  const isDelayed = job.runAt !== null || job.delayMs > 0
-  const entity = entityMessage && isDelayed ? { ...entityMessage, isDelayed } : entityMessage
+  const entity = entityMessage && storedAddress(entityMessage, job)
   const metadata = holdSequence ? withOrigin(job.metadata, { holdsSequence: true }) : job.metadata
   return Object.assign(job, { sequence, metadata: entity ? withOrigin(metadata, { entity }) : metadata })
 }
