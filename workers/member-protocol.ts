@@ -2,6 +2,7 @@
  * The messages that control the life of a pool member, which is a handler thread or process: loading modules, reporting
  * programs and ending. `handler-protocol.ts` has the messages of attempts.
  */
+import type { ProcessLimits } from '../src/core/values/value-limits.ts'
 
 /** The data with which a member starts. */
 export interface MemberData {
@@ -10,6 +11,7 @@ export interface MemberData {
   /** The URLs of the modules that it may load. Messages refer to them by index. */
   readonly modules: readonly string[]
   readonly uses: readonly ModuleUse[]
+  readonly limits: ProcessLimits
 }
 
 /** What one `inThread()` call expects of its module. `entity` is undefined for a job definition. */

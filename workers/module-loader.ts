@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
+import { raiseProcessLimits } from '../src/core/values/value-limits.ts'
 import { type Middleware, parseMiddleware, withHook } from '../src/definitions/middleware.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { type ExportedEntity, exportedEntities, findExportProblem, type ModuleHandler } from './entity-runner.ts'
@@ -75,6 +76,7 @@ export class ModuleLoader {
   readonly #teardowns: (() => Promise<unknown>)[] = []
 
   constructor(data: MemberData) {
+    raiseProcessLimits(data.limits)
     this.#data = data
   }
 

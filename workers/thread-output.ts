@@ -4,7 +4,8 @@
  * batched, so that they cannot flood the main thread.
  */
 import type { HoldfastError } from '../src/core/errors.ts'
-import { LIVE_OUTPUT_BYTES_MAX, liveOutputFull, unstorableValue } from '../src/core/live-output.ts'
+import { liveOutputBytesMax, liveOutputFull, SMALL_VALUES, unstorableValue } from '../src/core/live-output.ts'
+import { processLimits } from '../src/core/values/value-limits.ts'
 import { sendable } from './clonable.ts'
 import type { EmittedValue } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
@@ -25,7 +26,9 @@ export class ThreadOutput {
   #batch: EmittedValue[] = []
   #burstStartedAt = Number.NEGATIVE_INFINITY
   #burstValues = 0
+  readonly #bytesMax = liveOutputBytesMax(processLimits().highestBytes)
   #totalBytes = 0
+  #smallBytes = 0
   #windowBytes = 0
   #timer: NodeJS.Timeout | undefined
   #error: HoldfastError | null = null
@@ -49,7 +52,9 @@ export class ThreadOutput {
     this.#totalBytes += bytes
     this.#windowBytes += bytes
     // A handler that never yields cannot receive the main thread's error, and would fill the port's queue.
-    if (this.#totalBytes > LIVE_OUTPUT_BYTES_MAX) throw this.#reject(liveOutputFull())
+    if (this.#totalBytes > this.#bytesMax) throw this.#reject(liveOutputFull(this.#bytesMax))
+    if (bytes < SMALL_VALUES.belowBytes) this.#smallBytes += bytes
+    if (this.#smallBytes > SMALL_VALUES.bytesMax) throw this.#reject(liveOutputFull(SMALL_VALUES.bytesMax))
     this.#batch.push([value, currentStepCall() ?? null])
     if (this.#windowBytes >= WINDOW_BYTES || isEnded) return this.#sendAndWait()
     if (!this.#isBurst() || this.#batch.length >= BATCH_VALUES_MAX) this.#flush()
@@ -96,7 +101,7 @@ export class ThreadOutput {
   }
 }
 
-/** Returns a size that the encoded value has at least. Stops counting at the limit, because parts may be shared. */
+/** Returns a size that the encoded value has at least. Stops counting early, because parts may be shared. */
 function minimumSize(value: unknown): number {
   if (typeof value === 'string') return value.length
   if (typeof value !== 'object' || value === null) return 0
@@ -105,7 +110,7 @@ function minimumSize(value: unknown): number {
   let size = 0
   for (const part of parts) {
     size += minimumSize(part) + 1
-    if (size > LIVE_OUTPUT_BYTES_MAX) break
+    if (size > SMALL_VALUES.bytesMax) break
   }
   return size
 }

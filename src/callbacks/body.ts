@@ -13,7 +13,7 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
 const JSON_LIMITS = { depth: 1_000, heapBytes: 512 * 1024 * 1024 }
 
 const tooLarge = (limit: number): Refusal =>
-  new Refusal(413, `the body exceeds the limit of ${limit} bytes. Send less, or raise payloadBytesMax`)
+  new Refusal(413, `the body exceeds the limit of ${limit} bytes. Send less, or raise bodyBytesMax in connect()`)
 
 const consumed = (): Refusal =>
   new Refusal(500, 'a body parser has consumed or changed the body. Mount callbackHandler before the parser')

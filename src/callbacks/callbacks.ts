@@ -104,9 +104,9 @@ async function receive<Body>(
   request: Request,
   { jobId, name }: SignedCallback,
   { verify, parse, filter }: CallbackHandlerOptions<Body>,
-  { backend, payloadBytesMax }: Engine,
+  { backend, payloadBytesMax, bodyBytesMax }: Engine,
 ): Promise<'received' | 'ignored'> {
-  const bytes = await readBody(request, payloadBytesMax)
+  const bytes = await readBody(request, bodyBytesMax)
   const incoming: IncomingCallback = { jobId, name, request, bytes }
   if (verify !== undefined && (await verify(incoming)) !== true) {
     const advice = request.headers.has(BODY_FORM_HEADER) ? '. Mount callbackHandler before the body parser' : ''

@@ -20,6 +20,7 @@ import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
 import { systemRandom } from '../core/random.ts'
+import { raiseProcessLimits } from '../core/values/value-limits.ts'
 import type { DashboardClient } from '../dashboard/server/dashboard.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
@@ -303,6 +304,7 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
   const { clock, timers, random } = platform
   const options = parseConnectOptions(platform.options ?? {})
   const { namespace, retention, unknownTypeMs, payloadBytesMax, logger, middleware, release, inspect } = options
+  raiseProcessLimits({ highestBytes: payloadBytesMax, configuredBytes: platform.options?.payloadBytesMax ?? 0 })
   const { tracing = null } = platform
   const meter: MeterSwitch = { on: tracing }
   const spans: SpanSwitch = { on: tracing }
@@ -320,7 +322,7 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
   // The services depend on each other, so the callbacks refer to services that are created below.
   const shared = {
     ...{ namespace, backend, clock, timers, random, logger, warn, meter, spans, attemptCounts },
-    ...{ retention, unknownTypeMs, payloadBytesMax },
+    ...{ retention, unknownTypeMs, payloadBytesMax, bodyBytesMax: options.bodyBytesMax },
     definition: definitionContext({ middleware, clock, random, payloadBytesMax }),
     onFinished: (id: JobId): void => {
       results.notify(id)

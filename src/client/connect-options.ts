@@ -69,8 +69,16 @@ export interface ConnectOptions {
   readonly codec?: Codec
   /** Enables `ctx.callback`. Pass the same settings in the workers and in the process that mounts `callbackHandler`. */
   readonly callbacks?: CallbackSettings
-  /** Maximum size of an encoded input or output, in bytes. Default 1 MiB. */
+  /**
+   * Maximum size of an encoded value, such as an input or output, in bytes. Default 16 MiB, with at most 1,048,576
+   * elements. If you set it, only the size is limited.
+   */
   readonly payloadBytesMax?: number
+  /**
+   * Maximum size of a callback's body, and of an input that is enqueued over HTTP, in bytes. Default 1 MiB, or
+   * `payloadBytesMax` if you set that.
+   */
+  readonly bodyBytesMax?: number
   /** How long completed jobs are retained. 0 deletes them immediately. Default 7 days. */
   readonly keepCompleted?: Duration | 'forever'
   /** How long cancelled jobs are retained. 0 deletes them immediately. Default 7 days. */
@@ -121,6 +129,7 @@ export const CONNECT_OPTIONS: ReadonlySet<string> = new Set([
   'codec',
   'callbacks',
   'payloadBytesMax',
+  'bodyBytesMax',
   'keepCompleted',
   'keepCancelled',
   'keepDead',
@@ -141,6 +150,7 @@ export interface ParsedOptions {
   readonly metrics: MetricsRegistry | null
   readonly middleware: readonly Middleware[]
   readonly payloadBytesMax: number
+  readonly bodyBytesMax: number
   readonly retention: Retention
   /** Null means that jobs of an unknown type wait forever. */
   readonly unknownTypeMs: number | null
@@ -160,6 +170,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
   // `openClient` installs the codec. It is checked here so that a mistake is reported before the store is opened.
   if (options.codec !== undefined) parseCodec(options.codec)
   const { payloadBytesMax = LIMITS.payloadBytes, callDeadline = DEFAULTS.callDeadlineMs } = options
+  const { bodyBytesMax = options.payloadBytesMax ?? LIMITS.bodyBytes } = options
   const logger = options.logger === undefined ? createLogger() : guardLogger(options.logger)
   const namespace = options.namespace === undefined ? DEFAULTS.namespace : parseName(options.namespace, 'namespace')
   return {
@@ -169,6 +180,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
     inspect: options.inspect === undefined ? null : guardInspect(parseInspect(options.inspect), logger),
     metrics: options.metrics === undefined ? null : parseRegistry(options.metrics),
     payloadBytesMax: parseInteger(payloadBytesMax, 'payloadBytesMax', 1, PAYLOAD_BYTES_LIMIT),
+    bodyBytesMax: parseInteger(bodyBytesMax, 'bodyBytesMax', 1, PAYLOAD_BYTES_LIMIT),
     middleware: parseMiddleware(options.middleware),
     retention: parseRetention(options),
     topics: parseTopics(options.topics),

@@ -2,9 +2,12 @@
 
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { childrenAfter, readStates } from '../actors/kernel/store-reads.ts'
+import { encodeValue } from '../backends/codec.ts'
 import { CHILDREN_MAX } from '../backends/protocol/index.ts'
+import { HoldfastError } from '../core/errors.ts'
 import { BEFORE_HOOK_TRIGGERS, findDueHook, hookNameFor } from '../core/hooks.ts'
 import type { JobId } from '../core/job.ts'
+import { BEYOND_LAST_VALUE } from '../core/live-output.ts'
 import { originOf } from '../core/origin.ts'
 import { isTrigger } from '../core/trigger.ts'
 import { VERSION } from '../core/version.ts'
@@ -24,20 +27,30 @@ import { toRecord } from './jobs/job-record.ts'
 import { replayOnce } from './jobs/replay-once.ts'
 import type { ResumeContext } from './subjobs/replay-progress.ts'
 
-/** No job emits this many values, so a query from here returns the length of the live output without its content. */
-const BEYOND_LAST_VALUE = 2 ** 31 - 1
 /** Each read is short, so that a large group does not delay the claims and acks of workers. */
 const STATES_PER_READ = 1_000
 
-type Context = Pick<Engine, 'clock' | 'logger' | 'middleware' | 'namespace' | 'dependencyResolver'> & ResumeContext
+type Context = Pick<Engine, 'clock' | 'logger' | 'middleware' | 'namespace' | 'dependencyResolver' | 'bodyBytesMax'> &
+  ResumeContext
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
 export const finalizeClient = <Calls extends ClientMethods>(engine: Context, calls: Calls): Calls & DashboardClient =>
   Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(dataSourceOf(calls, engine), engine.logger) }))
 
+/** The enqueue itself reports any other problem of the input. */
+function checkBodyInput(input: unknown, limit: number): void {
+  try {
+    encodeValue(input, 'input', limit)
+  } catch (error) {
+    const { code, message, details } = error as HoldfastError
+    if (code !== 'PAYLOAD_TOO_LARGE') return
+    throw new HoldfastError(code, message.replace('(payloadBytesMax)', '(bodyBytesMax)'), { details })
+  }
+}
+
 export const dataSourceOf = (
   calls: ClientMethods,
-  { backend, clock, ...resuming }: Omit<Context, 'logger'>,
+  { backend, clock, bodyBytesMax, ...resuming }: Omit<Context, 'logger'>,
 ): DataSource => ({
   ...calls,
   entityAdmin: entityAdmin(calls, backend),
@@ -52,6 +65,7 @@ export const dataSourceOf = (
   },
   store: backend.backend.name,
   version: VERSION,
+  checkBodyInput: (input) => checkBodyInput(input, bodyBytesMax),
   storeBytes: async () => {
     const { bytes } = (await backend.ask('store.health', { size: true })).details
     return typeof bytes === 'number' ? bytes : null

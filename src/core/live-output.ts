@@ -1,14 +1,21 @@
 /** The limits and errors of `ctx.emit`, which handler threads share with the main thread. */
 import { HoldfastError } from './errors.ts'
 
-/** The maximum size of a job's live output, over all attempts. */
-export const LIVE_OUTPUT_BYTES_MAX = 16 * 1024 * 1024
+/** Millions of tiny values take far more memory than their size, so an attempt's small values have their own total. */
+export const SMALL_VALUES = { belowBytes: 1024, bytesMax: 16 * 1024 * 1024 } as const
 
-export const liveOutputFull = (): HoldfastError =>
+/** No job emits this many values, so a query from here returns the length of the live output without its content. */
+export const BEYOND_LAST_VALUE = 2 ** 31 - 1
+
+/** The maximum size of a job's live output, over all attempts. */
+export const liveOutputBytesMax = (payloadBytesMax: number): number =>
+  Math.max(SMALL_VALUES.bytesMax, 4 * payloadBytesMax)
+
+export const liveOutputFull = (limit: number): HoldfastError =>
   new HoldfastError(
     'BAD_EMIT',
-    `ctx.emit: the live output of the job exceeds the limit of ${LIVE_OUTPUT_BYTES_MAX} bytes. Store large data elsewhere and emit its location`,
-    { details: { reason: 'job_limit', limit: LIVE_OUTPUT_BYTES_MAX } },
+    `ctx.emit: the live output of the job exceeds the limit of ${limit} bytes. Store large data elsewhere and emit its location`,
+    { details: { reason: 'job_limit', limit } },
   )
 
 /** Converts the INVALID_PAYLOAD or PAYLOAD_TOO_LARGE error of an emitted value. */

@@ -101,7 +101,7 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
    * backpressure, and resolves immediately unless more than 256 KiB are waiting to be stored.
    *
    * Rejects with BAD_EMIT if the value cannot be serialized, is larger than `payloadBytesMax`, or takes the job's output
-   * beyond 16 MiB. The job is then dead-lettered, even if you catch the error. Rejects with LEASE_LOST if the lease is
+   * beyond its limit. The job is then dead-lettered, even if you catch the error. Rejects with LEASE_LOST if the lease is
    * lost.
    */
   emit(value: unknown): Promise<void>
@@ -133,7 +133,7 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   ): Promise<Settle extends true ? SubJobResult<Output> : Output>
   /**
    * Runs one sub-job for each of up to 10,000 inputs, like `invoke`, and returns their outputs in input order. Rejects
-   * with PAYLOAD_TOO_LARGE if the outputs total more than four times the maximum payload size (4 MiB by default).
+   * with PAYLOAD_TOO_LARGE if the outputs total more than four times the maximum payload size (64 MiB by default).
    */
   invokeMany<Input, Output, Settle extends boolean = false>(
     name: string,

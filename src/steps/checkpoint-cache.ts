@@ -6,14 +6,13 @@
 import { decodeValue, sizeOf } from '../backends/codec.ts'
 import type { Checkpoint, StoredCheckpoint } from '../backends/protocol/index.ts'
 import type { JobId, Payload } from '../core/job.ts'
+import { checkpointBytesMax } from '../core/values/value-limits.ts'
 import type { StepKind } from '../definitions/step.ts'
 import { headOf, headText, isReceipts, type StepHead } from './checkpoint.ts'
 import { badStep, duplicateNameError, kindChangedError } from './errors.ts'
 import { isPatchMarker } from './markers.ts'
 
 export const RECORDS_MAX = 10_000
-/** The limit on the total size of a job's checkpoints, as a multiple of the maximum payload size. */
-const PAYLOADS_MAX = 16
 /**
  * Limits for the checkpoints that Holdfast adds for itself. Together with RECORDS_MAX they must stay below 2^14, the
  * largest checkpoint number that the SQLite backend can store.
@@ -251,13 +250,13 @@ export class CheckpointCache {
 
   /** The used share of the count limit or the size limit, whichever is higher, from 0 to 1. */
   get fullness(): number {
-    return Math.max(this.#records / RECORDS_MAX, this.#bytes / (PAYLOADS_MAX * this.#payloadBytesMax))
+    return Math.max(this.#records / RECORDS_MAX, this.#bytes / checkpointBytesMax(this.#payloadBytesMax))
   }
 }
 
 /** Throws BAD_STEP if `bytes` exceeds the size limit for the checkpoints of one job. */
 export function requireCapacity(name: string, bytes: number, payloadBytesMax: number): void {
-  if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLargeError(name, bytes)
+  if (bytes > checkpointBytesMax(payloadBytesMax)) throw tooLargeError(name, bytes)
 }
 
 const ADVICE = 'continue in a new job and pass the state to it with `ctx.enqueue` (with `unique: null` if it is unique)'

@@ -88,6 +88,7 @@ export interface Engine extends ActorServices {
   /** Logs a store that is running out of space. Never rejects. */
   readonly checkSpace: () => Promise<void>
   readonly payloadBytesMax: number
+  readonly bodyBytesMax: number
   /** The schedulers of this client's workers. */
   readonly schedulers: Set<Pick<Scheduler, 'next'>>
   readonly inspect: Inspect | null

@@ -8,6 +8,8 @@ import { isRunning } from './internals.ts'
 
 /** Removing most of the children at once makes the following events faster. */
 const REMOVED_SHARE = 0.9
+/** Every event restores all children, so a state with this many finished ones has a lower limit. */
+const CROWDED = { children: 1_000, bytesMax: 1024 * 1024 } as const
 
 export function isTooLarge(state: MachineState, bytesMax: number): boolean {
   try {
@@ -33,7 +35,8 @@ export function pruneFinishedChildren(state: MachineState, tree: ActorTree, byte
     })
     .sort((left, right) => left.number - right.number)
   let pruned = state
-  while (finished.length > 0 && isTooLarge(pruned, bytesMax)) {
+  const limit = (): number => (finished.length > CROWDED.children ? Math.min(bytesMax, CROWDED.bytesMax) : bytesMax)
+  while (finished.length > 0 && isTooLarge(pruned, limit())) {
     for (const { siblings, key } of finished.splice(0, Math.ceil(finished.length * REMOVED_SHARE))) delete siblings[key]
     pruned = { ...state, snapshot: tree.persist() }
   }

@@ -66,7 +66,7 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
 
     test.each([
       ['BAD_STEP', (ctx: JobContext) => ctx.sleep('nested', '1d')],
-      ['BAD_EMIT', () => 'x'.repeat(2_000_000)],
+      ['BAD_EMIT', () => 'x'.repeat(2 ** 25)],
     ])('fails the job with %s instead of telling the model', async (code, run) => {
       const model = mockModel(usingTools(toolCall('look')))
       const { failure } = await startAgent((ctx) =>

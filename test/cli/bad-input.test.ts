@@ -125,9 +125,9 @@ describe('bad values', () => {
     expectRejection(['demo', at('fine.mjs'), ...MEMORY], /expected a folder/))
 
   it('rejects an input over the size limit from standard input', async () => {
-    const input = JSON.stringify('x'.repeat(1_048_577))
+    const input = JSON.stringify('x'.repeat(2 ** 24))
     const run = await runCli(['enqueue', 'a', '-', ...MEMORY], { input })
-    expectOneLine(run, /input: \d+ bytes encoded; the limit is 1048576.*PAYLOAD_TOO_LARGE/)
+    expectOneLine(run, /input: \d+ bytes encoded; the limit is 16777216.*PAYLOAD_TOO_LARGE/)
   })
 })
 

@@ -131,7 +131,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     await queue.add('jittered', {}, { attempts: 2, backoff: { type: 'fixed', delay: 1_000, jitter: 1 } })
     await queue.add('custom', {}, { attempts: 4, backoff: { type: 'mine' }, deduplication: { id: 'd' } })
     await queue.add('two\nlines', {})
-    await queue.add('large', 'x'.repeat(1_100_000))
+    await queue.add('large', 'x'.repeat(2 ** 24))
     await server.command('HSET', `${queue.qualifiedName}:${(await queue.add('broken', {})).id}`, 'data', '{')
     await app
       .flows(prefix)

@@ -153,17 +153,17 @@ describe('validation', () => {
   test('rejects too many keys or bytes and names the limit', () => {
     const keys = Object.fromEntries(Array.from({ length: OBJECT_KEYS_MAX + 1 }, (_, index) => [`k${index}`, 1]))
     expect(refusal(keys).message).toContain(String(OBJECT_KEYS_MAX))
-    expect(refusal('x'.repeat(1024 * 1024)).details).toMatchObject({
+    expect(refusal('x'.repeat(2 ** 24)).details).toMatchObject({
       field: 'input',
-      bytes: 1024 * 1024 + 2,
-      limit: 1024 * 1024,
+      bytes: 2 ** 24 + 2,
+      limit: 2 ** 24,
     })
-    expect(refusal(new Uint8Array(1024 * 1024)).code).toBe('PAYLOAD_TOO_LARGE')
-    expect(roundTrip('x'.repeat(1024 * 1024 - 2))).toHaveLength(1024 * 1024 - 2)
+    expect(refusal(new Uint8Array(2 ** 24)).code).toBe('PAYLOAD_TOO_LARGE')
+    expect(roundTrip('x'.repeat(2 ** 24 - 2))).toHaveLength(2 ** 24 - 2)
   })
 
   test('rejects a far too large value before encoding it', () => {
-    const half = 'x'.repeat(600_000)
+    const half = 'x'.repeat(9_000_000)
     let reads = 0
     const last = {
       get late() {
@@ -175,7 +175,7 @@ describe('validation', () => {
       const error = refusal([given, last])
       expect(error.code).toBe('PAYLOAD_TOO_LARGE')
       // The exact size is only known after encoding.
-      expect(error.details).toEqual({ field: 'input', limit: 1024 * 1024 })
+      expect(error.details).toEqual({ field: 'input', limit: 2 ** 24 })
     }
     expect(reads).toBe(0)
   })

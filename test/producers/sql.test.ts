@@ -187,7 +187,7 @@ test('names the invalid argument and stores nothing', async () => {
     type: [null, '', 'a\nb', '\u0085', 'x'.repeat(129), '\u{1F600}'.repeat(65)],
     queue: [null, '', 'a/b', 'é', 'a\n', 'x'.repeat(129), 'holdfast.operations', 'orders', 'limited'],
     namespace: [null, 'a b', 'misspelled'],
-    input: [JSON.stringify('x'.repeat(2 ** 20)), JSON.stringify(nested(65))],
+    input: [JSON.stringify('x'.repeat(2 ** 24)), JSON.stringify(nested(65)), `[${'[],'.repeat(2 ** 19)}1]`],
     metadata: ['[]', '{"$holdfast": {}}', JSON.stringify({ text: 'x'.repeat(2 ** 14) })],
     delay: ['-1 s', '101 years'],
     timeout: ['-1 s'],

@@ -101,7 +101,7 @@ test.each([
   [{ delay: 'soon' }, 'INVALID_DURATION', 'delay'],
   [{ data: 1 }, 'INVALID_ARGUMENT', 'did you mean input?'],
   [{ metadata: { $holdfast: 1 } }, 'INVALID_ARGUMENT', 'reserved'],
-  [{ input: 'x'.repeat(2 ** 20) }, 'PAYLOAD_TOO_LARGE', 'input'],
+  [{ input: 'x'.repeat(2 ** 24) }, 'PAYLOAD_TOO_LARGE', 'input'],
   [{ job: index, input: { id: 'one' } }, 'VALIDATION_FAILED', 'input.id'],
   [{ job: sync, input: { id: 2 } }, 'INVALID_ARGUMENT', "expected the definition of 'index'"],
 ])('update rejects invalid changes (%#)', async (changes, code, text) => {

@@ -38,6 +38,7 @@ export function fixtureOn(backend: Backend): Fixture {
     ...PLATFORM,
     warn: () => {},
     payloadBytesMax: 2 ** 20,
+    bodyBytesMax: 2 ** 20,
     middleware: [],
     backend: new BackendActor({ ...PLATFORM, backend }),
   }

@@ -75,7 +75,7 @@ describe('an event fails and changes nothing', () => {
     ['the context has a function', store(fail), errorWith('INVALID_PAYLOAD', 'context.value')],
     ['the context has a cycle', store(cycle), errorWith('INVALID_PAYLOAD', 'context.value')],
     ['the context is too deep', store(deep), errorWith('INVALID_PAYLOAD', 'context.value')],
-    ['the context is too large', store('x'.repeat(2 ** 20)), { code: 'PAYLOAD_TOO_LARGE' }],
+    ['the context is too large', store('x'.repeat(2 ** 24)), { code: 'PAYLOAD_TOO_LARGE' }],
     [
       'the context has an outside actor',
       store(createActor(createMachine({}))),

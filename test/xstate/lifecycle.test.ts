@@ -27,9 +27,10 @@ test('a full snapshot loses only finished children that are spawned and have no 
     entry: spawnChild('refund', { id: 'running' }),
     on: { ADD: { actions: spawnChild('charge', { id: ({ event }) => event.id }) } },
   }
-  const instance = await start(config, { actors: { charge: () => 'x'.repeat(50_000) } })
   const counts: number[] = []
-  for (let index = 0; index < 40; index += 1) {
+  const charge = () => 'x'.repeat([17, 18].includes(counts.length) ? 8_500_000 : 1)
+  const instance = await start(config, { actors: { charge } })
+  for (let index = 0; index < 20; index += 1) {
     const ids = Object.keys((await instance.send({ type: 'ADD', id: `job-${index}` })).children)
     expect(ids).toEqual(expect.arrayContaining(['referenced', 'invoked', 'running', `job-${index}`]))
     counts.push(ids.length)
@@ -42,7 +43,7 @@ test('a large instance resumes under a later version, with the promises that its
     { src: 'charge', input: 1 },
     { src: 'refund', input: 2 },
   ]
-  const config = { context: { total: 30, text: 'x'.repeat(700_000) }, invoke, after: { 100: {} } }
+  const config = { context: { total: 30, text: 'x'.repeat(11_000_000) }, invoke, after: { 100: {} } }
   const old = await start(config)
   await old.advance(40)
   await old.reject('charge', new Error('declined'))

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 import { assign } from 'xstate'
 import { start } from './start.ts'
 
-const HUGE = 'x'.repeat(2 ** 21)
+const HUGE = 'x'.repeat(2 ** 25)
 
 /** Returns the value as the context has it after a further `assign`. */
 async function afterStoring(method: 'resolve' | 'reject', value: unknown) {
@@ -47,8 +47,8 @@ test('a Response keeps its status and headers', async () => {
 })
 
 test.each([
-  ['multi-byte text', '€'.repeat(500_000)],
-  ['long numbers', Array(100_000).fill(Math.PI)],
+  ['multi-byte text', '€'.repeat(8_000_000)],
+  ['long numbers', Array(1_000_000).fill(Math.PI)],
   ['an invalid date', new Date(Number.NaN)],
   ['a promise', Promise.resolve()],
 ])('a result loses only its property with %s', async (_, part) => {

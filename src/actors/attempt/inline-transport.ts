@@ -8,6 +8,7 @@ import type { JobId } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
 import { isDetachedCall } from '../../core/steps/invoke-arguments.ts'
 import { requireFunction } from '../../core/steps/misuse.ts'
+import { progressBytesMax } from '../../core/values/value-limits.ts'
 import type { JobContext, JobLogger } from '../../definitions/job-context.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { StepEnqueue } from '../../steps/key.ts'
@@ -63,7 +64,7 @@ export class InlineTransport implements ContextTransport {
 
   progress(value: unknown): Promise<void> {
     const { env, job, updates, activity } = this.#requireLease()
-    const progress = encodeValue(value, 'progress', env.payloadBytesMax)
+    const progress = encodeValue(value, 'progress', progressBytesMax(env.payloadBytesMax))
     activity?.touch()
     const report = (): Promise<void> => {
       const stored = updates.report(progress)

@@ -3,6 +3,7 @@ import { encodeValue } from '../../backends/codec.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { JobId, Payload } from '../../core/job.ts'
 import { loggedLine } from '../../core/values/log-fields.ts'
+import { progressBytesMax } from '../../core/values/value-limits.ts'
 import type { JobLogger } from '../../definitions/job-context.ts'
 import { storedLogLevel } from '../attempt/attempt.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
@@ -33,7 +34,7 @@ export class BatchTransport extends InlineTransport {
   override progress(value: unknown): Promise<void> {
     const { env, job, isOver } = this.batch
     if (isOver) throw leaseLost(job, 'its batch has ended')
-    this.#progress = encodeValue(value, 'progress', env.payloadBytesMax)
+    this.#progress = encodeValue(value, 'progress', progressBytesMax(env.payloadBytesMax))
     if (this.#progressTimer !== null) return Promise.resolve()
     const stored = this.#report()
     this.#progressTimer = env.timers.set(() => this.flushProgress(), PROGRESS_INTERVAL_MS, true)

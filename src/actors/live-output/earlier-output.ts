@@ -1,6 +1,6 @@
 /** Reads what earlier runs of a job have stored, so that a new run can continue its live output. */
 import type { OutputPage, StoredCheckpoint } from '../../backends/protocol/index.ts'
-import { LIVE_OUTPUT_BYTES_MAX } from '../../core/live-output.ts'
+import { BEYOND_LAST_VALUE } from '../../core/live-output.ts'
 import { headOf } from '../../steps/checkpoint.ts'
 import { type ResumePoint, resumePointAfter } from '../../steps/resume-point.ts'
 import { type AttemptOwner, leaseEpochOf } from '../attempt/attempt-owner.ts'
@@ -20,7 +20,7 @@ async function readPage({ env, job }: AttemptOwner, after: number): Promise<Outp
  */
 export async function readLastChunk(owner: AttemptOwner): Promise<ParsedChunk | null> {
   // Only `last`, the highest stored number, is needed. Reading after a number that no job can reach loads no chunks.
-  const last = (await readPage(owner, 2 * LIVE_OUTPUT_BYTES_MAX))?.last ?? 0
+  const last = (await readPage(owner, BEYOND_LAST_VALUE))?.last ?? 0
   const chunk = last === 0 ? undefined : (await readPage(owner, last - 1))?.chunks[0]
   return chunk === undefined ? null : parseChunk(chunk)
 }

@@ -10,7 +10,7 @@
 import type { Ack, OutputChunk } from '../../backends/protocol/index.ts'
 import { delay } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import { LIVE_OUTPUT_BYTES_MAX, liveOutputFull, unstorableValue } from '../../core/live-output.ts'
+import { liveOutputBytesMax, liveOutputFull, SMALL_VALUES, unstorableValue } from '../../core/live-output.ts'
 import { retentionOf } from '../../definitions/retention.ts'
 import { type ResultNumberOf, type ResumePoint, receivedInEither } from '../../steps/resume-point.ts'
 import { type AttemptOwner, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
@@ -67,6 +67,7 @@ export class OutputBuffer implements EmittedOutput {
   readonly #needsPin: boolean
   #queued: QueuedValues[] = []
   #queuedBytes = 0
+  #smallBytes = 0
   /** True while the buffer opens, and while it passes queued values to the filter. */
   #isBusy = true
   #attempt: number
@@ -133,6 +134,8 @@ export class OutputBuffer implements EmittedOutput {
     } catch (error) {
       throw this.reject(unstorableValue(error as HoldfastError))
     }
+    if (line.length < SMALL_VALUES.belowBytes) this.#smallBytes += line.length + 1
+    if (this.#smallBytes > SMALL_VALUES.bytesMax) throw this.reject(liveOutputFull(SMALL_VALUES.bytesMax))
     if (step !== null) this.#emittingSteps.add(step)
     if (this.#isBusy || this.#resumed !== null) this.#enqueue(line, step)
     else this.#append(line, step)
@@ -242,6 +245,10 @@ export class OutputBuffer implements EmittedOutput {
     return last
   }
 
+  get #bytesMax(): number {
+    return liveOutputBytesMax(this.#owner.env.payloadBytesMax)
+  }
+
   #enqueue(line: string, step: string | null): void {
     const last = this.#lastQueued(step)
     const bytes = lineBytes(line)
@@ -249,16 +256,16 @@ export class OutputBuffer implements EmittedOutput {
     last.bytes += bytes
     this.#queuedBytes += bytes
     const retainedBytes = this.#resumed?.filter.retainedBytes ?? 0
-    if (this.#queuedBytes + retainedBytes > LIVE_OUTPUT_BYTES_MAX) this.reject(liveOutputFull())
+    if (this.#queuedBytes + retainedBytes > this.#bytesMax) this.reject(liveOutputFull(this.#bytesMax))
     if (!this.#isBusy) void this.#processQueue()
   }
 
   #append(line: string, step: string | null): void {
     if (this.#isFull || this.#isStopped) return
     const bytes = lineBytes(line)
-    if (this.#totalBytes + bytes > LIVE_OUTPUT_BYTES_MAX) {
+    if (this.#totalBytes + bytes > this.#bytesMax) {
       this.#isFull = true
-      this.reject(liveOutputFull())
+      this.reject(liveOutputFull(this.#bytesMax))
       return
     }
     if ((step === null) !== (this.#lineSteps.length === 0)) this.#seal()

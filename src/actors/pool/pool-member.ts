@@ -9,6 +9,7 @@ import type { MemberData, MemberReply, MemberRequest } from '../../../workers/me
 import { sharedMonotonic, type Timers } from '../../core/clock.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
+import { processLimits } from '../../core/values/value-limits.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import type { DeviceLease } from './device-pool.ts'
 import { isProgramMessage, MemberPrograms } from './member-programs.ts'
@@ -19,7 +20,7 @@ import type { PoolRun } from './thread-run.ts'
 /** The time limit of `teardown()`. The member is killed after that. */
 export const TEARDOWN_MS = 5_000
 
-export interface MemberOptions extends Omit<MemberData, 'id'> {
+export interface MemberOptions extends Omit<MemberData, 'id' | 'limits'> {
   readonly isolation: Isolation
   readonly timers: Timers
   readonly watcher: ProgramWatcher
@@ -68,7 +69,12 @@ export abstract class PoolMember {
   constructor(options: MemberOptions, listener: MemberListener) {
     this.options = options
     this.listener = listener
-    this.data = { id: `${process.pid}-${sharedMonotonic()}`, modules: options.modules, uses: options.uses }
+    this.data = {
+      limits: processLimits(),
+      id: `${process.pid}-${sharedMonotonic()}`,
+      modules: options.modules,
+      uses: options.uses,
+    }
     this.programs = new MemberPrograms(this.data.id, options.watcher)
     this.exited = new Promise((resolve) => {
       this.#resolveExited = resolve

@@ -7,6 +7,7 @@ import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type Payload } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
+import { checkpointBytesMax } from '../../core/values/value-limits.ts'
 import { decodeProgress, type InheritedSteps, type SavedSubJob, saveSubJob } from '../../steps/sub-job-progress.ts'
 import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
@@ -31,8 +32,6 @@ export interface CallProgress {
 
 /** The wait for sub-jobs to stop. It lets a reaper cancel them, and covers their handlers' default grace period. */
 const STOP_WAIT = { polls: 50, intervalMs: 200 } as const
-/** The limit on the copied progress of one caller, as a multiple of the maximum payload size. */
-const PAYLOADS_MAX = 16
 /** The batch is small because the replies include the results of steps. */
 const BATCH_SIZE = 20
 
@@ -108,7 +107,7 @@ export class ProgressReader {
       requireReadable(value)
       this.#bytes += head.length + sizeOf(value)
     }
-    const bytesMax = PAYLOADS_MAX * this.#context.payloadBytesMax
+    const bytesMax = checkpointBytesMax(this.#context.payloadBytesMax)
     if (this.#bytes <= bytesMax) return entries
     const problem = `resume: the checkpoints of the unfinished sub-jobs of the step '${name}' exceed the limit of ${bytesMax} bytes; replay from a client with a larger payloadBytesMax, or pass fromStep: '${name}' to run the call again`
     throw new HoldfastError('PAYLOAD_TOO_LARGE', problem, { details: { field: 'resume', limit: bytesMax } })

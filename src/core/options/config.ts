@@ -9,7 +9,9 @@ import { unknownOptionHint } from './foreign-names.ts'
 export const LIMITS = {
   /** The shortest poll interval. With 0, an idle worker would keep the store and the process busy. */
   pauseMs: 50,
-  payloadBytes: 1024 * 1024,
+  payloadBytes: 16 * 1024 * 1024,
+  /** A value that arrives over HTTP. */
+  bodyBytes: 1024 * 1024,
   nameChars: 128,
   idempotencyKeyChars: 512,
   concurrencyKeyBytes: 256,

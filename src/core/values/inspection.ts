@@ -9,9 +9,14 @@ import { HoldfastError } from '../errors.ts'
 import { errorData } from '../failure.ts'
 import { hasSymbolKeys, isPlainData, MERGED_KEYS, objectDataOf } from './object-data.ts'
 import { classNameOf } from './plain-data.ts'
+import { ESCAPE_BYTES, textBytesOf } from './text-bytes.ts'
+import { elementsMax } from './value-limits.ts'
 
 export const VALUE_DEPTH_MAX = 64
 export const OBJECT_KEYS_MAX = 10_000
+
+/** An oversized value of up to this size is still encoded, so that the error can report its exact size. */
+const MEASURED_BYTES_MAX = 2 * 1024 * 1024
 
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/
 
@@ -38,8 +43,8 @@ const toMapValue =
       : `[...${path}.values()][${index}]`
 
 /**
- * Traverses one value. Every part takes at least one byte when encoded, so the traversal stops once it has visited more
- * parts than the byte limit. Without that bound, an object with many shared references could take practically forever.
+ * Traverses one value, and stops at the limit on its bytes or elements. Without that bound, an object with many shared
+ * references could take practically forever.
  */
 export class Inspection {
   /** True if JSON can represent the value without loss. */
@@ -54,24 +59,27 @@ export class Inspection {
   private problem: string | null = null
   /** The path of a failure, innermost step first. It is collected while the stack unwinds, so valid values need none. */
   private readonly failedAt: PathStep[] = []
-  /**
-   * The remaining characters, each at least one byte. The allowance is twice the limit, so that a moderately oversized
-   * value is still encoded and the error can report its exact size.
-   */
-  private textLeft: number
+  /** The characters of all strings and keys. Each takes at least one byte. */
+  private characters = 0
+  private readonly charactersMax: number
+  private elementsLeft: number
 
   constructor(
     private readonly root: string,
     private readonly limitBytes: number,
     private readonly onInstance?: OnInstance,
   ) {
-    this.textLeft = limitBytes * 2
+    this.charactersMax = Math.max(limitBytes, Math.min(limitBytes * 2, MEASURED_BYTES_MAX))
+    this.elementsLeft = elementsMax(limitBytes)
   }
 
   /** Returns the data to encode. Throws INVALID_PAYLOAD with `details.path`, or PAYLOAD_TOO_LARGE. */
   inspect(value: unknown): unknown {
     try {
-      return this.visit(value, 0)
+      const data = this.visit(value, 0)
+      const isLong = this.characters > MEASURED_BYTES_MAX && this.characters * ESCAPE_BYTES > this.limitBytes
+      if (isLong && textBytesOf(data, this.isJson) > this.limitBytes) this.rejectAsTooLarge()
+      return data
     } catch (thrown) {
       const problem = this.problem ?? this.describeThrown(thrown)
       const path = this.failedAt.reduceRight((outer, step) => step(outer), this.root)
@@ -127,8 +135,22 @@ export class Inspection {
   }
 
   private countText(characters: number): void {
-    this.textLeft -= characters
-    if (this.textLeft < 0) this.rejectAsTooLarge()
+    this.characters += characters
+    if (this.characters > this.charactersMax) this.rejectAsTooLarge()
+  }
+
+  private countElements(count: number): void {
+    this.elementsLeft -= count
+    if (this.elementsLeft < 0) this.rejectElements()
+  }
+
+  private rejectElements(): never {
+    const limit = elementsMax(this.limitBytes)
+    throw new HoldfastError(
+      'PAYLOAD_TOO_LARGE',
+      `${this.root}: more than ${limit} elements (items, properties and objects), which is the limit. Use a Buffer, a typed array or a string, or set payloadBytesMax in connect()`,
+      { details: { field: this.root, limit, reason: 'elements' } },
+    )
   }
 
   private rejectAsTooLarge(): never {
@@ -142,6 +164,7 @@ export class Inspection {
 
   protected visitObject(value: object, depth: number, key: string | number): unknown {
     if (depth >= VALUE_DEPTH_MAX) this.reject(`nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
+    if (depth > 0) this.countElements(1)
     if (Array.isArray(value)) return this.visitArray(value, depth)
     if (isPlainData(value)) return this.visitPlain(value, depth)
     // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
@@ -158,6 +181,7 @@ export class Inspection {
     // The length is read once, because a getter inside the array may append to it.
     const { length } = value
     this.countParts(length)
+    this.countElements(length)
     let characters = 0
     let copy: unknown[] | null = this.copiesAll ? [] : null
     let index = 0
@@ -183,6 +207,7 @@ export class Inspection {
     const keys = Object.keys(value)
     if (keys.length > this.keysMax) this.reject(`more than ${this.keysMax} keys`)
     this.countParts(keys.length)
+    this.countElements(keys.length)
     let characters = 0
     let copy: Record<string, unknown> | null = this.copiesAll ? {} : null
     for (const key of keys) {
@@ -234,6 +259,7 @@ export class Inspection {
   }
 
   private visitSet(value: ReadonlySet<unknown>, depth: number): object {
+    if (value.size > this.elementsLeft) this.rejectElements()
     const items = [...value]
     let data: readonly unknown[]
     try {
@@ -246,6 +272,7 @@ export class Inspection {
 
   private visitMap(value: ReadonlyMap<unknown, unknown>, depth: number): object {
     this.countParts(value.size)
+    this.countElements(2 * value.size)
     let isChanged = this.copiesAll
     const entries = [...value].map(([key, item], index): [unknown, unknown] => {
       let isKeyValid = false

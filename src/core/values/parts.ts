@@ -4,6 +4,7 @@
  */
 import { types } from 'node:util'
 import { holdsCredentials } from './http-objects.ts'
+import { elementsMax } from './value-limits.ts'
 
 export type Member = readonly [key: string, part: Part]
 type Content =
@@ -39,27 +40,22 @@ const TOO_DEEP = `it is nested deeper than ${DEPTH_MAX} levels`
 export const isScalar = (value: unknown): boolean =>
   typeof value === 'string' || typeof value === 'boolean' || (typeof value === 'number' && Number.isFinite(value))
 
-const leaf = (value: unknown, size = 0): Part => ({ value, size: PART_SIZE + size, height: 0 })
-
-const record = (source: object, members: readonly Member[]): Part => ({
-  source,
-  members,
-  size: members.reduce((sum, [key, { size }]) => sum + key.length + size, PART_SIZE),
-  height: members.reduce((max, [, { height }]) => Math.max(max, height + 1), 1),
-})
-
 export class PartSplitter {
   readonly #known = new Map<object, Part>()
+  /** Weighted so that a value within `bytesMax` is also within the limit on elements. */
+  readonly #partSize: number
 
-  constructor(private readonly rules: PartRules) {}
+  constructor(private readonly rules: PartRules) {
+    this.#partSize = PART_SIZE * Math.ceil(rules.bytesMax / elementsMax(rules.bytesMax))
+  }
 
   /** Never throws. */
   split(value: unknown, key = '', depth = 0): Part {
-    if (typeof value === 'string') return leaf(value, value.length)
-    if (value === null || value === undefined || isScalar(value)) return leaf(value)
+    if (typeof value === 'string') return this.#leaf(value, value.length)
+    if (value === null || value === undefined || isScalar(value)) return this.#leaf(value)
     if (typeof value === 'object') return this.#splitOnce(value, key, depth)
     const isNumeric = typeof value === 'number' || typeof value === 'bigint'
-    return isNumeric && !this.rules.isJson ? leaf(value) : this.#drop(`it is a ${typeof value}`)
+    return isNumeric && !this.rules.isJson ? this.#leaf(value) : this.#drop(`it is a ${typeof value}`)
   }
 
   /** Drops the largest properties first. A list is never shortened, because its reader could not tell. */
@@ -68,7 +64,7 @@ export class PartSplitter {
     const dropped = this.#drop(TOO_LARGE)
     if (!('members' in part)) return dropped
     const kept = new Map(part.members.map(([key, member]) => [key, member.size > dropped.size ? dropped : member]))
-    let room = sizeMax - record(part.source, [...kept]).size
+    let room = sizeMax - this.#record(part.source, [...kept]).size
     if (room < 0) return dropped
     let cutCount = 0
     for (const [key, member] of part.members.toSorted(([, left], [, right]) => left.size - right.size)) {
@@ -79,11 +75,24 @@ export class PartSplitter {
       kept.set(key, fitted)
       room -= fitted.size - dropped.size
     }
-    return record(part.source, [...kept])
+    return this.#record(part.source, [...kept])
+  }
+
+  #leaf(value: unknown, size = 0): Part {
+    return { value, size: this.#partSize + size, height: 0 }
+  }
+
+  #record(source: object, members: readonly Member[]): Part {
+    return {
+      source,
+      members,
+      size: members.reduce((sum, [key, { size }]) => sum + key.length + size, this.#partSize),
+      height: members.reduce((max, [, { height }]) => Math.max(max, height + 1), 1),
+    }
   }
 
   #drop(whyDropped: string): Part {
-    return { whyDropped, size: this.rules.droppedSize, height: 0 }
+    return { whyDropped, size: (this.rules.droppedSize * this.#partSize) / PART_SIZE, height: 0 }
   }
 
   #attempt(split: () => Part): Part {
@@ -98,7 +107,7 @@ export class PartSplitter {
     const known = this.#known.get(object)
     if (depth + (known?.height ?? 1) > DEPTH_MAX) return this.#drop(TOO_DEEP)
     if (known !== undefined) return known
-    if (this.#known.size > this.rules.bytesMax / PART_SIZE) return this.#drop(TOO_LARGE)
+    if (this.#known.size > this.rules.bytesMax / this.#partSize) return this.#drop(TOO_LARGE)
     this.#known.set(object, this.#drop('it is a circular reference'))
     const part = this.#attempt(() => this.#splitObject(object, key, depth + 1))
     this.#known.set(object, part)
@@ -109,11 +118,11 @@ export class PartSplitter {
     const { rules } = this
     if (Array.isArray(object)) return this.#splitList(object, object, depth)
     if (types.isDate(object))
-      return Number.isNaN(object.getTime()) ? this.#drop('it is an invalid Date') : leaf(new Date(object))
+      return Number.isNaN(object.getTime()) ? this.#drop('it is an invalid Date') : this.#leaf(new Date(object))
     if (!rules.isJson && types.isSet(object)) return this.#splitList(object, [...object], depth)
     if (!rules.isJson && types.isMap(object)) return this.#splitList(object, [...object].flat(), depth)
     const opened = rules.open(object, ownKey)
-    if ('value' in opened) return leaf(opened.value, opened.size)
+    if ('value' in opened) return this.#leaf(opened.value, opened.size)
     const keys = Object.keys(opened.fields).filter((key) => key !== '__proto__')
     if (keys.length > KEYS_MAX) return this.#drop(`it has more than ${KEYS_MAX} keys`)
     const splitMember = (key: string): Part => {
@@ -122,7 +131,7 @@ export class PartSplitter {
         ? this.#drop('it may hold credentials')
         : this.split(member, key, depth)
     }
-    return record(
+    return this.#record(
       object,
       keys.map((key) => [key, this.#attempt(() => splitMember(key))]),
     )
@@ -130,7 +139,7 @@ export class PartSplitter {
 
   #splitList(source: object, list: readonly unknown[], depth: number): Part {
     const items: Part[] = []
-    let [size, height] = [PART_SIZE, 1]
+    let [size, height] = [this.#partSize, 1]
     for (const index of list.keys()) {
       const item = this.split(this.rules.read(list, String(index)), '', depth)
       items.push(item)

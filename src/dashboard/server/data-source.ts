@@ -127,6 +127,8 @@ export interface DataSource extends ClientMethods {
   /** `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
   readonly version: string
+  /** Throws PAYLOAD_TOO_LARGE if an input that arrived over HTTP exceeds `bodyBytesMax`. */
+  checkBodyInput(input: unknown): void
   /** Returns the size of the store in bytes, or null if the backend cannot measure it. */
   storeBytes(): Promise<number | null>
   storeFindings(): Promise<readonly Finding[]>

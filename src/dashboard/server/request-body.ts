@@ -7,7 +7,7 @@ import { decodeUnicode } from '../../core/values/unicode-text.ts'
 
 type Body = Readonly<Record<string, unknown>>
 
-/** Job inputs are limited to 1 MiB by default. This leaves room for a higher limit and for JSON overhead. */
+/** `bodyBytesMax` limits a new job's input to 1 MiB by default. This leaves room for a higher limit and for JSON overhead. */
 const BODY_BYTES_MAX = 16 * 1024 * 1024
 /** Routes walk the body recursively. A job input has at most 64 levels, and a Map takes three levels in JSON. */
 const BODY_DEPTH_MAX = 256

@@ -88,7 +88,7 @@ export function hookEnqueueSuite({ harness, capabilities }: SuiteContext): void 
     })
 
     it('passes non-JSON input, and input and metadata at their size limits', async () => {
-      const hf = await harness().connect(NO_RETENTION)
+      const hf = await harness().connect({ ...NO_RETENTION, payloadBytesMax: 1024 * 1024 })
       const inputs = [undefined, { at: new Date(5), ids: new Set([1n]) }, 'x'.repeat(1024 * 1024 - 2)]
       const metadata = { note: 'x'.repeat(16 * 1024 - '{"note":""}'.length) }
       for (const input of inputs) await hf.enqueue(charge, input, { metadata })

@@ -69,7 +69,7 @@ export function httpValuesSuite({ harness }: SuiteContext): void {
 
   it('fromJob reaches onDone if the output of its job is too large', async () => {
     const hf = await harness().connect()
-    await harness().worker(hf, { handlers: [withWork(fromJob(callJob)), handle(callJob, () => 'x'.repeat(2 ** 21))] })
+    await harness().worker(hf, { handlers: [withWork(fromJob(callJob)), handle(callJob, () => 'x'.repeat(2 ** 25))] })
     const [output] = await logWhenIdle(await startErrand(hf, ''))
     expect(() => Object(output).length).toThrow('output was not stored')
   })

@@ -33,7 +33,7 @@ export function outputSuite({ harness }: SuiteContext): void {
   async function scene(where: 'inline' | 'thread' | 'process', options: { readonly output?: z.ZodType } = {}) {
     const warnings: { readonly why: string }[] = []
     const logger = Object.assign(Object.create(silent), { warn: (fields: never) => warnings.push(fields) })
-    const hf = await harness().connect({ logger })
+    const hf = await harness().connect({ logger, payloadBytesMax: 2 ** 20 })
     const odd = defineJob('odd', { input: z.string(), retry: retry.none(), ...options })
     const handler = where === 'inline' ? handle(odd, oddOutput) : inThread(odd, ODD_MODULE, { isolation: where })
     await harness().worker(hf, { handlers: [handler], concurrency: 1 })

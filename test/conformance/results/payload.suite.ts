@@ -50,7 +50,7 @@ export function payloadSuite({ harness }: SuiteContext): void {
 
     it('enforces the exact size limit in UTF-8 bytes at enqueue, and omits payloads from lists', async () => {
       const limit = 1_048_576
-      const hf = await harness().connect()
+      const hf = await harness().connect({ payloadBytesMax: limit })
       // Quotes around a text take two bytes, and a euro sign takes three.
       const text = (bytes: number): string => '€'.repeat(Math.floor((bytes - 2) / 3)) + 'x'.repeat((bytes - 2) % 3)
       const fits = await hf.enqueue(task, text(limit))

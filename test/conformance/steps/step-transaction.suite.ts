@@ -204,7 +204,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       const refused = (text: RegExp) => ({ output: expect.stringMatching(text), steps: [] })
       expect(await run(book, {})).toEqual(refused(/^INVALID_ARGUMENT .*pass `transaction.* to the worker/))
       expect(await run(book, { transaction: rollsBack })).toEqual(refused(/^INVALID_ARGUMENT .*was not committed/))
-      expect(await run(({ transaction }) => refusalOf(transaction('book', () => 'x'.repeat(2 ** 21))))).toEqual(
+      expect(await run(({ transaction }) => refusalOf(transaction('book', () => 'x'.repeat(2 ** 25))))).toEqual(
         refused(/^BAD_OUTPUT/),
       )
       expect(await run(({ step, transaction }) => refusalOf(step('a', () => transaction('b', () => 1))))).toEqual(

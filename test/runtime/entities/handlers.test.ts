@@ -25,7 +25,7 @@ const MISTAKES = {
 describe.each(['inline', 'thread', 'process'] as const)('%s', (isolation) => {
   async function start(middleware: Middleware[] = []) {
     const harness = await memoryHarness()
-    const hf = await harness.connect({ middleware })
+    const hf = await harness.connect({ middleware, payloadBytesMax: 2 ** 20 })
     const handler = isolation === 'inline' ? notesHandler : inThread(notes, entityModule('notes.mjs'), { isolation })
     const handlers = [handler, handle(double, (input) => input * 2)]
     await harness.worker(hf, { handlers, concurrency: 1, killGrace: '10s' })

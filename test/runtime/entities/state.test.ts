@@ -203,7 +203,7 @@ describe('validation', () => {
       expect(await rejection(() => hf.entity(entity, key as string))).toMatchObject({ details: { field: 'key' } })
     for (const field of ['queue', 'lane', 'sequence', 'unique', 'debounce', 'after'])
       expect(await codeOf(ref.send('add', 1, { [field]: 'x' })), field).toBe('INVALID_ARGUMENT')
-    expect(await codeOf(ref.send('add', 'x'.repeat(2 ** 20)))).toBe('PAYLOAD_TOO_LARGE')
+    expect(await codeOf(ref.send('add', 'x'.repeat(2 ** 24)))).toBe('PAYLOAD_TOO_LARGE')
     expect(await codeOf(ref.send('add', () => 1))).toBe('INVALID_PAYLOAD')
     expect((await hf.list()).jobs).toEqual([])
   })

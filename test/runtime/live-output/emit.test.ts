@@ -27,7 +27,7 @@ import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 const HALF_MEBIBYTE = 'x'.repeat(512 * 1024 - 3)
 
 async function open(): Promise<Holdfast> {
-  const hf = await connect('memory:', { logger: silent })
+  const hf = await connect('memory:', { logger: silent, payloadBytesMax: 2 ** 20 })
   onTestFinished(() => hf.close({ deadline: 0 }))
   return hf
 }
@@ -74,7 +74,7 @@ async function start(
   run: (context: JobContext) => unknown,
   onCall: (type: MessageType, request: unknown) => unknown = () => undefined,
 ) {
-  const virtual = virtualClient((store) => ({ call: beforeCalls(onCall)(store).call }))
+  const virtual = virtualClient((store) => ({ call: beforeCalls(onCall)(store).call }), { payloadBytesMax: 2 ** 20 })
   const { client, world } = virtual
   const settle = async <T>(work: Promise<T>): Promise<T> => {
     await settledAt(world, work)

@@ -23,6 +23,7 @@ export async function enqueueJob(ctx: RouteContext): Promise<Response> {
   // A child can read the outputs of its parents.
   for (const parent of parseAfter(options)?.parents ?? [])
     if (!canView(access, parent.split('/', 1)[0] ?? '')) throw jobNotFound(parent)
+  source.checkBodyInput(body.input)
   try {
     const { id, deduplicated } = await source.enqueue(job, body.input, options)
     ctx.audit({ action: 'enqueue', subject: id })

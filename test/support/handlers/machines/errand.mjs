@@ -7,7 +7,7 @@ const MODES = {
   resolve: () => ({ secret: new Date(0) }),
   reject: () => Promise.reject(Object.assign(new Error('declined'), { code: 'DECLINED' })),
   unstorable: () => ({ kept: 1, lost: () => {} }),
-  oversized: () => 'x'.repeat(2 ** 20),
+  oversized: () => 'x'.repeat(2 ** 24),
   report({ input }) {
     for (const note of [1, 2, 3]) input.parent.send({ type: 'NOTE', note })
     return 'reported'

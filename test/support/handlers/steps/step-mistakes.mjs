@@ -14,7 +14,7 @@ const MISTAKES = {
   run: (ctx) => ctx.step('a'),
   store: (ctx) => ctx.transaction('a', () => 1),
   rows: (ctx) => ctx.step('a', () => new Result()),
-  large: (ctx) => ctx.step('a', () => 'x'.repeat(2 ** 21)),
+  large: (ctx) => ctx.step('a', () => 'x'.repeat(2 ** 25)),
   async unawaited(ctx) {
     void ctx.step('throws', () => Promise.reject(new Error('lost')))
     void ctx.step('went well', () => 1)

@@ -27,7 +27,7 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enab
 #variable_conflict use_variable
 DECLARE
   -- All limits and defaults are the same as the client's.
-  max_input_bytes CONSTANT integer := 1048576;
+  max_input_bytes CONSTANT integer := 16777216;
   max_metadata_bytes CONSTANT integer := 16384;
   default_max_attempts CONSTANT integer := 7;
   default_max_crashes CONSTANT integer := 3;

@@ -59,12 +59,13 @@ END
 $body$;
 REVOKE ALL ON FUNCTION holdfast.enqueue_check_name FROM PUBLIC;
 
--- Checks the size and depth of a value, and returns it as it is stored.
+-- Checks the size, depth and number of elements of a value, and returns it as it is stored.
 CREATE OR REPLACE FUNCTION holdfast.enqueue_json(field text, value jsonb, max_bytes integer) RETURNS json
 LANGUAGE plpgsql AS $body$
 DECLARE
   limit_exceeded CONSTANT text := '54000'; -- The SQLSTATE `program_limit_exceeded`.
   container_at_level_64 CONSTANT jsonpath := 'strict $.**{64} ? (@.type() == "object" || @.type() == "array")';
+  max_elements CONSTANT integer := 1048576;
   encoded text := value::text;
 BEGIN
   IF octet_length(encoded) > max_bytes THEN
@@ -75,6 +76,18 @@ BEGIN
   END IF;
   IF value @? container_at_level_64 THEN
     PERFORM holdfast.enqueue_reject(field, 'it is nested deeper than 64 levels; pass a flatter value', limit_exceeded);
+  END IF;
+  -- Every element takes at least one byte. As in the client, an object or array counts in addition to its entry.
+  IF octet_length(encoded) > max_elements THEN
+    IF (
+      SELECT sum(1 + (type_name IN ('"object"', '"array"'))::integer)
+      -- `jsonb_path_query` would take quadratic time.
+      FROM jsonb_array_elements(jsonb_path_query_array(value, 'strict $.**{1 to last}.type()')) AS type_name
+    ) > max_elements THEN
+      PERFORM holdfast.enqueue_reject(field, format(
+        'it has more than %s elements; store the data in a table and pass its id', max_elements
+      ), limit_exceeded);
+    END IF;
   END IF;
   RETURN encoded::json;
 END
