@@ -34,6 +34,7 @@ import { NO_STATE } from '../../entities/state.ts'
 import { taskTrigger } from '../../entities/task.ts'
 import { dueTime, messageIdOf, nextTick, orderTimeOf, type TimerSchedule } from '../../entities/timers.ts'
 import { type SpanSwitch, traced } from '../kernel/spans.ts'
+import { formatHeader } from './header-cache.ts'
 
 /** Builds the job of a message. Messages that the application did not send itself skip its enqueue middleware. */
 export type PrepareMessage = (message: OutgoingMessage, isInternal: boolean) => JobDefinition
@@ -286,7 +287,7 @@ export class CommitBuilder {
     const timers = this.#timers.sort((left, right) => left.dueAt - right.dueAt)
     const remaining = new Set(timers)
     const header: EntityHeader = { ...fields, timers, ...(this.#tasks.length > 0 && { tasks: this.#tasks }) }
-    const content = state === NO_STATE && timers.length === 0 ? null : { header: JSON.stringify(header), state }
+    const content = state === NO_STATE && timers.length === 0 ? null : { header: formatHeader(header), state }
     const { entity, address } = this.loaded
     return {
       effects: { entity: { name: entity.name, key: address.key, content }, jobs: this.#jobs },

@@ -40,6 +40,7 @@ import type { ThreadOutcome } from '../pool/thread-run.ts'
 import { countActionCheckpoints } from './action-checkpoints.ts'
 import { type Commit, CommitBuilder, type LoadedMessage, type MessageTime } from './commit.ts'
 import type { RecordRead } from './entity-service.ts'
+import { readHeader } from './header-cache.ts'
 import { readOrder } from './message-order.ts'
 import { PromiseTiming } from './promise-timing.ts'
 
@@ -112,7 +113,7 @@ export class EntityCall extends HandlerCall {
     const { job } = owner
     const entity = this.#entity
     const record = (await records)[index] ?? null
-    const header = record === null ? NEW_ENTITY : owner.env.entities.headerOf(record)
+    const header = record === null ? NEW_ENTITY : readHeader(record.header)
     if (owner.job.resumed === true && this.#taskName === undefined && 'machine' in this.#entity)
       this.#actionCheckpoints = await countActionCheckpoints(owner)
     const renewal = owner.renewIfStalled()

@@ -5,7 +5,6 @@ import type { HoldfastError } from '../../core/errors.ts'
 import type { EntityMessage, JobId } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
-import { type EntityHeader, parseHeader } from '../../entities/header.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { earlierWorkerCheck } from '../kernel/earlier-workers.ts'
 import { batchedWrites } from '../kernel/merger.ts'
@@ -57,7 +56,6 @@ export class EntityService {
   readonly reader: SequenceReader
   readonly heldMessages: HeldMessages
   readonly hasEarlierWorkers: () => Promise<boolean>
-  readonly #headers = new WeakMap<StoredEntity, EntityHeader>()
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
@@ -139,13 +137,6 @@ export class EntityService {
       { code: 'ENTITY_QUEUE_CHANGED', type: name, queue },
       `the entity '${name}' also has states in the queue '${other.queue}'. Its keys in '${queue}' start from the initial state. To continue the existing entities, restore the queue of the definition`,
     )
-  }
-
-  /** The jobs of a thousand due timers share one record. */
-  headerOf(record: StoredEntity): EntityHeader {
-    const header = this.#headers.get(record) ?? parseHeader(record.header)
-    this.#headers.set(record, header)
-    return header
   }
 
   async cancelTasks(taskIds: readonly JobId[], retentionMs: number | null): Promise<void> {
