@@ -9,10 +9,13 @@ import { attachMonitor, type FailureMonitor, monitorOf } from '../core/steps/fai
 import type { UnlimitedCode } from '../core/warning-codes.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
-import { asError, findControlError } from './errors.ts'
+import { DISCARD_ANSWER } from '../steps/model-steps.ts'
+import { asError, findControlError, findFinalError } from './errors.ts'
 import type { FailedCall } from './failed-calls.ts'
 import type { Tool } from './sdk.ts'
 import { StepNames } from './step-names.ts'
+import { findRejectedAnswer, type StructuredAnswer } from './structured-answers.ts'
+import { ToolState } from './tool-state.ts'
 
 /** The handler, or the step of one tool call. Steps cannot be nested, so the calls inside a tool are part of its step. */
 export class CallScope {
@@ -35,6 +38,12 @@ export class CallScope {
 /** A tool call in the live output whose result the model has not received yet. */
 export interface OpenToolCall {
   readonly toolName: string
+  /** The JSON text that the model has sent. */
+  readonly input: unknown
+  /** Aborts the whole call of the SDK. The signal that a tool receives also has the timeout of that tool. */
+  readonly agentSignal: AbortSignal | undefined
+  /** Set if `agentSignal` has interrupted the tool. */
+  interruption?: Error
   /** `valid` means that the SDK has accepted the input. */
   state: 'announced' | 'valid' | 'started'
 }
@@ -54,6 +63,11 @@ export class AgentRun implements FailureMonitor {
   readonly unstoredFailures = new Map<string, () => Promise<unknown>>()
   /** The errors that came from a checkpoint, with their steps. */
   readonly replayedErrors = new Map<unknown, string>()
+  readonly structuredAnswers: StructuredAnswer[] = []
+  readonly toolState = new ToolState()
+  preliminaryBytes = 0
+  /** Counts model calls, tools, steps, waits and enqueues. */
+  startedCalls = 0
   hasModel = false
   /** The SDK inspects a model as soon as it receives it, and calls it later. */
   modelUse: 'inspected' | 'called' | null = null
@@ -78,6 +92,10 @@ export class AgentRun implements FailureMonitor {
     return scope?.signal === this.ctx.signal ? scope : this.#handlerScope
   }
 
+  findToolCall(id: string): OpenToolCall | undefined {
+    return this.toolCalls.get(id) ?? this.hiddenToolCalls.get(id)
+  }
+
   inScope<T>(scope: CallScope, call: () => T): T {
     return toolScopes.run(scope, call)
   }
@@ -97,6 +115,7 @@ export class AgentRun implements FailureMonitor {
   }
 
   #storeFailures(): void {
+    this.startedCalls += 1
     for (const store of this.unstoredFailures.values()) {
       const write = this.#startOwnCall(store).catch((error: unknown) => this.fail(error))
       this.#failureWrites = Promise.all([this.#failureWrites, write])
@@ -150,14 +169,22 @@ export class AgentRun implements FailureMonitor {
   afterThrow(error: unknown): Error | undefined {
     // A branch that outlives the handler must not make an uncaught error final.
     this.unstoredFailures.clear()
-    const step = this.replayedErrors.get(Object(error).lastError ?? error)
+    const rejected = findRejectedAnswer(this.structuredAnswers, error)
+    // No call has started since the answer, so no checkpoint depends on it, and the job's retry can ask again.
+    if (rejected?.startedCalls === this.startedCalls) {
+      this.#startOwnCall((ctx) => ctx.step(rejected.step, () => null, DISCARD_ANSWER)).catch(() => undefined)
+      return undefined
+    }
+    const isFromSdk = String(Object(error).name).startsWith('AI_')
+    const keptAnswer = isFromSdk && this.#failure === undefined ? rejected?.step : undefined
+    const step = this.replayedErrors.get(Object(error).lastError ?? error) ?? keptAnswer
     // No retry can change a stored error, and a stored RateLimited would postpone the job forever.
     if (step !== undefined) {
-      const problem = `the handler threw the error of '${step}', which is final because an earlier run continued after it. To call the model again, replay with fromStep: '${step}'. The error was: ${asError(error).message}`
+      const problem = `the handler threw the error of '${step}', which is final because the job has continued after it. To call the model again, replay with fromStep: '${step}'. The error was: ${asError(error).message}`
       return badStep('agent', step, problem)
     }
     // The SDK's own errors, such as "No output generated", hide the reason.
-    return String(Object(error).name).startsWith('AI_') ? (this.#failure ?? findControlError(error)) : undefined
+    return isFromSdk ? (this.#failure ?? findControlError(error) ?? findFinalError(error)) : undefined
   }
 
   #findUnfinishedWork(): Error | undefined {

@@ -24,7 +24,8 @@ export interface DurableModelOptions {
 
 /**
  * Wraps a language model so that each call is a step, and its answer is the job's live output. A finished call is not
- * repeated. A failed stream fails the attempt even though `streamText` does not throw. A 429 becomes `RateLimited`.
+ * repeated. A failed stream fails the attempt even though `streamText` does not throw. A final error ends the job,
+ * and a 429 with `Retry-After` becomes `RateLimited`.
  */
 export function durableModel<LanguageModel extends string | { readonly specificationVersion: string }>(
   ctx: JobContext<unknown>,

@@ -8,6 +8,7 @@ import { AgentRun, type OpenToolCall } from './agent-run.ts'
 import { checkArguments } from './errors.ts'
 import type { ExecuteOptions, Tool } from './sdk.ts'
 import { ToolCall, type ToolSettings } from './tool-call.ts'
+import { restoreToolError } from './tool-errors.ts'
 
 const OPTIONS = new Set(['job', 'needsApproval', 'approvalTimeout'])
 
@@ -84,7 +85,7 @@ function wrapTool(settings: ToolSettings): Tool {
   // The page or the provider runs such a tool.
   if (tool.execute === undefined && job === undefined) return tool
   const setState = ({ toolCallId }: ExecuteOptions, state: OpenToolCall['state']): void => {
-    const call = run.toolCalls.get(toolCallId) ?? run.hiddenToolCalls.get(toolCallId)
+    const call = run.findToolCall(toolCallId)
     if (call !== undefined && call.state !== 'started') call.state = state
   }
   return {
@@ -113,5 +114,5 @@ async function execute(settings: ToolSettings, input: unknown, options: ExecuteO
     throw run.fail(thrown)
   })
   if (error === undefined) return output
-  throw Object.assign(new Error(error.message), { name: error.name })
+  throw restoreToolError(error)
 }

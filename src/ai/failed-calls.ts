@@ -26,22 +26,28 @@ export interface FailedCall {
   isStored: boolean
 }
 
+export const markersOf = (error: Error): readonly string[] =>
+  Object.getOwnPropertySymbols(error)
+    .flatMap((symbol) => Symbol.keyFor(symbol) ?? [])
+    .filter((key) => key.startsWith('vercel.ai.'))
+
+export const symbolsOf = (markers: readonly string[]): object =>
+  Object.fromEntries(markers.map((key) => [Symbol.for(key), true]))
+
 export function toStoredError(error: Error): StoredError {
   const { statusCode, isRetryable, delay } = Object(error)
-  const keys = Object.getOwnPropertySymbols(error).flatMap((symbol) => Symbol.keyFor(symbol) ?? [])
   return {
     name: error.name,
     message: toFailure(error).message,
     statusCode: typeof statusCode === 'number' ? statusCode : undefined,
     isRetryable: isRetryable === true,
-    markers: keys.filter((key) => key.startsWith('vercel.ai.')),
+    markers: markersOf(error),
     ...(error.name === 'RateLimited' && snoozeScopeOf(error) !== undefined && { rateLimit: { delay } }),
   }
 }
 
 export function restoreError({ message, markers, rateLimit, ...fields }: StoredError): Error {
   if (rateLimit !== undefined) return Object.assign(new RateLimited(rateLimit.delay), { message })
-  const symbols = Object.fromEntries(markers.map((key) => [Symbol.for(key), true]))
   // With this header, the SDK replays its retries without a backoff.
-  return Object.assign(new Error(message), fields, symbols, { responseHeaders: { 'retry-after-ms': '0' } })
+  return Object.assign(new Error(message), fields, symbolsOf(markers), { responseHeaders: { 'retry-after-ms': '0' } })
 }

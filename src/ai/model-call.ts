@@ -4,8 +4,10 @@ import { isHoldfastError } from '../core/errors.ts'
 import type { StepInfo } from '../definitions/step.ts'
 import { CAUGHT_ERROR, type ModelCheckpoint, NEW_PROMPT } from '../steps/model-steps.ts'
 import type { AgentRun, CallScope } from './agent-run.ts'
-import { asError, toModelError } from './errors.ts'
+import { DeltaBuffer, JoinedParts } from './deltas.ts'
+import { asError } from './errors.ts'
 import { type FailedCall, restoreError, type StoredError, toStoredError } from './failed-calls.ts'
+import { toModelError } from './provider-errors.ts'
 import {
   type CallOptions,
   eitherSignal,
@@ -16,7 +18,7 @@ import {
   partsOf,
 } from './sdk.ts'
 import { digestOf, modelStepName, userMessageDigest } from './step-names.ts'
-import { appendJoined, errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
+import { errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
 
 export interface ModelSettings {
   readonly run: AgentRun
@@ -50,6 +52,7 @@ export class ModelCall {
     const { failedCalls, names } = this.#scope
     run.modelUse = 'called'
     run.requireNotFailed()
+    this.#requireNotInterrupted()
     const base = modelStepName(this.#options.prompt, name) + (kind === 'stream' ? '' : ':generate')
     // The caller may not have noticed that a stream failed, so only a shared name makes another model its fallback.
     const onlyModel = (kind === 'generate' || name === undefined) && [model.provider, model.modelId]
@@ -66,6 +69,14 @@ export class ModelCall {
     const bypassed = failedStreams.find((failed) => failedCalls.includes(failed))
     if (bypassed !== undefined && outcome.parts.some(isLocalToolCall)) throw run.fail(bypassed.swallowed)
     return outcome.parts
+  }
+
+  /** In a later run the timeout does not pass again, so the SDK would continue after the interrupted tool. */
+  #requireNotInterrupted(): void {
+    for (const { toolCallId = '' } of this.#toolResults) {
+      const interruption = this.#settings.run.findToolCall(toolCallId)?.interruption
+      if (interruption !== undefined) throw interruption
+    }
   }
 
   async #try(kind: 'stream' | 'generate', call: FailedCall, ask: Ask): Promise<Outcome> {
@@ -132,6 +143,8 @@ export class ModelCall {
       return stored
     }
     run.answeredMessages.add(message)
+    if (this.#options.responseFormat?.type === 'json')
+      run.structuredAnswers.push({ step, startedCalls: run.startedCalls, parts: stored.parts })
     this.#trackToolCalls(stored.parts)
     return { parts: stored.parts.map(restoreUrl) }
   }
@@ -147,19 +160,23 @@ export class ModelCall {
   }
 
   async #collect(ask: Ask, signal: AbortSignal): Promise<readonly Part[]> {
-    const parts: Part[] = []
+    const answer = new JoinedParts()
+    let emitted = 0
+    const display = new DeltaBuffer((part) => this.#emit(part, emitted++ === 0))
     try {
       for await (const part of ask({
         ...this.#options,
         abortSignal: eitherSignal(signal, this.#options.abortSignal),
       })) {
         if (part.type === 'raw' || part.type === 'ping') continue
-        if (this.#emits) await this.#emit(part, parts.length === 0)
-        appendJoined(parts, part)
+        if (this.#emits) await display.add(part)
+        answer.add(part)
       }
-      requireComplete(parts, this.#settings.model)
-      return parts
+      await display.flush()
+      requireComplete(answer.parts, this.#settings.model)
+      return answer.parts
     } catch (error) {
+      await display.flush().catch(() => undefined)
       this.#providerError = toModelError(error)
       throw this.#providerError
     }
@@ -198,17 +215,17 @@ export class ModelCall {
     const reason = finishReasonOf(parts.findLast(({ type }) => type === 'finish'))
     // The SDK runs no tool of an answer that was cut off.
     if (reason !== 'tool-calls' && reason !== 'stop') return
-    for (const { toolCallId = '', toolName = '' } of parts.filter(isLocalToolCall))
-      toolCalls.set(toolCallId, { toolName, state: 'announced' })
+    for (const { toolCallId = '', toolName = '', input } of parts.filter(isLocalToolCall))
+      toolCalls.set(toolCallId, { toolName, input, agentSignal: this.#options.abortSignal, state: 'announced' })
   }
 }
 
-/** If a connection closes early, providers add a `finish` part themselves, with neither a reason nor an output count. */
+/** If a connection closes early, providers add a `finish` part themselves. In version 6 it has no reason or output count. */
 function requireComplete(parts: readonly Part[], { modelId }: Model): void {
   const finish = parts.findLast(({ type }) => type === 'finish')
   const { unified = 'other', raw } = Object(finish?.finishReason)
   if (unified === 'error') throw new Error(`the model '${modelId}' ended its answer with an error: ${raw ?? 'unknown'}`)
-  if (unified === 'other' && !raw && !Object(finish?.usage).outputTokens?.total)
+  if (unified === 'interrupted' || (unified === 'other' && !raw && !Object(finish?.usage).outputTokens?.total))
     throw new Error(`the answer of the model '${modelId}' was truncated: it has no finish reason`)
 }
 

@@ -1,11 +1,17 @@
 /** Runs one call of a tool as a step or a sub-job. The tool's own error is a result, because the model has seen it. */
+import { AsyncResource } from 'node:async_hooks'
+import { isDeepStrictEqual } from 'node:util'
+import type { StepInfo } from '../definitions/step.ts'
 import { stepKey } from '../steps/key.ts'
-import { type AgentRun, CallScope } from './agent-run.ts'
+import { CAUGHT_ERROR } from '../steps/model-steps.ts'
+import { type AgentRun, CallScope, type OpenToolCall } from './agent-run.ts'
 import { awaitApproval } from './approval.ts'
 import { asError, findControlError } from './errors.ts'
+import { PreliminaryOutputs, toJson } from './preliminary-outputs.ts'
 import { type ExecuteOptions, eitherSignal, type Tool } from './sdk.ts'
 import { digestOf, toolStepName } from './step-names.ts'
-import { errorChunk, outputChunk } from './ui-chunks.ts'
+import { restoreToolError, type ToolError, toToolError } from './tool-errors.ts'
+import { errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
 
 export interface ToolSettings {
   readonly run: AgentRun
@@ -18,13 +24,21 @@ export interface ToolSettings {
 
 export interface ToolOutcome {
   readonly output?: unknown
-  readonly error?: { readonly name: string; readonly message: string }
+  readonly error?: ToolError
+}
+
+interface ToolCheckpoint extends ToolOutcome {
+  readonly digest: string
+  /** True if `error` is the reason for which the SDK's whole call was aborted. */
+  readonly isInterrupted?: true
 }
 
 export class ToolCall {
   readonly #scope: CallScope
   readonly #baseName: string
   readonly #step: string
+  /** Undefined for a call inside another tool. */
+  readonly #announced: OpenToolCall | undefined
   #hasApproval = false
 
   constructor(
@@ -35,6 +49,9 @@ export class ToolCall {
     this.#scope = settings.run.scope
     this.#baseName = toolStepName(settings.name, options.toolCallId)
     this.#step = this.#scope.names.next(this.#baseName)
+    if (this.#scope.key !== null) return
+    this.#announced = settings.run.findToolCall(options.toolCallId)
+    settings.run.toolState.register(this.#step, options)
   }
 
   /** Rejects only with an error that must fail the attempt. */
@@ -46,15 +63,59 @@ export class ToolCall {
     if (job !== undefined) return this.#invoke()
     if (this.#scope.key !== null) return this.#execute(stepKey(this.#scope.key, step), run.ctx.signal)
     const digest = digestOf(this.#baseName, this.input)
-    const stored = await run.call(step, (ctx) =>
-      ctx.step(step, async ({ key, signal }) => {
-        const outcome = await this.#execute(key, signal)
-        await this.#emit(outcome)
-        return { digest, ...outcome }
-      }),
+    try {
+      return await this.#runStep(digest)
+    } catch (error) {
+      const signal = this.#announced?.agentSignal
+      if (!signal?.aborted || error !== signal.reason || run.ctx.signal.aborted) throw error
+      return this.#interrupt(digest, asError(error))
+    }
+  }
+
+  async #runStep(digest: string): Promise<ToolOutcome> {
+    const { run } = this.settings
+    const step = this.#step
+    const record = async ({ key, signal }: StepInfo): Promise<ToolCheckpoint> => {
+      const checkpoint = await run.toolState.record(step, async () => ({
+        digest,
+        ...(await this.#execute(key, signal)),
+      }))
+      await this.#emit(checkpoint)
+      return checkpoint
+    }
+    const stored = await run.toolState.restore(
+      step,
+      run.call(step, (ctx) => ctx.step(step, record)),
     )
     this.#scope.names.verify(step, digest, stored.digest)
+    if (stored.isInterrupted && stored.error && this.#announced) {
+      this.#announced.interruption = asError(restoreToolError(stored.error))
+      run.replayedErrors.set(this.#announced.interruption, step)
+    }
     return stored
+  }
+
+  /** An interruption is stored only if the handler continues after it, like a model's error. Otherwise a retry runs the tool. */
+  #interrupt(digest: string, reason: Error): ToolOutcome {
+    const { ctx, unstoredFailures } = this.settings.run
+    const checkpoint: ToolCheckpoint = { digest, error: toToolError(reason), isInterrupted: true }
+    if (this.#announced) this.#announced.interruption = reason
+    unstoredFailures.set(
+      this.#step,
+      AsyncResource.bind(() => ctx.step(this.#step, () => checkpoint, CAUGHT_ERROR)),
+    )
+    return checkpoint
+  }
+
+  /** The page has the call as the model sent it. `repairToolCall` and the schema's defaults may have changed it since. */
+  async #emitCorrection(): Promise<void> {
+    const { run, name } = this.settings
+    const input = toJson(this.input)
+    if (!this.#isVisible || this.#announced === undefined || input === undefined) return
+    const chunksOf = (call: Pick<OpenToolCall, 'toolName' | 'input'>): readonly unknown[] =>
+      toUiChunks({ ...call, type: 'tool-call', toolCallId: this.options.toolCallId }, run.tools)
+    const chunks = chunksOf({ toolName: name, input })
+    if (!isDeepStrictEqual(chunks, chunksOf(this.#announced))) for (const chunk of chunks) await run.ctx.emit(chunk)
   }
 
   /** Returns the text of a denial. Every call stores whether it needs an approval, because the setting can change. */
@@ -62,8 +123,11 @@ export class ToolCall {
     const { run, name, tool, needsApproval, approvalTimeoutMs: timeoutMs } = this.settings
     const { input, options } = this
     if (this.#scope.key !== null && !needsApproval) return null
-    const isNeeded = (): unknown =>
-      typeof needsApproval === 'function' ? needsApproval.call(tool, input, options) : needsApproval
+    // This runs in the first step of the call, so the user approves the corrected call.
+    const isNeeded = async (): Promise<unknown> => {
+      await this.#emitCorrection()
+      return typeof needsApproval === 'function' ? needsApproval.call(tool, input, options) : needsApproval
+    }
     const hiddenCall = this.#isVisible ? undefined : { toolName: name, input, dynamic: tool.type === 'dynamic' }
     const approval = await awaitApproval(run, { step: this.#step, options, timeoutMs, isNeeded, hiddenCall })
     this.#hasApproval = approval !== null
@@ -77,7 +141,7 @@ export class ToolCall {
     const outcome: ToolOutcome =
       result.status === 'fulfilled'
         ? { output: result.value }
-        : { error: { name: result.reason.name ?? 'Error', message: result.reason.message } }
+        : { error: toToolError(Object.assign(new Error(), result.reason, { name: result.reason.name ?? 'Error' })) }
     await run.call(step, (ctx) => ctx.step(`${step}:result`, () => this.#emit(outcome)))
     return outcome
   }
@@ -93,8 +157,8 @@ export class ToolCall {
       signal.throwIfAborted()
       const controlError = findControlError(thrown)
       if (controlError !== undefined) throw controlError
-      const { name, message } = asError(thrown)
-      outcome = { error: { name, message } }
+      this.#announced?.agentSignal?.throwIfAborted()
+      outcome = { error: toToolError(thrown) }
     }
     if (scope.swallowed !== undefined) throw scope.swallowed
     return outcome
@@ -106,8 +170,16 @@ export class ToolCall {
     const result = tool.execute?.(this.input, options)
     if (!(Symbol.asyncIterator in Object(result))) return result
     let output: unknown
-    for await (output of result as AsyncIterable<unknown>)
-      if (this.#isVisible) await run.ctx.emit({ ...outputChunk(options.toolCallId, output), preliminary: true })
+    const display = new PreliminaryOutputs(run, (latest) =>
+      run.ctx.emit({ ...outputChunk(options.toolCallId, latest), preliminary: true }),
+    )
+    try {
+      for await (output of result as AsyncIterable<unknown>) if (this.#isVisible) await display.add(output)
+    } finally {
+      display.stop()
+    }
+    // The stream of a sub-agent ends normally when it is aborted, so the last output may be incomplete.
+    this.#announced?.agentSignal?.throwIfAborted()
     return output
   }
 

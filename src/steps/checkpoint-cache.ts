@@ -129,7 +129,8 @@ export class CheckpointCache {
       const begin = isOpen ? { step, head } : (stored?.begin ?? null)
       const digest = !isOpen && stored?.inputsDigest !== undefined && { inputsDigest: stored.inputsDigest }
       this.#checkpointsByName.set(name, { kind, begin, end: isOpen ? null : { step, head }, ...digest })
-      if (!isOpen) this.#unreadResults += 1
+      // A step whose answer was discarded is open again.
+      this.#unreadResults += Number(!isOpen) - Number(stored?.end != null)
       this.#bytes += sizeOf(step.value)
     }
   }

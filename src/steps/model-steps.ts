@@ -20,6 +20,14 @@ export const CAUGHT_ERROR = { '~caughtError': true } as StepOptions
 
 export const isCaughtError = (options: unknown): boolean => Object(options)['~caughtError'] === true
 
+/**
+ * With these options, `ctx.step` discards the result of a finished step, so that the next run calls the model again. It
+ * stores a checkpoint that reopens the step, which release 0.7.0 reads in the same way.
+ */
+export const DISCARD_ANSWER = { '~discardAnswer': true } as StepOptions
+
+export const discardsAnswer = (options: unknown): boolean => Object(options)['~discardAnswer'] === true
+
 /** The part of a model's checkpoint that the worker reads. */
 export interface ModelCheckpoint {
   /** Other calls that the same run had started. They may have failed, but they are not this call under a new name. */

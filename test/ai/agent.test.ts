@@ -147,8 +147,10 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
       expect([promptsOf(primary).length, promptsOf(fallback).length]).toEqual([1, 1])
     })
 
+    // A stream that fails with 400 ends the job, which provider-errors.test.ts checks.
+    const statuses = method === 'streamText' ? [429, 503] : [400, 429, 503]
     // Guarantees: I4.
-    test.each([400, 429, 503])('refunds once if a fallback agent follows the status %i', async (status) => {
+    test.each(statuses)('refunds once if a fallback agent follows the status %i', async (status) => {
       const tools = { look: look(), refund: look() }
       const refunding = (toolCallId: string) => ({ ...toolCall('refund'), toolCallId })
       const caught: unknown[] = []
@@ -247,7 +249,7 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
     const { failure } = await startAgent((ctx) =>
       ai.generateText(settings(ctx, model)).finally(() => ctx.step('undo', () => null)),
     )
-    expect(await failure()).toMatch(/^dlq BAD_STEP.*fromStep/)
+    expect(await failure()).toMatch(status === 400 ? /^dlq PERMANENT_ERROR: status 400/ : /^dlq BAD_STEP.*fromStep/)
     expect(promptsOf(model)).toHaveLength(1)
   })
 

@@ -49,8 +49,11 @@ export async function findInterruptedSteps(owner: AttemptOwner, last: ParsedChun
       for (const name of withdrawn) names.delete(name)
     }
   }
-  if (names.size > 0) for (const step of await readEarlierCheckpoints(owner)) names.delete(headOf(step).name)
-  return [...names]
+  if (names.size === 0) return []
+  const outcomes = new Map(
+    (await readEarlierCheckpoints(owner)).map(headOf).map(({ name, outcome }) => [name, outcome]),
+  )
+  return [...names].filter((name) => (outcomes.get(name) ?? 'open') === 'open')
 }
 
 /**

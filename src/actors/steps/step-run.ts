@@ -17,7 +17,7 @@ import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { missingInvokeNameError } from '../../steps/errors.ts'
 import type { EnqueueKey } from '../../steps/key.ts'
 import { isCallbackName, isPatchMarker, type MarkerMethod } from '../../steps/markers.ts'
-import { isCaughtError, isNewPrompt } from '../../steps/model-steps.ts'
+import { discardsAnswer, isCaughtError, isNewPrompt } from '../../steps/model-steps.ts'
 import {
   parseCallbackOptions,
   parseMarkerName,
@@ -131,6 +131,7 @@ export class StepRun implements RunningSteps {
   }
 
   step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
+    if (discardsAnswer(options)) return this.#reopen(name)
     const holdsNewCalls = isCaughtError(options)
     const result = this.#trackCall(name, async () => {
       parseStepName(name)
@@ -140,7 +141,7 @@ export class StepRun implements RunningSteps {
       const earlier = await this.#lookUpStep(name, 'step', false)
       // `end` is the checkpoint with the result, if an earlier run has finished the step.
       if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
-      if (isNewPrompt(options)) {
+      if (isNewPrompt(options) && earlier === null) {
         await requireAnswersRead(this.#owner, this.#checkpoints.cache, name)
         await this.#requireRunnable()
       }
@@ -148,6 +149,13 @@ export class StepRun implements RunningSteps {
     })
     if (holdsNewCalls) this.#holdNewCalls(result)
     return tagWithStep(name, result)
+  }
+
+  /** The handler is about to fail, so the checkpoint is stored with the attempt's ack. */
+  async #reopen(name: string): Promise<void> {
+    this.#checkpoints.requireActive()
+    this.#checkpoints.recordWaitStart({ name, kind: 'step', outcome: 'open', durationMs: null })
+    this.#owner.updates.output?.withdraw(name)
   }
 
   /** A thread runs no step after its handler has returned, and detached sub-jobs must still be enqueued then. */
