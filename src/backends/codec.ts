@@ -11,8 +11,10 @@ import { HoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
+import { BlobReference } from '../core/values/blob-store.ts'
 import { EncryptedValue } from '../core/values/codec.ts'
 import { Inspection, limitOption, type OnInstance } from '../core/values/inspection.ts'
+import { blobRefOf } from './value/blob-ref.ts'
 import { isWrapped, requireReadable, unreadableReason } from './value/envelope.ts'
 import { FORMAT_MARKER, FORMAT_VERSION } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
@@ -87,5 +89,8 @@ export function decodeValue(payload: Payload): unknown {
 }
 
 /** Like `decodeValue`, for records that must stay visible in a process that lacks the codec or key. */
-export const decodeForDisplay = (payload: Payload): unknown =>
-  isWrapped(payload) ? new EncryptedValue(unreadableReason(payload)) : decodeValue(payload)
+export function decodeForDisplay(payload: Payload): unknown {
+  if (!isWrapped(payload)) return decodeValue(payload)
+  const [ref, reason] = [blobRefOf(payload), unreadableReason(payload)]
+  return ref === null ? new EncryptedValue(reason) : new BlobReference(reason, ref.key, ref.bytes)
+}

@@ -36,7 +36,9 @@ export class Delivery {
     const first = await this.#readFirst(id)
     if (first === undefined) return (await readStates([id], backend)).get(id) === 'dlq' ? 'dead' : 'gone'
     if (first === CALLBACK_CLOSED) return 'gone'
-    return isDeepStrictEqual(decodeValue(first), decodeValue(value)) ? 'received' : 'conflict'
+    return isDeepStrictEqual(decodeValue((await backend.blobs?.load(first)) ?? first), decodeValue(value))
+      ? 'received'
+      : 'conflict'
   }
 
   /** Reads the signals before the checkpoints, because a worker may move the value to a checkpoint between the reads. */

@@ -275,7 +275,7 @@ export async function connect(
   return openClient({ ...platform, backend, warn, options, tracing })
 }
 
-/** Builds a client, registers its topics and applies its `codec` and `feed` options. */
+/** Builds a client, registers its topics and applies its `codec`, `blobs` and `feed` options. */
 export async function openClient(platform: Platform): Promise<Holdfast> {
   const codec = platform.options?.codec
   const warn: Engine['warn'] = (fields, message) => services.engine.warn(fields, message)
@@ -287,6 +287,16 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
   const client = createClient(services)
   registerInternals(client, services)
   try {
+    const store = platform.options?.blobs
+    if (store !== undefined) {
+      const { openBlobs } = await import('./blobs/blob-service.ts')
+      services.backend.blobs = await openBlobs({
+        ...services,
+        store,
+        rawBackend: platform.backend,
+        codec: codec ?? null,
+      })
+    }
     await services.topics.register()
     if (services.feed !== null) await switchFeed(services.backend, services.feed)
   } catch (error) {
@@ -341,7 +351,11 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
   const feeds = new ProgressFeeds(shared)
   const outputs = new OutputReader(shared)
   const waiters = { results, feeds, outputs, steps: stepCalls(shared) }
-  const hooks: HookTrigger = new HookTrigger({ ...shared, stopSubJobs: (id) => subJobs.tree.stop(id) })
+  const hooks: HookTrigger = new HookTrigger({
+    ...shared,
+    stopSubJobs: (id) => subJobs.tree.stop(id),
+    runBeside: (task) => dependencyResolver.runBeside(task),
+  })
   const definitions = new WorkerDefinitions(backend, clock, () => [...runtimes].map(({ published }) => published))
   const lateHooks = new LateHooks({ ...shared, definitions, hooks })
   const topics = new TopicOperations({ ...shared, topics: options.topics })

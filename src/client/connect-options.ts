@@ -12,6 +12,7 @@ import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnk
 import type { TimeAndRandom } from '../core/random.ts'
 import { createLogger, guardLogger, type Logger, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type BlobStore, parseBlobStore } from '../core/values/blob-store.ts'
 import { type Codec, parseCodec } from '../core/values/codec.ts'
 import { limitWarnings } from '../core/warnings.ts'
 import type { CallbackSettings } from '../definitions/callback.ts'
@@ -67,6 +68,11 @@ export interface ConnectOptions {
    * and log lines below `warn` are not covered.
    */
   readonly codec?: Codec
+  /**
+   * Keeps large values outside of the store, and raises the default of `payloadBytesMax` to 256 MiB. Pass a blob store
+   * from `holdfast/blobs`, and use the same one in every process.
+   */
+  readonly blobs?: BlobStore
   /** Enables `ctx.callback`. Pass the same settings in the workers and in the process that mounts `callbackHandler`. */
   readonly callbacks?: CallbackSettings
   /**
@@ -127,6 +133,7 @@ export const CONNECT_OPTIONS: ReadonlySet<string> = new Set([
   'metrics',
   'middleware',
   'codec',
+  'blobs',
   'callbacks',
   'payloadBytesMax',
   'bodyBytesMax',
@@ -169,7 +176,9 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
   refuseUnknown(options, CONNECT_OPTIONS, 'options')
   // `openClient` installs the codec. It is checked here so that a mistake is reported before the store is opened.
   if (options.codec !== undefined) parseCodec(options.codec)
-  const { payloadBytesMax = LIMITS.payloadBytes, callDeadline = DEFAULTS.callDeadlineMs } = options
+  if (options.blobs !== undefined) parseBlobStore(options.blobs)
+  const defaultBytesMax = options.blobs === undefined ? LIMITS.payloadBytes : PAYLOAD_BYTES_LIMIT
+  const { payloadBytesMax = defaultBytesMax, callDeadline = DEFAULTS.callDeadlineMs } = options
   const { bodyBytesMax = options.payloadBytesMax ?? LIMITS.bodyBytes } = options
   const logger = options.logger === undefined ? createLogger() : guardLogger(options.logger)
   const namespace = options.namespace === undefined ? DEFAULTS.namespace : parseName(options.namespace, 'namespace')

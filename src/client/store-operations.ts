@@ -206,7 +206,9 @@ async function maintain(context: StoreOperationsContext): Promise<Maintained> {
   }
   const maintained = await maintainStore(maintenance)
   await Promise.all(hookTasks)
-  return { reaped, ...maintained, fired: await fireSchedules() }
+  const fired = await fireSchedules()
+  await context.backend.blobs?.sweep()
+  return { reaped, ...maintained, fired }
 }
 
 /** Resolves within about 2 s and reports problems in the result. Rejects only with INVALID_ARGUMENT. */

@@ -23,6 +23,10 @@ export const sequenceId = ({ queue, sequence }: Destination): string => `${queue
 export class CallOrder {
   readonly #lastCalls = new Map<string, Promise<unknown>>()
 
+  get isEmpty(): boolean {
+    return this.#lastCalls.size === 0
+  }
+
   /** Takes the next position in the sequence of each job. The caller must release it, even after an error. */
   reserve(jobs: readonly Destination[]): CallPosition {
     const ids = jobs.filter(({ sequence }) => sequence !== undefined).map(sequenceId)

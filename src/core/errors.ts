@@ -105,8 +105,9 @@ export const ERROR_CODES = {
   VALUE_UNREADABLE: rule(
     'caller',
     false,
-    'A stored value is encrypted, and this process lacks the codec or key, or the value was modified. See `details.reason`.',
+    'This process lacks the codec, key or blob store of a stored value, or the value was modified, or its blob is missing. See `details.reason`.',
   ),
+  BLOB_UNAVAILABLE: rule('unavailable', true, 'The blob store failed or is too slow. The call changed nothing.'),
   STORE_SCHEMA_TOO_NEW: rule('caller', false, 'A newer release migrated the store. Upgrade Holdfast to write to it.'),
   STORE_DENIED: rule('caller', false, 'The store rejected the credentials, or denied access to a command or key.'),
   OVERLOADED: rule('unavailable', true, 'An internal buffer of this process is full. Retry later.'),

@@ -53,6 +53,8 @@ export interface CommitParts {
   readonly open: OpenTransaction | null
   /** The client's codec or, in a thread, the `codec` export of the handler module. */
   readonly codec: unknown
+  /** Returns the reference to a large value. Absent in a thread, which has no access to the blob store. */
+  readonly upload?: (value: Payload) => Promise<Payload> | null | undefined
   readonly run: (transaction: never) => unknown
   /** Runs `call` in the context of the step. */
   readonly inside: (call: () => unknown) => unknown
@@ -137,13 +139,15 @@ class StepCommit {
     if (hasMethods(result, 'then')) throw refused(`${asyncProblem}. ${LATE_WRITES_WARNING}`)
     // The function may have committed the transaction itself. A retry would then write its rows again.
     reportAsMisuse('transaction', order.name, () => this.#requireOpen(caller))
-    runSteps(this.#write(order.number, this.#encode(result)), caller.execute)
+    runSteps(this.#write(order.number, this.#wrap(this.#encode(result))), caller.execute)
   }
 
   async #runAsync(caller: AsynchronousTransaction, call: () => unknown): Promise<void> {
     const { order, askNumber } = this.#parts
     await caller.probe()
-    const value = this.#encode(await call())
+    const plain = this.#encode(await call())
+    const uploading = this.#parts.upload?.(plain)
+    const value = uploading == null ? this.#wrap(plain) : await uploading
     // The function may have rolled back. The checkpoint would then commit without the function's writes.
     await caller.probe()
     this.#requireOpen(caller)
@@ -159,6 +163,10 @@ class StepCommit {
     const { name, bytes, payloadBytesMax } = this.#parts.order
     const value = encodeResult(name, result, payloadBytesMax)
     requireCapacity(name, bytes + sizeOf(value), payloadBytesMax)
+    return value
+  }
+
+  #wrap(value: Payload): Payload {
     return this.#codec === null ? value : wrapPayload(value, this.#codec)
   }
 

@@ -8,12 +8,15 @@ import { isUnreadableError } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { warnOfHookOverlap } from '../../core/hooks.ts'
 import { originOf } from '../../core/origin.ts'
+import type { Stopwatch } from '../../core/time/stopwatch.ts'
 import type { Resources } from '../../definitions/resources.ts'
 import type { AttemptEnvironment, Suspension } from './attempt.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
 import type { Activity } from './progress-watch.ts'
 
 export interface AttemptOwner {
+  /** Absent unless the client has a blob store. */
+  readonly blobs?: { readonly waits: Stopwatch }
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   readonly isOver: boolean

@@ -4,7 +4,7 @@
  */
 import { encodeValue } from '../../backends/codec.ts'
 import { PENDING_CALLS_MAX } from '../../core/heap.ts'
-import type { JobId } from '../../core/job.ts'
+import type { JobId, Payload } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
 import { isDetachedCall } from '../../core/steps/invoke-arguments.ts'
 import { requireFunction } from '../../core/steps/misuse.ts'
@@ -80,6 +80,7 @@ export class InlineTransport implements ContextTransport {
   /** A slow or unavailable store does not count against `progressTimeout`. */
   waitForStore<T>(call: Promise<T>): Promise<T> {
     this.#owner.activity?.pauseDuring(call)
+    this.#owner.blobs?.waits.runDuring(call).catch((error: unknown) => postponeIfUnreadable(this.#owner, error))
     return call
   }
 
@@ -167,13 +168,17 @@ function warnOfOwnDuplicate({ env, job }: AttemptOwner, id: JobId): void {
 function createSteps(owner: AttemptOwner): StepTransport {
   const steps = new StepRun(owner)
   const { transaction: open, clock, backend } = owner.env
+  const upload = (value: Payload) => {
+    const uploading = backend.blobs?.upload((transform) => transform(value))
+    return uploading && owner.blobs?.waits.runDuring(uploading)
+  }
   return {
     step: (name, run, options) => steps.unawaited.step(name, steps.step(name, run, options)),
     transaction(name, run) {
       requireFunction('transaction', name, run)
       const inside = (call: () => unknown): unknown => runInStep(owner, name, call)
       const result = steps.transaction(name, (order, askNumber) =>
-        commitStep({ order, askNumber, open, codec: backend.transactional().codec, run, inside, clock }),
+        commitStep({ order, askNumber, open, codec: backend.transactional().codec, upload, run, inside, clock }),
       )
       return steps.unawaited.step(name, result)
     },

@@ -11,9 +11,10 @@
 
 import { decodeValue } from '../../backends/codec.ts'
 import type { Ack, ClaimedJob, CompletionEffects } from '../../backends/protocol/index.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isUnreadableError, isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+import { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
 import { caughtCode } from '../../core/telemetry.ts'
@@ -23,6 +24,7 @@ import type { Resources } from '../../definitions/resources.ts'
 import { isStartMarker, type StartMarker } from '../../entities/task.ts'
 import { EntityCall } from '../entities/entity-call.ts'
 import type { RecordRead } from '../entities/entity-service.ts'
+import { loadField } from '../kernel/blobs.ts'
 import { OutputBuffer } from '../live-output/output-buffer.ts'
 import { abortReason, earliestTimeLimit, progressTimedOut } from './abort-reason.ts'
 import {
@@ -35,6 +37,7 @@ import {
   type Suspension,
   withUpdate,
 } from './attempt.ts'
+import { AttemptBlobs } from './attempt-blobs.ts'
 import { isSubJob, warnIfHookMayOverlap } from './attempt-owner.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
 import { warnIfKeyMissing, withDefaults } from './definition-defaults.ts'
@@ -76,13 +79,15 @@ export interface JobHooks {
    * period. `afterGap` renews the leases if the event loop has stalled, and returns null otherwise.
    */
   readonly keeper: {
-    limit(actor: JobActor, untilMs: number): void
+    limit(actor: JobActor, untilMs: number | null): void
     afterGap(): Promise<void> | null
   }
 }
 
 export class JobActor implements CallOwner, Member {
-  readonly job: ClaimedJob
+  /** Replaced when the input has been loaded from the blob store. */
+  job: ClaimedJob
+  declare readonly blobs?: AttemptBlobs
   readonly env: AttemptEnvironment
   readonly recordRead: RecordRead | null
   private startedAt: number
@@ -126,6 +131,7 @@ export class JobActor implements CallOwner, Member {
     this.recordRead = handler?.entity === undefined ? null : env.entities.read(job)
     this.env = env
     this.hooks = hooks
+    if (env.backend.blobs) this.blobs = new AttemptBlobs(env.backend.blobs, env)
     this.startedAt = hooks.claimedAt
     this.leaseConfirmedAt = hooks.claimedAt
     this.lifecycle = createLifecycle(job.id, 'queued', env.inspect)
@@ -205,6 +211,10 @@ export class JobActor implements CallOwner, Member {
       this.fail(exhausted)
       return
     }
+    if (this.blobs !== undefined && isBlobRef(this.job.payload)) {
+      void this.loadAndStart(handler, createCall)
+      return
+    }
     // A payload is still wrapped only if this worker cannot decode it.
     if (isWrapped(this.job.payload)) {
       // Deferred like a failure, because a batch does not expect a job to end while it is being started.
@@ -221,6 +231,16 @@ export class JobActor implements CallOwner, Member {
       delay = Promise.all([delay, this.readLastProgress()]).then(([delayMs]) => delayMs ?? 0)
     if (delay === null) this.prepare(handler, createCall)
     else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))
+  }
+
+  /** The input is loaded in the job's slot, so memory follows the slots and not the prefetched jobs. */
+  private async loadAndStart(handler: Handler<unknown>, createCall: CreateCall): Promise<void> {
+    const job = await loadField(this.env.backend, this.job, 'payload')
+    await this.renewIfStalled()
+    if (this.isOver) return
+    this.job = job
+    if (isWrapped(job.payload)) this.end(this.postponeAck(unreadableError(job.payload), null))
+    else this.startWith(handler, createCall)
   }
 
   /** Postpones the job if the read fails, because a handler without its progress would start over. Never rejects. */
@@ -341,6 +361,7 @@ export class JobActor implements CallOwner, Member {
    * (thread). With `suspension`, the attempt ends immediately, whatever the handler still does.
    */
   abort(reason: HoldfastError, suspension?: Suspension): void {
+    this.blobs?.onAbort(reason)
     const isFirstAbort = this.abortedBy === null
     // Only a lost lease or a suspension replaces an earlier abort reason.
     const takesEffect = isFirstAbort || reason.code === 'LEASE_LOST' || suspension !== undefined
@@ -392,7 +413,18 @@ export class JobActor implements CallOwner, Member {
   private armTimeout(startupAllowanceMs: number): void {
     const limit = earliestTimeLimit(this.job, startupAllowanceMs, this.deadlineInMs)
     if (limit === null || this.isOver || this.abortedBy !== null) return
-    const { reason, waitMs } = limit
+    this.setTimeLimit(limit.reason, limit.waitMs)
+  }
+
+  /** Time spent waiting for the blob store is added to the timeout. A deadline does not move. */
+  private onTimeLimit(reason: HoldfastError): void {
+    const creditMs = reason.code === 'TIMEOUT' ? (this.blobs?.takeCredit() ?? 0) : 0
+    const limit = creditMs > 0 && earliestTimeLimit(this.job, creditMs - (this.job.timeoutMs ?? 0), this.deadlineInMs)
+    if (limit) this.setTimeLimit(limit.reason, Math.max(1, limit.waitMs))
+    else this.abort(reason)
+  }
+
+  private setTimeLimit(reason: HoldfastError, waitMs: number): void {
     this.env.timers.clear(this.timer)
     if (waitMs <= 0) {
       this.abortedBy = reason
@@ -401,7 +433,7 @@ export class JobActor implements CallOwner, Member {
     }
     const expiresAt = this.env.clock.monotonic() + waitMs
     this.timeLimit = { reason, expiresAt }
-    this.timer = this.env.timers.set(() => this.abort(reason), waitMs)
+    this.timer = this.env.timers.set(() => this.onTimeLimit(reason), waitMs)
     this.hooks.keeper.limit(this, expiresAt + this.env.killGraceMs)
   }
 
@@ -476,7 +508,9 @@ export class JobActor implements CallOwner, Member {
   fail(failure: Failure): void {
     if (this.isOver) return
     this.close(this.elapsedMs())
-    this.acknowledgeFailure(isSubJob(this) ? failure : withoutProperties(failure))
+    if (failure.code === 'BLOB_UNAVAILABLE' && this.blobs !== undefined)
+      this.acknowledge(this.postponeAck(new HoldfastError(failure.code, failure.message), this.durationMs))
+    else this.acknowledgeFailure(isSubJob(this) ? failure : withoutProperties(failure))
   }
 
   private acknowledgeFailure(failure: Failure): void {
@@ -506,6 +540,8 @@ export class JobActor implements CallOwner, Member {
 
   /** Live output that does not fit in the ack is stored first. */
   private acknowledge(ack: Ack | null): void {
+    // The lease must last until the remaining values are uploaded, however long the blob store is unavailable.
+    if (this.blobs !== undefined) this.hooks.keeper.limit(this, null)
     const drained = ack === null ? null : (this.updateBuffer?.output?.drain(ack) ?? null)
     if (drained === null) this.sendAck(ack)
     else void drained.then(() => this.sendAck(ack))
@@ -515,11 +551,23 @@ export class JobActor implements CallOwner, Member {
     const outputError = this.updateBuffer?.output?.error ?? null
     const hasSucceeded = ack?.kind === 'complete' || ack?.kind === 'wait'
     if (outputError === null || !hasSucceeded)
-      this.hooks.onOver(this, withUpdate(ack, this.updateBuffer?.end(ack?.kind === 'complete') ?? null))
+      this.handOver(withUpdate(ack, this.updateBuffer?.end(ack?.kind === 'complete') ?? null))
     else if (outputError.code === 'LEASE_LOST') this.sendAck(null)
-    else if (outputError.code === 'VALUE_UNREADABLE') this.sendAck(this.postponeAck(outputError, this.durationMs))
+    else if (outputError.code === 'VALUE_UNREADABLE' || outputError.code === 'BLOB_UNAVAILABLE')
+      this.sendAck(this.postponeAck(outputError, this.durationMs))
     // The handler did not await `ctx.emit`, or ignored its error. Viewers must not take partial output for all of it.
     else this.acknowledgeFailure({ code: outputError.code, message: outputError.message })
+  }
+
+  private handOver(ack: Ack | null): void {
+    const uploading = ack && this.blobs?.upload(ack)
+    if (!uploading) this.hooks.onOver(this, ack)
+    else
+      uploading.then(
+        (uploaded) => this.hooks.onOver(this, uploaded ?? ackRelease(this.env, this.job, this.durationMs)),
+        // The codec has failed, or the client is closed. The dispatcher handles both as it does for a small value.
+        () => this.hooks.onOver(this, ack),
+      )
   }
 
   private elapsedMs(): number {

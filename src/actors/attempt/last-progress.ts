@@ -27,7 +27,8 @@ export class LastProgressReader {
     }
     const { ids, values } = this.#next
     const index = ids.push(id) - 1
-    return (await values)?.[index] ?? null
+    const progress = (await values)?.[index] ?? null
+    return this.#backend.blobs?.load(progress) ?? progress
   }
 
   async #readSoon(ids: readonly JobId[]): Promise<readonly (Payload | null)[] | undefined> {

@@ -30,12 +30,13 @@ export class UnreadableJobs {
   /** Reports the job, and returns how long to postpone it in milliseconds. */
   report({ id, type, queue }: ClaimedJob, { code, message }: HoldfastError): number {
     const now = this.#clock.monotonic()
-    const isNewType = !this.#lastSeenByType.has(type)
-    this.#lastSeenByType.set(type, now)
+    const isOutage = code === 'BLOB_UNAVAILABLE'
+    const isNewType = !isOutage && !this.#lastSeenByType.has(type)
+    if (!isOutage) this.#lastSeenByType.set(type, now)
     if (isNewType) this.#onNewType()
     this.#warn(
       { code, err: message, job_id: id, type, queue },
-      'postponed a job without using an attempt, because this worker cannot decode its values',
+      `postponed a job without using an attempt, because ${isOutage ? 'the blob store is unavailable' : 'this worker cannot decode its values'}`,
     )
     this.#lastDueAt = Math.min(now + DELAY_MAX_MS, Math.max(now + DELAY_MIN_MS, this.#lastDueAt + SPACING_MS))
     return Math.round(this.#lastDueAt - now)

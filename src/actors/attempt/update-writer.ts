@@ -128,6 +128,11 @@ export class UpdateWriter implements UpdateOwner {
       const update = buffer.take()
       if (update === null) continue
       buffer.writtenAt = now
+      const uploading = this.options.backend.blobs?.uploadUpdate(update, () => this.retrying.has(buffer)) ?? null
+      if (uploading !== null) {
+        void this.retryAlone(buffer, uploading)
+        continue
+      }
       buffers.push(buffer)
       batch.push(update)
       for (const { value } of update.steps ?? []) bytes += value.length
@@ -152,11 +157,12 @@ export class UpdateWriter implements UpdateOwner {
     this.scheduleNextWrite()
   }
 
-  /** Repeats a write that the store skipped. The other attempts keep writing meanwhile. */
-  private async retryAlone(updates: AttemptUpdates, update: Update): Promise<void> {
+  /** Sends a write that the store skipped, or that waits for its blobs. The other attempts keep writing meanwhile. */
+  private async retryAlone(updates: AttemptUpdates, update: Update | Promise<Update>): Promise<void> {
     this.retrying.add(updates)
     this.changedBuffers.delete(updates)
-    await updateAlone(this.options, update).then(
+    const write = (ready: Update) => updateAlone(this.options, ready)
+    await ('then' in update ? update.then(write) : write(update)).then(
       (result) => reportResult(updates, result),
       (error: HoldfastError) => updates.onWriteFailed(error, !error.retryable),
     )

@@ -1,4 +1,6 @@
 /** A batch that has not started. Its jobs are leased, and the lease keeper renews their leases while they wait. */
+
+import { loadedLength } from '../../backends/value/blob-ref.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 /** A batch is full when its encoded inputs reach this size, so it exceeds it by less than one input. */
@@ -48,7 +50,7 @@ export class OpenBatch {
     this.dueAt = Math.min(this.dueAt, now + Math.min(this.maxWaitMs - waitedMs, waitMaxMs))
     this.filledBy = Math.min(this.filledBy, now + Math.min(Math.max(this.maxWaitMs, FILL_MS), waitMaxMs))
     this.unpausedAt = Math.min(this.unpausedAt, now)
-    this.bytes += payload.length
+    this.bytes += loadedLength(payload)
     this.actors.push(actor)
   }
 
@@ -79,7 +81,7 @@ export class OpenBatch {
     if (taken.length === 0) return taken
     this.actors = this.actors.filter((actor) => !matches(actor))
     for (const actor of taken) {
-      this.bytes -= actor.job.payload.length
+      this.bytes -= loadedLength(actor.job.payload)
       this.loggedAsWaiting.delete(actor)
       this.assumedStarted.delete(actor)
     }

@@ -86,6 +86,7 @@ export class DependencyResolver {
   #isDue = false
   #round: Promise<void> | null = null
   #finishedRounds = 0
+  #lastSideTask: Promise<void> | null = null
 
   constructor(options: DependencyResolverOptions) {
     this.#options = options
@@ -120,7 +121,11 @@ export class DependencyResolver {
 
   /** Runs these triggers now, outside a round, and confirms those that succeed. Rejects if the store fails. */
   async runTriggers(triggers: readonly FiredTrigger[]): Promise<void> {
-    const postponed = new Set(await this.#triggers.fire(triggers))
+    let postponed = new Set(await this.#triggers.fire(triggers))
+    if (postponed.size > 0 && this.#lastSideTask !== null) {
+      await this.#lastSideTask
+      postponed = new Set(await this.#triggers.fire([...postponed]))
+    }
     const notified = triggers.flatMap((each) =>
       postponed.has(each) ? [] : [{ parent: each.parent, children: [each.child] }],
     )
@@ -150,12 +155,24 @@ export class DependencyResolver {
   }
 
   get isBusy(): boolean {
-    return this.#round !== null
+    return this.#round !== null || this.#lastSideTask !== null
   }
 
-  /** Waits for the current round, if one is running. */
+  /** Waits for the current round and the tasks beside it. */
   async flush(): Promise<void> {
     await this.#round
+    if (this.#lastSideTask !== null) await this.#lastSideTask.then(() => this.#round)
+  }
+
+  /** Runs the slow work of a postponed trigger beside the rounds, one task at a time. */
+  runBeside(task: () => Promise<unknown>): void {
+    const done: Promise<void> = Promise.resolve(this.#lastSideTask)
+      .then(task)
+      .catch((error: unknown) => warnOfError(this.#options.warn, error, 'a trigger failed; the reaper will retry'))
+      .then(() => {
+        if (this.#lastSideTask === done) this.#lastSideTask = null
+      })
+    this.#lastSideTask = done
   }
 
   #startRound(): Promise<void> {

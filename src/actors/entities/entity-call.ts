@@ -3,6 +3,7 @@
  * message is the head of its sequence, so nothing else can write the record while the job holds its lease.
  */
 import { decodeValue } from '../../backends/codec.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { InContext } from '../../core/async-context.ts'
 import { snoozeScopeOf } from '../../core/failure.ts'
@@ -113,13 +114,15 @@ export class EntityCall extends HandlerCall {
     const { job } = owner
     const entity = this.#entity
     const record = (await records)[index] ?? null
+    let state = record?.state ?? NO_STATE
+    if (isBlobRef(state)) state = await this.#loadState(state, address)
     const header = record === null ? NEW_ENTITY : readHeader(record.header)
     if (owner.job.resumed === true && this.#taskName === undefined && 'machine' in this.#entity)
       this.#actionCheckpoints = await countActionCheckpoints(owner)
     const renewal = owner.renewIfStalled()
     if (renewal !== null) await renewal
     if (owner.isOver) return
-    this.#loaded = { entity, job, address, header, state: record?.state ?? NO_STATE }
+    this.#loaded = { entity, job, address, header, state }
     if (header.tasks?.some(({ id, at }) => id === job.id && at !== undefined)) this.#timing = new PromiseTiming(owner)
     if (isIdleCheck(address) && record !== null) return this.#checkIdle()
     const timer = header.timers.find(({ id }) => id === address.timer?.id)
@@ -132,6 +135,14 @@ export class EntityCall extends HandlerCall {
       this.#skip('this task was cancelled or already has a result')
     else if (job.sequence === undefined) this.#deliver(timer)
     else await this.#deliverInOrder(timer)
+  }
+
+  /** An entity can be deleted even if its blob is missing. */
+  async #loadState(ref: Payload, { message }: EntityMessage): Promise<Payload> {
+    const { blobs } = this.owner.env.backend
+    if (blobs === null || message === DELETE_MESSAGE || message === ERASE_MESSAGE) return ref
+    const loading = blobs.load(ref)
+    return this.owner.blobs?.waits.runDuring(loading) ?? loading
   }
 
   async #deliverInOrder(timer: StoredTimer | undefined): Promise<void> {

@@ -15,6 +15,7 @@ import { DEFAULTS } from '../../core/options/config.ts'
 import { nonce, type Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
+import { BLOB_FOLDERS_QUEUE, type Blobs } from './blobs.ts'
 import type { LockOptions } from './lock-backoff.ts'
 import { LockingEnqueues } from './locking-enqueues.ts'
 import { Merger, type RequestTimeout, resultReader } from './merger.ts'
@@ -82,6 +83,8 @@ type AckAndClaimReply = Reply<'job.ackAndClaim'>
 
 export class BackendActor {
   readonly backend: Backend
+  /** Set when a client with the `blobs` option connects. */
+  blobs: Blobs | null = null
   private readonly caller: StoreCaller
   private readonly enqueues: EnqueueSender
   /**
@@ -253,9 +256,13 @@ export class BackendActor {
 
   /** Sends one message and waits up to `callDeadlineMs` for the reply. Rejects with a HoldfastError. */
   ask<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
-    const reply = this.send(type, request)
+    const reply = this.blobs === null ? this.send(type, request) : this.sendWithBlobs(this.blobs, type, request)
     this.meter.on?.asked(type, request, reply)
     return reply
+  }
+
+  private sendWithBlobs<T extends MessageType>(blobs: Blobs, type: T, request: Request<T>): Promise<Reply<T>> {
+    return blobs.send(type, request, (uploaded) => this.send(type, uploaded))
   }
 
   private send<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
@@ -270,6 +277,8 @@ export class BackendActor {
       const publish = request as Publish
       return this.publishesTo(publish.stream).send(publish)
     }
+    if (type === 'queue.stats')
+      return this.caller.call(type, request as Request<typeof type>, this.deadlineMs).then(withoutBlobFolders)
     // A health check should report an outage quickly instead of waiting for it to end.
     const deadlineMs = type === 'store.health' ? Math.min(DEFAULTS.healthDeadlineMs, this.deadlineMs) : this.deadlineMs
     return this.caller.call(type, request as Request<typeof type>, deadlineMs)
@@ -332,6 +341,7 @@ export class BackendActor {
     if (this.isClosed) return
     this.isClosed = true
     this.caller.close()
+    this.blobs?.close()
     const { closeDeadlineMs } = DEFAULTS
     const timedOut = (): HoldfastError =>
       new HoldfastError(
@@ -345,6 +355,11 @@ export class BackendActor {
     }
   }
 }
+
+const withoutBlobFolders = (reply: Reply<'queue.stats'>): Reply<'queue.stats'> => ({
+  ...reply,
+  queues: reply.queues.filter(({ queue }) => queue !== BLOB_FOLDERS_QUEUE),
+})
 
 /** Tells the store to check for duplicates if an earlier try may have been applied. */
 function markResend<Q extends object>(request: Q, mayBeDone: boolean): Q {
@@ -369,7 +384,7 @@ const isKeyed = (job: JobDefinition): boolean => canBeDeduplicated(job) || isSeq
 const isDebounced = (job: JobDefinition): boolean => job.deduplication?.kind === 'debounce'
 
 /** Names the sequences, topic keys and deduplication keys of a request. For each, the order of enqueues matters. */
-const orderKeys = ({ jobs }: Enqueue): readonly string[] =>
+export const orderKeys = ({ jobs }: Enqueue): readonly string[] =>
   jobs.flatMap(({ queue, sequence, keyHash, idempotencyKey, deduplication }) =>
     [sequence, keyHash, idempotencyKey, deduplication?.key].flatMap((key, kind) =>
       key == null ? [] : `${kind} ${queue} ${key}`,

@@ -1,12 +1,15 @@
 /** Store reads that several actors share: the children of a job, job states, step checkpoints and the worker list. */
 
 import type { Reply, StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { isTrigger } from '../../core/trigger.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
+import { headOf } from '../../steps/checkpoint.ts'
 import type { BackendActor } from './backend-actor.ts'
+import { loadField } from './blobs.ts'
 
 /** Returns the page of child ids and triggers that follows `after`. An empty page means that there are no more. */
 export async function childrenAfter(parent: JobId, after: JobId, backend: BackendActor): Promise<readonly JobId[]> {
@@ -44,13 +47,19 @@ export async function readStates(
   return stateById
 }
 
-/** Returns all checkpoints of a job, ordered by number. The list is empty if the job does not exist. */
+/**
+ * Returns all checkpoints of a job, ordered by number. The list is empty if the job does not exist. It loads only the
+ * blobs of unfinished calls, which describe their sub-jobs.
+ */
 export async function readSteps(id: JobId, backend: BackendActor): Promise<readonly StoredCheckpoint[]> {
   const steps: StoredCheckpoint[] = []
   for (let more = true; more; ) {
     const { jobs } = await backend.ask('job.steps', { queries: [{ id, after: steps.at(-1)?.number ?? 0 }] })
     const [page] = jobs
-    steps.push(...(page?.steps ?? []))
+    for (const step of page?.steps ?? [])
+      steps.push(
+        isBlobRef(step.value) && headOf(step).outcome === 'open' ? await loadField(backend, step, 'value') : step,
+      )
     more = page?.more === true
   }
   return steps

@@ -4,6 +4,7 @@ import { BEYOND_LAST_VALUE } from '../../core/live-output.ts'
 import { headOf } from '../../steps/checkpoint.ts'
 import { type ResumePoint, resumePointAfter } from '../../steps/resume-point.ts'
 import { type AttemptOwner, leaseEpochOf } from '../attempt/attempt-owner.ts'
+import { loadOutputPage } from '../kernel/blobs.ts'
 import { readSteps } from '../kernel/store-reads.ts'
 import { type ParsedChunk, parseChunk } from './chunk.ts'
 
@@ -11,7 +12,8 @@ import { type ParsedChunk, parseChunk } from './chunk.ts'
 const DISTINCT_VALUES_MAX = 100_000
 
 async function readPage({ env, job }: AttemptOwner, after: number): Promise<OutputPage | null> {
-  return (await env.backend.ask('job.liveOutput', { queries: [{ id: job.id, after }] })).pages[0] ?? null
+  const [page = null] = (await env.backend.ask('job.liveOutput', { queries: [{ id: job.id, after }] })).pages
+  return page && env.backend.blobs ? loadOutputPage(env.backend, page) : page
 }
 
 /**

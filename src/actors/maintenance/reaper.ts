@@ -120,7 +120,11 @@ export class Reaper extends Actor<ReaperMessage> {
       // @guard reaper-waits-after-pause
       await this.options.afterGap()
       await reapExpired(this.options)
-    } else await maintainStore(this.options)
+    } else {
+      // A sweep can take long, and must not delay the next maintenance.
+      void this.options.backend.blobs?.sweep()
+      await maintainStore(this.options)
+    }
   }
 
   private rearm(type: ReaperMessage['type']): void {

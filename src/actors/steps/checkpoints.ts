@@ -5,7 +5,7 @@
  */
 
 import { decodeValue } from '../../backends/codec.ts'
-import type { StoredSignal } from '../../backends/protocol/index.ts'
+import type { JobSteps, StoredSignal } from '../../backends/protocol/index.ts'
 import { clockHorizon } from '../../backends/rules.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { delay, type Timers } from '../../core/clock.ts'
@@ -20,6 +20,7 @@ import { headOf, RECEIPTS_HEAD, type StepHead, stepFailedPrefix } from '../../st
 import { CheckpointCache, type ParsedCheckpoint } from '../../steps/checkpoint-cache.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
+import { loadEach, loadField } from '../kernel/blobs.ts'
 import { OrderedResults } from './ordered-results.ts'
 import { SignalFilter } from './signal-filter.ts'
 
@@ -103,7 +104,9 @@ export class Checkpoints {
   async retryWhileUnavailable<T>(storeCall: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
-        return await storeCall()
+        const reply = storeCall()
+        void this.owner.blobs?.waits.runDuring(reply)
+        return await reply
       } catch (error) {
         postponeIfUnreadable(this.owner, error)
         this.requireActive()
@@ -118,10 +121,11 @@ export class Checkpoints {
     this.#readsSent += 1
     const readNumber = this.#readsSent
     const sentAt = env.clock.monotonic()
-    const { jobSteps, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
-    if (jobSteps === null) throw leaseLost(job, 'the job no longer exists')
-    for (const { value } of [...jobSteps.steps, ...jobSteps.signals]) requireReadable(value)
+    const { jobSteps: page, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
+    if (page === null) throw leaseLost(job, 'the job no longer exists')
     const receivedAt = env.clock.monotonic()
+    const jobSteps = this.owner.blobs === undefined ? page : await this.#loadBlobs(page)
+    for (const { value } of [...jobSteps.steps, ...jobSteps.signals]) requireReadable(value)
     const filter = jobSteps.signals.length === 0 ? null : this.#openSignalFilter()
     const signals = filter === null ? jobSteps.signals : await filter.selectValid(jobSteps.signals)
     this.time.seen(nowMs, sentAt, receivedAt)
@@ -132,6 +136,18 @@ export class Checkpoints {
     this.#signals = signals
     this.signalCount = jobSteps.signalCount
     return jobSteps.more
+  }
+
+  /** Every read returns all unconsumed signals, so those of the previous read are not downloaded again. */
+  async #loadBlobs(page: JobSteps): Promise<JobSteps> {
+    const { backend } = this.owner.env
+    const known = new Map(this.#signals.map(({ number, value }) => [number, value]))
+    const signals = page.signals.map((signal) => ({ ...signal, value: known.get(signal.number) ?? signal.value }))
+    return {
+      ...page,
+      steps: await loadEach(backend, page.steps, 'value'),
+      signals: await loadEach(backend, signals, 'value'),
+    }
   }
 
   /** Returns null unless the job definition lists its signals. */
@@ -204,6 +220,7 @@ export class Checkpoints {
    */
   holdResults<T>(write: Promise<T>): Promise<T> {
     this.#warnIfNearLimit()
+    void this.owner.blobs?.waits.runDuring(write)
     const isFirst = this.#unsettledWrites === 0
     if (!isFirst) write.catch(() => undefined)
     const settled = isFirst ? write : this.#writesSettled.then(() => write)
@@ -267,7 +284,7 @@ export class Checkpoints {
   async #readOwnCheckpoint(number: number): Promise<ParsedCheckpoint | undefined> {
     const { env, job } = this.owner
     const { jobSteps } = await this.retryWhileUnavailable(() => env.steps.read({ id: job.id, after: number - 1 }))
-    const step = jobSteps?.steps[0]
+    const step = await loadField(env.backend, jobSteps?.steps[0] ?? null, 'value')
     if (step?.number !== number) return undefined
     const head = headOf(step)
     if (head.leaseEpoch !== this.#leaseEpoch) return undefined

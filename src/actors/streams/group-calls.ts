@@ -4,6 +4,7 @@
  */
 import type { EventPage, GroupChange, GroupOutcome, Reply } from '../../backends/protocol/index.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
+import { loadEach } from '../kernel/blobs.ts'
 import { batched, Merger, resultReader } from '../kernel/merger.ts'
 
 type GroupReply = Reply<'stream.group'>
@@ -24,7 +25,10 @@ export class GroupCalls {
   private readonly changes: Merger<readonly GroupChange[], GroupReply>
   private readonly reads: (reads: readonly PartitionRead[]) => Promise<readonly (EventPage | null)[]>
 
-  constructor(backend: BackendActor, { stream, group }: { readonly stream: string; readonly group: string }) {
+  constructor(
+    private readonly backend: BackendActor,
+    { stream, group }: { readonly stream: string; readonly group: string },
+  ) {
     this.stream = stream
     this.changes = new Merger({
       inFlightMax: 1,
@@ -55,6 +59,8 @@ export class GroupCalls {
 
   /** Returns null if the partition does not exist. */
   async read(read: PartitionRead): Promise<EventPage | null> {
-    return (await this.reads([read]))[0] ?? null
+    const [page = null] = await this.reads([read])
+    if (page === null || this.backend.blobs === null) return page
+    return { ...page, events: await loadEach(this.backend, page.events, 'payload', BYTES_MAX) }
   }
 }

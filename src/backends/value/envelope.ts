@@ -8,10 +8,9 @@ import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Payload } from '../../core/job.ts'
 import type { Codec } from '../../core/values/codec.ts'
-import { FORMAT_MARKER } from './kind.ts'
+import { isBlobRef } from './blob-ref.ts'
+import { ENVELOPE_VERSION, FORMAT_MARKER } from './kind.ts'
 
-/** Holdfast versions without codec support do not know this format version, so they ask for an upgrade. */
-const ENVELOPE_VERSION = 2
 const TEXT = 0
 const BINARY = 1
 
@@ -36,7 +35,7 @@ export function wrapPayload(payload: Payload, codec: Codec): Payload {
 
 /** Returns the payload unchanged if it is plain or cannot be decoded. Never throws. */
 export function unwrapPayload(payload: Payload, codec: Codec): Payload {
-  if (typeof payload === 'string' || !isWrapped(payload)) return payload
+  if (typeof payload === 'string' || !isWrapped(payload) || isBlobRef(payload)) return payload
   try {
     // The codec gets a copy, because the memory store returns the bytes that it holds.
     const plain = requireBytes(codec.decode(new Uint8Array(payload.subarray(2))), 'decode')
@@ -51,14 +50,34 @@ export function unwrapPayload(payload: Payload, codec: Codec): Payload {
   }
 }
 
+const loadErrors = new WeakMap<Uint8Array, HoldfastError>()
+
+/** Returns a copy of a blob reference that throws `error` when it is decoded. */
+export function withLoadError(ref: Uint8Array, error: HoldfastError): Uint8Array {
+  const copy = new Uint8Array(ref)
+  loadErrors.set(copy, error)
+  decodeErrors.set(copy, error.message)
+  return copy
+}
+
+/** True if an outage of the blob store kept the value from being loaded. */
+export const isUnavailable = (payload: Payload | null): boolean =>
+  loadErrors.get(payload as Uint8Array)?.retryable === true
+
 /** Says why a wrapped payload could not be decoded. */
 export const unreadableReason = (payload: Payload): string =>
-  decodeErrors.get(payload as Uint8Array) ?? 'this process has no codec; pass the codec option to connect()'
+  decodeErrors.get(payload as Uint8Array) ??
+  (isBlobRef(payload)
+    ? 'it is in a blob store and was not loaded; pass the blobs option to connect()'
+    : 'this process has no codec; pass the codec option to connect()')
 
 export function unreadableError(payload: Payload): HoldfastError {
   const reason = unreadableReason(payload)
-  const message = `a stored value is encrypted or encoded, and cannot be decoded: ${reason}`
-  return new HoldfastError('VALUE_UNREADABLE', message, { details: { reason } })
+  const problem = isBlobRef(payload) ? 'cannot be read' : 'is encrypted or encoded, and cannot be decoded'
+  const message = `a stored value ${problem}: ${reason}`
+  return (
+    loadErrors.get(payload as Uint8Array) ?? new HoldfastError('VALUE_UNREADABLE', message, { details: { reason } })
+  )
 }
 
 /** Throws VALUE_UNREADABLE if the payload is still wrapped. */
@@ -67,7 +86,7 @@ export function requireReadable(payload: Payload): void {
 }
 
 export const isUnreadableError = (error: unknown): error is HoldfastError =>
-  isHoldfastError(error) && error.code === 'VALUE_UNREADABLE'
+  isHoldfastError(error) && (error.code === 'VALUE_UNREADABLE' || error.code === 'BLOB_UNAVAILABLE')
 
 function withPrefix(prefix: readonly number[], bytes: Uint8Array): Uint8Array {
   const joined = new Uint8Array(prefix.length + bytes.length)

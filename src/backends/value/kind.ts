@@ -10,6 +10,8 @@ import { HoldfastError } from '../../core/errors.ts'
 export const FORMAT_MARKER = 0xc1
 /** Version 2 is taken by `envelope.ts`. */
 export const FORMAT_VERSION = 1
+/** Holdfast versions without codec support do not know this format version, so they ask for an upgrade. */
+export const ENVELOPE_VERSION = 2
 
 /** The types that every version of Holdfast can read. */
 export const KIND = { undefined: 1, date: 2, bigint: 3, bytes: 4, buffer: 5, number: 6, utf16: 7 } as const

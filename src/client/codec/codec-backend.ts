@@ -7,6 +7,7 @@ import { earlierWorkerCheck } from '../../actors/kernel/earlier-workers.ts'
 import type { Backend } from '../../backends/backend.ts'
 import type { MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
+import { blobRefOf } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unwrapPayload, wrapPayload } from '../../backends/value/envelope.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { Payload } from '../../core/job.ts'
@@ -55,7 +56,7 @@ function plainInputCheck(warn: Warn): (reply: Reply<'job.ackAndClaim'>) => void 
   return ({ claimResults }) => {
     for (const { jobs } of claimResults)
       for (const { id, type, payload } of jobs) {
-        if (isWrapped(payload)) continue
+        if (isWrapped(payload) && (blobRefOf(payload)?.form ?? 'envelope') === 'envelope') continue
         warnOnce(
           scope,
           { warn },

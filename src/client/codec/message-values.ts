@@ -60,7 +60,7 @@ export function mapDefinition(job: JobDefinition, transform: Transform): JobDefi
   }
 }
 
-function mapUpdate<Update extends JobUpdate>(update: Update, transform: Transform): Update {
+export function mapUpdate<Update extends JobUpdate>(update: Update, transform: Transform): Update {
   return {
     ...update,
     progress: mapOptional(update.progress, transform),
@@ -91,7 +91,7 @@ interface AckValues {
   readonly effects?: CompletionEffects
 }
 
-function mapAck<Item extends AckValues>(ack: Item, transform: Transform): Item {
+export function mapAck<Item extends AckValues>(ack: Item, transform: Transform): Item {
   return {
     ...ack,
     ...(ack.update && { update: mapUpdate(ack.update, transform) }),

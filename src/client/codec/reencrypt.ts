@@ -1,4 +1,7 @@
 /** Implements `hf.reencrypt()`, which moves the stored values of one encryption key to the current key. */
+
+import type { Blobs } from '../../actors/kernel/blobs.ts'
+import { blobRefOf } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unwrapPayload, wrapPayload } from '../../backends/value/envelope.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -19,7 +22,7 @@ export interface Reencrypted {
   readonly reencrypted: number
   /** Number of values that still use the old key. */
   readonly remaining: number
-  /** Where the store has remaining values that the key does not decrypt, for up to 20 of them. */
+  /** Where the store has remaining values that this client cannot load or decrypt, for up to 20 of them. */
   readonly unreadable: readonly string[]
 }
 
@@ -44,10 +47,10 @@ export async function reencrypt(
   let reencrypted = 0
   // A value can be copied just before it is replaced, so only a pass that writes nothing gives the final count.
   for (let number = 1; ; number += 1) {
-    const pass = new Pass(codec, keyId, !isDryRun && number <= WRITING_PASSES_MAX)
+    const pass = new Pass(codec, context.backend.blobs, keyId, !isDryRun && number <= WRITING_PASSES_MAX)
     for await (const page of scanStoredValues(context)) {
       for (let start = 0; start < page.length; start += CONCURRENT_SWAPS)
-        await Promise.all(page.slice(start, start + CONCURRENT_SWAPS).map((group) => pass.visit(group)))
+        await pass.visit(page.slice(start, start + CONCURRENT_SWAPS))
     }
     reencrypted += pass.reencrypted
     if (!pass.hasTriedToWrite) return { reencrypted, remaining: pass.remaining, unreadable: pass.unreadable }
@@ -63,22 +66,34 @@ class Pass {
 
   constructor(
     private readonly codec: Codec,
+    private readonly blobs: Blobs | null,
     private readonly keyId: string,
     private readonly mayWrite: boolean,
   ) {}
 
-  async visit(group: ValueGroup): Promise<void> {
-    const replacements = group.values.map((value) => this.replacementOf(value, group))
+  /** Holds one blob at a time, and starts the swaps in the order of the scan. */
+  async visit(groups: readonly ValueGroup[]): Promise<void> {
+    const swaps = groups.map((group) => ({ group, replacements: [] as Uint8Array[] }))
+    for (const { group, replacements } of swaps)
+      for (const value of group.values) replacements.push(await this.replacementOf(value, group))
+    await Promise.all(swaps.map(({ group, replacements }) => this.swap(group, replacements)))
+  }
+
+  private async swap(group: ValueGroup, replacements: readonly Uint8Array[]): Promise<void> {
     const count = replacements.filter((value, index) => value !== group.values[index]).length
     if (count === 0) return
     this.hasTriedToWrite = true
     if (await group.swap(replacements)) this.reencrypted += count
   }
 
-  private replacementOf(value: Uint8Array, { location }: ValueGroup): Uint8Array {
-    if (!isWrapped(value) || keyIdOf(value.subarray(2)) !== this.keyId) return value
-    const plain = unwrapPayload(value, this.codec)
-    if (this.mayWrite && !isWrapped(plain)) return wrapPayload(plain, this.codec) as Uint8Array
+  private async replacementOf(value: Uint8Array, { location }: ValueGroup): Promise<Uint8Array> {
+    const ref = blobRefOf(value)
+    if (!isWrapped(value) || (ref === null ? keyIdOf(value.subarray(2)) : ref.keyId) !== this.keyId) return value
+    const plain = ref && this.blobs ? await this.blobs.load(value) : unwrapPayload(value, this.codec)
+    if (this.mayWrite && !isWrapped(plain)) {
+      const newRef = ref && (await this.blobs?.upload((transform) => transform(plain)))
+      return (newRef ?? wrapPayload(plain, this.codec)) as Uint8Array
+    }
     this.remaining += 1
     if (isWrapped(plain) && this.unreadable.length < LOCATIONS_MAX) this.unreadable.push(location)
     return value

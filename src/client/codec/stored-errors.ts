@@ -13,6 +13,7 @@ export interface Transform {
   (payload: Payload): Payload
   /** Set if the errors of jobs and steps must be stored unchanged. */
   readonly skipsErrors?: true
+  readonly skipsLogs?: true
 }
 
 const PLACEHOLDER = '[encrypted]'
@@ -100,7 +101,7 @@ export function moveFailureToHead<Item extends Step>(step: Item, unwrap: Transfo
 }
 
 export function encodeLogLine(line: NewLogLine, wrap: Transform): NewLogLine {
-  if (!ERROR_LINE.test(line.text)) return line
+  if (wrap.skipsLogs || !ERROR_LINE.test(line.text)) return line
   const { at, level, attempt, fields } = JSON.parse(line.text) as LogLine
   const code = typeof fields.code === 'string' && /^[A-Z_]+$/.test(fields.code) ? fields.code : undefined
   const stored = { at, level, attempt, msg: PLACEHOLDER, fields: { code }, ...encodeText(line.text, wrap) }

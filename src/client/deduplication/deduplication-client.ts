@@ -1,6 +1,7 @@
 /** The client methods that change a job before it starts, and that find the jobs holding a deduplication key. */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { lacksCodecFor, loadField } from '../../actors/kernel/blobs.ts'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { JobEdit, StoredJob } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
@@ -92,8 +93,9 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
   if (target !== null && target.type !== job.type)
     throw invalidArgument('job', `expected the definition of '${job.type}'; got the definition of '${target.type}'`)
   // A process without the codec would replace an encrypted input with plain text.
-  if (edit.payload !== undefined) requireReadable(job.payload)
-  if (target?.sequence !== undefined && edit.payload !== undefined) requireSameSequence(job, edit.payload, target)
+  if (edit.payload !== undefined && lacksCodecFor(backend, job.payload)) requireReadable(job.payload)
+  if (target?.sequence !== undefined && edit.payload !== undefined)
+    requireSameSequence(await loadField(backend, job, 'payload'), edit.payload, target)
   // Only the jobs of a topic have a `keyHash`. Their priority is always 0.
   if (job.keyHash !== undefined && edit.priority !== undefined) {
     const { priority, ...withoutPriority } = edit

@@ -1,8 +1,10 @@
 /** Implements `ctx.parents()`: reads a job's parents and decodes their outputs, using at most a quarter of the heap. */
 import type { ParentsReader } from '../../actors/attempt/attempt.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { heapBytesOf, PARENT_OUTPUT_BYTES_MAX } from '../../core/heap.ts'
 import type { JobId } from '../../core/job.ts'
@@ -105,7 +107,8 @@ class OutputDecoder {
 
   async read(ids: readonly JobId[], backend: BackendActor): Promise<ReadonlyMap<JobId, ParentJob>> {
     const parentsById = new Map<JobId, ParentJob>()
-    for await (const job of eachJob(ids, backend)) parentsById.set(job.id, this.#decode(job))
+    for await (const job of eachJob(ids, backend))
+      parentsById.set(job.id, this.#decode(isBlobRef(job.output) ? await loadField(backend, job, 'output') : job))
     return parentsById
   }
 

@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import { decodeForDisplay } from '../../backends/codec.ts'
 import type {
   EntityAddress,
@@ -147,7 +148,12 @@ async function readStored(backend: BackendActor, address: EntityAddress) {
   const sequence = sequenceOf(address.name, address.key)
   const { ids, length } = await backend.ask('sequence.get', { queue: address.queue, key: sequence, limit: PENDING_MAX })
   const { entities } = await backend.ask('entity.get', { queries: [address] })
-  return { sequence, stored: entities[0] ?? null, pendingIds: ids, pendingCount: length }
+  return {
+    sequence,
+    stored: await loadField(backend, entities[0] ?? null, 'state'),
+    pendingIds: ids,
+    pendingCount: length,
+  }
 }
 
 async function readJobs(backend: BackendActor, ids: readonly JobId[]): Promise<readonly StoredJob[]> {

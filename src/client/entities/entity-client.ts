@@ -1,6 +1,7 @@
 /** `hf.entity()` and `hf.entities()`. */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import type { EntityKind, ListedEntity } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseShortText, refuseUnknown } from '../../core/options/config.ts'
@@ -176,7 +177,7 @@ function createRef(
     },
     async state() {
       const { entities } = await backend.ask('entity.get', { queries: [{ queue, name, key }] })
-      return stateOf(entity, entities[0] ?? null)
+      return stateOf(entity, await loadField(backend, entities[0] ?? null, 'state'))
     },
     watch: () => stateWatches.open(entity, key),
     async messages(options = {}) {

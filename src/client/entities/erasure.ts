@@ -5,6 +5,7 @@
  */
 import type { ErasingAttempt } from '../../actors/attempt/attempt.ts'
 import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import type { ListQuery, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
@@ -111,7 +112,8 @@ export class Erasure {
           const sourceId = originOf(metadata)?.hookOf?.id
           return sourceId !== undefined && queueOf(sourceId) === job.queue ? [id] : []
         })
-        for await (const { id, payload } of eachJob(ids, backend)) {
+        for await (const hookJob of eachJob(ids, backend)) {
+          const { id, payload } = await loadField(backend, hookJob, 'payload')
           requireReadable(payload)
           const input = decodeValue(payload) as HookInput | null | undefined
           if (input?.type !== job.type || input.entity?.key !== this.key) continue

@@ -3,9 +3,11 @@
  * watches share their polls, and a finished job in the queue prompts the next one.
  */
 import type { RecordListener, WriteObserver, WrittenEntity } from '../../actors/entities/entity-service.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import { isSamePayload } from '../../backends/codec.ts'
 import type { EntityAddress, EntityQuery } from '../../backends/protocol/index.ts'
-import type { JobId } from '../../core/job.ts'
+import { isUnavailable } from '../../backends/value/envelope.ts'
+import type { JobId, Payload } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
@@ -69,6 +71,7 @@ class Watch implements InternalWatch, Subscriber {
   /** Undefined until the first record has arrived. */
   #latest: WrittenEntity | null | undefined
   #recordCount = 0
+  #lastState: Payload | null = null
   readonly #unread: (WrittenEntity | null)[] = []
   readonly #waitingCalls: (() => void)[] = []
 
@@ -108,6 +111,14 @@ class Watch implements InternalWatch, Subscriber {
     this.#wakeCalls()
   }
 
+  /** Waits for the blob store while it is unavailable, as the watch does for the store. */
+  async #load(stored: WrittenEntity | null): Promise<WrittenEntity | null> {
+    for (;;) {
+      const record = await loadField(this.services.backend, stored, 'state')
+      if (this.#phase !== 'open' || !isUnavailable(record?.state ?? null)) return record
+    }
+  }
+
   async next(): Promise<IteratorResult<unknown, void>> {
     if (this.#phase === 'new') {
       this.poller.add(this)
@@ -118,7 +129,14 @@ class Watch implements InternalWatch, Subscriber {
     try {
       if (this.#error !== null) throw this.#error
       if (this.#phase === 'ended') return { done: true, value: undefined }
-      const record = this.#unread.shift() ?? null
+      let record = this.#unread.shift() ?? null
+      if (this.services.backend.blobs !== null) {
+        record = await this.#load(record)
+        // Equal states have different references, so only their loaded values can be compared.
+        const state = record?.state ?? NO_STATE
+        if (this.#phase !== 'open' || isSamePayload(state, this.#lastState)) return await this.next()
+        this.#lastState = state
+      }
       this.writtenBy = record?.writtenBy
       return { done: false, value: await stateOf(this.entity, record) }
     } catch (error) {

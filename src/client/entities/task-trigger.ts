@@ -4,6 +4,7 @@
  */
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { lacksCodecFor } from '../../actors/kernel/blobs.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { isWrapped } from '../../backends/value/envelope.ts'
@@ -57,7 +58,7 @@ export class TaskTrigger implements TriggerHandler {
       return true
     }
     // Only a process with the entity's codec can encrypt the message.
-    if (isWrapped(record.state)) return false
+    if (lacksCodecFor(backend, record.state)) return false
     const [source = null] = (await backend.ask('job.get', { ids: [id] })).jobs
     if (source !== null && isWrapped(envelopeOf(toHookFailure(source)))) return false
     const [result] = (await backend.ask('job.enqueue', { jobs: [this.#failureJob(id, task, source)] })).results

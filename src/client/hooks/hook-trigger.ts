@@ -10,7 +10,9 @@
 
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import {
   BEFORE_HOOK_TRIGGERS,
@@ -34,6 +36,7 @@ export interface HookTriggerContext extends HookJobContext {
   readonly unpin: (ids: readonly JobId[], triggerCount: number) => void
   /** Cancels the attached sub-jobs of a job at every depth. Returns true if all of them have stopped. */
   readonly stopSubJobs: (id: JobId) => Promise<boolean>
+  readonly runBeside: (task: () => Promise<unknown>) => void
 }
 
 /** The batch is small because job records include their inputs. */
@@ -41,6 +44,7 @@ const BATCH_SIZE = 20
 
 export class HookTrigger implements TriggerHandler {
   readonly #context: HookTriggerContext
+  readonly #copying = new Set<JobId>()
 
   constructor(context: HookTriggerContext) {
     this.#context = context
@@ -58,7 +62,7 @@ export class HookTrigger implements TriggerHandler {
   }
 
   /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was postponed. */
-  async #enqueuePending(ids: readonly JobId[]): Promise<readonly StoredJob[]> {
+  async #enqueuePending(ids: readonly JobId[], mayTransfer = false): Promise<readonly StoredJob[]> {
     const { backend, unpin } = this.#context
     const pending: { readonly source: StoredJob; readonly hook: DueHook }[] = []
     const { jobs } = await backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })
@@ -73,7 +77,7 @@ export class HookTrigger implements TriggerHandler {
       else if (hook === null) unpin([source.id], 1)
       else pending.push({ source, hook })
     }
-    const isStored = await Promise.all(pending.map(({ source, hook }) => this.#enqueue(source, hook)))
+    const isStored = await Promise.all(pending.map(({ source, hook }) => this.#enqueue(source, hook, mayTransfer)))
     const sources = pending.map(({ source }) => source)
     const enqueued = sources.filter((_, index) => isStored[index]).map(({ id }) => id)
     if (enqueued.length > 0) {
@@ -84,9 +88,19 @@ export class HookTrigger implements TriggerHandler {
     return sources.filter((_, index) => !isStored[index])
   }
 
+  /** Copying a blob must not delay the children of other jobs. The trigger stays pending, and then finds the marker. */
+  #enqueueLater(id: JobId): false {
+    if (!this.#copying.has(id))
+      this.#context.runBeside(() => this.#enqueuePending([id], true).finally(() => this.#copying.delete(id)))
+    this.#copying.add(id)
+    return false
+  }
+
   /** Returns false if a sub-job still runs, the queue rejected the hook job, or the source cannot be decoded here. */
-  async #enqueue(source: StoredJob, hook: DueHook): Promise<boolean> {
+  async #enqueue(stored: StoredJob, hook: DueHook, mayTransfer: boolean): Promise<boolean> {
     const { backend, warn } = this.#context
+    if (!mayTransfer && backend.blobs !== null && isBlobRef(stored.payload)) return this.#enqueueLater(stored.id)
+    const source = mayTransfer ? await loadField(backend, stored, 'payload') : stored
     // A job that invoked sub-jobs has `caller` triggers. They sort before the listed page, so only the count has them.
     const mayBeCaller = (source.children?.count ?? 0) > (source.children?.ids.length ?? 0)
     // @guard hook-waits-for-sub-jobs

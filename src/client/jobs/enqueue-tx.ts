@@ -150,9 +150,11 @@ async function enqueueAsync(
   const write = async (): Promise<EnqueueResult> => {
     const validation = validateJob(target, prepared)
     if (validation !== undefined) await validation
+    const uploading = backend.blobs?.upload((transform) => ({ ...prepared, payload: transform(prepared.payload) }))
+    const sent = uploading == null ? prepared : await uploading
     const probing = caller.probe()
     if (probing !== null) await probing
-    return traced(spans, [prepared], ([job = prepared]) => awaitSteps(store.enqueue(job), caller.execute))
+    return traced(spans, [sent], ([job = sent]) => awaitSteps(store.enqueue(job), caller.execute))
   }
   const isOrdered = prepared.deduplication !== undefined || prepared.sequence !== undefined
   try {
@@ -170,7 +172,7 @@ async function enqueueAsync(
 const lastWrites = new WeakMap<object, Promise<unknown>>()
 
 /** A transaction's lock on a key does not exclude its own concurrent enqueues, so they run in order. */
-function afterEarlierWrites<T>(transaction: object, write: () => Promise<T>): Promise<T> {
+export function afterEarlierWrites<T>(transaction: object, write: () => Promise<T>): Promise<T> {
   const result = lastWrites.get(transaction)?.then(write, write) ?? write()
   const done = (): void => {
     if (lastWrites.get(transaction) === result) lastWrites.delete(transaction)

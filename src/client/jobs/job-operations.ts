@@ -3,6 +3,7 @@
  * called.
  */
 
+import { loadField } from '../../actors/kernel/blobs.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -142,8 +143,11 @@ export class JobOperations {
   }
 
   async get(id: JobId): Promise<JobDetail | null> {
-    const job = await this.#findJob(id)
-    return job === null ? null : { ...toDetail(job), ...(await relativesOf(job, this.#context.backend)) }
+    let job = await this.#findJob(id)
+    const { backend } = this.#context
+    if (backend.blobs)
+      for (const field of ['payload', 'output', 'progress'] as const) job = await loadField(backend, job, field)
+    return job === null ? null : { ...toDetail(job), ...(await relativesOf(job, backend)) }
   }
 
   async #findJob(id: unknown): Promise<StoredJob | null> {

@@ -1,6 +1,7 @@
 /** Deletes jobs and all their data before retention would: one job by id, or the jobs of a queue by state and age. */
 
 import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { RemoveOutcome, WithFinishedParents } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
@@ -51,9 +52,9 @@ export async function removeJob(id: JobId, context: Context & { readonly results
     throw invalidState(problem, { jobId: id, state: 'running' })
   }
   if (outcome === 'pending') {
-    const job = (await readJobs([id], backend)).get(id)
+    const job = await loadField(backend, (await readJobs([id], backend)).get(id) ?? null, 'payload')
     // Only a process that can decode the input and the error can build the hook job.
-    if (job !== undefined) for (const value of [job.payload, envelopeOf(job.lastFailure)]) requireReadable(value)
+    if (job !== null) for (const value of [job.payload, envelopeOf(job.lastFailure)]) requireReadable(value)
     const problem = `a pending failure hook needs the job. ${PENDING_CAUSES}. Remove the job later, or cancel it with force to stop its sub-jobs`
     throw invalidState(problem, { jobId: id, state: job?.state })
   }

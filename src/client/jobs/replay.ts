@@ -1,4 +1,6 @@
 /** Builds the replay of a finished job. `replay-children.ts` adds the replays of its descendants. */
+
+import { lacksCodecFor } from '../../actors/kernel/blobs.ts'
 import { childrenOf } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
@@ -38,10 +40,10 @@ export async function buildReplay(
 export function replayed(
   source: StoredJob,
   options: ReplayOptions,
-  { definition, clock }: ReplayContext,
+  { definition, clock, backend }: ReplayContext,
 ): JobDefinition {
   // A process without the codec would store the edited input of an encrypted job as plain text.
-  if ('input' in options) requireReadable(source.payload)
+  if ('input' in options && lacksCodecFor(backend, source.payload)) requireReadable(source.payload)
   const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
   if (queue !== source.queue && originOf(source.metadata)?.entity !== undefined)
     throw invalidArgument(

@@ -1,6 +1,7 @@
 /** The client's methods for reading the values that handlers pass to `ctx.emit`. */
 
 import type { TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import { loadOutputPage } from '../../actors/kernel/blobs.ts'
 import { parseChunk } from '../../actors/live-output/chunk.ts'
 import { PIN_GRACE_MS } from '../../actors/live-output/output-pin.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
@@ -76,7 +77,7 @@ async function readPage(reader: OutputReader, id: JobId, options: LiveOutputOpti
   if (!page) throw notFound(id, namespace)
   if (position > page.last) throw invalidCursor(options.after)
   const entries: OutputEntry[] = []
-  for (const stored of page.chunks) {
+  for (const stored of (await loadOutputPage(backend, page)).chunks) {
     const chunk = parseChunk(stored)
     if (!hasEntries(chunk, withdrawals)) position = chunk.end
     while (position < chunk.end && entries.length < limit) entries.push(entryAfter(position++, chunk))

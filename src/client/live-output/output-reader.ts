@@ -2,8 +2,12 @@
  * Reads live output for all viewers of a client. Besides the regular polls, a job is read when the store hints at new
  * output and when a viewer is behind. A job whose viewers are all busy is not read.
  */
+
+import { loadOutputPage } from '../../actors/kernel/blobs.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import { type OutputPage, outputHint } from '../../backends/protocol/index.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
+import { isUnavailable } from '../../backends/value/envelope.ts'
 import type { JobId } from '../../core/job.ts'
 import { type DueJobs, JobPoller, type PollContext, type PollLimits } from '../results/job-poller.ts'
 import { notFound } from '../results/result-outcome.ts'
@@ -23,6 +27,7 @@ const EMPTY_READ_GAP_MS = 10
 
 export class OutputReader {
   readonly options: PollContext
+  readonly #loading = new Set<WatchedJob>()
   readonly #watched = new Map<JobId, { readonly job: WatchedJob; readonly unsubscribe: () => void }>()
   readonly #poller: JobPoller<WatchedJob>
 
@@ -85,10 +90,29 @@ export class OutputReader {
   }
 
   async #read(due: DueJobs<WatchedJob>, sentAt: number): Promise<void> {
-    const reads = [...due.values()].flat().flatMap((job) => job.positionsToRead().map((after) => ({ job, after })))
+    const reads = [...due.values()]
+      .flat()
+      .filter((job) => !this.#loading.has(job))
+      .flatMap((job) => job.positionsToRead().map((after) => ({ job, after })))
+    if (reads.length === 0 && this.#loading.size > 0) return
     const queries = reads.map(({ job, after }) => ({ id: job.id, after }))
     const { pages } = await this.options.backend.ask('job.liveOutput', { queries })
-    for (const [index, { job, after }] of reads.entries()) this.#applyPage(job, after, pages[index] ?? null, sentAt)
+    for (const [index, { job, after }] of reads.entries()) {
+      const page = pages[index] ?? null
+      if (page?.chunks.some(({ data }) => isBlobRef(data))) void this.#loadPage(job, after, page, sentAt)
+      else this.#applyPage(job, after, page, sentAt)
+    }
+  }
+
+  /** The viewers of other jobs do not wait for the download. After an outage, the next poll tries again. */
+  async #loadPage(job: WatchedJob, after: number, stored: OutputPage, sentAt: number): Promise<void> {
+    if (this.#loading.has(job)) return
+    this.#loading.add(job)
+    const page = await loadOutputPage(this.options.backend, stored)
+    this.#loading.delete(job)
+    if (this.#watched.get(job.id)?.job !== job || page.chunks.some(({ data }) => isUnavailable(data))) return
+    this.#applyPage(job, after, page, sentAt)
+    this.#poller.pollBy(job, job.dueAt)
   }
 
   #applyPage(job: WatchedJob, after: number, page: OutputPage | null, sentAt: number): void {

@@ -5,7 +5,8 @@
 
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
 import { decodeValue, isSamePayload } from '../../backends/codec.ts'
-import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
+import { isUnavailable, isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import { isTerminal, type JobId, type JobState, type Payload } from '../../core/job.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { type DueJobs, JobPoller, type PollContext, type PollLimits } from './job-poller.ts'
@@ -45,6 +46,8 @@ class Feed extends PolledIterator implements ProgressFeed {
   backoffMs = BACKOFF_FIRST_MS
   dueAt: number
   private lastProgress: Payload | null = null
+  private lastRef: Payload | null = null
+  private isLoading = false
 
   constructor(
     private readonly context: PollContext,
@@ -65,10 +68,26 @@ class Feed extends PolledIterator implements ProgressFeed {
 
   /** Applies the state and progress that a poll returned. `state` is null if the job is missing. */
   onPolled(state: JobState | null, progress: Payload | null, sentAt: number): void {
-    if (!this.isWaiting) return
-    if (state !== null) this.update(state, progress)
+    if (!this.isWaiting || this.isLoading) return
+    if (state !== null && progress !== null && isBlobRef(progress)) void this.loadAndUpdate(state, progress)
+    else if (state !== null) this.update(state, progress)
     else if (this.wasSeen) this.end()
     else if (sentAt >= this.appearsBy) this.fail(notFound(this.id, this.context.namespace))
+  }
+
+  /** After an outage of the blob store, the next poll tries again. */
+  private async loadAndUpdate(state: JobState, ref: Payload): Promise<void> {
+    if (isSamePayload(ref, this.lastRef)) return this.update(state, null)
+    this.isLoading = true
+    const progress = (await this.context.backend.blobs?.load(ref)) ?? ref
+    this.isLoading = false
+    if (!this.isWaiting || isUnavailable(progress)) return
+    this.lastRef = ref
+    try {
+      this.update(state, progress)
+    } catch (error) {
+      this.fail(error)
+    }
   }
 
   private update(state: JobState, progress: Payload | null): void {

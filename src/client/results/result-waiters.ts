@@ -3,7 +3,10 @@
  * finished. A job that finishes in this process is fetched without a poll.
  */
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
+import { isUnavailable, unreadableError } from '../../backends/value/envelope.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { type Failure, isTerminal, type JobId, type JobState } from '../../core/job.ts'
@@ -49,6 +52,7 @@ interface Waiter extends Subscriber {
 
 export class ResultWaiters {
   private readonly poller: JobPoller<Waiter>
+  private readonly loading = new Set<JobId>()
   private readonly idsToFetch = new Set<JobId>()
   private isFetching = false
 
@@ -168,7 +172,11 @@ export class ResultWaiters {
     if (ids.length === 0) return
     this.context.backend.ask('job.get', { ids }).then(
       ({ jobs }) => {
-        for (const [index, id] of ids.entries()) this.onFetched(id, jobs[index] ?? null)
+        for (const [index, id] of ids.entries()) {
+          const job = jobs[index] ?? null
+          if (job !== null && isBlobRef(job.output)) void this.loadOutput(job)
+          else this.onFetched(id, job)
+        }
         this.fetchNext()
       },
       (error: HoldfastError) => {
@@ -176,6 +184,20 @@ export class ResultWaiters {
         this.fetchNext()
       },
     )
+  }
+
+  /** The results of other jobs do not wait for the download. */
+  private async loadOutput(stored: StoredJob): Promise<void> {
+    if (this.loading.has(stored.id)) return
+    this.loading.add(stored.id)
+    const job = await loadField(this.context.backend, stored, 'output')
+    this.loading.delete(job.id)
+    if (!isUnavailable(job.output)) return this.onFetched(job.id, job)
+    const error = unreadableError(job.output ?? '')
+    for (const waiter of this.poller.subscribersOf(job.id)) {
+      if (waiter.hasTimedOut) waiter.fail(error)
+      else this.onReadFailed(waiter, error)
+    }
   }
 
   private onFetched(id: JobId, job: StoredJob | null): void {

@@ -3,6 +3,7 @@
  * `progress` (its next tick and unfinished jobs). Workers fire the ticks.
  */
 
+import { loadField } from '../../actors/kernel/blobs.ts'
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { readSchedule, type ScheduleWithRevision } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
@@ -28,6 +29,7 @@ import {
   INITIAL_PROGRESS,
   isSamePart,
   type JobTemplate,
+  mapScheduleInput,
   type Plan,
   readRecord,
   type Schedule,
@@ -99,7 +101,8 @@ export class ScheduleOperations {
     const template = await this.#buildJobTemplate(job, input, options)
     const hasCodec = this.#context.codec !== null
     let tries = 0
-    const { result: scheduled } = await this.#compareAndSet<Scheduled>(name, async (current, now) => {
+    const { result: scheduled } = await this.#compareAndSet<Scheduled>(name, async (stored, now) => {
+      const current = stored && { ...stored, schedule: await this.#withInput(stored.schedule) }
       // An unreadable input counts as changed. Without a codec, it would be replaced with plain text.
       if (current !== null && !hasCodec) requireReadable(current.schedule.plan.job.payload)
       const timing = preserveStart(current, parseTiming(options, now, cron), [now, this.#context.definition.now()])
@@ -175,12 +178,15 @@ export class ScheduleOperations {
     for (let after: string | null = null; ; ) {
       const query: Request<'schedule.list'> = { due: false, after, limit: LIST_PAGE_SIZE }
       const { schedules }: Reply<'schedule.list'> = await this.#context.backend.ask('schedule.list', query)
-      infos.push(
-        ...schedules.map((stored) => toScheduleInfo(stored.id, this.#withDecodeError(readRecord(stored)), count)),
-      )
+      for (const stored of schedules)
+        infos.push(toScheduleInfo(stored.id, await this.#withInput(this.#withDecodeError(readRecord(stored))), count))
       if (schedules.length < LIST_PAGE_SIZE) return infos
       after = schedules.at(-1)?.id ?? null
     }
+  }
+
+  async #withInput({ plan, progress }: Schedule): Promise<Schedule> {
+    return { plan: { ...plan, job: await loadField(this.#context.backend, plan.job, 'payload') }, progress }
   }
 
   /** The codec's error for an unreadable input does not survive in the body of a schedule, so decode the input again. */
@@ -261,7 +267,10 @@ export class ScheduleOperations {
       const update = await decide(current, nowMs)
       const { to, jobs = [] } = update
       if (to === undefined) return { ...update, isRefused: false }
-      const record = to === null ? null : toRecord(to, nonce(random), nowMs)
+      const plain = to === null ? null : toRecord(to, nonce(random), nowMs)
+      const uploading =
+        plain && backend.blobs?.upload((transform) => ({ ...plain, body: mapScheduleInput(plain.body, transform) }))
+      const record = uploading ? await uploading : plain
       const change = { id, from: current?.revision ?? null, to: record, jobs }
       const { outcomes } = await backend.ask('schedule.change', { changes: [change] })
       if (outcomes[0] === 'conflict') continue

@@ -4,6 +4,7 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { loadEach } from '../../actors/kernel/blobs.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import type { StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
@@ -57,7 +58,11 @@ export async function inheritedSteps(
   const checkpoints = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const selected = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
   if (isResumed) warnOfStaleResults(source, checkpoints.map(headOf), 'input' in options, context.warn)
-  const reader = new ProgressReader(context, (subJob) => inheritedSteps(subJob, { resume: true }, context))
+  const reader = new ProgressReader(context, async (subJob) => {
+    // These values become part of the caller's checkpoint, where maintenance would not find a blob reference.
+    const { steps = [], signals = [] } = await inheritedSteps(subJob, { resume: true }, context)
+    return { steps: await loadEach(backend, steps, 'value'), signals: await loadEach(backend, signals, 'value') }
+  })
   const inherited = await adaptInheritedCalls(source, selected, reader)
   const signals = await unconsumedSignals(source, checkpoints.at(-1)?.number ?? 0, backend)
   const callbacks = new Set(inherited.map((step) => headOf(step).callback?.signal))

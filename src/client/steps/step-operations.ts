@@ -1,6 +1,7 @@
 /** Client operations on durable steps: sending signals to jobs and reading their checkpoints. */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { loadEach } from '../../actors/kernel/blobs.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../../backends/protocol/index.ts'
@@ -80,7 +81,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
       return requireAccepted(await sendSignal(signal, backend), id, context.namespace)
     },
-    steps: async (id) => (isJobId(id) ? toRecords(await readSteps(id, backend)) : []),
+    steps: async (id) => (isJobId(id) ? toRecords(await loadEach(backend, await readSteps(id, backend), 'value')) : []),
     subJobs: async (id) => {
       const calls = isJobId(id) ? storedCalls(id, await readSteps(id, backend)) : []
       return calls.map((call) => {

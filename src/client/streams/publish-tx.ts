@@ -11,7 +11,7 @@ import type { UnplacedEvent } from '../../definitions/stream.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import type { AsynchronousTransaction, SynchronousTransaction } from '../../transactions/caller-transaction.ts'
 import { warnIfOutsideTransaction } from '../../transactions/outside-write.ts'
-import { throughTransaction, toHoldfastError, transactionalStore } from '../jobs/enqueue-tx.ts'
+import { afterEarlierWrites, throughTransaction, toHoldfastError, transactionalStore } from '../jobs/enqueue-tx.ts'
 import type { StreamContext, StreamLog } from './stream-log.ts'
 
 interface Prepared {
@@ -32,7 +32,8 @@ export const publishTx = (
 ): Promise<Positions> =>
   throughTransaction(backend, transaction, {
     writeSync: (caller) => traced(prepare(), (prepared) => publishSync(backend, caller, prepared)),
-    writeAsync: async (caller) => traced(prepare(), (prepared) => publishAsync({ backend, warn }, caller, prepared)),
+    writeAsync: async (caller) =>
+      traced(prepare(), (prepared) => publishAsync({ backend, warn }, caller, prepared, transaction as object)),
   })
 
 const traced = <T>({ log, events }: Prepared, store: (prepared: Prepared) => T): T =>
@@ -66,20 +67,27 @@ async function publishAsync(
   { backend, warn }: Pick<StreamContext, 'backend' | 'warn'>,
   caller: AsynchronousTransaction,
   prepared: Prepared,
+  transaction: object,
 ): Promise<Positions> {
   const store = transactionalStore(backend, caller)
   const events = withPartitionHashes(prepared)
   const [firstEvent] = events
   if (firstEvent === undefined) return []
   try {
+    const uploading = backend.blobs?.upload((transform) =>
+      events.map((event) => ({ ...event, payload: transform(event.payload) })),
+    )
+    // A small event must not overtake an earlier one that is being uploaded.
+    uploading?.catch(() => undefined)
+    const sent = backend.blobs ? await afterEarlierWrites(transaction, async () => (await uploading) ?? events) : events
     const probing = caller.probe()
     if (probing !== null) await probing
-    let positions = await awaitSteps(store.publish(events), caller.execute)
+    let positions = await awaitSteps(store.publish(sent), caller.execute)
     if (positions === null && store.dialect === 'postgres') {
       // On PostgreSQL, creating the stream does not wait for the caller's transaction. That transaction sees the new
       // stream unless it uses a stricter isolation level.
       await prepared.log.reopen()
-      positions = await awaitSteps(store.publish(events), caller.execute)
+      positions = await awaitSteps(store.publish(sent), caller.execute)
     }
     if (positions === null) throw noStream(firstEvent.stream)
     store.published?.(firstEvent, caller.onEnd ?? null)

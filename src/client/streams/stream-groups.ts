@@ -1,5 +1,6 @@
 /** Manual operations on consumer groups: reading, acknowledging, seeking and inspecting offsets. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { loadEach } from '../../actors/kernel/blobs.ts'
 import { readHolder } from '../../actors/streams/lease.ts'
 import type {
   EventPage,
@@ -67,7 +68,12 @@ export class StreamGroups {
     const stream = this.#log.name
     const requests = reads.map((read) => ({ ...read, stream, bytes: Math.ceil(READ_BYTES_MAX / reads.length) }))
     const { pages } = await this.#backend.ask('stream.read', { reads: requests })
-    return pages.map((page): EventPage => page ?? { events: [], first: 1, end: 0 })
+    const loaded: EventPage[] = []
+    for (const page of pages) {
+      const events = await loadEach(this.#backend, page?.events ?? [], 'payload', READ_BYTES_MAX / reads.length)
+      loaded.push({ first: 1, end: 0, ...page, events })
+    }
+    return loaded
   }
 
   async #change(group: string, changes: readonly GroupChange[]): Promise<Reply<'stream.group'>> {

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
+import { loadField } from '../../actors/kernel/blobs.ts'
 import { traced } from '../../actors/kernel/spans.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { PreparedSubJobs, SubJobRequest } from '../../actors/steps/sub-job-service.ts'
@@ -147,7 +148,8 @@ export class GroupEnqueue implements PreparedSubJobs {
     // A resumed sub-job inherits steps that ran with the input of its source.
     for (const [index, [saved]] of decodeProgress(call.progress))
       if (saved !== undefined) inputs.set(saved.source, this.#entries[index]?.job.payload)
-    for await (const { id, payload } of eachJob([...inputs.keys()], this.#context.backend)) {
+    for await (const job of eachJob([...inputs.keys()], this.#context.backend)) {
+      const { id, payload } = await loadField(this.#context.backend, job, 'payload')
       const current = inputs.get(id) ?? ''
       if (!isDeepStrictEqual(decodeValue(payload), decodeValue(current))) return false
     }

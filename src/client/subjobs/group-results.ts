@@ -3,6 +3,7 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { CallOutcome } from '../../actors/steps/sub-job-service.ts'
 import { decodeValue, encodeValue, sizeOf } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type JobId, type Payload } from '../../core/job.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
@@ -32,7 +33,11 @@ async function* readOutputs(
     const ids = allIds.slice(from, from + size)
     const { outputs = [] } = await backend.ask('job.states', { ids, withOutputs: true })
     for (const output of outputs) largestBytes = Math.max(largestBytes, output?.length ?? 0)
-    yield ids.map((id, index) => [id, outputs[index] ?? null])
+    const { blobs } = backend
+    // Blobs are loaded one at a time, so that the caller can stop at its size limit.
+    if (blobs && outputs.some(isBlobRef))
+      for (const [index, id] of ids.entries()) yield [[id, await blobs.load(outputs[index] ?? null)]]
+    else yield ids.map((id, index) => [id, outputs[index] ?? null])
     from += size
     size = Math.min(READ.maxJobs, READ.growth * size, Math.ceil(READ.bytes / largestBytes))
   }

@@ -2,6 +2,7 @@
 import { invalidArgument } from '../errors.ts'
 import { parseInteger } from '../options/config.ts'
 import { type Duration, parseDuration } from '../time/duration.ts'
+import { EncryptedValue } from './codec.ts'
 
 /** The settings that every blob store has. */
 export interface BlobOptions {
@@ -28,7 +29,7 @@ export interface ListedBlob {
  * the call times out or the client closes.
  */
 export interface BlobStore extends BlobOptions {
-  /** Resolves when the blob is durable and every process can read it. A retry passes the same key and bytes. */
+  /** Resolves when the blob is durable and every process can read it. Each key is written only once. */
   put(key: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void>
   /** Returns the blob. Returns null only if the blob store is available and does not have the key. */
   get(key: string, signal?: AbortSignal): Promise<Uint8Array | null>
@@ -36,6 +37,28 @@ export interface BlobStore extends BlobOptions {
   delete(key: string, signal?: AbortSignal): Promise<void>
   /** Lists the blobs whose keys start with `prefix`, in any order. The prefix ends with `/`. */
   list(prefix: string, signal?: AbortSignal): AsyncIterable<ListedBlob>
+}
+
+/**
+ * Takes the place of a value that is in a blob store and was not loaded, for example because this process lacks the
+ * `blobs` option. Like any `EncryptedValue`, it cannot be stored.
+ */
+export class BlobReference extends EncryptedValue {
+  /** The key of the blob. */
+  readonly key: string
+  /** The size of the encoded value. */
+  readonly bytes: number
+
+  constructor(reason: string, key: string, bytes: number) {
+    super(reason)
+    this.key = key
+    this.bytes = bytes
+  }
+
+  /** Returns a text with the size and the key. */
+  override toJSON(): string {
+    return `[blob of ${this.bytes} bytes: ${this.key}]`
+  }
 }
 
 /** Applies the defaults. Errors refer to the options as `field`. */

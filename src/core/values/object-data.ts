@@ -31,7 +31,8 @@ export function hasSymbolKeys(value: object): boolean {
 export function objectDataOf(value: object, key: string | number): ObjectData {
   const { toJSON, then } = value as Members
   if (typeof then === 'function') return unstorable(value, 'await the promise first')
-  if (value instanceof EncryptedValue) return unstorable(value, 'connect with the codec that can decode the value')
+  if (value instanceof EncryptedValue)
+    return unstorable(value, 'connect with the codec that can decode the value, and with its blob store')
   if (typeof toJSON !== 'function')
     return types.isBoxedPrimitive(value) ? { replacement: value.valueOf() } : propertiesOf(value)
   const replacement: unknown = Reflect.apply(toJSON, value, [String(key)])

@@ -20,13 +20,13 @@ export const echo = defineJob<unknown, unknown>('echo')
 
 /**
  * Checks that each secret is read back, and returns the secrets. They are all still stored afterwards. `store` is null if
- * it has no transactions.
+ * it has no transactions. `padding` enlarges every value except the errors.
  */
-export async function storeEveryKind(hf: Holdfast, store: Pick<OpenedStore, 'url' | 'transact'> | null) {
+export async function storeEveryKind(hf: Holdfast, store: Pick<OpenedStore, 'url' | 'transact'> | null, padding = '') {
   const secrets = new Set<string>()
   const secret = (kind: string): string => {
     secrets.add(`secret:${kind}:end`)
-    return `secret:${kind}:end`
+    return `secret:${kind}:end${/error|cause|validation/.test(kind) ? '' : padding}`
   }
   await runWorkflow(hf, secret)
   await storeUnfinished(hf, secret)

@@ -1,0 +1,61 @@
+/** Keeps a slow or unavailable blob store from failing an attempt. Only the attempts of a client with `blobs` have one. */
+import type { Ack } from '../../backends/protocol/index.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import { Stopwatch } from '../../core/time/stopwatch.ts'
+import type { Blobs } from '../kernel/blobs.ts'
+import type { AttemptEnvironment } from './attempt.ts'
+
+/** The aborts after which the worker must not hold the job for a whole outage. */
+const FINAL_ABORTS: readonly string[] = ['SHUTTING_DOWN', 'JOB_CANCELLED', 'LEASE_LOST']
+
+export class AttemptBlobs {
+  /** Runs while the attempt waits for a call and the client transfers a blob. */
+  readonly waits: Stopwatch
+  #creditedMs = 0
+  #isAborted = false
+  #startGrace: (() => void) | null = null
+
+  constructor(
+    private readonly blobs: Blobs,
+    private readonly env: Pick<AttemptEnvironment, 'timers' | 'killGraceMs'>,
+  ) {
+    this.waits = new Stopwatch(blobs.busyTime)
+  }
+
+  /** Returns the waiting time that has not been added to the timeout yet, in whole milliseconds. */
+  takeCredit(): number {
+    const creditMs = Math.ceil(this.waits.monotonic() - this.#creditedMs)
+    this.#creditedMs += creditMs
+    return creditMs
+  }
+
+  onAbort({ code }: HoldfastError): void {
+    if (this.#isAborted || !FINAL_ABORTS.includes(code)) return
+    this.#isAborted = true
+    this.#startGrace?.()
+  }
+
+  /**
+   * Uploads the large values of an ack, or returns null if it has none. The upload outlasts an outage, because the work
+   * may be expensive to repeat. Resolves with null if it has not succeeded within `killGrace` of an abort.
+   */
+  upload(ack: Ack): Promise<Ack | null> | null {
+    const { timers, killGraceMs } = this.env
+    let isWanted = true
+    const uploading = this.blobs.uploadAck(ack, () => isWanted)
+    if (uploading === null) return null
+    let timer: TimerHandle = null
+    return new Promise<Ack | null>((resolve, reject) => {
+      uploading.then(resolve, reject)
+      this.#startGrace = () => {
+        timer = timers.set(() => resolve(null), killGraceMs)
+      }
+      if (this.#isAborted) this.#startGrace()
+    }).finally(() => {
+      isWanted = false
+      this.#startGrace = null
+      timers.clear(timer)
+    })
+  }
+}

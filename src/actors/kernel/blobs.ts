@@ -1,0 +1,96 @@
+/**
+ * The engine's view of the `blobs` option, which `client/blobs/` implements. Replies contain references, and only the
+ * code that needs a value loads it. A transfer is therefore never part of a store call that several jobs share.
+ */
+import {
+  type Ack,
+  type JobUpdate,
+  type MessageType,
+  OUTPUT_PAGE_BYTES,
+  type OutputPage,
+  type Reply,
+  type Request,
+} from '../../backends/protocol/index.ts'
+import { blobRefOf, isBlobRef, loadedLength } from '../../backends/value/blob-ref.ts'
+import { isUnavailable, isWrapped, unreadableError, withLoadError } from '../../backends/value/envelope.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import type { Payload } from '../../core/job.ts'
+import type { Stopwatch } from '../../core/time/stopwatch.ts'
+
+/** The key settings of this queue record which blob folders belong to the namespace. It has no jobs and is not listed. */
+export const BLOB_FOLDERS_QUEUE = 'holdfast.blob-folders'
+
+/** The methods that upload return null if no value is large enough, and otherwise a copy with references. */
+export interface Blobs {
+  readonly hasCodec: boolean
+  /** Runs while this client transfers a blob, or waits to try again. */
+  readonly busyTime: Stopwatch
+  /** Never rejects. After a failure it returns the reference, and decoding that reference throws the failure. */
+  load<Value extends Payload | null>(payload: Value): Promise<Value | Payload>
+  /** Rejects with BLOB_UNAVAILABLE after the call deadline. */
+  upload<T>(mapValues: (transform: (payload: Payload) => Payload) => T): Promise<T> | null
+  /** Retries for as long as `isWanted` returns true. */
+  uploadAck(ack: Ack, isWanted: () => boolean): Promise<Ack> | null
+  uploadUpdate<Update extends JobUpdate>(update: Update, isWanted: () => boolean): Promise<Update> | null
+  /** Uploads the large values of a producer's request, and then sends it. Keeps the order of related requests. */
+  send<T extends MessageType>(
+    type: T,
+    request: Request<T>,
+    send: (request: Request<T>) => Promise<Reply<T>>,
+  ): Promise<Reply<T>>
+  /** Deletes unused blobs, unless a process has done so recently. Never rejects. */
+  sweep(): Promise<void>
+  close(): void
+}
+
+interface HasBlobs {
+  readonly blobs: Blobs | null
+}
+
+type Holder<Field extends string> = Readonly<Record<Field, Payload | null>>
+
+/** Returns the item with its value in place of a reference. See `Blobs.load`. */
+export function loadField<Field extends string, Item extends Holder<Field> | null>(
+  { blobs }: HasBlobs,
+  item: Item,
+  field: Field,
+): Item | Promise<Item> {
+  if (blobs === null || item === null || !isBlobRef(item[field])) return item
+  return blobs.load(item[field]).then((value) => ({ ...item, [field]: value }))
+}
+
+/** Loads the items in order. Ends the list with the item that brings its size to `bytesMax`. */
+export async function loadEach<Field extends string, Item extends Holder<Field>>(
+  backend: HasBlobs,
+  items: readonly Item[],
+  field: Field,
+  bytesMax = Number.POSITIVE_INFINITY,
+): Promise<readonly Item[]> {
+  if (backend.blobs === null || !items.some((item) => isBlobRef(item[field]))) return items
+  const loaded: Item[] = []
+  let bytes = 0
+  let outage: HoldfastError | undefined
+  for (const item of items) {
+    // During an outage, the remaining blobs are not tried.
+    const next: Item =
+      outage && isBlobRef(item[field])
+        ? { ...item, [field]: withLoadError(item[field] as Uint8Array, outage) }
+        : await loadField(backend, item, field)
+    if (isUnavailable(next[field])) outage = unreadableError(next[field] ?? '')
+    loaded.push(next)
+    bytes += loadedLength(item[field] ?? '')
+    if (bytes >= bytesMax) break
+  }
+  return loaded
+}
+
+export const loadOutputPage = async (backend: HasBlobs, page: OutputPage): Promise<OutputPage> => ({
+  ...page,
+  chunks: await loadEach(backend, page.chunks, 'data', OUTPUT_PAGE_BYTES),
+})
+
+/** True if the value was stored with a codec that this client lacks. It does not load a blob. */
+export function lacksCodecFor({ blobs }: HasBlobs, payload: Payload): boolean {
+  const ref = blobRefOf(payload)
+  return ref === null ? isWrapped(payload) : ref.form === 'envelope' && blobs?.hasCodec !== true
+}

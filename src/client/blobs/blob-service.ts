@@ -1,0 +1,179 @@
+/** Applies the `blobs` option. Only a client with that option loads this folder. */
+import { orderKeys } from '../../actors/kernel/backend-actor.ts'
+import type { Blobs } from '../../actors/kernel/blobs.ts'
+import { sizeOf } from '../../backends/codec.ts'
+import type { Ack, JobUpdate, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
+import { blobRefOf } from '../../backends/value/blob-ref.ts'
+import { isWrapped, withLoadError } from '../../backends/value/envelope.ts'
+import { CallOrder } from '../../core/call-order.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import { UNSENT_BYTES_MAX } from '../../core/heap.ts'
+import type { Payload } from '../../core/job.ts'
+import { Stopwatch } from '../../core/time/stopwatch.ts'
+import { parseBlobOptions } from '../../core/values/blob-store.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
+import { MESSAGE_VALUES, type MessageValues, mapAck, mapUpdate } from '../codec/message-values.ts'
+import type { Transform } from '../codec/stored-errors.ts'
+import { BlobCalls, unavailable } from './blob-calls.ts'
+import { BlobFolders } from './blob-folders.ts'
+import { sweepBlobs } from './blob-sweep.ts'
+import { type BlobContext, readBlob, writeBlob } from './blob-values.ts'
+
+/** Returns a copy of something with each of its values transformed, always in the same order. */
+type MapValues<T> = (transform: Transform) => T
+
+/** The messages of producers. Requests that have a key in common must reach the store in the order of their calls. */
+const ORDER_KEYS: { readonly [T in MessageType]?: (request: Request<T>) => readonly string[] } = {
+  'job.enqueue': orderKeys,
+  'job.edit': ({ id }) => [id],
+  'job.signal': ({ signals }) => signals.map(({ id, name }) => `${id} ${name}`),
+  'stream.publish': ({ stream, events }) => events.map(({ partition }) => `${stream} ${partition}`),
+}
+
+const UPLOADS_PER_CALL = 4
+
+/** Errors and log lines have their own small limits, and stay in the store. */
+const valuesOnly = (transform: Transform): Transform =>
+  Object.assign(transform, { skipsErrors: true, skipsLogs: true } as const)
+
+export async function openBlobs(client: Omit<BlobContext, 'calls' | 'folders' | 'graceMs'>): Promise<Blobs> {
+  const { above, grace } = parseBlobOptions(client.store, 'blobs')
+  const folders = new BlobFolders(client)
+  // An application's transaction on SQLite could block this write later. A read-only client needs no folder.
+  await folders.current().catch(() => undefined)
+  return new BlobService({ ...client, calls: new BlobCalls(client), folders, graceMs: grace }, above)
+}
+
+class BlobService implements Blobs {
+  readonly hasCodec: boolean
+  readonly busyTime: Stopwatch
+  readonly #order = new CallOrder()
+  #unsentBytes = 0
+  #sweeping: Promise<void> | null = null
+
+  constructor(
+    private readonly context: BlobContext,
+    private readonly above: number,
+  ) {
+    this.hasCodec = context.codec !== null
+    this.busyTime = new Stopwatch(context.clock)
+  }
+
+  async load<Value extends Payload | null>(payload: Value): Promise<Value | Payload> {
+    const ref = blobRefOf(payload)
+    if (ref === null) return payload
+    const reading = this.busyTime.runDuring(readBlob(this.context, ref))
+    return reading.catch((error: HoldfastError) => withLoadError(payload as Uint8Array, error))
+  }
+
+  upload<T>(mapValues: MapValues<T>): Promise<T> | null {
+    const values = this.#largeValues(mapValues)
+    return values.length === 0 ? null : this.#uploadForProducer(values, mapValues)
+  }
+
+  uploadAck(ack: Ack, isWanted: () => boolean): Promise<Ack> | null {
+    const uploading = this.#uploadForWorker((transform) => mapAck(ack, transform), isWanted)
+    if (uploading === null || ack.kind !== 'complete' || ack.effects === undefined) return uploading
+    const { effects } = ack
+    // The entity service recognizes a commit by the identity of its effects.
+    return uploading.then((sent) => ({ ...sent, effects: Object.assign(effects, (sent as typeof ack).effects) }))
+  }
+
+  uploadUpdate<Update extends JobUpdate>(update: Update, isWanted: () => boolean): Promise<Update> | null {
+    return this.#uploadForWorker((transform) => mapUpdate(update, transform), isWanted)
+  }
+
+  send<T extends MessageType>(
+    type: T,
+    request: Request<T>,
+    send: (request: Request<T>) => Promise<Reply<T>>,
+  ): Promise<Reply<T>> {
+    const keys = ORDER_KEYS[type]?.(request)
+    if (keys === undefined) return send(request)
+    const values: MessageValues<T> = MESSAGE_VALUES[type]
+    const uploading = this.upload((transform) => values.request?.(request, transform) ?? request)
+    if (uploading === null && (keys.length === 0 || this.#order.isEmpty)) return send(request)
+    const { earlier, release } = this.#order.reserve(keys.map((sequence) => ({ queue: type, sequence })))
+    const sendNow = ([uploaded]: [unknown, unknown]): Promise<Reply<T>> => {
+      release()
+      return send((uploaded ?? request) as Request<T>)
+    }
+    return Promise.all([uploading, earlier]).then(sendNow).finally(release)
+  }
+
+  sweep(): Promise<void> {
+    this.#sweeping ??= sweepBlobs(this.context)
+      .catch(({ code, message }: HoldfastError) => {
+        if (code !== 'CLOSED') this.context.warn({ code, err: message }, 'unused blobs could not be deleted yet')
+      })
+      .finally(() => {
+        this.#sweeping = null
+      })
+    return this.#sweeping
+  }
+
+  close(): void {
+    this.context.calls.close()
+  }
+
+  /** A UTF-16 code unit takes one to three bytes. A value that this client cannot decode is copied unchanged. */
+  #isLarge(payload: Payload): boolean {
+    if (payload.length * 3 <= this.above || isWrapped(payload)) return false
+    return payload.length > this.above || sizeOf(payload) > this.above
+  }
+
+  #largeValues(mapValues: MapValues<unknown>): readonly Payload[] {
+    const values: Payload[] = []
+    const collect = (payload: Payload): Payload => {
+      if (this.#isLarge(payload)) values.push(payload)
+      return payload
+    }
+    mapValues(valuesOnly(collect))
+    return values
+  }
+
+  /** The slots of the worker bound the memory of these uploads. */
+  #uploadForWorker<T>(mapValues: MapValues<T>, isWanted: () => boolean): Promise<T> | null {
+    const values = this.#largeValues(mapValues)
+    return values.length === 0 ? null : this.busyTime.runDuring(this.#replace(values, mapValues, isWanted))
+  }
+
+  async #uploadForProducer<T>(values: readonly Payload[], mapValues: MapValues<T>): Promise<T> {
+    const { clock, backend } = this.context
+    const bytes = values.reduce((sum, { length }) => sum + length, 0)
+    if (this.#unsentBytes > 0 && this.#unsentBytes + bytes > UNSENT_BYTES_MAX)
+      throw new HoldfastError(
+        this.context.calls.isFailing ? 'BLOB_UNAVAILABLE' : 'OVERLOADED',
+        `more than ${UNSENT_BYTES_MAX} bytes, a quarter of the heap, are waiting for the blob store. Await earlier calls first`,
+        { details: { outcome: 'notDone', limit: UNSENT_BYTES_MAX } },
+      )
+    const deadlineAt = clock.monotonic() + backend.deadlineMs
+    this.#unsentBytes += bytes
+    try {
+      return await this.busyTime.runDuring(this.#replace(values, mapValues, () => clock.monotonic() < deadlineAt))
+    } finally {
+      this.#unsentBytes -= bytes
+    }
+  }
+
+  async #replace<T>(values: readonly Payload[], mapValues: MapValues<T>, mayRetry: () => boolean): Promise<T> {
+    const { clock, graceMs } = this.context
+    let firstWrittenAt = Number.POSITIVE_INFINITY
+    const write = async (value: Payload): Promise<Payload> => {
+      const ref = await writeBlob(this.context, value, mayRetry)
+      firstWrittenAt = Math.min(firstWrittenAt, clock.monotonic())
+      return ref
+    }
+    const refs: Payload[] = []
+    for (const batch of batchesOf(values, UPLOADS_PER_CALL)) refs.push(...(await Promise.all(batch.map(write))))
+    if (clock.monotonic() - firstWrittenAt < graceMs / 2)
+      return mapValues(valuesOnly((payload) => (this.#isLarge(payload) ? (refs.shift() as Payload) : payload)))
+    // Maintenance could delete the first blob before the record that refers to it is stored.
+    const error = unavailable(
+      `the uploads of one call took more than half of blobs.grace (${graceMs} ms). Raise that option`,
+    )
+    if (!mayRetry()) throw error
+    this.context.warn({ code: error.code, err: error.message }, 'large values are uploaded again')
+    return this.#replace(values, mapValues, mayRetry)
+  }
+}

@@ -1,0 +1,103 @@
+/**
+ * Deletes the blobs that no stored value refers to. One scan of the store does not prove that: the record may not be
+ * committed yet, a replay may be copying the reference, or a reader may be about to download the blob. So a sweep only
+ * records an unused blob. A later sweep deletes it, if every scan for the length of `grace` has found it unused.
+ *
+ * The sweeps keep their records under `sweeps/` in the blob store, so any process can continue the work. A lost record
+ * only delays a deletion.
+ */
+import { blobRefOf } from '../../backends/value/blob-ref.ts'
+import { nonce } from '../../core/random.ts'
+import type { ListedBlob } from '../../core/values/blob-store.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
+import { scanStoredValues } from '../codec/stored-values.ts'
+import type { BlobContext } from './blob-values.ts'
+
+/** Maps the key of a blob to the time, on the store's clock, at which a sweep first found it unused. */
+type UnusedSince = ReadonlyMap<string, number>
+
+/** A sweep reads every record of the namespace, so all processes together run only this many per `grace`. */
+const SWEEPS_PER_GRACE = 4
+const CONCURRENT_DELETES = 16
+/** Sets the time limit for reading a record, whose size is unknown. */
+const RECORD_BYTES = 16 * 1024 * 1024
+
+export async function sweepBlobs(context: BlobContext): Promise<void> {
+  const { folders, graceMs, clock, random } = context
+  const prefixes = await folders.all()
+  if (prefixes.length === 0) return
+  const sweeps = `${prefixes[0]}sweeps/`
+  const records: string[] = []
+  for await (const { key } of list(context, sweeps)) records.push(key)
+  const startedAt = await storeTime(context)
+  const ageOf = (key: string): number => Math.abs(startedAt - Number.parseInt(key.slice(sweeps.length), 10))
+  if (records.some((key) => ageOf(key) < graceMs / SWEEPS_PER_GRACE)) return
+
+  const unused = new Map<string, number>()
+  for (const prefix of prefixes)
+    for await (const { key, modifiedAt } of list(context, `${prefix}values/`)) unused.set(key, modifiedAt)
+  if (unused.size === 0) return deleteAll(context, records)
+  const name = `${sweeps}${startedAt}-${nonce(random)}`
+  await write(context, `${name}-started`, new Map())
+  const earlier = await readLatest(context, records)
+  await dropReferenced(context, unused)
+  const scannedAt = await storeTime(context)
+
+  const isExpired = ([key, modifiedAt]: readonly [string, number]): boolean =>
+    startedAt - (earlier.get(key) ?? startedAt) >= graceMs && clock.now() - modifiedAt >= graceMs
+  const expired = new Map([...unused].filter(isExpired))
+  // A scan can miss a job that is replayed and then removed while it runs. The next scan finds the replay.
+  for (const key of await dropReferenced(context, expired)) unused.delete(key)
+  const since = new Map([...unused.keys()].map((key) => [key, Math.min(earlier.get(key) ?? scannedAt, scannedAt)]))
+  await write(context, `${name}-unused`, since)
+  await deleteAll(context, [...records, `${name}-started`, ...expired.keys()])
+}
+
+const storeTime = async ({ backend }: BlobContext): Promise<number> =>
+  Math.floor((await backend.ask('schedule.list', { due: true, after: null, limit: 1 })).nowMs)
+
+/** Removes the blobs that the store refers to, and returns their keys. */
+async function dropReferenced(context: BlobContext, blobs: Map<string, number>): Promise<readonly string[]> {
+  const dropped: string[] = []
+  for await (const page of scanStoredValues(context)) {
+    for (const ref of page.flatMap(({ values }) => values.map(blobRefOf)))
+      if (ref !== null && blobs.delete(ref.key)) dropped.push(ref.key)
+    if (blobs.size === 0) break
+  }
+  return dropped
+}
+
+async function* list({ store, calls }: BlobContext, prefix: string): AsyncGenerator<ListedBlob> {
+  const controller = new AbortController()
+  let entries: AsyncIterator<ListedBlob> | undefined
+  const next = (signal: AbortSignal): Promise<IteratorResult<ListedBlob>> => {
+    entries ??= store.list(prefix, signal)[Symbol.asyncIterator]()
+    return entries.next()
+  }
+  for (;;) {
+    const entry = await calls.run(`list ${prefix}`, 0, next, controller)
+    if (entry.done === true) return
+    // A blob store that ignores the prefix must not cause the deletion of other data.
+    if (entry.value.key.startsWith(prefix)) yield entry.value
+  }
+}
+
+async function readLatest({ store, calls }: BlobContext, records: readonly string[]): Promise<UnusedSince> {
+  const key = records.toSorted().findLast((each) => each.endsWith('-unused'))
+  const bytes = key && (await calls.run(`read ${key}`, RECORD_BYTES, (signal) => store.get(key, signal)))
+  try {
+    return new Map(bytes ? JSON.parse(Buffer.from(bytes).toString()) : [])
+  } catch {
+    return new Map()
+  }
+}
+
+function write({ store, calls }: BlobContext, key: string, record: UnusedSince): Promise<void> {
+  const bytes = Buffer.from(JSON.stringify([...record]))
+  return calls.run(`write ${key}`, bytes.length, (signal) => store.put(key, bytes, signal))
+}
+
+async function deleteAll({ store, calls }: BlobContext, keys: readonly string[]): Promise<void> {
+  for (const batch of batchesOf(keys, CONCURRENT_DELETES))
+    await Promise.all(batch.map((key) => calls.run(`delete ${key}`, 0, (signal) => store.delete(key, signal))))
+}
