@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url'
 import * as current from 'holdfast'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { CHAOS_STORES, type InspectedStore } from '../chaos/stores.ts'
+import { BlobFolder, large } from '../conformance/blobs/blob-folder.ts'
 import { keyed } from '../conformance/codec/workload.ts'
 import { Child, START_MS } from '../support/child.ts'
 import { pollFor } from '../support/poll.ts'
@@ -256,6 +257,25 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
     expect(await hf.result(replay.id)).toBe('DECLINED')
     expect((await hf.steps(replay.id))[0]?.failure).toMatchObject(lastFailure)
     expect((await upgraded.hf.steps(replay.id))[0]?.failure?.message).toBe('secret')
+  })
+
+  test.each([{}, keyed(1)])('an earlier worker leaves a job whose input or signal is a blob (%#)', async (options) => {
+    const { blobs, path } = new BlobFolder()
+    const seen: unknown[] = []
+    const open = async (build: typeof current) => {
+      const hf = await build.connect(`sqlite:${path}/jobs.db`, { ...options, ...(build === current && { blobs }), logger: silent })
+      onTestFinished(() => hf.close())
+      const handler = build.handle(build.defineJob('order'), async (input, ctx) => seen.push(input ?? (await ctx.waitFor('go', { timeout: '1h' }))))
+      return { hf, work: () => hf.runUntilEmpty({ handlers: [handler] }) }
+    }
+    const { hf, work } = await open(current)
+    const jobs = [await hf.enqueue('order', large('a')), await hf.enqueue('order', null)] as const
+    await hf.signal(jobs[1].id, 'go', large('a'))
+    await (await open(await import(join(previousDist, 'src/index.js')))).work()
+    expect(seen).toEqual([])
+    for (const { id } of jobs) await hf.retryNow(id)
+    await work()
+    expect(seen).toEqual([large('a'), large('a')])
   })
 
   test.each(Object.entries(CHAOS_STORES))('errors stay readable for a live earlier worker on %s', async (_, open) => {
