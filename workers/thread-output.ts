@@ -4,7 +4,13 @@
  * batched, so that they cannot flood the main thread.
  */
 import type { HoldfastError } from '../src/core/errors.ts'
-import { liveOutputBytesMax, liveOutputFull, SMALL_VALUES, unstorableValue } from '../src/core/live-output.ts'
+import {
+  isPreview,
+  liveOutputBytesMax,
+  liveOutputFull,
+  SMALL_VALUES,
+  unstorableValue,
+} from '../src/core/live-output.ts'
 import { processLimits } from '../src/core/values/value-limits.ts'
 import { sendable } from './clonable.ts'
 import type { EmittedValue } from './handler-protocol.ts'
@@ -49,11 +55,12 @@ export class ThreadOutput {
       throw this.#reject(unstorableValue(error as HoldfastError))
     }
     const bytes = minimumSize(value) + 1
-    this.#totalBytes += bytes
+    const countedBytes = isPreview(emitted) ? 0 : bytes
+    this.#totalBytes += countedBytes
     this.#windowBytes += bytes
     // A handler that never yields cannot receive the main thread's error, and would fill the port's queue.
     if (this.#totalBytes > this.#bytesMax) throw this.#reject(liveOutputFull(this.#bytesMax))
-    if (bytes < SMALL_VALUES.belowBytes) this.#smallBytes += bytes
+    if (bytes < SMALL_VALUES.belowBytes) this.#smallBytes += countedBytes
     if (this.#smallBytes > SMALL_VALUES.bytesMax) throw this.#reject(liveOutputFull(SMALL_VALUES.bytesMax))
     this.#batch.push([value, currentStepCall() ?? null])
     if (this.#windowBytes >= WINDOW_BYTES || isEnded) return this.#sendAndWait()

@@ -1,12 +1,11 @@
 // The worker process. It runs the agent, its tools and the token budgets.
-import { convertToModelMessages, DefaultChatTransport, readUIMessageStream, stepCountIs, streamText, tool } from 'ai'
-import { defineJob, handle, handleEntity, inThread } from 'holdfast'
-import { chatResponse, durableModel, durableTools, toolCallKey } from 'holdfast/ai'
+import { convertToModelMessages, stepCountIs, streamText, tool } from 'ai'
+import { defineJob, handleEntity, inThread } from 'holdfast'
+import { durableModel, durableTools, handleChat, toolCallKey } from 'holdfast/ai'
 import { z } from 'zod'
-import { budget, chat, hf, tenantOf, unfinishedTurn } from './entities.mjs'
+import { budget, chat, hf, tenantOf } from './entities.mjs'
 import { model, refundOrder } from './mocks.mjs'
 
-const MESSAGES_MAX = 200
 const CHARS_PER_TOKEN = 4
 const primes = defineJob('count-primes', { timeout: '1m' })
 
@@ -19,46 +18,25 @@ const tools = {
   countPrimes: tool({ description: 'Counts prime numbers', inputSchema: z.object({ below: z.number().max(2e7) }) }),
 }
 
-async function readMessage(stream) {
-  let message = { role: 'assistant', parts: [] }
-  if (stream !== null) for await (const soFar of readUIMessageStream({ stream })) message = soFar
-  return message
+async function answer({ messages }, ctx) {
+  const result = streamText({
+    model: durableModel(ctx, model),
+    tools: durableTools(ctx, tools, { refund: { needsApproval: true }, countPrimes: { job: primes } }),
+    messages: await convertToModelMessages(messages),
+    stopWhen: stepCountIs(5),
+    onError: () => {}, // Holdfast records the error with the attempt
+  })
+  return result.toUIMessageStream({
+    messageMetadata: ({ part }) => (part.type === 'finish' ? { tokens: part.totalUsage.totalTokens } : undefined),
+  })
 }
 
-const chatHandler = handleEntity(chat, {
-  async ask(question, ctx) {
-    const messages = [...ctx.state.messages, question]
-    const result = streamText({
-      model: durableModel(ctx, model),
-      tools: durableTools(ctx, tools, { refund: { needsApproval: true }, countPrimes: { job: primes } }),
-      messages: await convertToModelMessages(messages),
-      stopWhen: stepCountIs(5),
-      onError: () => {}, // Holdfast records the error with the attempt
-    })
-    const answer = await readMessage(result.toUIMessageStream())
-    // The transcript and the charge are stored together, exactly once.
-    ctx.state.messages = [...messages, { ...answer, id: ctx.jobId }].slice(-MESSAGES_MAX)
-    ctx.send(budget, tenantOf(ctx.key), 'spend', (await result.totalUsage).totalTokens)
-  },
-  addUnfinished({ question, answer }, ctx) {
-    // A later turn may have finished first. Job ids sort by time.
-    const later = ctx.state.messages.findIndex(({ role, id }) => role === 'assistant' && id > answer.id)
-    const messages = ctx.state.messages.toSpliced(later < 0 ? Infinity : later - 1, 0, question, answer)
-    ctx.state.messages = messages.slice(-MESSAGES_MAX)
-    // An aborted call reports no usage, so the charge is an estimate. Each call has read the whole conversation.
-    const calls = Math.max(1, answer.parts.filter(({ type }) => type === 'step-start').length)
-    const chars = JSON.stringify(messages.map(({ parts }) => parts)).length
-    ctx.send(budget, tenantOf(ctx.key), 'spend', calls * Math.ceil(chars / CHARS_PER_TOKEN))
-  },
-})
-
-const unfinishedHandler = handle(unfinishedTurn, async ({ id, input: question, entity }) => {
-  if (entity.message !== 'ask') return
-  // Reads the partial answer as the page does, but without HTTP.
-  const transport = new DefaultChatTransport({ fetch: () => chatResponse(hf, id, new Request('http://localhost/')) })
-  const answer = { ...(await readMessage(await transport.reconnectToStream({ chatId: entity.key }))), id }
-  await hf.entity(chat, entity.key).send('addUnfinished', { question, answer }, { idempotencyKey: id })
-})
+/** The history and the charge are stored together, exactly once. An aborted call reports no usage, so it is estimated. */
+function charge({ messages, isAborted }, ctx) {
+  const chars = messages.flatMap(({ parts }) => parts.map(({ text }) => text)).join('').length
+  const reported = isAborted ? undefined : messages.findLast(({ role }) => role === 'assistant')?.metadata?.tokens
+  ctx.send(budget, tenantOf(ctx.key), 'spend', reported ?? Math.ceil(chars / CHARS_PER_TOKEN))
+}
 
 const budgetHandler = handleEntity(budget, {
   spend(tokens, ctx) {
@@ -72,8 +50,7 @@ for (const event of ['SIGINT', 'SIGTERM', 'disconnect'])
   process.once(event, () => hf.close({ deadline: '1s' }).then(() => process.exit()))
 
 const handlers = [
-  chatHandler,
-  unfinishedHandler,
+  handleChat(chat, answer, { onFinish: charge }),
   budgetHandler,
   inThread(primes, new URL('./count-primes.mjs', import.meta.url)),
 ]

@@ -1,6 +1,7 @@
 // The store and the definitions that the server and the worker share.
 import { mkdirSync } from 'node:fs'
-import { connect, defineEntity, defineJob } from 'holdfast'
+import { connect, defineEntity } from 'holdfast'
+import { defineChat } from 'holdfast/ai'
 
 const folder = process.env.DATA_FOLDER ?? 'ai-pipeline-data'
 mkdirSync(folder, { recursive: true })
@@ -9,16 +10,8 @@ export const hf = await connect(`sqlite:${folder}/jobs.db`)
 /** A chat id has the form `tenant.name`. */
 export const tenantOf = (chatId) => chatId.split('.')[0]
 
-/** A stopped or failed turn changes no state, so this hook stores and charges it. */
-export const unfinishedTurn = defineJob('unfinished-turn')
-
 // With this concurrency key, a 429 from the provider pauses only one tenant.
-export const chat = defineEntity('chat', {
-  initial: () => ({ messages: [] }),
-  concurrencyKey: tenantOf,
-  onCancelled: unfinishedTurn,
-  onDead: unfinishedTurn,
-})
+export const chat = defineChat('chat', { concurrencyKey: tenantOf })
 export const budget = defineEntity('budget', { initial: () => ({ spent: 0 }) })
 
 export async function tokensLeft(chatId) {

@@ -10,7 +10,16 @@ export async function refundOrder(order, idempotencyKey) {
   return `Order ${order} is refunded.`
 }
 
-function decide({ role, content: [{ text, output }] }) {
+/** Stands in for a model that generates images: it puts the photo in a frame. */
+function frame({ mediaType, data }) {
+  const photo = `data:${mediaType};base64,${Buffer.from(data.data ?? data, 'base64').toString('base64')}`
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="240" height="180"><rect width="240" height="180" fill="goldenrod"/>
+    <image x="15" y="15" width="210" height="150" preserveAspectRatio="xMidYMid slice" href="${encodeURI(photo)}"/></svg>`
+  return { type: 'file', mediaType: 'image/svg+xml', data: Buffer.from(svg).toString('base64') }
+}
+
+function decide({ role, content: [{ type, text, output }] }) {
+  if (type === 'file') return ['Here is your photo in a frame.']
   if (role === 'tool' && output.type !== 'text') return ['That did not go through, so nothing has changed.']
   if (role === 'tool') return [`${output.value} Is there anything else that I can do for you?`]
   const number = Number(/\d+/.exec(text)?.[0] ?? 100)
@@ -26,6 +35,10 @@ async function* answer({ prompt, abortSignal }) {
   for (const delta of tokens)
     yield await setTimeout(TOKEN_MS, { type: 'text-delta', id: '0', delta }, { signal: abortSignal })
   yield { type: 'text-end', id: '0' }
+  yield* prompt
+    .at(-1)
+    .content.filter(({ type }) => type === 'file')
+    .map(frame)
   if (toolName) yield { type: 'tool-call', toolCallId: randomUUID(), toolName, input: JSON.stringify(input) }
   const usage = { inputTokens: { total: 10 * prompt.length }, outputTokens: { total: tokens.length } }
   yield { type: 'finish', finishReason: { unified: toolName ? 'tool-calls' : 'stop' }, usage }

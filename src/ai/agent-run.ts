@@ -12,7 +12,7 @@ import { badStep } from '../steps/errors.ts'
 import { DISCARD_ANSWER } from '../steps/model-steps.ts'
 import { asError, findControlError, findFinalError } from './errors.ts'
 import type { FailedCall } from './failed-calls.ts'
-import type { Tool } from './sdk.ts'
+import type { Part, Tool } from './sdk.ts'
 import { StepNames } from './step-names.ts'
 import { findRejectedAnswer, type StructuredAnswer } from './structured-answers.ts'
 import { ToolState } from './tool-state.ts'
@@ -21,6 +21,8 @@ import { ToolState } from './tool-state.ts'
 export class CallScope {
   readonly names = new StepNames()
   readonly failedCalls: FailedCall[] = []
+  /** The chunks that the tool has passed to `durableWriter`. */
+  written: Part[] = []
   /** The error that has ended the agent, if a call in this scope has met it. */
   fatalError: Error | undefined
 
@@ -48,6 +50,13 @@ export interface OpenToolCall {
   state: 'announced' | 'valid' | 'started'
 }
 
+/** In a chat, the SDK handles approvals: a request ends the job, and its answer starts the next one. */
+export interface ChatRun {
+  /** The time at which the approval of each tool call times out. */
+  readonly deadlines: Map<string, number>
+  write?: (chunk: Part) => void
+}
+
 const toolScopes = new AsyncLocalStorage<CallScope>()
 
 export class AgentRun implements FailureMonitor {
@@ -71,6 +80,7 @@ export class AgentRun implements FailureMonitor {
   hasModel = false
   /** The SDK inspects a model as soon as it receives it, and calls it later. */
   modelUse: 'inspected' | 'called' | null = null
+  chat: ChatRun | null = null
   readonly #handlerScope: CallScope
   readonly #pendingSteps = new Set<string>()
   #isOwnCall = false
@@ -197,8 +207,8 @@ export class AgentRun implements FailureMonitor {
       )
     const calls = [...this.toolCalls.values(), ...this.hiddenToolCalls.values()]
     const name = calls.find(({ state }) => state === 'valid')?.toolName
-    if (name === undefined) return undefined
-    const problem = `the SDK did not run the tool '${name}'. Its toolApproval setting cannot suspend a job; use durableTools(ctx, tools, { ${name}: { needsApproval: true } })`
+    if (name === undefined || this.chat !== null) return undefined
+    const problem = `the SDK did not run the tool '${name}'. Its toolApproval setting cannot suspend a job; use handleChat, or durableTools(ctx, tools, { ${name}: { needsApproval: true } })`
     return badStep('agent', name, problem)
   }
 }

@@ -1,5 +1,15 @@
-/** The `holdfast/ai` entry point: durable agents with versions 6 and 7 of the AI SDK, which it never imports. */
+/** The `holdfast/ai` entry point: durable agents with versions 6 and 7 of the AI SDK. */
 export { type ApprovalAnswer, answerApproval } from './approval.ts'
+export { type ChatDefinition, type ChatOptions, defineChat } from './chat/definition.ts'
+export {
+  type ChatContext,
+  type ChatHandlerOptions,
+  type ChatTurn,
+  type FinishedChatTurn,
+  handleChat,
+} from './chat/handler.ts'
+export { type ChatAccess, type ChatRouteOptions, chatRoute } from './chat/route.ts'
 export { type ChatResponseOptions, chatResponse } from './chat-response.ts'
 export { type DurableModelOptions, durableModel } from './durable-model.ts'
 export { type DurableToolOptions, durableTools, toolCallKey } from './durable-tools.ts'
+export { durableWriter } from './durable-writer.ts'

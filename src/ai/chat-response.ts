@@ -1,24 +1,30 @@
 /** `chatResponse`, which serves the live output of an agent's job to `useChat`. */
 import type { Holdfast } from '../client/client.ts'
-import type { OutputEntry, OutputWatch } from '../client/live-output/output-watch.ts'
+import type { OutputWatch } from '../client/live-output/output-watch.ts'
 import { invalidArgument, isHoldfastError } from '../core/errors.ts'
-import { COMMENT, EVENT_STREAM_HEADERS, KEEP_ALIVE_MS, NO_STORE } from '../core/http.ts'
+import { EVENT_STREAM_HEADERS } from '../core/http.ts'
 import type { JobId } from '../core/job.ts'
-import { refuseUnknown, show } from '../core/options/config.ts'
+import { parseFlag, refuseUnknown, show } from '../core/options/config.ts'
+import { parseFunction } from '../definitions/entity.ts'
 import { type ApprovalAnswer, answerApproval } from './approval.ts'
 import { ChatTranscript } from './chat-transcript.ts'
+import { FAILED, readStored, refuseMethod, requireRequest, respond, toEventStream } from './event-stream.ts'
 import type { Part, UiMessage } from './sdk.ts'
 
-const OPTIONS = new Set(['messages'])
+const OPTIONS = new Set(['messages', 'sendReasoning', 'sendSources', 'onError'])
 const HEADERS = { ...EVENT_STREAM_HEADERS, 'x-vercel-ai-ui-message-stream': 'v1' }
-/** Pages compare an error with this text. The job's own error could reveal secrets. */
-const FAILED = 'The answer failed.'
 const INTERRUPTED = { type: 'error', errorText: 'The stream was interrupted. Call resumeStream() to continue.' }
 
 /** Options of `chatResponse()`. */
 export interface ChatResponseOptions {
   /** The messages of a POST whose body you have already read. Only the last one is used. Default: read from the body. */
   readonly messages?: readonly unknown[]
+  /** Set to false to keep the model's reasoning from the page. Default true. */
+  readonly sendReasoning?: boolean
+  /** Set to false to keep the model's sources from the page. Default true. */
+  readonly sendSources?: boolean
+  /** Returns the text that the page receives for a tool's error. Default: the error's message, as in the SDK. */
+  readonly onError?: (error: Error) => string
 }
 
 /**
@@ -35,12 +41,12 @@ export async function chatResponse(
 ): Promise<Response> {
   requireArguments(jobId, request, options)
   const { method } = request
-  if (!['GET', 'POST', 'DELETE'].includes(method))
-    return new Response(null, { status: 405, headers: { allow: 'GET, POST, DELETE' } })
+  const refusal = refuseMethod(request)
+  if (refusal !== null) return refusal
   try {
     const last = method === 'POST' ? await readLastMessage(request, options) : null
     if (method !== 'DELETE')
-      return await streamMessage(hf, jobId ?? '', request, last?.role === 'assistant' ? last : null)
+      return await streamMessage(hf, jobId ?? '', request, last?.role === 'assistant' ? last : null, options)
     if (jobId) await hf.cancel(jobId)
     return respond(204, null)
   } catch (error) {
@@ -51,16 +57,12 @@ export async function chatResponse(
   }
 }
 
-const respond = (status: number, text: string | null): Response => new Response(text, { status, headers: NO_STORE })
-
 function requireArguments(jobId: unknown, request: Request, options: ChatResponseOptions): void {
   refuseUnknown(options, OPTIONS, 'options')
   if (typeof (jobId ?? '') !== 'string') throw invalidArgument('jobId', `expected the id of a job; got ${show(jobId)}`)
-  if (typeof request?.headers?.get !== 'function')
-    throw invalidArgument(
-      'request',
-      `expected a web Request; got ${show(request)}. Use toNodeHandler from holdfast/node`,
-    )
+  for (const flag of ['sendReasoning', 'sendSources'] as const) parseFlag(options[flag], flag)
+  if (options.onError !== undefined) parseFunction(options.onError, 'onError', "() => 'The tool failed.'")
+  requireRequest(request)
   if (request.method === 'POST' && request.bodyUsed && !('messages' in options))
     throw invalidArgument('request', 'its body has already been read. Pass { messages } as the fourth argument')
 }
@@ -79,11 +81,12 @@ async function streamMessage(
   id: JobId,
   request: Request,
   continued: UiMessage | null,
+  options: ChatResponseOptions,
 ): Promise<Response> {
   const { entries, isFinished } = await readStored(hf, id)
   const chunks = entries.map(({ value }): Part => Object(value))
   const pageParts = continued === null ? [] : partsFromJob(continued, id, chunks)
-  const transcript = new ChatTranscript(pageParts)
+  const transcript = new ChatTranscript(pageParts, (chunk) => redact(chunk, options))
   for (const entry of entries) transcript.add(entry)
   for (const answer of newAnswers(pageParts, chunks)) await answerApproval(hf, id, answer)
   const after = entries.at(-1)?.cursor
@@ -92,14 +95,13 @@ async function streamMessage(
   return new Response(toEventStream(batches, watch), { headers: HEADERS })
 }
 
-/** Reads all stored output before anything is sent, so that a new viewer never receives withdrawn text. */
-async function readStored(hf: Holdfast, id: JobId): Promise<{ entries: readonly OutputEntry[]; isFinished: boolean }> {
-  const entries: OutputEntry[] = []
-  for (;;) {
-    const page = await hf.liveOutput(id, { after: entries.at(-1)?.cursor, withdrawals: true, limit: 10_000 })
-    entries.push(...page.entries)
-    if (!page.more) return { entries, isFinished: page.isFinished }
-  }
+/** Like the SDK, keeps the error of a provider's own tool, which the provider needs in the next prompt. */
+function redact(chunk: Part, { sendReasoning, sendSources, onError }: ChatResponseOptions): Part | null {
+  const { type, providerExecuted, errorText } = chunk
+  if (sendReasoning === false && type.startsWith('reasoning-')) return null
+  if (sendSources === false && type.startsWith('source-')) return null
+  if (onError === undefined || errorText === undefined || providerExecuted) return chunk
+  return { ...chunk, errorText: onError(new Error(String(errorText))) }
 }
 
 /** In a message that an earlier job has started, this job's parts begin with the model call of its first tool call. */
@@ -115,14 +117,18 @@ function partsFromJob({ id, parts }: UiMessage, jobId: JobId, chunks: readonly P
 
 /** Ignores answers that the job has not asked for, so that a page cannot approve a call in advance. */
 function newAnswers(pageParts: readonly Part[], chunks: readonly Part[]): readonly ApprovalAnswer[] {
-  const open = new Set<unknown>()
-  for (const { type, approvalId } of chunks) {
-    if (type === 'tool-approval-request') open.add(approvalId)
+  const open = new Map<unknown, 'provider' | 'job'>()
+  for (const { type, approvalId, alongside } of chunks) {
+    if (type === 'tool-approval-request') open.set(approvalId, alongside === undefined ? 'provider' : 'job')
     if (type === 'tool-approval-response') open.delete(approvalId)
   }
-  return pageParts
+  const answers = pageParts
     .map(({ approval }) => Object(approval))
-    .filter(({ id, approved }) => approved !== undefined && open.delete(id))
+    .filter(({ id, approved }) => approved !== undefined && open.has(id))
+  // Without an error, the page would resend the answer forever.
+  if (answers.length > 0 && answers.every(({ id }) => open.get(id) === 'provider'))
+    throw invalidArgument('messages', 'a job cannot receive an approval that its provider has asked for. Use chatRoute')
+  return answers.filter(({ id }) => open.delete(id))
 }
 
 interface Viewer {
@@ -162,24 +168,4 @@ function lastChunks(
   if (state === null || state === 'completed') return [{ type: 'finish', finishReason }]
   if (state === 'cancelled') return [...toolCalls.failUnfinished('The answer was stopped.'), { type: 'abort' }]
   return [...toolCalls.failUnfinished(FAILED), { type: 'error', errorText: FAILED }]
-}
-
-const toEvent = (chunk: Part): string =>
-  `data: ${JSON.stringify(chunk, (_, value) => (typeof value === 'bigint' ? String(value) : value))}\n\n`
-
-/** Reads the job's output only when the connection asks for more. */
-function toEventStream(batches: AsyncGenerator<readonly Part[]>, watch: OutputWatch): ReadableStream<Uint8Array> {
-  let isCancelled = false
-  const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
-    const timer = setInterval(() => controller.enqueue(Buffer.from(COMMENT)), KEEP_ALIVE_MS).unref()
-    const { done, value } = await batches.next().finally(() => clearInterval(timer))
-    if (isCancelled) return
-    controller.enqueue(Buffer.from(done ? 'data: [DONE]\n\n' : value.map(toEvent).join('')))
-    if (done) controller.close()
-  }
-  const cancel = async (): Promise<void> => {
-    isCancelled = true
-    await watch.return()
-  }
-  return new ReadableStream({ pull, cancel }, { highWaterMark: 0 })
 }

@@ -37,7 +37,10 @@ export class ChatTranscript {
   /** A reset leaves the start of its model call in the message, and the next call reuses it. */
   #hasSpareStart = false
 
-  constructor(pageParts: readonly Part[]) {
+  constructor(
+    pageParts: readonly Part[],
+    private readonly redact: (chunk: Part) => Part | null,
+  ) {
     this.toolCalls = new ChatToolCalls(pageParts)
     this.#knownCalls = pageParts.filter(({ type }) => type === 'step-start').length
   }
@@ -65,7 +68,9 @@ export class ChatTranscript {
     return this.#output.splice(0)
   }
 
-  #addChunk(chunk: Part, step: string | undefined): void {
+  #addChunk(emitted: Part, step: string | undefined): void {
+    const chunk = this.redact(emitted)
+    if (chunk === null) return
     const call = this.#openCalls.get(step)
     if (call !== undefined) {
       appendJoined(call.unsent, chunk)

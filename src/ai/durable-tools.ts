@@ -5,6 +5,7 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
 import { AgentRun, type OpenToolCall } from './agent-run.ts'
+import { needsChatApproval } from './chat/approval.ts'
 import { checkArguments } from './errors.ts'
 import type { ExecuteOptions, Tool } from './sdk.ts'
 import { ToolCall, type ToolSettings } from './tool-call.ts'
@@ -16,7 +17,7 @@ const OPTIONS = new Set(['job', 'needsApproval', 'approvalTimeout'])
 export interface DurableToolOptions<Input = unknown> {
   /** A job definition or job type. Each call runs as a sub-job with the tool's input, instead of calling `execute`. */
   readonly job?: string | { readonly type: string; readonly queue: string }
-  /** Suspends the job until the call is approved or denied. Default: the tool's own `needsApproval`. */
+  /** The call waits until it is approved or denied. Default: the tool's own `needsApproval`. */
   readonly needsApproval?: boolean | ((input: Input) => boolean | PromiseLike<boolean>)
   /** A call that has no answer after this time is denied. Default 1 day. */
   readonly approvalTimeout?: Duration
@@ -65,7 +66,7 @@ function parseSettings(run: AgentRun, name: string, tool: Tool, options: Durable
   const { job, approvalTimeout = '1d' } = options
   const needsApproval = options.needsApproval ?? tool.needsApproval
   if (typeof needsApproval !== 'function') parseFlag(needsApproval, `${field}.needsApproval`)
-  if (needsApproval && job === undefined && tool.execute === undefined)
+  if (needsApproval && run.chat === null && job === undefined && tool.execute === undefined)
     throw invalidArgument(
       `${field}.needsApproval`,
       'the job does not run this tool. Give it an execute function or a job',
@@ -83,15 +84,16 @@ function parseSettings(run: AgentRun, name: string, tool: Tool, options: Durable
 function wrapTool(settings: ToolSettings): Tool {
   const { run, tool, job } = settings
   // The page or the provider runs such a tool.
-  if (tool.execute === undefined && job === undefined) return tool
+  if (tool.execute === undefined && job === undefined)
+    return settings.needsApproval ? { ...tool, needsApproval: needsChatApproval(settings) } : tool
   const setState = ({ toolCallId }: ExecuteOptions, state: OpenToolCall['state']): void => {
     const call = run.findToolCall(toolCallId)
     if (call !== undefined && call.state !== 'started') call.state = state
   }
   return {
     ...tool,
-    // The SDK's own approval would end the agent's loop.
-    needsApproval: false,
+    // Outside a chat, nothing would continue the agent after the SDK's own approval.
+    needsApproval: run.chat !== null && needsChatApproval(settings),
     onInputAvailable(options) {
       setState(options, 'valid')
       return tool.onInputAvailable?.(options)

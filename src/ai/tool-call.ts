@@ -8,7 +8,7 @@ import { type AgentRun, CallScope, type OpenToolCall } from './agent-run.ts'
 import { awaitApproval } from './approval.ts'
 import { asError, findControlError } from './errors.ts'
 import { PreliminaryOutputs, toJson } from './preliminary-outputs.ts'
-import { type ExecuteOptions, eitherSignal, type Tool } from './sdk.ts'
+import { type ExecuteOptions, eitherSignal, type Part, type Tool } from './sdk.ts'
 import { digestOf, toolStepName } from './step-names.ts'
 import { restoreToolError, type ToolError, toToolError } from './tool-errors.ts'
 import { errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
@@ -23,6 +23,7 @@ export interface ToolSettings {
 }
 
 export interface ToolOutcome {
+  readonly written?: readonly Part[]
   readonly output?: unknown
   readonly error?: ToolError
 }
@@ -40,6 +41,7 @@ export class ToolCall {
   /** Undefined for a call inside another tool. */
   readonly #announced: OpenToolCall | undefined
   #hasApproval = false
+  #hasExecuted = false
 
   constructor(
     private readonly settings: ToolSettings,
@@ -88,6 +90,7 @@ export class ToolCall {
       run.call(step, (ctx) => ctx.step(step, record)),
     )
     this.#scope.names.verify(step, digest, stored.digest)
+    if (!this.#hasExecuted) for (const chunk of stored.written ?? []) run.chat?.write?.(chunk)
     if (stored.isInterrupted && stored.error && this.#announced) {
       this.#announced.interruption = asError(restoreToolError(stored.error))
       run.replayedErrors.set(this.#announced.interruption, step)
@@ -122,7 +125,8 @@ export class ToolCall {
   async #awaitApproval(): Promise<string | null> {
     const { run, name, tool, needsApproval, approvalTimeoutMs: timeoutMs } = this.settings
     const { input, options } = this
-    if (this.#scope.key !== null && !needsApproval) return null
+    // In a chat, the SDK has already asked.
+    if (this.#scope.key === null ? run.chat !== null : !needsApproval) return null
     // This runs in the first step of the call, so the user approves the corrected call.
     const isNeeded = async (): Promise<unknown> => {
       await this.#emitCorrection()
@@ -149,6 +153,8 @@ export class ToolCall {
   async #execute(idempotencyKey: string, signal: AbortSignal): Promise<ToolOutcome> {
     const { run } = this.settings
     const scope = new CallScope(run.ctx.signal, idempotencyKey)
+    if (this.#scope.key !== null) scope.written = this.#scope.written
+    this.#hasExecuted = true
     const options = { ...this.options, idempotencyKey, abortSignal: eitherSignal(signal, this.options.abortSignal) }
     let outcome: ToolOutcome
     try {
@@ -161,7 +167,7 @@ export class ToolCall {
       outcome = { error: toToolError(thrown) }
     }
     if (scope.swallowed !== undefined) throw scope.swallowed
-    return outcome
+    return scope.written.length > 0 ? { ...outcome, written: scope.written } : outcome
   }
 
   /** A tool that is a generator yields preliminary outputs, and the last one is its result. */

@@ -11,6 +11,14 @@ export const BEYOND_LAST_VALUE = 2 ** 31 - 1
 export const liveOutputBytesMax = (payloadBytesMax: number): number =>
   Math.max(SMALL_VALUES.bytesMax, 4 * payloadBytesMax)
 
+/**
+ * A value with this key previews a result that is stored elsewhere. It is stored under a step of the same name, so a
+ * resumed run can repeat it. If it exceeds a limit, it and the later previews are dropped, and the job continues.
+ */
+export const PREVIEW = '~chat-preview'
+
+export const isPreview = (value: unknown): boolean => typeof value === 'object' && value !== null && PREVIEW in value
+
 export const liveOutputFull = (limit: number): HoldfastError =>
   new HoldfastError(
     'BAD_EMIT',

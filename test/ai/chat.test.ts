@@ -1,6 +1,4 @@
 /** Tests `chatResponse` with the chat client of both versions of the AI SDK. */
-import { readFileSync } from 'node:fs'
-import { Chat } from '@ai-sdk/react'
 import type { UIMessage } from 'ai'
 import type { JobContext } from 'holdfast'
 import { answerApproval, chatResponse, durableModel, durableTools } from 'holdfast/ai'
@@ -213,21 +211,30 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     expect(JSON.stringify([chat.messages, (await reload()).messages])).not.toContain('secret')
   })
 
-  test("the guide's page resends a question until it gets a 4xx status", async () => {
-    const guide = readFileSync(new URL('../../docs/guides/agents.md', import.meta.url), 'utf8')
-    const fetch = vi
-      .fn()
-      .mockRejectedValueOnce(new TypeError('fetch failed'))
-      .mockResolvedValueOnce(new Response('Unavailable', { status: 503 }))
-      .mockResolvedValueOnce(new Response('Log in', { status: 401 }))
-    const timers: (() => unknown)[] = []
-    const scope = { ...ai, Chat, fetch, setTimeout: (run: () => unknown) => timers.push(run) }
-    const code = `${/^const transport.*?(?=```)/ms.exec(guide)}; return createChat('a')`
-    const chat = new Function(...Object.keys(scope), code)(...Object.values(scope))
-    await chat.sendMessage({ text: 'Hi' })
-    for (const index of [0, 1]) await timers[index]?.()
-    expect(fetch.mock.calls.map(([, { body }]) => JSON.parse(body).messages)).toEqual(Array(3).fill(chat.messages))
-    expect([timers.length, chat.error.message]).toEqual([2, 'Log in'])
+  test('keeps reasoning, sources and the text of tool errors from the page on request', async () => {
+    const script = usingTools(
+      { type: 'reasoning-start', id: 'secret' },
+      { type: 'reasoning-end', id: 'secret' },
+      { type: 'source', sourceType: 'url', id: 's', url: 'https://example.com/secret' },
+      toolCall('look'),
+    )
+    const { hf, job } = await start(script, {
+      look: { inputSchema, execute: () => Promise.reject(new Error('secret')) },
+    })
+    const options = { sendReasoning: false, sendSources: false, onError: () => 'Oops' }
+    const text = await (await chatResponse(hf, job.id, new Request('http://localhost/'), options)).text()
+    expect([text.includes('secret'), text.includes('Oops')]).toEqual([false, true])
+  })
+
+  test("refuses the answer to a provider's approval, so that the page does not resend it", async () => {
+    const { chat, sent } = await start(() => [
+      { ...toolCall('mcp'), providerExecuted: true, dynamic: true },
+      { type: 'tool-approval-request', approvalId: 'a', toolCallId: 'mcp-1' },
+      finish(),
+    ])
+    await sent
+    await chat.addToolApprovalResponse({ id: 'a', approved: true })
+    await expect.poll(() => chat.error?.message).toContain('Use chatRoute')
   })
 
   test('denies a call whose approval times out', async () => {

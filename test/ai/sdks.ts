@@ -52,25 +52,29 @@ function sdk(version: number, ai: typeof ai7, Mock: typeof MockLanguageModelV4) 
       doGenerate: async (options) => toResult(script(options, ++calls)) as never,
     })
   }
-  class Chat extends ai.AbstractChat<ai7.UIMessage> {}
-  const openChat = (route: (request: Request) => Promise<Response>) => {
-    const state: ai7.ChatState<ai7.UIMessage> = {
-      status: 'ready',
-      error: undefined,
-      messages: [],
-      pushMessage: (message) => state.messages.push(structuredClone(message)),
-      popMessage: () => state.messages.pop(),
-      replaceMessage: (index, message) => state.messages.splice(index, 1, structuredClone(message)),
-      snapshot: (value) => structuredClone(value),
+  class Chat extends ai.AbstractChat<ai7.UIMessage> {
+    constructor(init: ai7.ChatInit<ai7.UIMessage>) {
+      const state: ai7.ChatState<ai7.UIMessage> = {
+        status: 'ready',
+        error: undefined,
+        messages: [],
+        pushMessage: (message) => state.messages.push(structuredClone(message)),
+        popMessage: () => state.messages.pop(),
+        replaceMessage: (index, message) => state.messages.splice(index, 1, structuredClone(message)),
+        snapshot: (value) => structuredClone(value),
+      }
+      super({ ...init, state })
     }
+  }
+  const openChat = (route: (request: Request) => Promise<Response>) => {
     const transport = new ai.DefaultChatTransport({
       api: 'http://localhost/chat',
       fetch: (url, init) => route(new Request(url, init)),
     })
-    return new Chat({ state, transport, sendAutomaticallyWhen: ai.lastAssistantMessageIsCompleteWithApprovalResponses })
+    return new Chat({ transport, sendAutomaticallyWhen: ai.lastAssistantMessageIsCompleteWithApprovalResponses })
   }
   const defaults = { prompt: 'Hi', stopWhen: ai.stepCountIs(5), onError: () => {} }
-  return { version, ai, mockModel, openChat, defaults }
+  return { version, ai, mockModel, Chat, openChat, defaults }
 }
 
 export const SDKS = [sdk(7, ai7, MockLanguageModelV4), sdk(6, ai6 as never, MockLanguageModelV3 as never)] as const

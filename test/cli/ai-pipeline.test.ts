@@ -60,7 +60,7 @@ function pause(name: 'after-user' | 'after-tool' | 'refund'): () => void {
 
 async function open(chat: string): Promise<void> {
   writeFileSync(join(project, 'calls'), '')
-  await Promise.all([page.waitForResponse(/stream$/), page.goto(`${base}/?chat=${chat}`)])
+  await Promise.all([page.waitForResponse(/api\/chat/), page.goto(`${base}/?chat=${chat}`)])
 }
 
 async function send(text: string): Promise<void> {
@@ -74,7 +74,7 @@ async function expectTranscript(...lines: string[]): Promise<void> {
 
 async function expectFinalTranscript(...lines: string[]): Promise<void> {
   for (const reloads of [false, true]) {
-    if (reloads) await Promise.all([page.waitForResponse(/stream$/), page.reload()])
+    if (reloads) await Promise.all([page.waitForResponse(/api\/chat/), page.reload()])
     await expectTranscript(...lines)
     await poll(() => button('Send').isEnabled()).toBe(true)
     await expectTranscript(...lines)
@@ -169,10 +169,20 @@ test("denies a tool, runs another in a thread, and then refuses the tenant's oth
   await page.getByRole('alert').getByText('budget for today is used up').waitFor()
 })
 
+test('answers a photo with a generated image, and shows both after a reload', async () => {
+  await open('photos.one')
+  const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 640, height: 200 } })
+  await page.getByLabel('Photo').setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer })
+  await send('Frame it')
+  await expectFinalTranscript('Frame it', 'Here is your photo in a frame.')
+  const widths = () => page.getByRole('img').evaluateAll((images) => images.map((image) => Object(image).naturalWidth))
+  await poll(widths).toEqual([640, 240])
+})
+
 test('resends a question whose request or response is lost, and answers it once', async () => {
   await open('resends.one')
   let posts = 0
-  await page.route('**/api/chat/resends.one', async (route) => {
+  await page.route(/api\/chat\?id=resends/, async (route) => {
     if (route.request().method() !== 'POST' || ++posts > 2) return route.fallback()
     if (posts === 2) await route.fetch()
     await route.abort()
@@ -187,10 +197,16 @@ test('resends a question whose request or response is lost, and answers it once'
 
 test('refuses an invalid message, an unknown chat and a request from another website', async () => {
   const post = async (chat: string, init = {}) =>
-    (await fetch(`${base}/api/chat/${chat}`, { method: 'POST', ...init })).status
+    (
+      await fetch(`${base}/api/chat?id=${chat}`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        ...init,
+      })
+    ).status
   expect(await post('a.b', { body: '{' })).toBe(400)
-  expect(await post('a.b', { body: '{"message":{"id":"other","role":"assistant","parts":[]}}' })).toBe(404)
-  expect(await post('unknown')).toBe(404)
+  expect(await post('a.b', { body: '{"message":{"id":"other","role":"assistant","parts":[]}}' })).toBe(400)
+  expect(await post('unknown')).toBe(403)
   expect(await post('a.b', { headers: { origin: 'null' } })).toBe(403)
 })
 

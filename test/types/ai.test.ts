@@ -1,8 +1,11 @@
 /** Checks that `holdfast/ai` keeps the types of both versions of the AI SDK. */
+
+import { Chat } from '@ai-sdk/react'
 import type * as ai7 from 'ai'
 import type * as ai6 from 'ai-6'
 import type { JobContext } from 'holdfast'
-import { durableModel, durableTools } from 'holdfast/ai'
+import { defineChat, durableModel, durableTools, handleChat } from 'holdfast/ai'
+import { connectChat } from 'holdfast/chat'
 import { expectTypeOf, test } from 'vitest'
 
 type Tools = { six: ai6.Tool<{ cents: number }, string>; seven: ai7.Tool<{ name: string }, string> }
@@ -17,4 +20,14 @@ test('wrapped models and tools keep their types, and needsApproval receives the 
     })
   }
   expectTypeOf(wrap).returns.toEqualTypeOf<Tools>()
+})
+
+test('a chat keeps the type of its messages', () => {
+  type Message = ai7.UIMessage<{ tokens: number }>
+  handleChat(defineChat<Message>('typed'), ({ messages }) => {
+    expectTypeOf(messages).toEqualTypeOf<Message[]>()
+    return new ReadableStream<ai6.UIMessageChunk>()
+  })
+  const chat = connectChat(Chat<Message>, { id: 'a', onFinish: ({ message }) => message.metadata?.tokens })
+  expectTypeOf(chat).toExtend<Chat<Message>>()
 })

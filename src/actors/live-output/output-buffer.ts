@@ -10,7 +10,14 @@
 import type { Ack, OutputChunk } from '../../backends/protocol/index.ts'
 import { delay } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import { liveOutputBytesMax, liveOutputFull, SMALL_VALUES, unstorableValue } from '../../core/live-output.ts'
+import {
+  isPreview,
+  liveOutputBytesMax,
+  liveOutputFull,
+  PREVIEW,
+  SMALL_VALUES,
+  unstorableValue,
+} from '../../core/live-output.ts'
 import { retentionOf } from '../../definitions/retention.ts'
 import { type ResultNumberOf, type ResumePoint, receivedInEither } from '../../steps/resume-point.ts'
 import { type AttemptOwner, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
@@ -29,6 +36,8 @@ const WRITE_BYTES = 512 * 1024
 const ACK_BYTES_MAX = 16 * 1024
 /** `emit` waits while more than this is buffered. */
 const BUFFER_BYTES = 256 * 1024
+/** Previews leave the rest of the job's limit to its other values. */
+const PREVIEW_SHARE = 0.5
 const RETRY_DELAY_MS = 250
 /** Precedes the step name of a value that a try emits after it has failed, which keeps it apart from the next try. */
 const LATE_STEP_PREFIX = '~late/'
@@ -100,6 +109,7 @@ export class OutputBuffer implements EmittedOutput {
   #onDrained: (() => void) | null = null
   #isStopped = false
   #isFull = false
+  #dropsPreviews = false
 
   /** Returns the attempt's buffer, and opens it on first use. */
   static of(owner: AttemptOwner): OutputBuffer {
@@ -125,6 +135,7 @@ export class OutputBuffer implements EmittedOutput {
   /** Throws BAD_EMIT, which also fails the attempt: a handler that does not await `emit` must not lose values silently. */
   emit(value: unknown, from: EmittingStep | null): Promise<void> {
     if (this.error !== null) throw this.error
+    if (isPreview(value)) return this.#emitPreview(value)
     // A late value must be stored: it may come from a connection that the failed try opened and the next try still uses.
     const step = from?.hasFailed === true ? LATE_STEP_PREFIX + from.name : (from?.name ?? null)
     const { env } = this.#owner
@@ -137,6 +148,20 @@ export class OutputBuffer implements EmittedOutput {
     if (line.length < SMALL_VALUES.belowBytes) this.#smallBytes += line.length + 1
     if (this.#smallBytes > SMALL_VALUES.bytesMax) throw this.reject(liveOutputFull(SMALL_VALUES.bytesMax))
     if (step !== null) this.#emittingSteps.add(step)
+    return this.#add(line, step)
+  }
+
+  #emitPreview(value: unknown): Promise<void> {
+    let line = ''
+    try {
+      line = encodeLine(value, this.#owner.env.payloadBytesMax)
+    } catch {
+      this.#dropsPreviews = true
+    }
+    return this.#dropsPreviews ? RESOLVED : this.#add(line, PREVIEW)
+  }
+
+  #add(line: string, step: string | null): Promise<void> {
     if (this.#isBusy || this.#resumed !== null) this.#enqueue(line, step)
     else this.#append(line, step)
     if (this.error !== null) throw this.error
@@ -263,6 +288,10 @@ export class OutputBuffer implements EmittedOutput {
   #append(line: string, step: string | null): void {
     if (this.#isFull || this.#isStopped) return
     const bytes = lineBytes(line)
+    if (step === PREVIEW) {
+      this.#dropsPreviews ||= this.#totalBytes + bytes > PREVIEW_SHARE * this.#bytesMax
+      if (this.#dropsPreviews) return
+    }
     if (this.#totalBytes + bytes > this.#bytesMax) {
       this.#isFull = true
       this.reject(liveOutputFull(this.#bytesMax))

@@ -1,0 +1,37 @@
+/** Pages that use the SDK's own chat client and call a route without a network. */
+import type { ChatInit, UIMessage } from 'ai'
+import { retry } from 'holdfast'
+import { defineChat } from 'holdfast/ai'
+import { type ChatRequestOptions, connectChat } from 'holdfast/chat'
+import { expect, onTestFinished } from 'vitest'
+import type { SDKS } from './sdks.ts'
+
+export type Route = (request: Request) => Promise<Response>
+export type PageOptions = ChatInit<UIMessage> & ChatRequestOptions
+type Page = { readonly messages: UIMessage[]; readonly status: string }
+
+export const support = defineChat<UIMessage>('support', { retry: retry.immediate(2) })
+
+export function openPage({ Chat }: (typeof SDKS)[number], route: Route, options: PageOptions = {}) {
+  const fetch = (url: string, init: RequestInit) => route(new Request(url, init))
+  const page = connectChat(Chat, { id: 'one', api: 'http://localhost/chat', fetch, ...options })
+  onTestFinished(() => page.disconnect())
+  return page
+}
+
+export const transcriptOf = ({ messages }: Pick<Page, 'messages'>): string =>
+  messages
+    .map(({ parts }) => parts.map(Object).filter(({ type }) => type !== 'step-start'))
+    .map((parts) => parts.map(({ type, text, state }) => text ?? state ?? type).join(' '))
+    .join(' / ')
+
+export const expectTranscript = (page: Page, text: string, status = 'ready') =>
+  expect
+    .poll(() => `${page.status}: ${transcriptOf(page)}`, { timeout: 10_000, interval: 5 })
+    .toBe(`${status}: ${text}`)
+
+export const approvalOf = ({ messages }: Page): string =>
+  messages
+    .at(-1)
+    ?.parts.map(Object)
+    .find(({ state }) => state === 'approval-requested').approval.id
