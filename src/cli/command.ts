@@ -5,7 +5,7 @@ import { resolve } from 'node:path'
 import { type ConnectOptions, connect, type Holdfast, HoldfastError, isHoldfastError, type JobId } from '../index.ts'
 import { type ArgumentRule, defined, nameFlag, type ParsedArguments, textFlag, UsageError } from './input/arguments.ts'
 import { findJob } from './input/find-job.ts'
-import { loadCodec } from './input/user-module.ts'
+import { loadOption } from './input/user-module.ts'
 import type { Output } from './output/output.ts'
 import type { ProgressBar } from './output/progress-bar.ts'
 import { hasPassword } from './output/text.ts'
@@ -60,9 +60,8 @@ export function requireExistingFile(url: string): string {
 export async function openStore(context: CommandContext, url: string, options: ConnectOptions = {}): Promise<Holdfast> {
   const namespace = nameFlag(context.flags, 'namespace')
   const { logger } = context
-  const codecPath = textFlag(context.flags, 'codec') ?? context.env.HOLDFAST_CODEC
-  const codec = codecPath === undefined || codecPath === '' ? undefined : await loadCodec(codecPath)
-  const flagOptions = defined({ namespace, codec, logger: logger ?? undefined })
+  const [codec, blobs] = [await loadOption(context, 'codec'), await loadOption(context, 'blobs')]
+  const flagOptions = defined({ namespace, codec, blobs, logger: logger ?? undefined })
   return wrapOpenErrors(context, () => connect(url, { ...options, ...flagOptions }))
 }
 

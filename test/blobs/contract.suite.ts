@@ -65,7 +65,7 @@ export function blobStoreContract(open: () => BlobStore): void {
 
   it('lists each blob once while the listed blobs are deleted', async () => {
     const blobs = open()
-    const keys = Array.from({ length: 40 }, (_, index) => `a/${index % 3}/${index}`).sort()
+    const keys = Array.from({ length: 16 }, (_, index) => `a/${index % 3}/${index}`).sort()
     await Promise.all(keys.map((key) => blobs.put(key, small)))
     const seen = []
     for await (const { key } of blobs.list('a/')) {

@@ -7,6 +7,7 @@ const GLOBAL_FLAGS = [
   ['--url URL', 'the store: sqlite:PATH, postgres://HOST/DATABASE, redis://HOST:PORT, memory:; also from HOLDFAST_URL'],
   ['--namespace NS', 'the namespace in the store; default `default`'],
   ['--codec MODULE', 'a module that exports `codec`, to read and write encrypted values; also from HOLDFAST_CODEC'],
+  ['--blobs MODULE', 'a module that exports `blobs`, the blob store for large values; also from HOLDFAST_BLOBS'],
   ['--json', 'print one JSON object instead of tables'],
   ['--help, --version', ''],
 ] as const

@@ -5,7 +5,9 @@
 import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
 import { type CommandContext, OpenError, openStore, requireExistingFile } from '../command.ts'
 import { describeError } from '../failure.ts'
+import { loadOption } from '../input/user-module.ts'
 import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
+import { checkBlobs } from './blobs.ts'
 import { type Check, note, ok, runCheck, wrong } from './check.ts'
 import { checkFindings } from './findings.ts'
 import { checkWork, PROBE_QUEUE } from './work.ts'
@@ -22,8 +24,10 @@ export async function checkStore(context: CommandContext, url: string): Promise<
   try {
     const health = await store.health({ rights: true })
     const now = Date.now() + (health.store.clockAheadMs ?? 0)
+    const blobs = await loadOption(context, 'blobs')
     const workloadChecks = await Promise.all([
       runCheck('writable', () => checkWritable(store)),
+      blobs === undefined ? [] : checkBlobs(blobs),
       ...checkWork(store, now),
       checkFindings(store, health.warnings, now),
     ])

@@ -29,6 +29,7 @@ const GLOBAL_OPTIONS = {
   url: { type: 'string' },
   namespace: { type: 'string' },
   codec: { type: 'string' },
+  blobs: { type: 'string' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const satisfies OptionTable

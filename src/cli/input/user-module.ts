@@ -1,9 +1,10 @@
-/** Loads an application module that is named on the command line: the handlers of `work`, or the `--codec`. */
+/** Loads an application module that is named on the command line: the handlers of `work`, `--codec` or `--blobs`. */
 import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { importModule, sourceOf } from '../../core/import-module.ts'
-import { type Codec, HoldfastError } from '../../index.ts'
+import { type ConnectOptions, HoldfastError } from '../../index.ts'
+import { type FlagValues, textFlag } from './arguments.ts'
 
 const EXTENSIONS = ['', '.js', '.mjs', '.cjs', '.ts', '.mts', '.cts']
 
@@ -26,10 +27,19 @@ export async function loadModule(path: string): Promise<object> {
   }
 }
 
-/** The exports of a CommonJS module may be visible only through `default`. */
-export async function loadCodec(path: string): Promise<Codec> {
-  const loaded = (await loadModule(path)) as { readonly codec?: Codec; readonly default?: { readonly codec?: Codec } }
-  const codec = loaded.codec ?? loaded.default?.codec
-  if (codec === undefined) throw invalidModule(path, 'expected `export const codec = encryption({ current, keys })`')
-  return codec
+/** The options of `connect` that come from a module, each with an example of its value. */
+const MODULE_OPTIONS = { codec: 'encryption({ current, keys })', blobs: 'fileBlobs(folder)' } as const
+
+/** Loads the export `name` from the module in the flag of that name, or else in its environment variable. */
+export async function loadOption<Name extends keyof typeof MODULE_OPTIONS>(
+  { flags, env }: { readonly flags: FlagValues; readonly env: NodeJS.ProcessEnv },
+  name: Name,
+): Promise<ConnectOptions[Name] | undefined> {
+  const path = textFlag(flags, name) ?? env[`HOLDFAST_${name.toUpperCase()}`]
+  if (path === undefined || path === '') return undefined
+  // The exports of a CommonJS module may be visible only through `default`.
+  const loaded = (await loadModule(path)) as ConnectOptions & { readonly default?: ConnectOptions }
+  const value = loaded[name] ?? loaded.default?.[name]
+  if (value === undefined) throw invalidModule(path, `expected \`export const ${name} = ${MODULE_OPTIONS[name]}\``)
+  return value
 }
