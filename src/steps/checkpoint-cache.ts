@@ -6,7 +6,7 @@
 import { decodeValue, sizeOf } from '../backends/codec.ts'
 import type { Checkpoint, StoredCheckpoint } from '../backends/protocol/index.ts'
 import type { JobId, Payload } from '../core/job.ts'
-import { checkpointBytesMax } from '../core/values/value-limits.ts'
+import { checkpointBytesMax, inlineBytesMax } from '../core/values/value-limits.ts'
 import type { StepKind } from '../definitions/step.ts'
 import { headOf, headText, isReceipts, type StepHead } from './checkpoint.ts'
 import { badStep, duplicateNameError, kindChangedError } from './errors.ts'
@@ -63,10 +63,15 @@ export class CheckpointCache {
   #unreadResults = 0
   #lastNumber = 0
   #bytes = 0
+  #inlineBytes = 0
   /** Bookkeeping does not count against the limits of the handler. */
   readonly #bookkeeping = { records: 0, bytes: 0 }
 
-  constructor(payloadBytesMax: number) {
+  /** Values of more than `blobsAbove` bytes go to a blob store. The others have a lower total. */
+  constructor(
+    payloadBytesMax: number,
+    private readonly blobsAbove?: number,
+  ) {
     this.#payloadBytesMax = payloadBytesMax
   }
 
@@ -131,7 +136,7 @@ export class CheckpointCache {
       this.#checkpointsByName.set(name, { kind, begin, end: isOpen ? null : { step, head }, ...digest })
       // A step whose answer was discarded is open again.
       this.#unreadResults += Number(!isOpen) - Number(stored?.end != null)
-      this.#bytes += sizeOf(step.value)
+      this.count(step.value)
     }
   }
 
@@ -207,6 +212,8 @@ export class CheckpointCache {
    */
   write(head: StepHead, value: Payload, takes?: number): Checkpoint {
     requireCapacity(head.name, this.#bytes + sizeOf(value), this.#payloadBytesMax)
+    if (this.#isBelowBlobSize(value))
+      requireCapacity(head.name, this.#inlineBytes + sizeOf(value), inlineBytesMax(this.#payloadBytesMax))
     const number = this.nextNumber(head.name)
     this.count(value)
     return { number, head: headText(head), value, ...(takes !== undefined && { takes }) }
@@ -247,6 +254,11 @@ export class CheckpointCache {
 
   count(value: Payload): void {
     this.#bytes += sizeOf(value)
+    if (this.#isBelowBlobSize(value)) this.#inlineBytes += sizeOf(value)
+  }
+
+  #isBelowBlobSize(value: Payload): boolean {
+    return this.blobsAbove !== undefined && sizeOf(value) <= this.blobsAbove
   }
 
   /** The used share of the count limit or the size limit, whichever is higher, from 0 to 1. */

@@ -263,9 +263,15 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
     const { blobs, path } = new BlobFolder()
     const seen: unknown[] = []
     const open = async (build: typeof current) => {
-      const hf = await build.connect(`sqlite:${path}/jobs.db`, { ...options, ...(build === current && { blobs }), logger: silent })
+      const hf = await build.connect(`sqlite:${path}/jobs.db`, {
+        ...options,
+        ...(build === current && { blobs }),
+        logger: silent,
+      })
       onTestFinished(() => hf.close())
-      const handler = build.handle(build.defineJob('order'), async (input, ctx) => seen.push(input ?? (await ctx.waitFor('go', { timeout: '1h' }))))
+      const handler = build.handle(build.defineJob('order'), async (input, ctx) =>
+        seen.push(input ?? (await ctx.waitFor('go', { timeout: '1h' }))),
+      )
       return { hf, work: () => hf.runUntilEmpty({ handlers: [handler] }) }
     }
     const { hf, work } = await open(current)

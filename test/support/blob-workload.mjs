@@ -84,7 +84,10 @@ export async function runUntilCrash({ connect, path, graceMs, seed, onAccepted, 
       return result
     }
   const files = fileBlobs(path, { above: 1_024, grace: graceMs })
-  const hf = await connect({ codec, blobs: { ...files, put: faulty(files.put), get: faulty(files.get), delete: faulty(files.delete) } })
+  const hf = await connect({
+    codec,
+    blobs: { ...files, put: faulty(files.put), get: faulty(files.get), delete: faulty(files.delete) },
+  })
   await hf.worker({ handlers, concurrency: 8, poll: 50, killGrace: 10 })
   const repeat = async (write, kind) => {
     for (let number = 0; ; number += 1) {

@@ -22,6 +22,7 @@ export const BLOB_FOLDERS_QUEUE = 'holdfast.blob-folders'
 
 /** The methods that upload return null if no value is large enough, and otherwise a copy with references. */
 export interface Blobs {
+  readonly above: number
   readonly hasCodec: boolean
   /** Runs while this client transfers a blob, or waits to try again. */
   readonly busyTime: Stopwatch

@@ -74,7 +74,7 @@ export class Checkpoints {
     const { payloadBytesMax } = owner.env
     this.owner = owner
     this.#leaseEpoch = leaseEpochOf(owner.job)
-    this.cache = new CheckpointCache(payloadBytesMax)
+    this.cache = new CheckpointCache(payloadBytesMax, owner.blobs && owner.env.backend.blobs?.above)
     this.order = new OrderedResults(defer)
   }
 

@@ -53,7 +53,7 @@ class BlobService implements Blobs {
 
   constructor(
     private readonly context: BlobContext,
-    private readonly above: number,
+    readonly above: number,
   ) {
     this.hasCodec = context.codec !== null
     this.busyTime = new Stopwatch(context.clock)

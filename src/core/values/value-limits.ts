@@ -13,7 +13,6 @@ export interface ProcessLimits {
 }
 
 const MEBIBYTE = 1024 * 1024
-const BYTES_PER_ELEMENT = 16
 /** The results of sub-jobs and an unsaved entity state can be this many times as large as one value. */
 const COMBINED_VALUES = 4
 const CHECKPOINT_VALUES = { default: 4, configured: 16 } as const
@@ -30,13 +29,17 @@ export function raiseProcessLimits({ highestBytes, configuredBytes }: ProcessLim
   }
 }
 
-/** Every item, property and object counts as one element. */
+/** Every item, property and object counts as one element. A blob store raises the size of a value, but not this limit. */
 export const elementsMax = (limitBytes: number): number =>
-  Math.max(MEBIBYTE, Math.ceil(limitBytes / BYTES_PER_ELEMENT), COMBINED_VALUES * limits.configuredBytes)
+  Math.max(MEBIBYTE, Math.ceil((limitBytes / limits.highestBytes) * MEBIBYTE), COMBINED_VALUES * limits.configuredBytes)
 
 /** Lists and polls return the progress of hundreds of jobs at once, so its default limit is lower. */
 export const progressBytesMax = (payloadBytesMax: number): number =>
   Math.min(payloadBytesMax, Math.max(MEBIBYTE, limits.configuredBytes))
+
+/** The `payloadBytesMax` that a client would have without its blob store. */
+export const inlineBytesMax = (payloadBytesMax: number): number =>
+  Math.min(payloadBytesMax, Math.max(LIMITS.payloadBytes, limits.configuredBytes))
 
 /** A running job holds all its checkpoints in memory, and PostgreSQL archives them in one value. */
 export const checkpointBytesMax = (payloadBytesMax: number): number =>

@@ -28,7 +28,8 @@ async function crashClient(harness: Harness, settings: object): Promise<readonly
   let connection: Backend | undefined
   const running = runUntilCrash({
     ...settings,
-    connect: async (options: ConnectOptions) => (client = await harness.connect({ ...options, wrap: (backend) => (connection = backend) })),
+    connect: async (options: ConnectOptions) =>
+      (client = await harness.connect({ ...options, wrap: (backend) => (connection = backend) })),
     onAccepted: (line: string) => accepted.push(line),
     crash: () => new Promise(() => crashed.open()),
   })
@@ -39,8 +40,13 @@ async function crashClient(harness: Harness, settings: object): Promise<readonly
 }
 
 async function expectNoMissingValue(hf: Holdfast): Promise<void> {
-  const values: unknown[] = [await hf.schedules(), await hf.stream('events').read(), await hf.entity(journal, 'k').state()]
-  for (const { id } of (await hf.list({ limit: 500 })).jobs) values.push(await Promise.all([hf.get(id), hf.steps(id), hf.liveOutput(id)]))
+  const values: unknown[] = [
+    await hf.schedules(),
+    await hf.stream('events').read(),
+    await hf.entity(journal, 'k').state(),
+  ]
+  for (const { id } of (await hf.list({ limit: 500 })).jobs)
+    values.push(await Promise.all([hf.get(id), hf.steps(id), hf.liveOutput(id)]))
   expect(JSON.stringify(values).match(/\[blob of[^\]]*/g)).toBeNull()
 }
 
@@ -52,7 +58,10 @@ export function randomFaultsSuite({ harness }: SuiteContext): void {
     const accepted: string[] = []
     for (let round = 0; round < CRASHES; round += 1) {
       await transact?.(async (tx) => accepted.push(`${(await hf.enqueueTx(tx, echo, large('tx'))).id} tx`))
-      if (transact) await codeOf(transact((tx) => hf.enqueueTx(tx, echo, large('undone')).then(() => Promise.reject(new Error('rollback')))))
+      if (transact)
+        await codeOf(
+          transact((tx) => hf.enqueueTx(tx, echo, large('undone')).then(() => Promise.reject(new Error('rollback')))),
+        )
       const settings = { path: folder.path, graceMs: GRACE_MS, seed: `${seed}-${round}` }
       accepted.push(...(await (url === null ? crashClient : crashProcess)(harness(), settings)))
       await sweep(harness(), hf, 1)
@@ -69,7 +78,8 @@ export function randomFaultsSuite({ harness }: SuiteContext): void {
     await sweep(harness(), hf)
     await expectNoMissingValue(hf)
     expect(accepted.length).toBeGreaterThan(CRASHES)
-    for (const [id = '', tag = ''] of accepted.map((line) => line.split(' '))) expect(await hf.result(id)).toBe(large(tag))
+    for (const [id = '', tag = ''] of accepted.map((line) => line.split(' ')))
+      expect(await hf.result(id)).toBe(large(tag))
     for (const { id, type } of (await hf.list({ state: 'dlq' })).jobs) {
       expect(type).toBe('declined')
       await hf.remove(id)
