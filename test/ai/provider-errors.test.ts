@@ -1,0 +1,165 @@
+/** Tests agents against the errors, malformed answers and long answers of the real providers. */
+import { handle, inThread, type JobContext } from 'holdfast'
+import { durableModel, durableTools } from 'holdfast/ai'
+import { describe, expect, test } from 'vitest'
+import { z } from 'zod'
+import { eventually } from '../support/event.ts'
+import { PROVIDERS, REFUSALS, type Reply, startProviderServer } from './provider-server.ts'
+import { agentJob, openStore, SDKS, startAgent } from './sdks.ts'
+
+const CASES = SDKS.flatMap((sdk) => PROVIDERS.map((provider) => ({ ...sdk, provider })))
+const FINAL = ['tooLarge', 'noCredit', 'contextLength', 'wrongKey'] as const
+const blocks = [{ text: 'An answer that has quite a few tokens.' }]
+const [malformed, valid] = [[{ text: '{"total":"unknown"}' }], [{ text: '{"total":12}' }]]
+
+describe.each(CASES)('AI SDK $version with $provider', ({ ai, version, provider, defaults }) => {
+  const refusals = REFUSALS[provider]
+  const output = ai.Output.object({ schema: z.object({ total: z.number() }) })
+  /** The server repeats the last reply. */
+  async function serve(...replies: Reply[]) {
+    const server = await startProviderServer((_, call) => replies[Math.min(call, replies.length) - 1] ?? [])
+    const settings = (ctx: JobContext) => ({ ...defaults, model: durableModel(ctx, server.model(provider, version)) })
+    return { requests: server.requests, settings }
+  }
+
+  describe.each(['streamText', 'generateText'] as const)('%s', (method) => {
+    async function start(replies: Reply[], options = {}) {
+      const { requests, settings } = await serve(...replies)
+      return {
+        requests,
+        ...(await startAgent(async (ctx) => (await ai[method]({ ...settings(ctx), ...options })).text)),
+      }
+    }
+
+    test.each(FINAL)('ends the job after one request with %s, even with Retry-After', async (name) => {
+      const { hf, job, failure, requests } = await start([{ ...refusals[name], headers: { 'retry-after': '60' } }])
+      expect(await failure()).toMatch(/^dlq/)
+      expect((await hf.explain(job.id))?.lastError?.message).toBe(refusals[name].error.message)
+      expect(requests).toHaveLength(1)
+    })
+
+    test("ends the job if a final error follows the SDK's retry", async () => {
+      const { failure, requests } = await start([
+        { ...refusals.overloaded, headers: { 'retry-after-ms': '1' } },
+        refusals.noCredit,
+      ])
+      expect(await failure()).toContain(refusals.noCredit.error.message)
+      expect(requests).toHaveLength(2)
+    })
+
+    test.each([{}, { 'retry-after': 'soon' }])('uses an attempt for a 429 with the headers %o', async (headers) => {
+      const { failure, requests } = await start([{ ...refusals.rateLimit, headers }], { maxRetries: 0 })
+      expect(await failure()).toBe(`dlq HANDLER_ERROR: ${refusals.rateLimit.error.message}`)
+      expect(requests).toHaveLength(2)
+    })
+
+    test("explains a pause with the provider's message", async () => {
+      const { hf, job } = await start([{ ...refusals.rateLimit, headers: { 'retry-after': '600' } }])
+      await expect
+        .poll(async () => JSON.stringify(await hf.explain(job.id)), { interval: 5, timeout: 5_000 })
+        .toContain(refusals.rateLimit.error.message)
+    })
+
+    // Guarantees: I2.
+    test.each(['close', 'reset', 'overloaded', 'rateLimit'] as const)(
+      'retries an answer that ends with %s',
+      async (name) => {
+        const interrupt = () => (name === 'close' || name === 'reset' ? name : refusals[name])
+        const { job } = await start([{ blocks, at: 0.6, interrupt }, blocks], { maxRetries: 0 })
+        expect(await job.result()).toBe(blocks[0]?.text)
+      },
+    )
+
+    test('ends the job at a final error in the middle of an answer', async () => {
+      const { failure, requests } = await start([{ blocks, at: 0.6, interrupt: () => refusals.noCredit }])
+      expect(await failure()).toContain(refusals.noCredit.error.message)
+      expect(requests).toHaveLength(1)
+    })
+
+    test.each([[malformed], [[{ text: '{"tot' }]], [[]]])(
+      'asks again only for the malformed answer %j',
+      async (wrong) => {
+        const { requests, settings } = await serve([{ tool: 'read' }], wrong, valid)
+        let reads = 0
+        const tools = { read: { inputSchema: z.object({}), execute: () => ++reads } }
+        const { job } = await startAgent(
+          async (ctx) => (await ai[method]({ ...settings(ctx), tools: durableTools(ctx, tools), output })).output,
+        )
+        expect([await job.result(), requests.length, reads]).toEqual([{ total: 12 }, 3, 1])
+      },
+    )
+  })
+
+  test('stops at the attempt limit if every answer is malformed, and asks again in a resumed replay', async () => {
+    const { requests, settings } = await serve(malformed, malformed, valid)
+    const { hf, job, failure } = await startAgent(
+      async (ctx) => (await ai.generateText({ ...settings(ctx), output })).output,
+    )
+    expect(await failure()).toMatch(/^dlq .*did not match schema/)
+    expect(requests).toHaveLength(2)
+    expect(await hf.result((await hf.replay(job.id, { resume: true })).id)).toEqual({ total: 12 })
+  })
+
+  test('keeps the valid answers of concurrent calls', async () => {
+    const { requests, settings } = await serve(valid, malformed, valid)
+    const { job } = await startAgent((ctx) =>
+      Promise.all(
+        ['A', 'B', 'C'].map(
+          async (prompt) => (await ai.generateText({ ...settings(ctx), prompt, output })).output.total,
+        ),
+      ),
+    )
+    expect([await job.result(), requests.length]).toEqual([[12, 12, 12], 4])
+  })
+
+  // Guarantees: I4.
+  test('keeps a malformed answer after which the handler has run a step', async () => {
+    const { requests, settings } = await serve(malformed, valid)
+    const { failure } = await startAgent((ctx) =>
+      ai.generateText({ ...settings(ctx), output }).finally(() => ctx.step('undo', () => null)),
+    )
+    expect(await failure()).toMatch(/^dlq BAD_STEP.*fromStep/)
+    expect(requests).toHaveLength(1)
+  })
+
+  test('stores about as many bytes as long reasoning has', async () => {
+    const reasoning = 'Think it. '.repeat(3_000)
+    const { settings } = await serve([{ reasoning }, ...blocks])
+    const { hf, job } = await startAgent((ctx) => ai.streamText(settings(ctx)).text)
+    await job.result()
+    const chunks = (await hf.liveOutput(job.id, { limit: 10_000 })).entries.map(({ value }) => Object(value))
+    expect(chunks.map(({ type, delta }) => (type === 'reasoning-delta' ? delta : '')).join('')).toBe(reasoning)
+    expect(JSON.stringify(await hf.steps(job.id)).length).toBeLessThan(1.1 * reasoning.length)
+    expect(JSON.stringify(chunks).length).toBeLessThan(2.5 * reasoning.length)
+  })
+
+  test('shows all received text while the provider stalls', async () => {
+    const { settings } = await serve({
+      blocks: [{ text: `${'word'.repeat(1_000)}end` }],
+      at: 0.9985,
+      interrupt: () => new Promise(() => {}),
+    })
+    const { hf, job } = await startAgent((ctx) => ai.streamText(settings(ctx)).text)
+    const shown = async () =>
+      (await hf.liveOutput(job.id, { limit: 10_000 })).entries.map(({ value }) => Object(value).delta).join('')
+    await eventually(async () => (await shown()).endsWith('end'), 'the last token')
+    expect(await shown()).toHaveLength(4_003)
+  })
+})
+
+test.each(['thread', 'process', 'middleware'] as const)(
+  'restores the context and asks again after a malformed answer (%s)',
+  async (where) => {
+    const [hf, url] = [await openStore(), new URL('./structured-agent.mjs', import.meta.url)]
+    if (where === 'middleware')
+      await hf.worker({
+        handlers: [handle(agentJob, (await import(url.href)).default)],
+        middleware: [{ run: (_, next) => next() }],
+      })
+    else await hf.worker({ handlers: [inThread(agentJob, url, { isolation: where })], concurrency: 1 })
+    expect(await (await hf.enqueue(agentJob, null)).result()).toEqual({
+      output: { attempt: 2 },
+      cart: ['a in 1', 'b in 1'],
+    })
+  },
+)
