@@ -124,6 +124,11 @@ export class AgentRun implements FailureMonitor {
     }
   }
 
+  /** Lets the handler return while the step of an aborted tool is still running. */
+  abandon(step: string): void {
+    this.#pendingSteps.delete(step)
+  }
+
   #storeFailures(): void {
     this.startedCalls += 1
     for (const store of this.unstoredFailures.values()) {

@@ -68,7 +68,7 @@ export const KINDS = {
   }),
   error: defineKind<Error>({
     is: isError,
-    create: () => new Error(),
+    create: () => Object.defineProperty(new Error(''), 'name', { writable: true, configurable: true }),
     // The objects of an error can hold a request with its credentials.
     read: (error) => [
       ['name', error.name],

@@ -75,7 +75,8 @@ export class ModelCall {
   #requireNotInterrupted(): void {
     for (const { toolCallId = '' } of this.#toolResults) {
       const interruption = this.#settings.run.findToolCall(toolCallId)?.interruption
-      if (interruption !== undefined) throw interruption
+      // Without a signal, only the timeout of the tool itself can have passed.
+      if (interruption !== undefined && this.#options.abortSignal !== undefined) throw interruption
     }
   }
 

@@ -1,6 +1,6 @@
 /** Decides what the error of a provider means for the job. */
 import { snoozeScopeOf, toFailure } from '../core/failure.ts'
-import { RateLimited } from '../core/snooze.ts'
+import { PROVIDER_LIMIT, RateLimited } from '../core/snooze.ts'
 import { asError, causesOf, markControlError } from './errors.ts'
 
 /** The codes and types that no retry can change. In version 6, an error inside a stream has nothing else. */
@@ -49,5 +49,5 @@ export function toModelError(thrown: unknown): Error {
   if (!causes.some(({ statusCode }) => statusCode === 429)) return error
   const delay = retryAfterOf(causes)
   if (delay === undefined) return markControlError(error)
-  return new RateLimited(delay, { message: `rate limited: ${toFailure(error).message}`, cause: thrown })
+  return new RateLimited(delay, { message: PROVIDER_LIMIT + toFailure(error).message, cause: thrown })
 }

@@ -40,6 +40,7 @@ export class ToolCall {
   readonly #step: string
   /** Undefined for a call inside another tool. */
   readonly #announced: OpenToolCall | undefined
+  #callsAtAbort = Number.POSITIVE_INFINITY
   #hasApproval = false
   #hasExecuted = false
 
@@ -65,23 +66,45 @@ export class ToolCall {
     if (job !== undefined) return this.#invoke()
     if (this.#scope.key !== null) return this.#execute(stepKey(this.#scope.key, step), run.ctx.signal)
     const digest = digestOf(this.#baseName, this.input)
+    // Version 7 ends an aborted stream without waiting for its tools.
+    const onAbort = (): void => {
+      this.#callsAtAbort = run.startedCalls
+      run.abandon(step)
+    }
+    this.#agentSignal?.addEventListener('abort', onAbort)
     try {
       return await this.#runStep(digest)
     } catch (error) {
-      const signal = this.#announced?.agentSignal
-      if (!signal?.aborted || error !== signal.reason || run.ctx.signal.aborted) throw error
-      return this.#interrupt(digest, asError(error))
+      const checkpoint = this.#toInterruption(digest, error)
+      const store = () => run.ctx.step(step, () => checkpoint, CAUGHT_ERROR)
+      if (this.#announced) this.#announced.interruption = asError(error)
+      run.unstoredFailures.set(step, AsyncResource.bind(store))
+      return checkpoint
+    } finally {
+      this.#agentSignal?.removeEventListener('abort', onAbort)
     }
+  }
+
+  /** A call that an earlier job has announced knows only its own signal. */
+  get #agentSignal(): AbortSignal | undefined {
+    return this.#announced?.input === undefined && this.#scope.key === null
+      ? this.options.abortSignal
+      : this.#announced?.agentSignal
   }
 
   async #runStep(digest: string): Promise<ToolOutcome> {
     const { run } = this.settings
     const step = this.#step
     const record = async ({ key, signal }: StepInfo): Promise<ToolCheckpoint> => {
-      const checkpoint = await run.toolState.record(step, async () => ({
-        digest,
-        ...(await this.#execute(key, signal)),
-      }))
+      const execute = async (): Promise<ToolCheckpoint> => {
+        try {
+          return { digest, ...(await this.#execute(key, signal)) }
+        } catch (error) {
+          if (run.startedCalls <= this.#callsAtAbort) throw error
+          return this.#toInterruption(digest, error)
+        }
+      }
+      const checkpoint = await run.toolState.record(step, execute)
       await this.#emit(checkpoint)
       return checkpoint
     }
@@ -98,27 +121,25 @@ export class ToolCall {
     return stored
   }
 
-  /** An interruption is stored only if the handler continues after it, like a model's error. Otherwise a retry runs the tool. */
-  #interrupt(digest: string, reason: Error): ToolOutcome {
-    const { ctx, unstoredFailures } = this.settings.run
-    const checkpoint: ToolCheckpoint = { digest, error: toToolError(reason), isInterrupted: true }
-    if (this.#announced) this.#announced.interruption = reason
-    unstoredFailures.set(
-      this.#step,
-      AsyncResource.bind(() => ctx.step(this.#step, () => checkpoint, CAUGHT_ERROR)),
-    )
-    return checkpoint
+  /**
+   * Rethrows any other error than the abort of the SDK's call. Like a model's error, an interruption is stored only if
+   * the handler continues after it. Otherwise the job's retry runs the tool again.
+   */
+  #toInterruption(digest: string, error: unknown): ToolCheckpoint {
+    const signal = this.#agentSignal
+    if (!signal?.aborted || error !== signal.reason || this.settings.run.ctx.signal.aborted) throw error
+    return { digest, error: toToolError(error), isInterrupted: true }
   }
 
   /** The page has the call as the model sent it. `repairToolCall` and the schema's defaults may have changed it since. */
-  async #emitCorrection(): Promise<void> {
+  #emitCorrection(): void {
     const { run, name } = this.settings
     const input = toJson(this.input)
     if (!this.#isVisible || this.#announced === undefined || input === undefined) return
     const chunksOf = (call: Pick<OpenToolCall, 'toolName' | 'input'>): readonly unknown[] =>
       toUiChunks({ ...call, type: 'tool-call', toolCallId: this.options.toolCallId }, run.tools)
     const chunks = chunksOf({ toolName: name, input })
-    if (!isDeepStrictEqual(chunks, chunksOf(this.#announced))) for (const chunk of chunks) await run.ctx.emit(chunk)
+    if (!isDeepStrictEqual(chunks, chunksOf(this.#announced))) for (const chunk of chunks) void run.ctx.emit(chunk)
   }
 
   /** Returns the text of a denial. Every call stores whether it needs an approval, because the setting can change. */
@@ -128,8 +149,8 @@ export class ToolCall {
     // In a chat, the SDK has already asked.
     if (this.#scope.key === null ? run.chat !== null : !needsApproval) return null
     // This runs in the first step of the call, so the user approves the corrected call.
-    const isNeeded = async (): Promise<unknown> => {
-      await this.#emitCorrection()
+    const isNeeded = (): unknown => {
+      this.#emitCorrection()
       return typeof needsApproval === 'function' ? needsApproval.call(tool, input, options) : needsApproval
     }
     const hiddenCall = this.#isVisible ? undefined : { toolName: name, input, dynamic: tool.type === 'dynamic' }
@@ -163,7 +184,7 @@ export class ToolCall {
       signal.throwIfAborted()
       const controlError = findControlError(thrown)
       if (controlError !== undefined) throw controlError
-      this.#announced?.agentSignal?.throwIfAborted()
+      this.#agentSignal?.throwIfAborted()
       outcome = { error: toToolError(thrown) }
     }
     if (scope.swallowed !== undefined) throw scope.swallowed
@@ -185,7 +206,7 @@ export class ToolCall {
       display.stop()
     }
     // The stream of a sub-agent ends normally when it is aborted, so the last output may be incomplete.
-    this.#announced?.agentSignal?.throwIfAborted()
+    this.#agentSignal?.throwIfAborted()
     return output
   }
 

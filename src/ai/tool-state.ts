@@ -2,10 +2,17 @@
  * Checkpoints the changes that tools make to their context, because a later run skips finished tools. The changes of
  * overlapping calls cannot be told apart, so one checkpoint stores them together with the outcomes of those calls.
  */
+import { setTimeout } from 'node:timers/promises'
 import { badStep } from '../steps/errors.ts'
 import { type ContextChanges, ContextSnapshot } from './context-changes.ts'
 import { isReference } from './context-objects.ts'
 import type { ExecuteOptions } from './sdk.ts'
+
+/**
+ * Checkpoints are stored in the order in which their steps end, so the one with the changes needs only a head start.
+ * The wait is bounded because a run that is being stopped receives no further results.
+ */
+const HEAD_START_MS = 250
 
 /** The fields that are added to the checkpoint of a tool. Release 0.7.0 ignores them. */
 interface StoredState {
@@ -17,7 +24,7 @@ interface StoredState {
 /** Calls that overlap in time. */
 class Group {
   running = 0
-  /** The outcomes of the calls whose context has changed. The first of them stores the changes. */
+  /** The outcomes of the calls whose context has changed. The first by name stores the changes. */
   readonly outcomes = new Map<string, object>()
   /** Set if a call that will run again may have made some of the changes. */
   failure: { readonly error: unknown } | null = null
@@ -55,9 +62,10 @@ export class ToolState {
     if (!group.outcomes.has(step)) return outcome
     const changes = await group.closed
     if (group.failure !== null) throw group.failure.error
-    const [first = step] = group.outcomes.keys()
-    if (first === step) return { ...outcome, changes, overlapping: Object.fromEntries([...group.outcomes].slice(1)) }
-    await this.#checkpoints.get(first)
+    const [first = step] = [...group.outcomes.keys()].sort()
+    const others = [...group.outcomes].filter(([name]) => name !== step)
+    if (first === step) return { ...outcome, changes, overlapping: Object.fromEntries(others) }
+    await Promise.race([this.#checkpoints.get(first), setTimeout(HEAD_START_MS)])
     return outcome
   }
 

@@ -10,6 +10,10 @@ import { retryDelay } from './time/retry-delay.ts'
 /** The pause after a response that has no usable `Retry-After` header. */
 const DEFAULT_PAUSE = '30s'
 
+export const PAUSE_REASON = 'a handler threw RateLimited'
+/** Starts the message of a `RateLimited` from `holdfast/ai`. The reason of its pause includes that message. */
+export const PROVIDER_LIMIT = 'the provider responded with 429: '
+
 /** Returns the delay in the form that `retryDelay` parses, or null if it is invalid. */
 function validDelay(delay: number | string | Date | null | undefined): number | string | null {
   const value = types.isDate(delay) ? delay.toJSON() : (delay ?? null)

@@ -1,9 +1,10 @@
 /** Tests agents against the errors, malformed answers and long answers of the real providers. */
-import { handle, inThread, type JobContext } from 'holdfast'
+import { connect, handle, inThread, type JobContext } from 'holdfast'
 import { durableModel, durableTools } from 'holdfast/ai'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { eventually } from '../support/event.ts'
+import { silent } from '../support/silent.ts'
 import { PROVIDERS, REFUSALS, type Reply, startProviderServer } from './provider-server.ts'
 import { agentJob, openStore, SDKS, startAgent } from './sdks.ts'
 
@@ -98,6 +99,17 @@ describe.each(CASES)('AI SDK $version with $provider', ({ ai, version, provider,
     expect(await failure()).toMatch(/^dlq .*did not match schema/)
     expect(requests).toHaveLength(2)
     expect(await hf.result((await hf.replay(job.id, { resume: true })).id)).toEqual({ total: 12 })
+  })
+
+  test("keeps the provider's message out of a pause if errors are encoded", async () => {
+    const { settings } = await serve({ ...refusals.rateLimit, headers: { 'retry-after': '600' } })
+    const invert = (bytes: Uint8Array) => bytes.map((byte) => ~byte)
+    const hf = await connect('memory:', { logger: silent, codec: { encode: invert, decode: invert } })
+    onTestFinished(() => hf.close({ deadline: 0 }))
+    await hf.worker({ handlers: [handle(agentJob, (_, ctx) => ai.streamText(settings(ctx)).text)] })
+    const { id } = await hf.enqueue(agentJob, null)
+    const findPause = async () => (await hf.explain(id))?.blockers.find(({ kind }) => kind === 'paused')
+    expect(await eventually(findPause, 'the pause')).toMatchObject({ reason: 'a handler threw RateLimited' })
   })
 
   test('keeps the valid answers of concurrent calls', async () => {

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import * as current from 'holdfast'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import runAgent from '../ai/structured-agent.mjs'
 import { CHAOS_STORES, type InspectedStore } from '../chaos/stores.ts'
 import { BlobFolder, large } from '../conformance/blobs/blob-folder.ts'
 import { keyed } from '../conformance/codec/workload.ts'
@@ -197,6 +198,27 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
   afterAll(() => folder.remove())
 
   describeBatchLeases(() => previousDist)
+
+  test("a rollback replays an agent's tools, and asks again for a discarded answer", async () => {
+    const url = `sqlite:${join(folder.path, 'agent.db')}`
+    const work = async (dist: string) => {
+      const build: typeof current = await import(join(dist, 'src/index.js'))
+      const adapter = await import(join(dist, 'src/ai/ai.js'))
+      const hf = await build.connect(url, { logger: silent })
+      onTestFinished(() => hf.close())
+      const agent = build.defineJob('agent', { retry: build.retry.fixed(2, '1h') })
+      const { id } = await hf.enqueue(agent, null, { idempotencyKey: 'one' })
+      const worker = await hf.worker({ handlers: [build.handle(agent, (input, ctx) => runAgent(input, ctx, adapter))] })
+      return { hf, id, worker }
+    }
+    const first = await work(CURRENT_DIST)
+    await expect.poll(async () => (await first.hf.get(first.id))?.lastFailure, { timeout: START_MS }).toBeTruthy()
+    await first.worker.stop()
+    const { hf, id } = await work(previousDist)
+    await hf.retryNow(id)
+    // That release does not restore a context. The empty cart shows that no tool has run again.
+    expect(await hf.result(id)).toEqual({ output: { attempt: 2 }, cart: [] })
+  })
 
   test('a rollback continues live output, and a wait that has lost a race', async () => {
     const url = `sqlite:${join(folder.path, 'race.db')}`

@@ -274,6 +274,7 @@ const ZERO_DELAY_PAUSE_MS = 1_000
 
 interface Snoozed {
   readonly scope: SnoozeScope
+  readonly message: string
   readonly delayMs: number
   readonly durationMs: number
 }
@@ -285,12 +286,12 @@ interface Snoozed {
 async function ackSnooze(
   env: AttemptEnvironment,
   job: ClaimedJob,
-  { scope, delayMs, durationMs }: Snoozed,
+  { scope, message, delayMs, durationMs }: Snoozed,
 ): Promise<Ack> {
   const releaseAck = ackRelease(env, job, durationMs)
   if (scope === 'job') return { ...releaseAck, delayMs }
   const forMs = delayMs === 0 ? ZERO_DELAY_PAUSE_MS : delayMs
-  return (await env.pauses.pause(job, scope, forMs)) ? releaseAck : { ...releaseAck, delayMs: forMs }
+  return (await env.pauses.pause(job, scope, forMs, message)) ? releaseAck : { ...releaseAck, delayMs: forMs }
 }
 
 /** Builds the ack of a failed attempt. `decideFailure` chooses between retry, dead letter and cancellation. */
@@ -301,9 +302,9 @@ export async function ackFailure(
 ): Promise<Ack> {
   const { id, token } = job
   const { durationMs } = attempt
-  const { snoozeScope: scope, retryAfterMs } = attempt.failure
+  const { snoozeScope: scope, message, retryAfterMs } = attempt.failure
   if (scope !== undefined && retryAfterMs !== undefined)
-    return await ackSnooze(env, job, { scope, delayMs: retryAfterMs, durationMs })
+    return await ackSnooze(env, job, { scope, message, delayMs: retryAfterMs, durationMs })
   const isCancelled = failureClass(attempt.failure.code) === 'cancelled'
   const resolved = isCancelled ? { policy: DEFAULT_RETRY } : await resolvePolicy(env, job, attempt.failure)
   const policy = applyOwnAttempts(resolved.policy, job)

@@ -27,6 +27,11 @@ export class OrderedResults {
     return this.#waiting.length === 0
   }
 
+  /** False while results or calls are waiting. A new call must not overtake either. */
+  get isIdle(): boolean {
+    return this.isEmpty && this.#emptyWaiters.length === 0
+  }
+
   /** Resolves when the result with this number may be delivered. */
   whenNext(number: number): Promise<void> {
     return new Promise((resolve) => {

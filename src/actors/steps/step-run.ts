@@ -342,7 +342,7 @@ export class StepRun implements RunningSteps {
       if (caughtErrorWrite !== null && earlier === null) await caughtErrorWrite
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
-      if (needsCheck || (earlier === null && (cache.isReplaying || !order.isEmpty))) await order.whenEmpty()
+      if (needsCheck || (earlier === null && (cache.isReplaying || !order.isIdle))) await order.whenEmpty()
       const stopped = this.#requireRunnable()
       if (stopped !== null) return stopped
       if (needsCheck) this.#patches?.verify()

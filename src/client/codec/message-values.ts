@@ -2,6 +2,7 @@
  * Locates the user values in every protocol message. The table lists all message types, so a new message does not
  * compile until it is known whether it carries values.
  */
+
 import type {
   CompletionEffects,
   JobUpdate,
@@ -12,6 +13,7 @@ import type {
 } from '../../backends/protocol/index.ts'
 import type { Failure, JobDefinition, Payload } from '../../core/job.ts'
 import { mapScheduleInput } from '../../schedules/schedule.ts'
+import { withoutErrorReasons } from './pause-reasons.ts'
 import {
   decodeFailure,
   decodeLogLine,
@@ -233,10 +235,10 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'job.position': NO_VALUES,
   'job.promote': NO_VALUES,
   'job.remove': NO_VALUES,
-  'key.change': NO_VALUES,
+  'key.change': { request: withoutErrorReasons },
   'key.list': NO_VALUES,
   'lease.renew': NO_VALUES,
-  'queue.policy': NO_VALUES,
+  'queue.policy': { request: withoutErrorReasons },
   'queue.restrictions': NO_VALUES,
   'clock.mark': NO_VALUES,
   'clock.repair': NO_VALUES,
