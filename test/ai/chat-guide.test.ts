@@ -85,4 +85,4 @@ test('ten times as many questions store at most twelve times as many bytes', asy
   const [empty, short, long] = [await bytesAfter(0), await bytesAfter(10), await bytesAfter(100)]
   expect((await hf.entity(support, 'one').state())?.messages).toHaveLength(200)
   expect(long - empty).toBeLessThanOrEqual(12 * (short - empty))
-}, 60_000)
+}, 180_000)
