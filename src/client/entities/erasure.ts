@@ -6,6 +6,7 @@
 import type { ErasingAttempt } from '../../actors/attempt/attempt.ts'
 import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
+import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import type { ListQuery, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
@@ -18,7 +19,8 @@ import { needsRecord } from '../../core/trigger.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { HookInput } from '../../definitions/failure-hooks.ts'
 import { ERASE_MESSAGE } from '../../entities/header.ts'
-import { subJobIds } from '../../steps/sub-jobs.ts'
+import { headOf } from '../../steps/checkpoint.ts'
+import { type Group, storedCalls, subJobIds } from '../../steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { eachJob, eachWithTriggers } from '../dependencies/relatives.ts'
 import { listPages, UNFINISHED_STATES } from '../jobs/list-pages.ts'
@@ -35,7 +37,7 @@ const CANCELLED_RETENTION_MS = 86_400_000
 const waitsFor = (id: JobId): HoldfastError =>
   new HoldfastError(
     'INVALID_STATE',
-    `the erasure of an entity waits for a failure hook or a sub-job (see job ${id}). Let that work finish, or cancel it`,
+    `the erasure of an entity waits for a failure hook, a sub-job or a job that has not read its reply (see job ${id}). Let that work finish, or cancel it`,
   )
 
 export class Erasure {
@@ -148,6 +150,8 @@ export class Erasure {
         if (this.#isOfAnotherEntity(job)) continue
         // A hook may undo a payment, so a backlog must not decide whether it runs.
         if (!isTerminal(state)) throw waitsFor(id)
+        if (originOf(job.metadata)?.entity !== undefined)
+          for (const group of attachedGroups('subjob', triggers)) await this.#requireReplyRead(group)
         const hook = findDueHook({ ...job, children: { ids: triggers } })
         ids.push(id)
         derivedIds.push(
@@ -164,6 +168,20 @@ export class Erasure {
       if (pendingId !== undefined) throw waitsFor(pendingId)
       for (const id of ids) onFinished(id)
     }
+  }
+
+  /** Until the caller of `ctx.ask` has stored the reply, it would fail without the message, or send it again. */
+  async #requireReplyRead({ caller, idPrefix }: Group): Promise<void> {
+    const { backend } = this.context
+    const { states } = await backend.ask('job.states', { ids: [caller] })
+    if (isTerminal(states[0] ?? 'completed')) return
+    const checkpoints = await readSteps(caller, backend)
+    const call = storedCalls(caller, checkpoints).find(({ group }) => group.idPrefix === idPrefix)
+    if (
+      call !== undefined &&
+      !checkpoints.map(headOf).some(({ name, outcome }) => name === call.name && outcome !== 'open')
+    )
+      throw waitsFor(caller)
   }
 
   #isOfAnotherEntity({ queue, type, metadata }: StoredJob): boolean {

@@ -176,6 +176,28 @@ export function entityRemovalSuite({ capabilities, harness }: SuiteContext): voi
       expect([seen, await storedIds(hf)]).toEqual([['private'], [id]])
     })
 
+    it.each([
+      ['add', 'replied'],
+      ['fail', 'declined'],
+    ])('waits until a job has read the outcome of its ask (%s), and no longer', async (type, outcome) => {
+      const hf = await harness().connect()
+      const asker = defineJob('asker')
+      let seen = ''
+      const askerHandler = handle(asker, async (_, ctx) => {
+        seen = await ctx.ask('ask', person, 'k', type, 'private').then(() => 'replied', String)
+        await ctx.sleep('rest', '30d')
+      })
+      const caller = await hf.enqueue(asker, null)
+      await hf.runUntilEmpty({ handlers: [askerHandler] })
+      const { id } = await hf.entity(person, 'k').delete({ erase: true })
+      for (const handlers of [withHook, withHook, [askerHandler], withHook]) {
+        await hf.runUntilEmpty({ handlers })
+        await harness().advance(2 * MINUTE)
+      }
+      expect(seen).toContain(outcome)
+      expect(await storedIds(hf)).toEqual([caller.id, id].sort())
+    })
+
     it('stops and removes the running promise and the invoked job of a machine', async () => {
       const hf = await harness().connect()
       let signal: AbortSignal | undefined
