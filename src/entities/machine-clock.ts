@@ -3,6 +3,8 @@ export interface MachineClock {
   readonly at: number
   /** How many late timers and results have started another timer or promise since the last event. */
   readonly lateSteps: number
+  /** The time before a loop skipped to the present. The next event clears it. */
+  readonly skippedFrom?: number
 }
 
 const LATE_MS = 100
@@ -16,7 +18,11 @@ export function advanceClock(
   now: number,
   continues: boolean,
 ): MachineClock {
-  if (now - at <= LATE_MS) return { at, lateSteps: 0 }
+  if (now - at <= LATE_MS) return { ...clock, at, lateSteps: 0 }
   const lateSteps = (clock?.lateSteps ?? 0) + Number(continues)
-  return lateSteps < LATE_STEPS_MAX ? { at, lateSteps } : { at: now, lateSteps: 0 }
+  return lateSteps < LATE_STEPS_MAX ? { ...clock, at, lateSteps } : { skippedFrom: at, ...clock, at: now, lateSteps: 0 }
 }
+
+/** Waiting events do not skip with a loop. They would all get the same time, and no delay could end between them. */
+export const earliestTime = (clock: MachineClock | undefined, isFromOutside: boolean): number =>
+  (isFromOutside ? clock?.skippedFrom : undefined) ?? clock?.at ?? Number.NEGATIVE_INFINITY

@@ -5,6 +5,7 @@
  */
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { DELETE_MESSAGE, ERASE_MESSAGE, IDLE_TIMER, type StoredTimer } from '../../entities/header.ts'
+import { earliestTime } from '../../entities/machine-clock.ts'
 import { isDueBefore, messageIdOf, orderTimeOf } from '../../entities/timers.ts'
 import type { LoadedMessage, MessageTime } from './commit.ts'
 import { PromiseRuns, type RunSources } from './promise-runs.ts'
@@ -51,7 +52,7 @@ export async function readOrder(
   const isPresent =
     'machine' in loaded.entity && (timer ? job.id !== messageIdOf(timer) && !address.sentAt : address.isDelayed)
   return {
-    sentAt: isPresent ? now : Math.max(address.tickAt ?? time, header.clock?.at ?? Number.NEGATIVE_INFINITY),
+    sentAt: isPresent ? now : Math.max(address.tickAt ?? time, earliestTime(header.clock, isFromOutside)),
     isFromOutside,
     endedTimers: dueTimers.filter((_, index) => messageIds?.[index] === null),
     earlier: messageIds === null ? [] : earlier.flatMap(({ id }) => id ?? []).slice(0, EARLIER_MAX),

@@ -98,6 +98,28 @@ function generateMachine(seed: number, call: Awaited<ReturnType<typeof startServ
 }
 
 export function backlogSuite({ harness }: SuiteContext): void {
+  it('keeps the time between waiting events when a loop skips to the present', { timeout: 120_000 }, async () => {
+    const machine = setup({}).createMachine({
+      initial: 'polling',
+      states: {
+        polling: { after: { [TICK_MS]: { target: 'polling', reenter: true } }, on: { OFFER: 'offered' } },
+        offered: { after: { [TICK_MS]: 'expired' }, on: { ACCEPT: 'accepted' } },
+        expired: { type: 'final' },
+        accepted: { type: 'final' },
+      },
+    })
+    const definition = defineMachine('offer', machine)
+    const hf = await harness().connect()
+    const actor = durableActor(hf, definition, 'k')
+    await actor.start()
+    for (const type of ['OFFER', 'ACCEPT']) {
+      await harness().advance(200 * TICK_MS)
+      await actor.send({ type })
+    }
+    await harness().worker(hf, { handlers: [handleMachine(definition)] })
+    expect((await actor.waitFor(({ status }) => status === 'done')).value).toBe('expired')
+  })
+
   // Guarantees: Y11
   it.each(seeds(2))('ends as in XState, with the same promises called: seed %i', { timeout: 120_000 }, async (seed) => {
     const random = new SeededRandom(seed)
