@@ -25,7 +25,7 @@ export async function serverCommand(folder, freePort) {
     credentials: [{ accessKey: name, secretKey: SECRET }],
   }))
   writeFileSync(join(folder, 'users.json'), JSON.stringify({ identities }))
-  // A new master waits 15 seconds before it creates a second volume, and blocks writes meanwhile.
+  // By default, the first bucket takes seven of the server's eight volumes.
   writeFileSync(join(folder, 'master.toml'), '[master.volume_growth]\ncopy_1 = 1\n')
   const ports = new Set()
   while (ports.size < 4) ports.add(await freePort())

@@ -23,7 +23,7 @@ let lastStartAt
 
 const COMMANDS = {
   async open(setup) {
-    hf = await connect(url, { keepCompleted: 0, ...(setup in BLOBS ? { blobs: BLOBS[setup] } : {}) })
+    hf = await connect(url, { keepCompleted: '1m', ...(setup in BLOBS ? { blobs: BLOBS[setup] } : {}) })
   },
   async work(queues) {
     latencies = Object.fromEntries(queues.map((queue) => [queue, []]))

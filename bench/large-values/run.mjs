@@ -1,6 +1,6 @@
 // Measures how a stream of 8 MiB jobs delays the start of small jobs on the same Redis, with and without a blob store.
 // Small jobs go to two workers: one runs only small jobs, and the other also runs the large ones.
-// Needs a build: `node bench/large-values/run.mjs [--seconds 3] [--rounds 3] [--rate 4] [--fsync everysec]`.
+// Needs a build: `node bench/large-values/run.mjs [--seconds 4] [--rounds 2] [--rate 4] [--fsync everysec]`.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -14,15 +14,18 @@ import { startS3 } from './s3.mjs'
 
 const SMALL_PER_SECOND = 200
 const WARM_UP_SECONDS = 1
+/** Each run opens new connections. Its slow first jobs would raise the baseline, and so lower the ratios. */
+const SKIPPED_SMALL_JOBS = 50
 const SETUPS = ['alone', 'no blob store', 'fileBlobs', 's3Blobs']
 
 const flag = (value) => ({ type: 'string', default: value })
-const { values } = parseArgs({ options: { seconds: flag('3'), rounds: flag('3'), rate: flag('4'), fsync: flag() } })
+const { values } = parseArgs({ options: { seconds: flag('4'), rounds: flag('2'), rate: flag('4'), fsync: flag() } })
 const [seconds, rounds, rate] = ['seconds', 'rounds', 'rate'].map((name) => {
   if (!/^[1-9]\d*$/.test(values[name])) throw new Error(`--${name} must be a positive integer`)
   return Number(values[name])
 })
 
+process.env.HOLDFAST_LOG ??= 'error'
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1))
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-bench-'))
 const redis = await Server.open({ folder, fsync: values.fsync })
@@ -66,7 +69,7 @@ const runs = Object.fromEntries(SETUPS.map((setup) => [setup, []]))
 for (let round = 0; round < rounds; round += 1)
   for (const setup of round % 2 === 0 ? SETUPS : SETUPS.toReversed()) runs[setup].push(await measure(setup, seconds))
 
-const timesOf = (setup, queue) => runs[setup].flatMap((run) => run[queue])
+const timesOf = (setup, queue) => runs[setup].flatMap((run) => run[queue].slice(queue === 'large' ? 0 : SKIPPED_SMALL_JOBS))
 
 function cell(setup, queue) {
   if (timesOf(setup, queue).length === 0) return ''
@@ -76,7 +79,7 @@ function cell(setup, queue) {
 }
 
 console.log({ ...(await redis.describe()), node: process.version, largePerSecond: rate })
-console.log(`Enqueue to start in ms, p50 / p99, of ${SMALL_PER_SECOND * seconds * rounds} small jobs per cell:\n`)
+console.log(`Enqueue to start in ms, p50 / p99, of ${timesOf('alone', 'shared').length} small jobs per cell:\n`)
 console.log('| Setup | Small jobs, separate worker | Small jobs, shared worker | Large jobs |\n|---|--:|--:|--:|')
 for (const setup of SETUPS)
   console.log(`| ${setup} | ${['separate', 'shared', 'large'].map((queue) => cell(setup, queue)).join(' | ')} |`)

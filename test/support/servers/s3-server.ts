@@ -22,7 +22,9 @@ export async function startS3(attemptsLeft = 3): Promise<S3Server> {
   const admin = new S3Client({ ...clientOptions(port, 'admin'), maxAttempts: 1 })
   await pollFor('the bucket', async () => server.hasExited || admin.send(new CreateBucketCommand({ Bucket: BUCKET })))
   const probe = { Bucket: BUCKET, Key: 'ready', Body: 'ready' }
-  await pollFor('a writable volume', async () => server.hasExited || admin.send(new PutObjectCommand(probe)))
+  // A new server accepts one write, and then blocks writes until it is about 15 seconds old.
+  for (const write of ['the first write', 'the second write'])
+    await pollFor(write, async () => server.hasExited || admin.send(new PutObjectCommand(probe)))
   admin.destroy()
   if (!server.hasExited) return { port, stop: () => folder.remove() }
   const log = readFileSync(logPath, 'utf8')
