@@ -69,7 +69,8 @@ const runs = Object.fromEntries(SETUPS.map((setup) => [setup, []]))
 for (let round = 0; round < rounds; round += 1)
   for (const setup of round % 2 === 0 ? SETUPS : SETUPS.toReversed()) runs[setup].push(await measure(setup, seconds))
 
-const timesOf = (setup, queue) => runs[setup].flatMap((run) => run[queue].slice(queue === 'large' ? 0 : SKIPPED_SMALL_JOBS))
+const timesOf = (setup, queue) =>
+  runs[setup].flatMap((run) => run[queue].slice(queue === 'large' ? 0 : SKIPPED_SMALL_JOBS))
 
 function cell(setup, queue) {
   if (timesOf(setup, queue).length === 0) return ''

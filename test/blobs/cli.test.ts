@@ -35,6 +35,14 @@ it('enqueue, work and maintain use the blob store of --blobs or HOLDFAST_BLOBS',
   expect((await hf.get(id))?.output).toBe('A'.repeat(300_000))
 })
 
+it('asks for --blobs before it replaces an input that it cannot read', async () => {
+  const { run, json } = await cliOnFile(join(folder, 'replay.db'))
+  const namespace = ['--namespace', 'replay']
+  const { id } = await json('enqueue', 'shout', JSON.stringify('a'.repeat(300_000)), '--blobs', app, ...namespace)
+  await json('cancel', id, ...namespace)
+  expect((await run('replay', id, '--input', '1', ...namespace)).stderr).toContain('pass --blobs MODULE')
+})
+
 it.each([
   ['unnamed.mjs', 'export default {}', 'expected `export const blobs ='],
   ['path.cjs', "module.exports = { blobs: 'folder' }", 'put(), get(), delete() and list()'],

@@ -58,7 +58,8 @@ export const importCommand: Command = {
 
 /** A dry run validates against a memory store, because opening the real store could create or migrate it. */
 async function withMemoryStore<T>(context: CommandContext, work: (store: Holdfast) => Promise<T>): Promise<T> {
-  const store = await openStore(context, 'memory:')
+  // Nothing would ever delete the blobs of this store.
+  const store = await openStore({ ...context, flags: { ...context.flags, blobs: '' } }, 'memory:')
   return work(store).finally(() => store.close())
 }
 

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { buffer } from 'node:stream/consumers'
 import { decodeUnicode } from '../../core/values/unicode-text.ts'
-import { EncryptedValue, type Holdfast, type JobDetail } from '../../index.ts'
+import { BlobReference, EncryptedValue, type Holdfast, type JobDetail } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
 import { shorten } from '../output/text.ts'
 import { UsageError } from './arguments.ts'
@@ -73,6 +73,8 @@ export async function replacementInput(store: Holdfast, id: string, rawValue: un
 const tryGetJob = (store: Holdfast, id: string): Promise<JobDetail | null> => store.get(id).catch(() => null)
 
 function inputFromSource(source: JobDetail | null, printed: Omit<PrintedJob, 'id'>): unknown {
+  if (source?.input instanceof BlobReference)
+    throw new UsageError(`the input of ${source.id} is in a blob store; pass --blobs MODULE to copy or replace it`)
   if (source?.input instanceof EncryptedValue)
     throw new UsageError(`the input of ${source.id} is encrypted; pass --codec MODULE to copy or replace it`)
   if (source !== null) return reviveWithSource(printed.input, source.input)
