@@ -1,7 +1,7 @@
 /** The time that a machine has reached. It is behind the store's clock while the instance works off a backlog. */
 export interface MachineClock {
   readonly at: number
-  /** How many late timers and results have started another timer or promise since the last event. */
+  /** How many late timers and results have started another timer or promise, less `STEPS_PER_EVENT` for each event. */
   readonly lateSteps: number
   /** The time before a loop skipped to the present. The next event clears it. */
   readonly skippedFrom?: number
@@ -10,6 +10,11 @@ export interface MachineClock {
 const LATE_MS = 100
 /** A loop that is faster than its worker would fall behind for ever, and no event could stop it. */
 const LATE_STEPS_MAX = 100
+/** A long backlog of events that each cause a few steps is no loop. */
+const STEPS_PER_EVENT = 10
+
+export const afterEvent = (clock: MachineClock | undefined): MachineClock | undefined =>
+  clock && { at: clock.at, lateSteps: Math.max(0, clock.lateSteps - STEPS_PER_EVENT) }
 
 /** `continues` is true if a timer or result has started another timer or promise. */
 export function advanceClock(

@@ -29,7 +29,7 @@ import {
   type StoredTask,
   type StoredTimer,
 } from '../../entities/header.ts'
-import { advanceClock } from '../../entities/machine-clock.ts'
+import { advanceClock, afterEvent } from '../../entities/machine-clock.ts'
 import { NO_STATE } from '../../entities/state.ts'
 import { taskTrigger } from '../../entities/task.ts'
 import { dueTime, messageIdOf, nextTick, orderTimeOf, type TimerSchedule } from '../../entities/timers.ts'
@@ -105,7 +105,7 @@ export class CommitBuilder {
     if (idleMs !== null && state !== NO_STATE) this.#checkIdleBy(this.now + idleMs)
     const continues = !this.time.isFromOutside && timers.length + tasks.length > 0
     const clock = advanceClock(
-      this.time.isFromOutside ? undefined : this.loaded.header.clock,
+      this.time.isFromOutside ? afterEvent(this.loaded.header.clock) : this.loaded.header.clock,
       this.time.sentAt,
       this.now,
       continues,

@@ -56,6 +56,9 @@ async function statusOf(job: StoredJob, now: number, { reader, hasEarlierWorkers
   return { startedAt: Math.max(claimedAt, marker.promiseStartedAt), isRestart: marker.promiseStartedAt < claimedAt }
 }
 
+const isCatchingUp = ({ startedAt, isRestart }: Run, now: number): boolean =>
+  !isRestart || now - startedAt < CATCH_UP_MS
+
 export class PromiseRuns {
   /** The start of each promise on the machine's clock. */
   readonly #starts: ReadonlyMap<JobId | undefined, number>
@@ -87,7 +90,7 @@ export class PromiseRuns {
   #mayHaveLateMessages(id: JobId): boolean {
     const status = this.#statuses.get(id)
     if (typeof status !== 'object') return status === 'finished'
-    return !status.isRestart && status.startedAt - (this.#starts.get(id) ?? 0) > PROMPT_START_MS
+    return isCatchingUp(status, this.now) && status.startedAt - (this.#starts.get(id) ?? 0) > PROMPT_START_MS
   }
 
   /** Returns the time of a message on the machine's clock. Only a promise's message can be earlier than its job. */
@@ -99,7 +102,7 @@ export class PromiseRuns {
     const finished = this.messages.find(({ address }) => address.task?.id === sentByTask)?.address.run
     const status = this.#statuses.get(sentByTask)
     const startedAt =
-      finished?.startedAt ?? (typeof status === 'object' && !status.isRestart ? status.startedAt : start)
+      finished?.startedAt ?? (typeof status === 'object' && isCatchingUp(status, this.now) ? status.startedAt : start)
     return Math.min(
       createdAt,
       start + Math.min(createdAt - startedAt, finished?.durationMs ?? Number.POSITIVE_INFINITY),

@@ -39,6 +39,9 @@ const failing = (failed: string, calls: string[] = []) =>
     if (text === failed) throw new PermanentError('declined')
   })
 
+/** False for a prefetched job that a slow worker releases. */
+const hasRun = (ack): boolean => ack.kind !== 'release' || ack.delayMs !== undefined || ack.yieldTo !== undefined
+
 const deadLetters = async (hf: Holdfast) => (await hf.list({ state: 'dlq' })).jobs
 
 /** An entity that handles every timer at its due time. */
@@ -205,7 +208,7 @@ export function entityTimersSuite({ harness }: SuiteContext): void {
         wrap: (backend) =>
           over(backend, {
             call: (type, request) => {
-              if (type === 'job.ackAndClaim') acks.push(...request.acks.map(({ id }) => id))
+              if (type === 'job.ackAndClaim') acks.push(...request.acks.filter(hasRun).map(({ id }) => id))
               return backend.call(type, request)
             },
           }),

@@ -7,10 +7,10 @@ import { createServer } from 'node:http'
 import axios from 'axios'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { expect, it, onTestFinished } from 'vitest'
-import { assign, createActor, fromPromise, SimulatedClock, setup, spawnChild } from 'xstate'
+import { assign, createActor, fromPromise, SimulatedClock, sendTo, setup, spawnChild } from 'xstate'
 import { SeededRandom } from '../../simulation/random.ts'
 import { BUSY, Disturbances } from '../../support/disturbances.ts'
-import { eventually } from '../../support/event.ts'
+import { eventually, gate } from '../../support/event.ts'
 import { seeds } from '../../support/seeds.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -118,6 +118,48 @@ export function backlogSuite({ harness }: SuiteContext): void {
     }
     await harness().worker(hf, { handlers: [handleMachine(definition)] })
     expect((await actor.waitFor(({ status }) => status === 'done')).value).toBe('expired')
+  })
+
+  it('calls and aborts a promise whose state is left within the same message', async () => {
+    const calls: { input: unknown; signal: AbortSignal }[] = []
+    const invoke = { src: fromPromise(async (call) => calls.push(call)), input: 7 }
+    const entry = sendTo(({ self }) => self, { type: 'LEAVE' })
+    const states = { calling: { invoke, entry, on: { LEAVE: 'left' } }, left: {} }
+    const definition = defineMachine('brief', setup({}).createMachine({ initial: 'calling', states }))
+    const hf = await harness().connect()
+    await durableActor(hf, definition, 'k').start()
+    await hf.runUntilEmpty({ handlers: [handleMachine(definition)] })
+    expect(calls.map(({ input, signal }) => [input, signal.aborted])).toEqual([[7, true]])
+  })
+
+  it('delivers the event of a restarted promise before a later event that was waiting', async () => {
+    const started = gate<void>()
+    let runs = 0
+    const src = fromPromise(({ input, signal }) => {
+      if (++runs === 1) started.open()
+      else input.send({ type: 'READY' })
+      return once(signal, 'abort')
+    })
+    const machine = setup({}).createMachine({
+      invoke: { src, input: ({ self }) => self },
+      initial: 'starting',
+      states: {
+        starting: { on: { READY: 'ready', USE: 'tooEarly' } },
+        ready: { type: 'final' },
+        tooEarly: { type: 'final' },
+      },
+    })
+    const definition = defineMachine('restarted', machine)
+    const hf = await harness().connect()
+    const actor = durableActor(hf, definition, 'k')
+    const worker = await harness().worker(hf, { handlers: [handleMachine(definition)] })
+    await actor.start()
+    await started.passed
+    await worker.stop({ deadline: 0 })
+    await harness().advance(2 * TICK_MS)
+    const use = await actor.send({ type: 'USE' })
+    await harness().worker(hf, { handlers: [handleMachine(definition)] })
+    expect(await use.result()).toMatchObject({ value: 'ready' })
   })
 
   // Guarantees: Y11
