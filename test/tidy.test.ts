@@ -117,7 +117,7 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(steps\/.*|programs\/.*|errors|failure|clock|call-order|import-module|live-output|warnings|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|missing-output|failure-properties|type-checks))\.ts$/
+      /^src\/core\/(steps\/.*|programs\/.*|errors|failure|clock|call-order|import-module|live-output|warnings|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|missing-output|failure-properties|type-checks|value-limits))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
     const shared =
       /^src\/(actors\/(attempt\/(handler-context|middleware-chain|pending-calls)|batches\/batch-arguments|pool\/run-message)|definitions\/(deduplication|input-validation|middleware|sequence))\.ts$/
@@ -151,7 +151,7 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|importer\/import-bullmq|xstate\/export\/formats|client\/entities\/entity-admin|adapters\/node|core\/(heap|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(nearest|shell-word))|steps\/waterfall|findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/.*|index|importer\/import-bullmq|xstate\/export\/formats|client\/entities\/entity-admin|client\/jobs\/large-jobs|adapters\/node|core\/(heap|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(nearest|shell-word))|steps\/waterfall|findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
       ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
     )

@@ -156,8 +156,8 @@ const CASES = {
   'job_cancel: waiting': async (n) => ['job_cancel', [0, HOUR, '{}', ...(await enqueue(n))]],
   'job_cancel: forced': async (n) => ['job_cancel', [1, HOUR, '{}', ...(await enqueueAndClaim(n)).map(([id]) => id)]],
   job_promote: async (n) => ['job_promote', await enqueue(n, `0 ${Date.now() + HOUR}   `)],
-  'job_read: values': async (n) => ['job_read', [1, ...(await enqueue(n))]],
-  'job_read: no values': async (n) => ['job_read', [0, ...(await enqueue(n))]],
+  'job_read: values': async (n) => ['job_read', [1, '', ...(await enqueue(n))]],
+  'job_read: no values': async (n) => ['job_read', [0, '', ...(await enqueue(n))]],
   job_list: async (n) => {
     await enqueue(n)
     return ['job_list', [Number.MAX_SAFE_INTEGER, 0, n, n, 'falckd', '', '', 'newest']]

@@ -117,6 +117,8 @@ export interface JobValues extends ApiResponse {
   readonly hasOutput: boolean
   /** The parts that are too large to display. `GET …/values?part=input&as=file` downloads a part in full. */
   readonly tooLong: readonly ('input' | 'output')[]
+  /** The sizes of those parts as JSON. */
+  readonly bytes: { readonly input?: number; readonly output?: number }
 }
 
 /**
@@ -145,6 +147,8 @@ export interface StepValue extends ApiResponse {
   readonly value: unknown
   readonly hasValue: boolean
   readonly isTooLong: boolean
+  /** The size as JSON of a value that is too large to display. */
+  readonly bytes?: number
 }
 
 /** `GET jobs/:queue/:id/logs?after=…` */
@@ -167,6 +171,8 @@ export interface JobOutput extends ApiResponse {
     readonly attempt: number
     readonly value: unknown
     readonly isTooLong?: true
+    /** The size as JSON of a value that is too large to display. */
+    readonly bytes?: number
     readonly step?: string
     readonly withdrawn?: readonly string[]
   }[]

@@ -4,6 +4,7 @@
  * worker emits its event.
  */
 
+import { shareOfReply } from '../actors/kernel/job-reads.ts'
 import type { Reaped } from '../actors/maintenance/reaper.ts'
 import { expiryFailure } from '../backends/rules.ts'
 import type { Failure, JobId } from '../core/job.ts'
@@ -92,9 +93,14 @@ export class UnattendedEvents {
   private async emit(ids: readonly JobId[], reports: readonly Report[]): Promise<void> {
     if (!reports.some(({ event }) => this.events.has(event))) return
     for (const batch of batchesOf(ids, READ_BATCH_SIZE)) {
-      const { jobs } = await this.engine.backend.ask('job.get', { ids: batch }).catch(() => ({ jobs: [] }))
-      batch.forEach((jobId, index) => {
+      const request = { ids: batch, ...shareOfReply(batch) }
+      const { jobs } = await this.engine.backend.ask('job.get', request).catch(() => ({ jobs: [] }))
+      for (const [index, jobId] of batch.entries()) {
         const job = jobs[index]
+        if (job?.hasOmittedValues) {
+          await this.emit([jobId], reports)
+          continue
+        }
         const fields = {
           jobId,
           type: job?.type ?? '',
@@ -107,7 +113,7 @@ export class UnattendedEvents {
         }
         for (const { event, ...reported } of reports)
           this.events.emit(event, withInput({ ...fields, ...reported }, job?.payload ?? ''))
-      })
+      }
     }
   }
 }

@@ -7,6 +7,7 @@
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { markHandler, type ResultWaits } from '../actors/attempt/result-waits.ts'
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
+import { WITHOUT_VALUES } from '../actors/kernel/job-reads.ts'
 import { readStates } from '../actors/kernel/store-reads.ts'
 import { queueOf } from '../backends/shared/retention.ts'
 import type { TimerHandle } from '../core/clock.ts'
@@ -130,7 +131,7 @@ export class WaitingSlots {
     this.#sequenceHeads = new WeakSet(heads)
     for (const [{ job }, awaitedIds] of await this.#findAwaitedIds(slowHeads)) {
       const ids = awaitedIds.filter((id) => queueOf(id) === job.queue).slice(-STATES_MAX)
-      const reply = ids.length === 0 ? null : await backend.ask('job.get', { ids }).catch(() => null)
+      const reply = ids.length === 0 ? null : await backend.ask('job.get', { ...WITHOUT_VALUES, ids }).catch(() => null)
       const behind = reply?.jobs.find((each) => each?.state === 'waiting' && each.sequence === job.sequence)
       if (!behind) continue
       warn(
@@ -144,7 +145,7 @@ export class WaitingSlots {
   async #lackCapacity(awaitedIds: readonly (readonly JobId[])[]): Promise<boolean> {
     const { backend, settings } = this.#options
     for (const ids of awaitedIds) {
-      const reply = await backend.ask('job.get', { ids: ids.slice(-STATES_MAX) }).catch(() => null)
+      const reply = await backend.ask('job.get', { ...WITHOUT_VALUES, ids: ids.slice(-STATES_MAX) }).catch(() => null)
       const blocked = this.#blockedHandlers
       const ready = reply?.jobs.flatMap((job) => (job?.state === 'queued' ? job : [])) ?? []
       if (!ready.some((job) => settings.queues.includes(job.queue) && blocked.includes(settings.handlers.get(job))))

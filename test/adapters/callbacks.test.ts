@@ -72,6 +72,15 @@ it.each<[string, string | Buffer<ArrayBuffer>, unknown]>([
   expect([response.status, await finish()]).toEqual([200, expected])
 })
 
+it.each([
+  [{}, 413],
+  [{ bodyBytesMax: 2 ** 21 }, 200],
+  [{ payloadBytesMax: 2 ** 21 }, 200],
+])('with %j, responds to a body above 1 MiB with %i', async (limits, status) => {
+  const hf = await open({ callbacks, ...limits })
+  expect(await post(hf, (await startRender(hf)).url, 'x'.repeat(2 ** 20))).toBe(status)
+})
+
 it('refuses bad requests without the store, and asks for a retry of a good one', async () => {
   const hf = await open()
   const { url } = await startRender(hf)

@@ -49,6 +49,18 @@ describe('Redis', () => {
     await clock.remove()
   })
 
+  it('recommends a blob store for large values', async () => {
+    const namespace = fresh()
+    const hf = await connect(durable.url, { namespace, logger: silent })
+    await hf.enqueueMany([1, ...Array(5).fill(randomBytes(300_000))].map((input) => ({ job: 'photo', input })))
+    await hf.close()
+    expect((await doctor(durable.url, namespace)).check('large values')).toMatchObject({
+      status: 'note',
+      found: expect.stringMatching(/^5 of the newest/),
+      advice: expect.stringContaining('holdfast/blobs'),
+    })
+  })
+
   it('fails a server without persistence and passes one with it', async () => {
     const lost = await doctor(server.url)
     expect(lost.code).toBe(1)

@@ -54,6 +54,7 @@ describe('GET jobs/:queue/:id', () => {
     const input = { to: SECRET, count: { $bigint: '18446744073709551616' } }
     expect(await values(done)).toMatchObject({ input, output: { $bigint: '18446744073709551617' }, tooLong: [] })
     expect(await values(dead)).toMatchObject({ input: null, output: null, hasOutput: false, tooLong: ['input'] })
+    expect((await values(dead)).bytes.input).toBeGreaterThan(256 * 1024)
     const file = await values(dead, { part: 'input', as: 'file' })
     expect(file).toMatchObject({ big: expect.stringMatching(/^x{300000}$/) })
   })

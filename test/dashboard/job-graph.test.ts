@@ -236,6 +236,6 @@ describe('the live output of a job', () => {
     const redacted = await output({ redact: (_value, { type, part }) => `${type} ${part}` })
     expect(redacted.entries).toEqual([{ attempt: 1, value: 'talk output' }])
     const tooLong = await output({ redact: () => 'x'.repeat(300_000) })
-    expect(tooLong.entries).toEqual([{ attempt: 1, value: null, isTooLong: true }])
+    expect(tooLong.entries).toEqual([{ attempt: 1, value: null, isTooLong: true, bytes: 300_002 }])
   })
 })

@@ -317,7 +317,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       ...['f1', '', 'j', 9, 1, '7 1 {}'],
     ],
     job_promote: everyId,
-    job_read: [1, ...everyId],
+    job_read: [1, '', ...everyId],
     job_remove: ['*', ...everyId],
     job_signal: [9, ...everyId.flatMap((id) => [id, 'other key', '"go"', 'j1'])],
     job_states: everyId,

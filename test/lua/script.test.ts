@@ -431,11 +431,11 @@ describe('operator scripts', () => {
   })
 
   test('job_read returns the records of a job, nil for a missing job, and values only on request', async () => {
-    const [found, none] = list(await queue.run('job_read', [1, 'c1', 'none']))
+    const [found, none] = list(await queue.run('job_read', [1, '', 'c1', 'none']))
     expect(none).toBeNull()
     expect(list(found)[0]).toMatch(/\n\nj\{"n":1\}$|\nj\{"n":1\}$/)
     expect(list(found)[7]).toBe('j"out"')
-    const [bare] = list(await queue.run('job_read', [0, 'c1']))
+    const [bare] = list(await queue.run('job_read', [0, '', 'c1']))
     expect(list(bare)[0]).toMatch(/type\n\n$/)
     expect(list(bare)[7]).toBeNull()
   })

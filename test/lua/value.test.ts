@@ -146,7 +146,7 @@ describe('batches', () => {
     expect(await queue.run('job_update', [0])).toBe('')
     expect(await queue.run('job_promote', [])).toBe('')
     expect(await queue.run('job_cancel', [0, '', '{}'])).toBe('')
-    expect(await queue.run('job_read', [1])).toEqual([])
+    expect(await queue.run('job_read', [1, ''])).toEqual([])
     expect(await queue.run('lease_renew', [1000])).toBe('')
     expect(list(await queue.run('lease_reap', [0, 0]))[0]).toBe('')
     expect(list(await queue.ackAndClaim({}, -1))[0]).toBe('')

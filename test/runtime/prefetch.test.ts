@@ -22,8 +22,9 @@ describe('the size of a claim', () => {
 
   it('is limited by the lease duration, so large inputs mean fewer jobs', () => {
     const load = new ClaimSizeLimiter(2_000)
-    expect(load.next(100)).toEqual({ limit: 100, bytes: 8_192_000 })
+    expect(load.next(100)).toEqual({ limit: 100, bytes: 524_288 })
     load.recordReply(jobsOf(8, MB), 100)
+    expect(load.prefetchMax).toBe(8)
     expect(load.next(100)).toEqual({ limit: 8, bytes: 8_192_000 })
     load.recordReply(jobsOf(8, 100), 100)
     expect(load.next(100).limit).toBe(100)

@@ -9,6 +9,7 @@ import { originOf } from '../../core/origin.ts'
 import type { WarnOnce } from '../../core/warnings.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../kernel/job-reads.ts'
 import { batched } from '../kernel/merger.ts'
 
 /** The batch is small because job records include their inputs. */
@@ -19,7 +20,7 @@ const SAMPLE = { jobs: 100, everyMs: 1_000 } as const
 export class DeduplicationCheck {
   readonly #samples = new Map<JobContract, { readonly until: number; jobsLeft: number }>()
   readonly #read = batched(
-    async (ids: readonly JobId[]) => (await this.backend.ask('job.get', { ids })).jobs,
+    async (ids: readonly JobId[]) => (await this.backend.ask('job.get', { ids, ...WITHOUT_VALUES })).jobs,
     BATCH_SIZE,
   )
 

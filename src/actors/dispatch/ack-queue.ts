@@ -21,7 +21,20 @@ export interface SentCall {
   readonly postponesClaim: boolean
 }
 
+/** A soft limit on the values in one call. Drivers copy a request several times. */
+const CALL_BYTES_MAX = 8 * 1024 * 1024
+
+function valueBytesOf(ack: Ack): number {
+  let bytes = 0
+  if (ack.update?.steps !== undefined) for (const { value } of ack.update.steps) bytes += value.length
+  if (ack.kind !== 'complete') return bytes
+  if (ack.effects !== undefined) for (const { payload } of ack.effects.jobs) bytes += payload.length
+  return bytes + (ack.output?.length ?? 0) + (ack.effects?.entity?.content?.state.length ?? 0)
+}
+
 export class AckQueue {
+  /** True if the last call left acks behind because of their size. */
+  private isOverBytes = false
   private pendingAcks: PendingAck[] = []
   /** The number of acks at the front of the queue that must each be sent in a call of their own. */
   private isolatedCount = 0
@@ -50,8 +63,9 @@ export class AckQueue {
     return this.pendingAcks.length === 0 && this.unansweredClaim === null
   }
 
-  get hasIsolatedAcks(): boolean {
-    return this.isolatedCount > 0
+  /** True while acks are sent one by one. New jobs could otherwise produce large outputs faster than they are stored. */
+  get delaysClaims(): boolean {
+    return this.isolatedCount > 0 || (this.isOverBytes && this.size > 0)
   }
 
   add(pending: PendingAck): void {
@@ -73,13 +87,21 @@ export class AckQueue {
       this.isolatedCount -= 1
       return this.pendingAcks.splice(0, 1)
     }
+    let count = 0
+    let bytes = 0
+    for (const { ack } of this.pendingAcks) {
+      if (count === limit || bytes >= CALL_BYTES_MAX) break
+      bytes += valueBytesOf(ack)
+      count += 1
+    }
+    this.isOverBytes = bytes >= CALL_BYTES_MAX
     // Handing over the whole array avoids a copy.
-    if (this.pendingAcks.length <= limit) {
+    if (count === this.pendingAcks.length) {
       const all = this.pendingAcks
       this.pendingAcks = []
       return all
     }
-    return this.pendingAcks.splice(0, limit)
+    return this.pendingAcks.splice(0, count)
   }
 
   /** Returns the acks of a failed call to the front of the queue. With `isolate`, they are resent one at a time. */

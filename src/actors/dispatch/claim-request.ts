@@ -266,6 +266,12 @@ class WorkStealing {
 const BYTES_PER_MS = 4_096
 /** A larger claim is no faster, because the next claim is sent while these jobs run. */
 const BYTES_MAX = 32 * 1024 * 1024
+/**
+ * PostgreSQL counts compressed JSON, which can be a hundredth of the input. A claim for more than `jobs` jobs therefore
+ * allows only twice the size that recent inputs suggest, and at least `bytesMin`.
+ */
+const WIDE_CLAIM = { jobs: 8, bytesMin: 512 * 1024 } as const
+const PREFETCH_BYTES_MAX = 8 * 1024 * 1024
 /** Below this size, a slow reply is not caused by the inputs. */
 const BYTES_MIN = 64 * 1024
 /** A reply counts as slow if it takes more than this fraction of the lease duration. */
@@ -295,7 +301,13 @@ export class ClaimSizeLimiter {
     const { averageInputBytes, byteLimit } = this
     const exceedsLimit = averageInputBytes * requested > byteLimit
     const limit = exceedsLimit ? Math.max(1, Math.floor(byteLimit / averageInputBytes)) : requested
-    return { limit, bytes: byteLimit }
+    const expectedBytes = Math.max(WIDE_CLAIM.bytesMin, Math.ceil(2 * averageInputBytes * limit))
+    return { limit, bytes: limit > WIDE_CLAIM.jobs ? Math.min(byteLimit, expectedBytes) : byteLimit }
+  }
+
+  /** How many jobs like the recent ones may wait in the prefetch buffer. */
+  get prefetchMax(): number {
+    return Math.floor(PREFETCH_BYTES_MAX / (this.averageInputBytes + 1))
   }
 
   /** Adjusts the limit from the jobs in a reply and the time that the reply took. */

@@ -381,14 +381,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private nextClaim(hasAcks: boolean): Claim | null {
-    if (this.isDraining || this.ackQueue.hasIsolatedAcks || this.areClaimsStopped) return null
+    if (this.isDraining || this.ackQueue.delaysClaims || this.areClaimsStopped) return null
     if (this.eventSlot?.isClaimDue === true) return this.eventSlot.nextClaim()
     if ((!this.isClaimDue && !hasAcks) || this.admission?.isExhausted === true) return null
     if (this.admission !== null) return this.nextAdmittedClaim(this.admission)
     // Prefetched jobs start first, so a ready batch would never get a slot while prefetching continues.
     const isBatchWaiting = this.batcher !== null && this.batcher.readyCount > 0
     const prefetchCount = this.claims.shouldPrefetch && !isBatchWaiting ? this.prefetch.targetSize(this.concurrency) : 0
-    const limit = this.usableSlots + prefetchCount
+    const limit = this.usableSlots + Math.min(prefetchCount, this.claims.sizeLimiter.prefetchMax)
     if (limit <= 0) return null
     const claim =
       this.batcher === null ? this.claims.next(limit) : this.claims.nextWithBatches(this.batcher, limit, this.freeSlots)

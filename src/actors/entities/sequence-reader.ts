@@ -4,6 +4,7 @@ import type { EntityMessage, JobId, JobState } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
+import { readInParts } from '../kernel/job-reads.ts'
 import { batched } from '../kernel/merger.ts'
 
 /** The parts of a message that never change. */
@@ -40,7 +41,7 @@ export class SequenceReader {
   /** Skips deleted jobs. */
   async *jobs(allIds: readonly JobId[]): AsyncGenerator<StoredJob> {
     for (const ids of batchesOf(allIds, READ_BATCH_SIZE))
-      for (const job of (await this.backend.ask('job.get', { ids })).jobs) if (job !== null) yield job
+      for await (const { jobs } of readInParts(ids, this.backend)) for (const job of jobs) if (job !== null) yield job
   }
 
   /** Returns the messages that wait behind `head`, in order. */

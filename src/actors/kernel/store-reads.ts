@@ -10,10 +10,11 @@ import { batchesOf } from '../../core/values/chunks.ts'
 import { headOf } from '../../steps/checkpoint.ts'
 import type { BackendActor } from './backend-actor.ts'
 import { loadField } from './blobs.ts'
+import { WITHOUT_VALUES } from './job-reads.ts'
 
 /** Returns the page of child ids and triggers that follows `after`. An empty page means that there are no more. */
 export async function childrenAfter(parent: JobId, after: JobId, backend: BackendActor): Promise<readonly JobId[]> {
-  const { jobs } = await backend.ask('job.get', { ids: [parent], childrenAfter: after })
+  const { jobs } = await backend.ask('job.get', { ids: [parent], ...WITHOUT_VALUES, childrenAfter: after })
   return jobs[0]?.children?.ids ?? []
 }
 

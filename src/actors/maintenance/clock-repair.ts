@@ -16,6 +16,7 @@ import { nonce, type Random } from '../../core/random.ts'
 import { rewind } from '../../schedules/rewind.ts'
 import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
 import type { ActorServices, BackendActor } from '../kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../kernel/job-reads.ts'
 
 const PAGE_SIZE = 100
 
@@ -73,7 +74,8 @@ async function rewindSchedule(context: ClockContext, id: string): Promise<void> 
   const horizon = clockHorizon(nowMs, clock)
   const { running, isHeld } = schedule.progress
   // A job that waits for its jitter or delay on the wrong clock would block every tick.
-  const { jobs } = running.length === 0 ? { jobs: [] } : await backend.ask('job.get', { ids: running })
+  const { jobs } =
+    running.length === 0 ? { jobs: [] } : await backend.ask('job.get', { ids: running, ...WITHOUT_VALUES })
   const ids = jobs.flatMap((job) =>
     job?.state === 'scheduled' && job.createdAt > horizon && job.updatedAt === job.createdAt && job.startedAt === null
       ? job.id

@@ -4,6 +4,7 @@ import { isTerminal, JOB_STATES, type JobId, type JobState } from '../../core/jo
 import { originOf } from '../../core/origin.ts'
 import type { Schedule } from '../../schedules/schedule.ts'
 import type { ActorServices, BackendActor } from '../kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../kernel/job-reads.ts'
 import { childrenOf } from '../kernel/store-reads.ts'
 
 /** The maximum chain depth to follow. A longer chain counts as finished if it has finished up to this depth. */
@@ -36,7 +37,7 @@ async function childrenByParent(
   finishedIds: readonly JobId[],
 ): Promise<ReadonlyMap<JobId, readonly JobId[]>> {
   if (finishedIds.length === 0) return new Map()
-  const { jobs } = await backend.ask('job.get', { ids: finishedIds })
+  const { jobs } = await backend.ask('job.get', { ids: finishedIds, ...WITHOUT_VALUES })
   const existingJobs = jobs.filter((job) => job !== null)
   return new Map(await Promise.all(existingJobs.map(async (job) => [job.id, await childrenOf(job, backend)] as const)))
 }

@@ -121,8 +121,10 @@ export class MemoryStore {
     'job.states': (request) => view.readStates(this.jobs, request),
     'job.edit': (request) => edit(this.context, request, this.clock.now()),
     'job.keyHolders': (request) => ({ ids: this.jobKeys.idsOf(request, this.clock.now()) }),
-    'job.get': ({ ids, childrenAfter }) => ({
-      jobs: ids.map((id) => this.jobs.get(id)).map((row) => (row ? this.dependencies.view(row, childrenAfter) : null)),
+    'job.get': ({ ids, childrenAfter, valueBytesMax }) => ({
+      jobs: ids
+        .map((id) => this.jobs.get(id))
+        .map((row) => (row ? view.omitLargeValues(this.dependencies.view(row, childrenAfter), valueBytesMax) : null)),
     }),
     'job.position': ({ ids, limit }) => ({
       positions: ids.map((id) => view.queuePositionOf(this.jobs.get(id), this.queues, limit)),

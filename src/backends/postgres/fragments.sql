@@ -123,7 +123,7 @@ CASE WHEN left({text}, 2) = E'\\x' THEN decode(substr({text}, 3), 'hex') END
 
 -- fragment: payload_size
 -- The stored size of the payload of `job`, which is known without reading the payload.
-coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes))
+coalesce(pg_column_size(job.payload), octet_length(job.payload_bytes))
 
 -- fragment: scan_queues(table, condition)
 -- Lists the queues that have a row that meets `condition`, in order. SELECT DISTINCT would read every row. This query

@@ -324,6 +324,8 @@ export interface StoredJob
   readonly blockingParents?: readonly JobId[]
   /** The jobs that depend on this one, with the first 25 ids. Set only by `job.get`, and absent if there are none. */
   readonly children?: { readonly count: number; readonly ids: readonly JobId[] }
+  /** Set if a value exceeds the `valueBytesMax` of a `job.get`. Such a payload is empty, and such an output null. */
+  readonly hasOmittedValues?: true
   readonly output: Payload | null
   readonly progress: Payload | null
 }
@@ -435,6 +437,8 @@ export interface JobProtocol {
       readonly ids: readonly JobId[]
       readonly withProgress?: boolean
       readonly withOutputs?: boolean
+      /** A store may return null for a larger output. */
+      readonly valueBytesMax?: number
       /** Asks a store with row locks for the sessions that block this job. */
       readonly locksOf?: JobId
     }
@@ -447,10 +451,10 @@ export interface JobProtocol {
   }
   /**
    * `childrenAfter` returns up to CHILDREN_MAX children after that id instead of the first 25. `''` starts at the first
-   * child.
+   * child. An input or output above about `valueBytesMax` is omitted.
    */
   'job.get': {
-    request: { readonly ids: readonly JobId[]; readonly childrenAfter?: JobId }
+    request: { readonly ids: readonly JobId[]; readonly childrenAfter?: JobId; readonly valueBytesMax?: number }
     reply: { readonly jobs: readonly (StoredJob | null)[] }
   }
   /**

@@ -47,7 +47,7 @@ export function storedValue(reply: RedisReply | undefined): Payload | null {
   if (reply === null || reply === undefined) return null
   const bytes = bufferOf(reply)
   if (bytes.length === 0 || bytes[0] === Encoding.UNDEFINED.charCodeAt(0)) return ''
-  return bytes[0] === Encoding.BYTES.charCodeAt(0) ? Uint8Array.from(bytes.subarray(1)) : bytes.toString('utf8', 1)
+  return bytes[0] === Encoding.BYTES.charCodeAt(0) ? new Uint8Array(bytes.subarray(1)) : bytes.toString('utf8', 1)
 }
 
 /** Returns a number, or null for nil and the empty string. */

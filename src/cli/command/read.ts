@@ -1,11 +1,20 @@
 /** Commands that read one job: `job`, `steps`, `logs`, `explain`. */
+
 import { jsonable, toJson } from '../../core/values/json-value.ts'
-import { type AttemptRecord, type Holdfast, HoldfastError, type JobDetail, type LogLine } from '../../index.ts'
+import {
+  type AttemptRecord,
+  EncryptedValue,
+  type Holdfast,
+  HoldfastError,
+  type JobDetail,
+  type LogLine,
+} from '../../index.ts'
 import { type Command, type CommandContext, withJob } from '../command.ts'
 import { defined, numberFlag, textFlag } from '../input/arguments.ts'
 import { datePaths } from '../input/json.ts'
 import { showExplanation, stateCell } from '../output/explanation.ts'
 import { loadTree, showTree } from '../output/job-tree.ts'
+import { cannotSave, jsonOrSize, saveValue } from '../output/large-value.ts'
 import type { Cell } from '../output/output.ts'
 import { loadSteps, showSteps } from '../output/step-table.ts'
 import { shellWord, shorten } from '../output/text.ts'
@@ -32,7 +41,11 @@ export const jobCommand: Command = {
   name: 'job',
   usage: 'job ID [--graph]',
   summary: 'show one job with its input, output, attempts and steps',
-  options: { graph: { type: 'boolean', meaning: "show the job's caller, parents, sub-jobs and children as a tree" } },
+  options: {
+    graph: { type: 'boolean', meaning: "show the job's caller, parents, sub-jobs and children as a tree" },
+    'save-input': { type: 'string', meaning: 'write the input to a new file: bytes as they are, other values as JSON' },
+    'save-output': { type: 'string', meaning: 'write the output to a new file' },
+  },
   wordFlag: 'id',
   async run(context) {
     if (context.flags.graph === true) return showGraph(context)
@@ -40,6 +53,7 @@ export const jobCommand: Command = {
       ...(await loadJob(store, id)),
       history: await store.attempts(id),
     }))
+    await saveValues(context, job)
     const dates = datePaths(jsonable(job))
     const record = { ...job, history, ...steps, ...(dates.length === 0 ? {} : { dates }) }
     context.output.result(record, () => {
@@ -51,13 +65,23 @@ export const jobCommand: Command = {
   },
 }
 
+async function saveValues({ flags }: CommandContext, job: JobDetail): Promise<void> {
+  for (const part of ['input', 'output'] as const) {
+    const [flag, path, value] = [`--save-${part}`, textFlag(flags, `save-${part}`), job[part]]
+    if (path === undefined) continue
+    if (part === 'output' && !job.hasOutput) throw cannotSave(flag, 'the job has no stored output')
+    if (value instanceof EncryptedValue) throw cannotSave(flag, `the ${part} cannot be read: ${value.reason}`)
+    await saveValue(value, path, flag)
+  }
+}
+
 async function showGraph(context: CommandContext): Promise<void> {
   const tree = await withJob(context, async (store, id) => loadTree(store, await requireJob(store, id)))
   context.output.result(tree, () => showTree(context.output, tree))
 }
 
 export const instantCell = (ms: number | null): string => (ms === null ? '-' : new Date(ms).toISOString())
-export const valueCell = (value: unknown): Cell => shorten(toJson(value), VALUE_CHARS)
+export const valueCell = (value: unknown, advice?: string): Cell => shorten(jsonOrSize(value, advice), VALUE_CHARS)
 
 const DEDUPLICATION_LABELS = { unique: 'unique key', throttle: 'unique-for key', debounce: 'debounce key' } as const
 
@@ -106,8 +130,8 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
     ['progress', job.progress === null ? '-' : valueCell(job.progress)],
     ['dead letter', job.dlqCode ?? '-'],
     ['last error', job.lastFailure === null ? '-' : `${job.lastFailure.code}: ${job.lastFailure.message}`],
-    ['input', valueCell(job.input)],
-    ['output', job.hasOutput ? valueCell(job.output) : '-'],
+    ['input', valueCell(job.input, 'download it with --save-input FILE')],
+    ['output', job.hasOutput ? valueCell(job.output, 'download it with --save-output FILE') : '-'],
   ])
 }
 

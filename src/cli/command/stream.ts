@@ -3,7 +3,6 @@
  * group's offset, prunes old events or deletes the stream.
  */
 
-import { toJson } from '../../core/values/json-value.ts'
 import type { EventStream, GroupInfo, Holdfast, StreamEvent, StreamInfo } from '../../index.ts'
 import { type Command, type CommandContext, listCommand, withStore } from '../command.ts'
 import {
@@ -16,6 +15,7 @@ import {
   UsageError,
 } from '../input/arguments.ts'
 import { didYouMean, unknownAction } from '../input/suggestions.ts'
+import { jsonOrSize } from '../output/large-value.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { shorten, showExactSpan, showNumber } from '../output/text.ts'
 
@@ -70,7 +70,7 @@ export function showEvent(output: Output, { partition, offset, at, type, key, va
     position,
     { text: type, style: 'bold' },
     { text: keyText, style: 'cyan' },
-    ` ${shorten(toJson(value), VALUE_CHARS)}`,
+    ` ${shorten(jsonOrSize(value), VALUE_CHARS)}`,
   )
 }
 

@@ -3,6 +3,7 @@ import { toJson } from '../../core/values/json-value.ts'
 import type { Holdfast, JobId } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withJob } from '../command.ts'
 import { textFlag } from '../input/arguments.ts'
+import { jsonOrSize } from '../output/large-value.ts'
 import { shorten } from '../output/text.ts'
 import { withSignals } from '../signals.ts'
 
@@ -39,7 +40,7 @@ async function follow(context: CommandContext, store: Holdfast, id: JobId, stop:
           warn(`attempt ${attempt} has started`)
         }
         if (typeof value === 'string') text.write(value)
-        else text.writeLine(toJson(value))
+        else text.writeLine(jsonOrSize(value))
       })
       after = cursor
       previousAttempt = attempt

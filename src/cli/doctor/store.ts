@@ -10,6 +10,7 @@ import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
 import { checkBlobs } from './blobs.ts'
 import { type Check, note, ok, runCheck, wrong } from './check.ts'
 import { checkFindings } from './findings.ts'
+import { checkLargeValues } from './large-values.ts'
 import { checkWork, PROBE_QUEUE } from './work.ts'
 
 export async function checkStore(context: CommandContext, url: string): Promise<readonly Check[]> {
@@ -30,6 +31,8 @@ export async function checkStore(context: CommandContext, url: string): Promise<
       blobs === undefined ? [] : checkBlobs(blobs),
       ...checkWork(store, now),
       checkFindings(store, health.warnings, now),
+      // The other checks report a store that cannot be read.
+      checkLargeValues(store, health).catch(() => []),
     ])
     return [
       checkHealth(health),

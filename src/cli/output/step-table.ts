@@ -1,7 +1,7 @@
 /** Prints the steps of a job as a waterfall chart, followed by its running steps and open waits. */
-import { toJson } from '../../core/values/json-value.ts'
 import type { Holdfast, JobDetail, StepRecord, StepStanding } from '../../index.ts'
 import { isWait, type StepBar, stepStatusLabel, stepWaterfall, withRuns } from '../../steps/waterfall.ts'
+import { jsonOrSize } from './large-value.ts'
 import type { Cell, Output, Style } from './output.ts'
 import { shorten, showNumber, showSpan } from './text.ts'
 
@@ -68,7 +68,7 @@ export function showSteps(output: Output, job: JobDetail, jobSteps: JobSteps, ma
 }
 
 function resultText({ failure, value, subJobs }: StepRecord): string {
-  const result = value === undefined ? '' : toJson(value)
+  const result = value === undefined ? '' : jsonOrSize(value)
   const outcome = failure === null ? result : `${failure.code}: ${failure.message}`
   if (subJobs === undefined) return outcome
   return `${showNumber(subJobs.count)} × ${subJobs.type}${outcome === '' ? '' : `: ${outcome}`}`

@@ -25,7 +25,8 @@ export function plainLines(text: string): string {
   return stripVTControlCharacters(text).replace(UNSAFE, (char) => (char === '\n' || char === '\t' ? char : ''))
 }
 
-const USERINFO = /([a-z][a-z0-9+.-]*:\/\/)[^\s'"/?#]*@/gi
+/** A match that started at the scheme would take quadratic time on a long run of letters, as in a large value. */
+const USERINFO = /(:\/\/)(?<=[a-z][a-z0-9+.-]*:\/\/)[^\s'"/?#]*@/gi
 /** An unencoded password in a store URL can contain `/`, so this matches everything up to the last `@`. */
 const USERINFO_WIDE = /([a-z][a-z0-9+.-]*:\/\/)[^\s'"]*@/gi
 const SECRET_PARAMETER = /([?&](?:password|pass|pwd|token|secret)=)[^&\s'"]*/gi

@@ -1,13 +1,14 @@
 /** Reads the parents and children of a job. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readInParts } from '../../actors/kernel/job-reads.ts'
 import { childrenAfter } from '../../actors/kernel/store-reads.ts'
 import { CHILDREN_MAX, type StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDetail, JobId, JobRelative } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import { TRIGGER_PREFIX } from '../../core/trigger.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 
-/** Records include inputs and outputs, so the size of a batch follows the size of the records read so far. */
-const READ = { firstJobs: 4, maxJobs: 20, bytes: 2 * 1024 * 1024 } as const
+const BATCH_SIZE = 20
 
 /** Yields the jobs that exist, in order, and holds only one batch of them in memory. */
 export async function* eachJob(
@@ -15,17 +16,8 @@ export async function* eachJob(
   backend: BackendActor,
   page: { readonly childrenAfter?: JobId } = {},
 ): AsyncGenerator<StoredJob> {
-  let largestBytes = 1
-  for (let from = 0, size: number = READ.firstJobs; from < ids.length; ) {
-    const { jobs } = await backend.ask('job.get', { ids: ids.slice(from, from + size), ...page })
-    for (const job of jobs) {
-      if (job === null) continue
-      largestBytes = Math.max(largestBytes, job.payload.length + (job.output?.length ?? 0))
-      yield job
-    }
-    from += size
-    size = Math.min(READ.maxJobs, Math.ceil(READ.bytes / largestBytes))
-  }
+  for (const batch of batchesOf(ids, BATCH_SIZE))
+    for await (const { jobs } of readInParts(batch, backend, page)) yield* jobs.filter((job) => job !== null)
 }
 
 /** Yields the jobs that exist, each with the ids of all its triggers: follow-up tasks that are stored as children. */

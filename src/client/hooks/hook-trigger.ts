@@ -11,6 +11,7 @@
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
+import { readInParts } from '../../actors/kernel/job-reads.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
@@ -57,15 +58,15 @@ export class HookTrigger implements TriggerHandler {
     this.#context.unpin([...completed], 1)
     const postponed = new Set<JobId>()
     for (const ids of batchesOf([...failed], BATCH_SIZE))
-      for (const { id } of await this.#enqueuePending(ids)) postponed.add(id)
+      for await (const { jobs } of readInParts(ids, this.#context.backend, { childrenAfter: BEFORE_HOOK_TRIGGERS }))
+        for (const { id } of await this.#enqueuePending(jobs)) postponed.add(id)
     return triggers.filter(({ parent }) => postponed.has(parent))
   }
 
   /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was postponed. */
-  async #enqueuePending(ids: readonly JobId[], mayTransfer = false): Promise<readonly StoredJob[]> {
+  async #enqueuePending(jobs: readonly (StoredJob | null)[], mayTransfer = false): Promise<readonly StoredJob[]> {
     const { backend, unpin } = this.#context
     const pending: { readonly source: StoredJob; readonly hook: DueHook }[] = []
-    const { jobs } = await backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })
     for (const source of jobs) {
       // A job that was removed has no record, and therefore no hooks.
       if (source === null || !isTerminal(source.state)) continue
@@ -90,8 +91,12 @@ export class HookTrigger implements TriggerHandler {
 
   /** Copying a blob must not delay the children of other jobs. The trigger stays pending, and then finds the marker. */
   #enqueueLater(id: JobId): false {
-    if (!this.#copying.has(id))
-      this.#context.runBeside(() => this.#enqueuePending([id], true).finally(() => this.#copying.delete(id)))
+    const { backend } = this.#context
+    const enqueue = async (): Promise<unknown> => {
+      const { jobs } = await backend.ask('job.get', { ids: [id], childrenAfter: BEFORE_HOOK_TRIGGERS })
+      return this.#enqueuePending(jobs, true)
+    }
+    if (!this.#copying.has(id)) this.#context.runBeside(() => enqueue().finally(() => this.#copying.delete(id)))
     this.#copying.add(id)
     return false
   }

@@ -3,6 +3,7 @@
  * Workers in other processes publish the relevant part of their definitions in their heartbeats.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { listWorkers } from '../../actors/kernel/store-reads.ts'
 import type { Heartbeat, PublishedDefinition, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
@@ -61,7 +62,11 @@ export class WorkerDefinitions {
   async *read(ids: readonly JobId[], matches: DefinitionFilter): AsyncGenerator<readonly DefinedJob[]> {
     for (const batch of batchesOf(await this.filterCovered(ids, matches), BATCH_SIZE)) {
       const workers = await this.#publishers()
-      const { jobs } = await this.backend.ask('job.get', { ids: batch, childrenAfter: BEFORE_HOOK_TRIGGERS })
+      const { jobs } = await this.backend.ask('job.get', {
+        ids: batch,
+        ...WITHOUT_VALUES,
+        childrenAfter: BEFORE_HOOK_TRIGGERS,
+      })
       yield jobs.flatMap((job) => {
         const definition = job === null ? undefined : findDefinition(workers, job)
         return job === null || definition === undefined ? [] : [{ job, definition }]

@@ -4,6 +4,7 @@
  * replay and adds nothing. Bulk replays of dead letters use the same mark for all callers.
  */
 import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
+import { readInParts, WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
 import { replayUlid, SHARED_SALT } from '../../core/replay-id.ts'
@@ -33,8 +34,7 @@ export async function replayOnce(
 ): Promise<readonly ReplayedOnce[]> {
   const outcomes: ReplayedOnce[] = []
   const warningScope = {}
-  for (const batchIds of batchesOf(ids, BATCH_SIZE)) {
-    const sources = await readJobs(batchIds.filter(isJobId), context.backend)
+  for await (const [batchIds, sources] of readSources(ids, context.backend)) {
     const planned = await Promise.all(
       batchIds.map((id, index) => planReplay(sources.get(id), { ...options, index: outcomes.length + index }, context)),
     )
@@ -51,6 +51,19 @@ export async function replayOnce(
   return outcomes
 }
 
+/** Yields all ids in order, in batches whose jobs fit in memory together. */
+async function* readSources(
+  allIds: readonly JobId[],
+  backend: BackendActor,
+): AsyncGenerator<readonly [readonly JobId[], ReadonlyMap<JobId, StoredJob>]> {
+  for (const batch of batchesOf(allIds, BATCH_SIZE)) {
+    if (batch.filter(isJobId).length === batch.length)
+      for await (const { ids, jobs } of readInParts(batch, backend))
+        yield [ids, new Map(jobs.flatMap((job) => (job === null ? [] : [[job.id, job]])))]
+    else for (const id of batch) yield [[id], await readJobs([id].filter(isJobId), backend)]
+  }
+}
+
 /** The job to enqueue, or the reason why the source is not replayed. */
 type PlannedReplay = JobDefinition | Exclude<ReplayedOnce, object>
 
@@ -65,7 +78,8 @@ async function skipEarlierReplays(
 ): Promise<readonly PlannedReplay[]> {
   if (askedAt === undefined) return planned
   const ids = planned.flatMap((job) => (typeof job === 'string' ? [] : [job.id]))
-  const storedReplays = await readJobs(ids, backend)
+  const { jobs } = await backend.ask('job.get', { ids, ...WITHOUT_VALUES })
+  const storedReplays = new Map(jobs.map((job) => [job?.id, job]))
   return planned.map((job) =>
     typeof job !== 'string' && (storedReplays.get(job.id)?.createdAt ?? askedAt) < askedAt ? 'before' : job,
   )

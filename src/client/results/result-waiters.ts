@@ -4,6 +4,7 @@
  */
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
+import { readInParts } from '../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isUnavailable, unreadableError } from '../../backends/value/envelope.ts'
@@ -170,20 +171,24 @@ export class ResultWaiters {
     for (const id of ids) this.idsToFetch.delete(id)
     this.isFetching = ids.length > 0
     if (ids.length === 0) return
-    this.context.backend.ask('job.get', { ids }).then(
-      ({ jobs }) => {
+    void this.fetchBatch(ids).then(() => this.fetchNext())
+  }
+
+  private async fetchBatch(batch: readonly JobId[]): Promise<void> {
+    let fetchedCount = 0
+    try {
+      for await (const { ids, jobs } of readInParts(batch, this.context.backend)) {
         for (const [index, id] of ids.entries()) {
           const job = jobs[index] ?? null
           if (job !== null && isBlobRef(job.output)) void this.loadOutput(job)
           else this.onFetched(id, job)
         }
-        this.fetchNext()
-      },
-      (error: HoldfastError) => {
-        for (const waiter of ids.flatMap((id) => this.poller.subscribersOf(id))) this.onReadFailed(waiter, error)
-        this.fetchNext()
-      },
-    )
+        fetchedCount += ids.length
+      }
+    } catch (error) {
+      const waiters = batch.slice(fetchedCount).flatMap((id) => this.poller.subscribersOf(id))
+      for (const waiter of waiters) this.onReadFailed(waiter, error as HoldfastError)
+    }
   }
 
   /** The results of other jobs do not wait for the download. */

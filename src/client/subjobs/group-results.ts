@@ -1,5 +1,6 @@
 /** Reads the outputs and failures of the sub-jobs of one `invoke` or `invokeMany` call, for its caller or a replay. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { shareOfReply } from '../../actors/kernel/job-reads.ts'
 import type { CallOutcome } from '../../actors/steps/sub-job-service.ts'
 import { decodeValue, encodeValue, sizeOf } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
@@ -23,6 +24,9 @@ const PAYLOADS_MAX = 4
 /** The size of a batch follows the size of the outputs read so far. */
 const READ = { firstJobs: 16, growth: 8, maxJobs: 1_000, bytes: 2 * 1024 * 1024 } as const
 
+const readOutput = async (id: JobId, backend: BackendActor): Promise<Payload | null> =>
+  (await backend.ask('job.states', { ids: [id], withOutputs: true })).outputs?.[0] ?? null
+
 /** Yields each id with its output, which is null unless the job has completed and its output was stored. */
 async function* readOutputs(
   allIds: readonly JobId[],
@@ -31,13 +35,18 @@ async function* readOutputs(
   let largestBytes = 1
   for (let from = 0, size: number = READ.firstJobs; from < allIds.length; ) {
     const ids = allIds.slice(from, from + size)
-    const { outputs = [] } = await backend.ask('job.states', { ids, withOutputs: true })
-    for (const output of outputs) largestBytes = Math.max(largestBytes, output?.length ?? 0)
-    const { blobs } = backend
-    // Blobs are loaded one at a time, so that the caller can stop at its size limit.
-    if (blobs && outputs.some(isBlobRef))
-      for (const [index, id] of ids.entries()) yield [[id, await blobs.load(outputs[index] ?? null)]]
-    else yield ids.map((id, index) => [id, outputs[index] ?? null])
+    const { states, outputs = [] } = await backend.ask('job.states', { ids, withOutputs: true, ...shareOfReply(ids) })
+    const batch: (readonly [JobId, Payload | null])[] = []
+    for (const [index, id] of ids.entries()) {
+      const mayBeOmitted = outputs[index] === null && states[index] === 'completed'
+      const output = mayBeOmitted ? await readOutput(id, backend) : (outputs[index] ?? null)
+      largestBytes = Math.max(largestBytes, output?.length ?? 0)
+      const isBlob = isBlobRef(output)
+      batch.push([id, isBlob && backend.blobs ? await backend.blobs.load(output) : output])
+      // Large outputs are loaded one at a time, so that the caller can stop at its size limit.
+      if (mayBeOmitted || isBlob) yield batch.splice(0)
+    }
+    yield batch
     from += size
     size = Math.min(READ.maxJobs, READ.growth * size, Math.ceil(READ.bytes / largestBytes))
   }

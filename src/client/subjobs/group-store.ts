@@ -5,6 +5,7 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { LOCK_WAIT_MS } from '../../actors/kernel/lock-backoff.ts'
 import { batched, batchedWrites } from '../../actors/kernel/merger.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
@@ -43,7 +44,7 @@ const mergedCalls = (backend: BackendActor) => ({
     return reply.states
   }),
   readWithHookTriggers: batched(async (ids: readonly JobId[]) => {
-    const reply = await backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })
+    const reply = await backend.ask('job.get', { ids, ...WITHOUT_VALUES, childrenAfter: BEFORE_HOOK_TRIGGERS })
     return reply.jobs
   }, RECORDS_BATCH_SIZE),
   sendSignals: batchedWrites(async (signals: readonly NewSignal[], wait) => {

@@ -6,6 +6,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { EncryptedValue } from './codec.ts'
 
+/** The dashboard and the CLI show the size of a larger value, and offer it as a download. */
+export const DISPLAY_BYTES_MAX = 256 * 1024
+
 /** Characters that JSON does not escape but that a terminal may interpret. Escaping them does not change the value. */
 const UNSAFE_JSON = /[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/g
 const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`

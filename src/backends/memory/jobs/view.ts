@@ -242,3 +242,9 @@ export function countJobsByQueue(
     }
   })
 }
+
+export function omitLargeValues(job: StoredJob, bytesMax = Number.POSITIVE_INFINITY): StoredJob {
+  const payload = job.payload.length > bytesMax ? '' : job.payload
+  const output = (job.output?.length ?? 0) > bytesMax ? null : job.output
+  return payload === job.payload && output === job.output ? job : { ...job, payload, output, hasOmittedValues: true }
+}

@@ -37,17 +37,30 @@ cancel_requested::integer, last_failure::text, partition_queue, position, key_ha
 -- Whether other jobs depend on this one.
 EXISTS (SELECT FROM holdfast.parent AS parent WHERE @in_namespace(parent) AND @lookup(parent.id, {job}.id))
 
+-- fragment: is_omitted(column)
+-- Whether a value exceeds `bytes`. JSON may be stored compressed, so a small stored size proves nothing.
+CASE
+  WHEN :bytes IS NULL THEN false
+  WHEN pg_column_size({column}) > :bytes THEN true
+  ELSE coalesce(octet_length({column}_bytes), octet_length({column}::text), 0) > :bytes
+END
+
 -- name: job_get
--- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
+-- Reads an unfinished or archived job in full, except for values above `bytes`, if that is set. `waits` lists the
+-- parents that the job is waiting for.
+--! args: bytes bigint
 --! rows: id text
 SELECT
-  @unfinished_columns, @value_as_text(payload) AS payload, NULL::text AS output,
+  @unfinished_columns, CASE WHEN @is_omitted(payload) THEN E'\\x' ELSE @value_as_text(payload) END AS payload,
+  NULL::text AS output, (@is_omitted(payload))::integer AS has_omitted_values,
   (SELECT waits::text FROM holdfast.child AS child WHERE @in_namespace(child) AND @lookup(child.id, job.id)) AS waits,
   @is_parent(job)::integer AS is_parent
 FROM (@select_input_jobs) AS job
 UNION ALL
 SELECT
-  @archived_columns, @value_as_text(payload) AS payload, @value_as_text(output) AS output, NULL::text AS waits,
+  @archived_columns, CASE WHEN @is_omitted(payload) THEN E'\\x' ELSE @value_as_text(payload) END AS payload,
+  CASE WHEN NOT @is_omitted(output) THEN @value_as_text(output) END AS output,
+  (@is_omitted(payload) OR @is_omitted(output))::integer AS has_omitted_values, NULL::text AS waits,
   @is_parent(archive)::integer AS is_parent
 FROM holdfast.archive AS archive
 -- `:id` is the batch's whole column, as an array.

@@ -157,9 +157,9 @@ export function dependencyArguments(jobs: readonly JobDefinition[]): readonly Re
 /** Reads jobs together with the parents that block them and the children that depend on them. */
 export async function getJobs(
   session: RedisSession,
-  { ids, childrenAfter }: Request<'job.get'>,
+  { ids, childrenAfter, valueBytesMax }: Request<'job.get'>,
 ): Promise<Reply<'job.get'>> {
-  const views = await readJobs(session, ids, 'values')
+  const views = await readJobs(session, ids, 'values', { valueBytesMax })
   const jobs = views.map((view) => view?.job ?? null)
   const withDependencies = views.flatMap((view) => (view?.hasDependencies ? [view.job] : []))
   if (withDependencies.length === 0) return { jobs }

@@ -84,7 +84,7 @@ const NEWLINE = 10
 function payloadOf(bytes: Buffer, from: number): Payload {
   const kind = bytes[from]
   if (kind === Encoding.JSON.charCodeAt(0)) return bytes.toString('utf8', from + 1)
-  if (kind === Encoding.BYTES.charCodeAt(0)) return Uint8Array.from(bytes.subarray(from + 1))
+  if (kind === Encoding.BYTES.charCodeAt(0)) return new Uint8Array(bytes.subarray(from + 1))
   // Listings omit the payload.
   if (kind === Encoding.UNDEFINED.charCodeAt(0) || kind === undefined) return ''
   throw corruptRecordError('definition')

@@ -22,7 +22,7 @@ export function decodeJobs(text: string): readonly JobDefinition[] | null {
     return packed
       .map(fromStored)
       .map(({ base64, ...job }) =>
-        base64 === undefined ? job : { ...job, payload: Uint8Array.from(Buffer.from(base64, 'base64')) },
+        base64 === undefined ? job : { ...job, payload: new Uint8Array(Buffer.from(base64, 'base64')) },
       )
   } catch {
     return null

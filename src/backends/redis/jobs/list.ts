@@ -58,7 +58,7 @@ async function readPicked(
   { states }: Request<'job.list'>,
 ): Promise<readonly StoredJob[]> {
   const sizes = new Map(picked.map(({ id, bytes }) => [id, bytes]))
-  const views = await readJobs(session, [...sizes.keys()], 'plain', (id) => sizes.get(id) ?? 0)
+  const views = await readJobs(session, [...sizes.keys()], 'plain', { sizeOf: (id) => sizes.get(id) ?? 0 })
   return views.flatMap((view) =>
     view === null || states?.includes(view.job.state) === false ? [] : { ...view.job, payload: '', output: null },
   )

@@ -70,7 +70,7 @@ const HISTORY_COLUMN = 9
 
 function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisReply[]): JobView {
   const [definition, runReply, waitingState, dueTime, lease, failure, terms, output, progress] = reply
-  const [history, laterAttemptCount, dependencies, followedReply] = reply.slice(HISTORY_COLUMN)
+  const [history, laterAttemptCount, dependencies, followedReply, omitted] = reply.slice(HISTORY_COLUMN)
   const runText = optionalText(runReply)
   const run = runText === null ? null : parseRun(runText)
   const dueAt = optionalNumber(dueTime)
@@ -122,6 +122,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
     payload: stored.payload,
     output: run?.finishDetails?.isOutputUndefined === true ? '' : storedValue(output),
     progress: storedValue(progress),
+    ...(omitted === 1 && { hasOmittedValues: true }),
   }
   return {
     job,
@@ -169,13 +170,13 @@ export function readJobs(
   session: RedisSession,
   ids: readonly string[],
   detail: 'values' | 'attempts' | 'plain',
-  sizeOf: (id: string) => number = () => 0,
+  { sizeOf = () => 0, valueBytesMax }: { sizeOf?: (id: string) => number; valueBytesMax?: number | undefined } = {},
 ): Promise<readonly (JobView | null)[]> {
   const { letter, count } = READS[detail]
   return mapInBatches(ids, { idOf: (id) => id, maxItems: count, sizeOf, fallback: null }, async (queue, chunk) => {
     const idsInQueue = chunk.map(({ idInQueue }) => idInQueue)
     const readRows = async (): Promise<readonly RedisReply[]> =>
-      listOf(await session.runOnJobs('job_read', queue, [letter, ...idsInQueue], hasMissingEntry))
+      listOf(await session.runOnJobs('job_read', queue, [letter, valueBytesMax ?? '', ...idsInQueue], hasMissingEntry))
     let rows = await readRows()
     const placements = session.isTopic(queue) ? await readFields(session, queue, Key.placements, chunk) : []
     // A job that was deleted between the two reads must not be returned, because its replay would have no position.
@@ -191,11 +192,17 @@ export function readJobs(
 }
 
 /** The caller limits the number of large outputs. An output of `undefined` is stored as a mark in the run record. */
-export function readOutputs(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
+export function readOutputs(
+  session: RedisSession,
+  ids: readonly JobId[],
+  bytesMax = Number.POSITIVE_INFINITY,
+): Promise<readonly (Payload | null)[]> {
   return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.reads, fallback: null }, async (queue, chunk) => {
     const read = (role: string): Promise<readonly RedisReply[]> => readFields(session, queue, role, chunk)
     const [runs, outputs] = await Promise.all([read(Key.runs), read(Key.outputs)])
     return outputs.map((output, position) => {
+      // A reply is outside the heap until it is decoded.
+      if (output !== null && bufferOf(output).length > bytesMax) return null
       const runText = output === null ? optionalText(runs[position]) : null
       return runText !== null && parseRun(runText).finishDetails?.isOutputUndefined === true ? '' : storedValue(output)
     })

@@ -147,7 +147,7 @@ function parseLogLine(line: string, id: string): StoredLogLine {
 
 export async function states(
   session: RedisSession,
-  { ids, withProgress, withOutputs }: Request<'job.states'>,
+  { ids, withProgress, withOutputs, valueBytesMax }: Request<'job.states'>,
 ): Promise<Reply<'job.states'>> {
   const batching = { idOf: (id: JobId) => id, maxItems: BATCH.leases, fallback: null }
   const jobStates = await mapInBatches(ids, batching, async (queue, chunk): Promise<(JobState | null)[]> => {
@@ -158,7 +158,7 @@ export async function states(
   return {
     states: jobStates,
     ...(withProgress === true && { progress: await readProgress(session, ids) }),
-    ...(withOutputs === true && { outputs: await readOutputs(session, ids) }),
+    ...(withOutputs === true && { outputs: await readOutputs(session, ids, valueBytesMax) }),
   }
 }
 

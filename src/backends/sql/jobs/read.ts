@@ -15,9 +15,9 @@ import { childrenByParent } from '../dependencies/parent.ts'
 import { byId, type Plan, read } from '../plan.ts'
 import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'
 
-export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'job.get'>> {
-  const rows = yield* read<JobDetailRow>('job_get', byId([...new Set(ids)]))
-  const jobs = new Map(rows.map((row) => [row.id, readJob(row)]))
+export function* get({ ids, childrenAfter, valueBytesMax }: Request<'job.get'>): Plan<Reply<'job.get'>> {
+  const rows = yield* readJobRows(ids, valueBytesMax)
+  const jobs = new Map(rows.map((row) => [row.id, toJob(row)]))
   const parents = rows.filter(({ is_parent }) => is_parent === 1).map(({ id }) => id)
   const childrenById = yield* readChildren(parents, childrenAfter)
   for (const { id, state, waits } of rows) {
@@ -35,7 +35,18 @@ export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'jo
 interface JobDetailRow extends JobRow {
   readonly is_parent: number
   readonly waits: string | null
+  readonly has_omitted_values: number
 }
+
+/** Omits each input and output above `bytes`. */
+const readJobRows = (ids: readonly JobId[], bytes: number | null = null): Plan<readonly JobDetailRow[]> =>
+  read(
+    'job_get',
+    [...new Set(ids)].map((id) => ({ id, bytes })),
+  )
+
+const toJob = (row: JobDetailRow): StoredJob =>
+  row.has_omitted_values === 1 ? { ...readJob(row), hasOmittedValues: true } : readJob(row)
 
 /**
  * Returns the `children` field of each parent that has one. Without `after`, it is a short preview of the child jobs.
@@ -71,19 +82,24 @@ export function* positions({ ids, limit }: Request<'job.position'>): Plan<Reply<
   return { positions: ids.map((id) => positionById.get(id) ?? null) }
 }
 
-export function* states({ ids, withProgress, withOutputs }: Request<'job.states'>): Plan<Reply<'job.states'>> {
+export function* states({
+  ids,
+  withProgress,
+  withOutputs,
+  valueBytesMax,
+}: Request<'job.states'>): Plan<Reply<'job.states'>> {
   const rows = yield* read<FoundRow>('job_find', byId([...new Set(ids)]))
   const stateById = new Map(rows.map(({ id, state }) => [id, readState(state, id)]))
   const states = ids.map((id) => stateById.get(id) ?? null)
-  const outputs = withOutputs === true && { outputs: yield* readOutputs(ids) }
+  const outputs = withOutputs === true && { outputs: yield* readOutputs(ids, valueBytesMax) }
   if (withProgress !== true) return { states, ...outputs }
   const progressRows = yield* read<{ id: string; progress: unknown }>('job_progress', byId([...stateById.keys()]))
   const progressById = new Map(progressRows.map(({ id, progress }) => [id, readPayload(progress, id, 'progress')]))
   return { states, ...outputs, progress: ids.map((id) => progressById.get(id) ?? null) }
 }
 
-function* readOutputs(ids: readonly JobId[]): Plan<readonly StoredJob['output'][]> {
-  const rows = yield* read<JobRow>('job_get', byId([...new Set(ids)]))
+function* readOutputs(ids: readonly JobId[], valueBytesMax?: number): Plan<readonly StoredJob['output'][]> {
+  const rows = yield* readJobRows(ids, valueBytesMax)
   const outputById = new Map(rows.map((row) => [row.id, readJob(row).output]))
   return ids.map((id) => outputById.get(id) ?? null)
 }

@@ -129,7 +129,7 @@ export function readPayload(value: unknown, id: string, column: string): Payload
 }
 
 const readBytes = (text: string): Payload =>
-  text.length === BYTES_MARK.length ? '' : Uint8Array.from(Buffer.from(text.slice(BYTES_MARK.length), 'hex'))
+  text.length === BYTES_MARK.length ? '' : new Uint8Array(Buffer.from(text.slice(BYTES_MARK.length), 'hex'))
 
 const readPayloadOrNull = (value: unknown, id: string, column: string): Payload | null =>
   value === null ? null : readPayload(value, id, column)

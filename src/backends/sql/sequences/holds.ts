@@ -7,7 +7,7 @@
 import type { JobId } from '../../../core/job.ts'
 import { holdsSequence } from '../../../core/origin.ts'
 import type { JobFinish } from '../jobs/finish.ts'
-import { byId, change, type Plan, type Row, read } from '../plan.ts'
+import { change, type Plan, type Row, read } from '../plan.ts'
 
 export interface Hold {
   readonly queue: string
@@ -19,7 +19,10 @@ export interface Hold {
 /** Returns the jobs that will hold their sequence if their finish applies. The jobs must be locked. */
 export function* findHolders(finishes: readonly JobFinish[], jobs: ReadonlyMap<JobId, Hold>): Plan<ReadonlySet<JobId>> {
   const heads = finishes.filter(({ id, from, to }) => to === 'dlq' && from !== 'waiting' && jobs.get(id)?.sequence)
-  const rows = yield* read<{ id: JobId; metadata: string | null }>('job_get', byId(heads.map(({ id }) => id)))
+  const rows = yield* read<{ id: JobId; metadata: string | null }>(
+    'job_get',
+    heads.map(({ id }) => ({ id, bytes: 0 })),
+  )
   const holders = [
     ...heads.filter((head) => head.holdsSequence),
     ...rows.filter(({ metadata }) => asksForHold(metadata)),

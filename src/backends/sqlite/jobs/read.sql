@@ -5,17 +5,24 @@
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
+-- fragment: is_omitted(column)
+coalesce(octet_length({column}) > :bytes, 0)
+
 -- name: job_get
--- Reads an unfinished or archived job in full. `waits` lists the parents that the job is waiting for.
+-- Reads an unfinished or archived job in full, except for values above `bytes`, if that is set. `waits` lists the
+-- parents that the job is waiting for.
 SELECT
-  @unfinished_columns, payload, NULL AS output,
+  @unfinished_columns, iif(@is_omitted(payload), '', payload) AS payload, NULL AS output,
+  @is_omitted(payload) AS has_omitted_values,
   (SELECT waits FROM holdfast_child AS child WHERE child.namespace_id = :ns AND child.id = :id) AS waits,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_job
 WHERE namespace_id = :ns AND id = :id
 UNION ALL
 SELECT
-  @archived_columns, payload, output, NULL AS waits,
+  @archived_columns, iif(@is_omitted(payload), '', payload) AS payload,
+  iif(@is_omitted(output), NULL, output) AS output,
+  @is_omitted(payload) OR @is_omitted(output) AS has_omitted_values, NULL AS waits,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.namespace_id = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id

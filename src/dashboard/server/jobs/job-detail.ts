@@ -1,7 +1,7 @@
 /** The routes for one job: its record and explanation, its input and output, its logs and its steps. */
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobDetail } from '../../../core/job.ts'
-import { jsonable, toJson } from '../../../core/values/json-value.ts'
+import { DISPLAY_BYTES_MAX, jsonable, toJson } from '../../../core/values/json-value.ts'
 import { RECORDS_MAX } from '../../../steps/checkpoint-cache.ts'
 import { withRuns } from '../../../steps/waterfall.ts'
 import { causeOfJob } from '../../causes.ts'
@@ -14,8 +14,6 @@ import { intParam, jobNotFound, requireLinkedJob, requireVisibleJobId } from './
 import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactFailure, redactRecord } from './job-view.ts'
 
-/** Larger values are offered as a download instead of being displayed. */
-export const DISPLAY_BYTES_MAX = 256 * 1024
 const LOG_PAGE_SIZE = 200
 const OUTPUT_PAGE_SIZE = 1_000
 
@@ -80,14 +78,24 @@ export async function showValues(ctx: RouteContext): Promise<JobValues | Respons
     return jsonDownload(redact(job[requestedPart], { type, part: requestedPart }), requestedPart)
   }
   const tooLong: Part[] = []
+  const bytes: Partial<Record<Part, number>> = {}
   const displayValue = (part: Part): unknown => {
     if ((requestedPart ?? part) !== part || (part === 'output' && !hasOutput)) return null
     const value = jsonable(redact(job[part], { type, part })) ?? null
-    if (Buffer.byteLength(toJson(value)) <= DISPLAY_BYTES_MAX) return value
+    const size = Buffer.byteLength(toJson(value))
+    if (size <= DISPLAY_BYTES_MAX) return value
+    bytes[part] = size
     tooLong.push(part)
     return null
   }
-  return { nowMs: source.now(), input: displayValue('input'), output: displayValue('output'), hasOutput, tooLong }
+  return {
+    nowMs: source.now(),
+    input: displayValue('input'),
+    output: displayValue('output'),
+    hasOutput,
+    tooLong,
+    bytes,
+  }
 }
 
 function parsePart(text: string | null): Part | null {
@@ -162,8 +170,15 @@ export function valueReply(
   const redacted = stored === undefined ? null : (redact(stored, { type, part }) ?? null)
   if (query.get('as') === 'file') return jsonDownload(redacted, fileName)
   const value = jsonable(redacted)
-  const isTooLong = Buffer.byteLength(toJson(value)) > DISPLAY_BYTES_MAX
-  return { nowMs: source.now(), value: isTooLong ? null : value, hasValue: stored !== undefined, isTooLong }
+  const bytes = Buffer.byteLength(toJson(value))
+  const isTooLong = bytes > DISPLAY_BYTES_MAX
+  return {
+    nowMs: source.now(),
+    value: isTooLong ? null : value,
+    hasValue: stored !== undefined,
+    isTooLong,
+    ...(isTooLong && { bytes }),
+  }
 }
 
 /** The route for a job's live output. It has the same permissions and redaction as the job's output. */
@@ -182,8 +197,9 @@ export async function showOutput(ctx: RouteContext): Promise<JobOutput> {
     entries: entries.map(({ value, cursor: _cursor, ...entry }) => {
       if (entry.withdrawn !== undefined) return { ...entry, value: null }
       const redacted = jsonable(redact(value, { type: job.type, part: 'output' })) ?? null
-      const isTooLong = Buffer.byteLength(toJson(redacted)) > DISPLAY_BYTES_MAX
-      return isTooLong ? { ...entry, value: null, isTooLong } : { ...entry, value: redacted }
+      const bytes = Buffer.byteLength(toJson(redacted))
+      const isTooLong = bytes > DISPLAY_BYTES_MAX
+      return isTooLong ? { ...entry, value: null, isTooLong, bytes } : { ...entry, value: redacted }
     }),
     after: entries.at(-1)?.cursor ?? after,
     more,

@@ -2,6 +2,7 @@
 
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
+import { showBytes } from '../../format.ts'
 import type { Job, JobValues } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { Copy } from '../parts/copy.tsx'
@@ -117,14 +118,16 @@ export function Values({ job: { job, hasOutput } }: { job: Job }) {
       key={part}
       title={part === 'input' ? 'Input' : 'Output'}
       value={loaded[part]}
-      isTooLong={loaded.tooLong.includes(part)}
+      bytes={loaded.bytes[part]}
       file={`/api/${valuesPath}?part=${part}&as=file`}
     />
   ))
 }
 
-export function ValueSection(props: { title: string; value: unknown; isTooLong: boolean; file: string }) {
-  const { title, value, isTooLong, file } = props
+/** `bytes` is set if the value is too large to display. */
+export function ValueSection(props: { title: string; value: unknown; bytes: number | undefined; file: string }) {
+  const { title, value, bytes, file } = props
+  const isTooLong = bytes !== undefined
   const part = title.toLowerCase()
   return (
     <section class="value">
@@ -134,7 +137,7 @@ export function ValueSection(props: { title: string; value: unknown; isTooLong: 
       </h2>
       {isTooLong ? (
         <p>
-          This value is too large to display.{' '}
+          This value is too large to display ({showBytes(bytes)}).{' '}
           <a href={href(file)} download={`${part}.json`} target="_blank" rel="noreferrer">
             Download as JSON
           </a>

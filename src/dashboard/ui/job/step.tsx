@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals'
 import { isTerminal, type JobState } from '../../../core/job.ts'
 import { isWait, type StepBar, stepStatusLabel } from '../../../steps/waterfall.ts'
+import { showBytes } from '../../format.ts'
 import type { Job, StepRow, StepValue } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { formatDuration, number } from '../parts/format.ts'
@@ -104,11 +105,11 @@ function StepDetails({ job: detail, step }: { job: Job; step: StepRow }) {
   )
 }
 
-function Result({ result: { value, hasValue, isTooLong }, file }: { result: StepValue; file: string }) {
+function Result({ result: { value, hasValue, bytes }, file }: { result: StepValue; file: string }) {
   if (!hasValue) return <p>The step returned no value.</p>
-  return isTooLong ? (
+  return bytes !== undefined ? (
     <a href={href(file)} download target="_blank" rel="noreferrer">
-      Download the result (too large to display)
+      Download the result ({showBytes(bytes)}, too large to display)
     </a>
   ) : (
     <div class="tree code">

@@ -1,4 +1,6 @@
 /** Joins the values of a job's live output into one text for each attempt and step, up to a size limit. */
+
+import { showBytes } from '../../format.ts'
 import type { JobOutput } from '../../job-api.ts'
 
 export const TRANSCRIPT_CHARS_MAX = 100_000
@@ -37,7 +39,7 @@ function partFor(parts: TranscriptPart[], attempt: number, step: string | undefi
 /** Strings are concatenated. Any other value gets its own line of JSON. */
 export function appendValues(transcript: Transcript, entries: JobOutput['entries']): Transcript {
   const attempts = transcript.attempts.map((part) => ({ ...part }))
-  for (const { attempt, value, isTooLong, step, withdrawn } of entries) {
+  for (const { attempt, value, bytes, step, withdrawn } of entries) {
     if (withdrawn !== undefined) {
       markWithdrawn(attempts, withdrawn)
       continue
@@ -46,7 +48,7 @@ export function appendValues(transcript: Transcript, entries: JobOutput['entries
     if (typeof value === 'string') part.text += value
     else {
       const lineBreak = part.text === '' || part.text.endsWith('\n') ? '' : '\n'
-      part.text += `${lineBreak}${isTooLong ? '(a value that is too large to display)' : JSON.stringify(value)}\n`
+      part.text += `${lineBreak}${bytes === undefined ? JSON.stringify(value) : `(${showBytes(bytes)}, too large to display)`}\n`
     }
   }
   let excess = attempts.reduce((sum, { text }) => sum + text.length, -TRANSCRIPT_CHARS_MAX)

@@ -135,17 +135,11 @@ function RevealedState({ address, entity }: EntityProps) {
   const resource = useResource<StepValue>(`${path}&writtenBy=${entity.record?.writtenBy}`, { keepPrevious: true })
   return (
     <Loaded resource={resource} lines={2}>
-      {({ value, isTooLong }) =>
+      {({ value, bytes }) =>
         Object.entries((entity.machine && snapshotParts(value)) ?? { State: value }).map(
           ([title, part]) =>
             part !== undefined && (
-              <ValueSection
-                key={title}
-                title={title}
-                value={part}
-                isTooLong={isTooLong}
-                file={`/api/${path}&as=file`}
-              />
+              <ValueSection key={title} title={title} value={part} bytes={bytes} file={`/api/${path}&as=file`} />
             ),
         )
       }

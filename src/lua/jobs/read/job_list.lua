@@ -125,11 +125,11 @@ local function matches_filters(job, definition)
   return wants_state(read_states.state_of_member(Delayed.member(sequence, priority, job.id)))
 end
 
--- Reads the definitions of the next jobs to scan. Their sizes are unknown, so the first read takes only 20. Each later
--- read takes as many as fill a quarter of BYTES_MAX at the average size so far, and at most 500.
+-- Reads the definitions of the next jobs to scan. Their sizes are unknown, so the first read takes only 4. Each later
+-- read takes as many as fill a quarter of BYTES_MAX at the average size so far, and at most 25.
 local function read_next_definitions(page, jobs)
-  local ids, count = {}, 20
-  if page.scanned > 0 then count = math.ceil(math.min(500, BYTES_MAX / 4 * page.scanned / (page.bytes + 1))) end
+  local ids, count = {}, 4
+  if page.scanned > 0 then count = math.ceil(math.min(25, BYTES_MAX / 4 * page.scanned / (page.bytes + 1))) end
   for index = page.scanned + 1, math.min(page.scanned + count, #jobs) do
     ids[#ids + 1] = jobs[index].id
   end

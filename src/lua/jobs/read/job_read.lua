@@ -2,11 +2,14 @@
 --
 --! keys: meta definitions runs scheduled retrying leases failures retry_settings outputs progress history dedupe
 --! args:
---!   detail  a `ReadDetail`: VALUES adds the payload and output, and HISTORY adds the attempts
+--!   detail     a `ReadDetail`: VALUES adds the payload and output, and HISTORY adds the attempts
+--!   bytes_max  a larger payload or output is omitted. Empty for no limit
 --! args per job:
 --!   id
 --! returns: per job, nil if it does not exist, or the row that `read_job` builds
 --! flags: no-writes
+
+bytes_max = tonumber(bytes_max) or math.huge
 
 -- Returns the job's attempts in order, and how many were ever written to the ring. The first attempts share one field.
 -- Later ones go to a ring of fields, in which the newest overwrites the oldest (see `History`).
@@ -48,20 +51,23 @@ local function read_job(id, queue_has_dependencies)
   if detail == ReadDetail.HISTORY then
     attempts, ring_count = read_attempts(id)
   end
+  local output = detail == ReadDetail.VALUES and redis.call('HGET', Key.outputs, id)
+  local omits_payload, omits_output = #definition > bytes_max, output and #output > bytes_max
   return {
-    detail == ReadDetail.VALUES and definition or Definition.without_payload(definition),
+    detail == ReadDetail.VALUES and not omits_payload and definition or Definition.without_payload(definition),
     redis.call('HGET', Key.runs, id),
     waiting_state,
     due_at,
     redis.call('ZSCORE', Key.leases, id), -- the lease expiry
     redis.call('HGET', Key.failures, id),
     redis.call('HGET', Key.retry_settings, id),
-    detail == ReadDetail.VALUES and redis.call('HGET', Key.outputs, id),
+    not omits_output and output,
     redis.call('HGET', Key.progress, id),
     attempts,
     ring_count,
     queue_has_dependencies,
     due_at == Time.NEVER and deduplication_key_owner(id), -- a job that waits for another job is due NEVER
+    omits_payload or omits_output,
   }
 end
 

@@ -87,7 +87,7 @@ locked AS MATERIALIZED (
     min_priority bigint, max_priority bigint, after_at bigint, after_seq bigint, until_at bigint, until_seq bigint
   ) ON true
   CROSS JOIN LATERAL (
-    SELECT queue, priority, run_at, seq, type, coalesce(pg_column_size(payload), pg_column_size(payload_bytes)) AS bytes
+    SELECT queue, priority, run_at, seq, type, coalesce(pg_column_size(payload), octet_length(payload_bytes)) AS bytes
     FROM holdfast.job
     WHERE namespace_id = :ns AND queue = claimable.queue AND state = 'queued' AND NOT parked
       AND priority BETWEEN coalesce(min_priority, -9e18::bigint) AND coalesce(max_priority, 9e18::bigint)
