@@ -12,10 +12,11 @@ import { badStep } from '../steps/errors.ts'
 import { DISCARD_ANSWER } from '../steps/model-steps.ts'
 import { asError, findControlError, findFinalError } from './errors.ts'
 import type { FailedCall } from './failed-calls.ts'
-import type { Part, Tool } from './sdk.ts'
+import type { ExecuteOptions, Part, Tool } from './sdk.ts'
 import { StepNames } from './step-names.ts'
 import { findRejectedAnswer, type StructuredAnswer } from './structured-answers.ts'
 import { ToolState } from './tool-state.ts'
+import { errorChunk } from './ui-chunks.ts'
 
 /** The handler, or the step of one tool call. Steps cannot be nested, so the calls inside a tool are part of its step. */
 export class CallScope {
@@ -44,6 +45,9 @@ export interface OpenToolCall {
   readonly input: unknown
   /** Aborts the whole call of the SDK. The signal that a tool receives also has the timeout of that tool. */
   readonly agentSignal: AbortSignal | undefined
+  readonly providerMetadata?: unknown
+  /** True if the request has not offered a tool with this name. */
+  readonly isUnknown?: boolean
   /** Set if `agentSignal` has interrupted the tool. */
   interruption?: Error
   /** `valid` means that the SDK has accepted the input. */
@@ -54,6 +58,7 @@ export interface OpenToolCall {
 export interface ChatRun {
   /** The time at which the approval of each tool call times out. */
   readonly deadlines: Map<string, number>
+  readonly contexts: { restore(toolName: string, options: ExecuteOptions): void }
   write?: (chunk: Part) => void
 }
 
@@ -176,6 +181,7 @@ export class AgentRun implements FailureMonitor {
         { code: 'MODEL_NOT_CALLED' satisfies UnlimitedCode },
         'the handler returned before the AI SDK had called its model. Await the result, such as result.text, and serve it with chatResponse',
       )
+    this.#reportInvalidCalls()
     // The SDK also ends a stream normally when its `abortSignal` fires.
     const { aborted, reason } = this.ctx.signal
     return this.#failure ?? (aborted ? asError(reason) : this.#findUnfinishedWork())
@@ -200,6 +206,16 @@ export class AgentRun implements FailureMonitor {
     }
     // The SDK's own errors, such as "No output generated", hide the reason.
     return isFromSdk ? (this.#failure ?? findControlError(error) ?? findFinalError(error)) : undefined
+  }
+
+  /** No prompt reports an invalid call of the last answer. The SDK would reject the page's next question without a result. */
+  #reportInvalidCalls(): void {
+    if (this.#failure !== undefined || this.ctx.signal.aborted) return
+    for (const [id, { toolName, state, isUnknown }] of this.toolCalls) {
+      if (state !== 'announced' || !(isUnknown || this.tools.get(toolName)?.execute)) continue
+      this.toolCalls.delete(id)
+      void this.ctx.emit(errorChunk(id, 'The tool call is invalid.'))
+    }
   }
 
   #findUnfinishedWork(): Error | undefined {

@@ -8,7 +8,7 @@ import type { Part } from './sdk.ts'
 import { appendJoined } from './ui-chunks.ts'
 
 /** A handler may emit other values, which the chat client would reject. */
-const OUTSIDE_MODEL_CALLS = /^(?:start-step$|message-metadata$|data-|tool-(?:output|approval)-)/
+const OUTSIDE_MODEL_CALLS = /^(?:start-step$|message-metadata$|data-|tool-input-available$|tool-(?:output|approval)-)/
 
 /** A whole model call, or a single chunk outside model calls. */
 interface Section {
@@ -103,7 +103,8 @@ export class ChatTranscript {
     if (chunk.type === 'start-step' || isDataPart(chunk)) this.#shown.push(section)
     const chunks = this.#convert(chunk, section)
     // An approval belongs to the page's last model call, so the tool results of that call may be new.
-    const isKnown = this.#startedCalls < this.#knownCalls + (section.isModelCall ? 1 : 0)
+    const isKnown =
+      this.#startedCalls < this.#knownCalls + (section.isModelCall || chunk.type === 'tool-input-available' ? 1 : 0)
     if (!isKnown) this.#output.push(...chunks)
   }
 

@@ -2,6 +2,7 @@
  * Finds the changes that tools have made to their context, and repeats them in a later run. Only changed members are
  * stored, because a context also holds credentials and clients. Objects keep their identity.
  */
+import { badStep } from '../steps/errors.ts'
 import {
   hasAsyncMethod,
   isReference,
@@ -48,15 +49,22 @@ const isScalar = (value: unknown): boolean => !isReference(value) && typeof valu
 export class ContextSnapshot {
   /** `members` is null for a resource. */
   readonly #objects = new Map<object, Place & { readonly members: Members | null }>()
+  readonly #contexts = new Map<unknown, object>()
 
-  constructor(private readonly owner: symbol) {}
+  /** Snapshots that share `initial` see each object as the first of them saw it. */
+  constructor(
+    private readonly owner: symbol,
+    private readonly initial = new Map<object, Members>(),
+  ) {}
 
   add(step: string, context: object): this {
+    this.#contexts.set(step, context)
     const queue: (readonly [object, Place])[] = [[context, { parent: null, key: step }]]
     for (const [object, place] of queue) {
       if (this.#objects.has(object)) continue
       owners.set(object, !owners.has(object) || owners.get(object) === this.owner ? this.owner : null)
-      const members = object !== context && isResource(object) ? null : membersOf(object)
+      const members = this.initial.get(object) ?? (object !== context && isResource(object) ? null : membersOf(object))
+      if (members !== null) this.initial.set(object, members)
       this.#objects.set(object, { ...place, members })
       for (const [key, member] of members ?? [])
         if (isReference(member) && isScalar(key)) queue.push([member, { parent: place, key }])
@@ -115,14 +123,20 @@ export class ContextSnapshot {
   }
 
   /** Skips the changes of an object that the context no longer has, for example after a deployment. */
-  apply({ objects }: ContextChanges, contexts: ReadonlyMap<unknown, object>): void {
+  apply(source: string, { objects, unstorable }: ContextChanges, restored = new Set<object>()): void {
+    if (unstorable !== undefined) {
+      const problem = `a tool put a function or a class instance into ${unstorable}, so the context of '${source}' cannot be restored. Use plain data there`
+      throw badStep('agent', source, problem)
+    }
     const find = ([step, ...keys]: readonly unknown[]): unknown =>
-      keys.reduce((parent, key) => this.#objects.get(parent as object)?.members?.get(key), contexts.get(step))
+      keys.reduce((parent, key) => this.#objects.get(parent as object)?.members?.get(key), this.#contexts.get(step))
     const targets = objects.map(({ kind, path = [] }) => (kind === undefined ? find(path) : KINDS[kind].create()))
     const decode = (value: unknown): unknown => (Array.isArray(value) ? targets[value[0]] : value)
     for (const [index, { set = [], removed = [] }] of objects.entries()) {
       const target = targets[index]
       if (!isReference(target) || owners.get(target) === null || set.length + removed.length === 0) continue
+      if (restored.has(target)) continue
+      restored.add(target)
       const members = new Map(set.map(([key, value]) => [decode(key), decode(value)]))
       // A list that the handler has loaded from a database may have the change already.
       if (Array.isArray(target) && target.length === members.get('length')) continue

@@ -7,21 +7,26 @@ const HOLD_MS = 250
 /** Deltas wait until they add this share to the text, so the start of an answer appears token by token. */
 const GROWTH = 1 / 32
 
+/** A chunk of the page's stream has its own field for the input of a tool. */
+const deltaField = (part: Part): string => ('inputTextDelta' in part ? 'inputTextDelta' : 'delta')
+const deltaOf = (part: Part): string | undefined => part[deltaField(part)] as string | undefined
+
 export class JoinedParts {
   readonly parts: Part[] = []
   /** The positions of the deltas since the last other part. Parallel tool calls interleave their deltas. */
   readonly #open = new Map<string, number>()
 
   add(part: Part): void {
-    const key = `${part.type} ${part.id}`
+    const key = `${part.type} ${part.id ?? part.toolCallId}`
     const index = this.#open.get(key) ?? -1
     const earlier = this.parts[index]
-    const { delta, providerMetadata = earlier?.providerMetadata } = part
+    const delta = deltaOf(part)
+    const { providerMetadata = earlier?.providerMetadata } = part
     if (delta === undefined) {
       this.#open.clear()
       this.parts.push(part)
     } else if (earlier !== undefined && isDeepStrictEqual(providerMetadata, earlier.providerMetadata))
-      this.parts[index] = { ...earlier, delta: earlier.delta + delta }
+      this.parts[index] = { ...earlier, [deltaField(part)]: deltaOf(earlier) + delta }
     else this.#open.set(key, this.parts.push(part) - 1)
   }
 }
@@ -38,8 +43,9 @@ export class DeltaBuffer {
 
   async add(part: Part): Promise<void> {
     this.#held.add(part)
-    this.#chars += part.delta?.length ?? 0
-    if (part.delta === undefined || this.#chars >= this.#sentChars * (1 + GROWTH)) return await this.flush()
+    const delta = deltaOf(part)
+    this.#chars += delta?.length ?? 0
+    if (delta === undefined || this.#chars >= this.#sentChars * (1 + GROWTH)) return await this.flush()
     // The next flush rejects with the same error.
     this.#timer ??= setTimeout(() => this.flush().catch(() => undefined), HOLD_MS)
   }

@@ -216,8 +216,11 @@ export class ModelCall {
     const reason = finishReasonOf(parts.findLast(({ type }) => type === 'finish'))
     // The SDK runs no tool of an answer that was cut off.
     if (reason !== 'tool-calls' && reason !== 'stop') return
-    for (const { toolCallId = '', toolName = '', input } of parts.filter(isLocalToolCall))
-      toolCalls.set(toolCallId, { toolName, input, agentSignal: this.#options.abortSignal, state: 'announced' })
+    const { tools = [], abortSignal: agentSignal } = this.#options
+    for (const { toolCallId = '', toolName = '', input, providerMetadata } of parts.filter(isLocalToolCall)) {
+      const isUnknown = !tools.some(({ name }) => name === toolName)
+      toolCalls.set(toolCallId, { toolName, input, providerMetadata, isUnknown, agentSignal, state: 'announced' })
+    }
   }
 }
 

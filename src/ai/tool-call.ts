@@ -61,6 +61,7 @@ export class ToolCall {
   async run(): Promise<ToolOutcome> {
     const { run, job } = this.settings
     const step = this.#step
+    if (this.#scope.key === null) run.chat?.contexts.restore(this.settings.name, this.options)
     const denial = await this.#awaitApproval()
     if (denial !== null) return { error: { name: 'ToolDenied', message: denial } }
     if (job !== undefined) return this.#invoke()
@@ -138,7 +139,7 @@ export class ToolCall {
     if (!this.#isVisible || this.#announced === undefined || input === undefined) return
     const chunksOf = (call: Pick<OpenToolCall, 'toolName' | 'input'>): readonly unknown[] =>
       toUiChunks({ ...call, type: 'tool-call', toolCallId: this.options.toolCallId }, run.tools)
-    const chunks = chunksOf({ toolName: name, input })
+    const chunks = chunksOf({ ...this.#announced, toolName: name, input })
     if (!isDeepStrictEqual(chunks, chunksOf(this.#announced))) for (const chunk of chunks) void run.ctx.emit(chunk)
   }
 
@@ -217,7 +218,9 @@ export class ToolCall {
   async #emit({ output, error }: ToolOutcome): Promise<void> {
     const { toolCallId } = this.options
     const { ctx } = this.settings.run
-    if (this.#isVisible) await ctx.emit(error ? errorChunk(toolCallId, error.message) : outputChunk(toolCallId, output))
+    const providerMetadata = this.#announced?.providerMetadata
+    const result = error ? errorChunk(toolCallId, error.message) : outputChunk(toolCallId, output)
+    if (this.#isVisible) await ctx.emit(providerMetadata === undefined ? result : { ...result, providerMetadata })
     // The page resends an approval until its call has a result. The real result stays hidden.
     else if (this.#hasApproval)
       await ctx.emit(error ? errorChunk(toolCallId, 'The tool failed.') : outputChunk(toolCallId, null))

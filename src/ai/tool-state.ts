@@ -3,7 +3,6 @@
  * overlapping calls cannot be told apart, so one checkpoint stores them together with the outcomes of those calls.
  */
 import { setTimeout } from 'node:timers/promises'
-import { badStep } from '../steps/errors.ts'
 import { type ContextChanges, ContextSnapshot } from './context-changes.ts'
 import { isReference } from './context-objects.ts'
 import type { ExecuteOptions } from './sdk.ts'
@@ -36,8 +35,13 @@ class Group {
   constructor(readonly snapshot: ContextSnapshot) {}
 }
 
+export function contextOf(options: ExecuteOptions): object | undefined {
+  const { experimental_context: version6, context = version6 } = Object(options)
+  return isReference(context) ? context : undefined
+}
+
 export class ToolState {
-  readonly #owner = Symbol()
+  readonly owner = Symbol()
   readonly #contexts = new Map<string, object>()
   readonly #checkpoints = new Map<string, Promise<unknown>>()
   readonly #finished = new Map<string, object>()
@@ -46,8 +50,8 @@ export class ToolState {
 
   /** Must be called when the SDK starts a call, because the checkpoint of another call may refer to its context. */
   register(step: string, options: ExecuteOptions): void {
-    const { experimental_context: version6, context = version6 } = Object(options)
-    if (isReference(context)) this.#contexts.set(step, context)
+    const context = contextOf(options)
+    if (context !== undefined) this.#contexts.set(step, context)
   }
 
   /** Runs inside the step of a call, and returns the value of its checkpoint. */
@@ -56,7 +60,7 @@ export class ToolState {
     const context = this.#contexts.get(step)
     if (context === undefined) return await execute()
     this.#executed.add(step)
-    this.#group ??= new Group(new ContextSnapshot(this.#owner))
+    this.#group ??= new Group(new ContextSnapshot(this.owner))
     const group = this.#group
     const outcome = await this.#runInGroup(group, step, context, execute)
     if (!group.outcomes.has(step)) return outcome
@@ -75,7 +79,7 @@ export class ToolState {
     context: object,
     execute: () => Promise<Outcome>,
   ): Promise<Outcome> {
-    const own = new ContextSnapshot(this.#owner).add(step, context)
+    const own = new ContextSnapshot(this.owner).add(step, context)
     group.snapshot.add(step, context)
     group.running += 1
     try {
@@ -100,14 +104,10 @@ export class ToolState {
     const stored = await checkpoint
     const { changes, overlapping = {} }: StoredState = stored
     if (changes === undefined || this.#executed.has(step)) return stored
-    if (changes.unstorable !== undefined) {
-      const problem = `'${step}' put a function or a class instance into ${changes.unstorable}, which cannot be restored in a later run. Use plain data there, and replay with fromStep: '${step}'`
-      throw badStep('agent', step, problem)
-    }
-    const snapshot = new ContextSnapshot(this.#owner)
+    const snapshot = new ContextSnapshot(this.owner)
     const roots = new Set(changes.objects.map(({ path }) => path?.[0]))
     for (const [name, context] of this.#contexts) if (roots.has(name)) snapshot.add(name, context)
-    snapshot.apply(changes, this.#contexts)
+    snapshot.apply(step, changes)
     for (const [name, outcome] of Object.entries(overlapping)) this.#finished.set(name, outcome)
     return stored
   }

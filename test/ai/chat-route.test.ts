@@ -86,6 +86,31 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     expect((await reload()).messages).toEqual(json(page.messages))
   })
 
+  test("keeps the tools' context across the approvals of one answer", async () => {
+    const names = ['add', 'pay', 'add', 'pay', null, 'pay', null]
+    const model = mockModel((_, count) => {
+      const name = names[count - 1]
+      return name ? [{ ...toolCall(name), toolCallId: `call-${count}` }, finish('tool-calls')] : ['Done.', finish()]
+    })
+    const orders: string[] = []
+    const { page } = await serve(async ({ messages }, ctx) => {
+      const cart: string[] = []
+      const tools = {
+        add: { inputSchema, execute: () => cart.push(`item ${cart.length}`) },
+        pay: { inputSchema, needsApproval: true, execute: () => orders.push(cart.join()) },
+      }
+      const contexts: object = { experimental_context: { cart }, toolsContext: { add: { cart }, pay: { cart } } }
+      const durable = { model: durableModel(ctx, model), tools: durableTools(ctx, tools) }
+      return ai.streamText({ ...(await settingsOf(messages)), ...contexts, ...durable }).toUIMessageStream()
+    })
+    for (const [index, text] of ['Buy', null, 'Buy again'].entries()) {
+      if (text !== null) await page.sendMessage({ text })
+      await page.addToolApprovalResponse({ id: approvalOf(page), approved: true })
+      await eventually(() => orders.length > index && page.status === 'ready', 'the order')
+    }
+    expect(orders).toEqual(['item 0', 'item 0,item 1', ''])
+  })
+
   test("applies the options of the SDK's stream, and stores nothing else for the page", async () => {
     const model = mockModel(
       usingTools(

@@ -46,6 +46,15 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     return { ...(await serve(run)), model, lastPrompt: () => JSON.stringify(model.doStreamCalls.at(-1)?.prompt) }
   }
 
+  test('gives the invalid calls of the last answer a result, but not the call of a page tool', async () => {
+    const calls = ['unknown', 'strict', 'locate'].map((name) => toolCall(name))
+    const { chat } = await start(usingTools(...calls), {
+      strict: { ...look, inputSchema: z.object({ n: z.number() }) },
+      locate: { inputSchema },
+    })
+    await expectPage(chat, 'ready', '| One moment. output-error output-error input-available')
+  })
+
   test("builds the same message as the SDK's own response", async () => {
     const bytes = new Uint8Array([1, 2])
     const script = usingTools(

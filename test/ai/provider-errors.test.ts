@@ -134,16 +134,18 @@ describe.each(CASES)('AI SDK $version with $provider', ({ ai, version, provider,
     expect(requests).toHaveLength(1)
   })
 
-  test('stores about as many bytes as long reasoning has', async () => {
-    const reasoning = 'Think it. '.repeat(3_000)
-    const { settings } = await serve([{ reasoning }, ...blocks])
-    const { hf, job } = await startAgent((ctx) => ai.streamText(settings(ctx)).text)
-    await job.result()
-    const chunks = (await hf.liveOutput(job.id, { limit: 10_000 })).entries.map(({ value }) => Object(value))
-    expect(chunks.map(({ type, delta }) => (type === 'reasoning-delta' ? delta : '')).join('')).toBe(reasoning)
-    expect(JSON.stringify(await hf.steps(job.id)).length).toBeLessThan(1.1 * reasoning.length)
-    expect(JSON.stringify(chunks).length).toBeLessThan(2.5 * reasoning.length)
-  })
+  // The SDK takes a second for this many tokens, and only OpenAI repeats its metadata in each of them.
+  if (provider === 'openai')
+    test('stores about as many bytes as long reasoning has', async () => {
+      const reasoning = 'Think it. '.repeat(3_000)
+      const { settings } = await serve([{ reasoning }, ...blocks])
+      const { hf, job } = await startAgent((ctx) => ai.streamText(settings(ctx)).text)
+      await job.result()
+      const chunks = (await hf.liveOutput(job.id, { limit: 10_000 })).entries.map(({ value }) => Object(value))
+      expect(chunks.map(({ type, delta }) => (type === 'reasoning-delta' ? delta : '')).join('')).toBe(reasoning)
+      expect(JSON.stringify(await hf.steps(job.id)).length).toBeLessThan(1.1 * reasoning.length)
+      expect(JSON.stringify(chunks).length).toBeLessThan(2.5 * reasoning.length)
+    })
 
   test('shows all received text while the provider stalls', async () => {
     const { settings } = await serve({

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { PREVIEW } from '../../core/live-output.ts'
 import type { JobContext } from '../../definitions/job-context.ts'
 import { AgentRun } from '../agent-run.ts'
+import { DeltaBuffer } from '../deltas.ts'
 import { toJson } from '../event-stream.ts'
 import type { Part, UiMessage } from '../sdk.ts'
 import { appendChunk, isTransient, RUN_END, RUN_START, toMessage } from './chunks.ts'
@@ -23,7 +24,8 @@ export class AnswerRecorder {
   /** Preliminary outputs that have overtaken their tool call in the SDK's stream. */
   readonly #earlyOutputs = new Map<string | undefined, Part>()
   /** Bound to the handler's async context, so that no chunk belongs to the step of a tool. */
-  readonly #emit = AsyncResource.bind((chunk: Part) => this.ctx.emit({ [PREVIEW]: chunk }))
+  readonly #preview = new DeltaBuffer(AsyncResource.bind((chunk: Part) => this.ctx.emit({ [PREVIEW]: chunk })))
+  readonly #emit = (chunk: Part): Promise<void> => this.#preview.add(chunk)
   #messageId: unknown
 
   constructor(

@@ -12,6 +12,11 @@ export function needsChatApproval(
     const { toolCallId } = options
     // `ToolCall` rejects an approval inside another tool.
     if (run.scope.key !== null) return false
+    try {
+      run.chat?.contexts.restore(name, options)
+    } catch (error) {
+      throw run.fail(error)
+    }
     // The SDK asks again before it runs an approved call.
     if (run.chat?.deadlines.has(toolCallId) && run.toolCalls.get(toolCallId)?.state === 'started') return true
     const decide = async (): Promise<number | null> => {

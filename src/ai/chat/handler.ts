@@ -10,6 +10,7 @@ import { handleEntity } from '../../entities/handler.ts'
 import { AnswerRecorder } from './answer-recorder.ts'
 import { type ChatDefinition, requireChat } from './definition.ts'
 import { applyAnswer, applyAsk, applyStop, type ChatState, lastAnswerOf } from './history.ts'
+import { ToolContexts } from './tool-contexts.ts'
 
 const OPTIONS = new Set(['onFinish'])
 
@@ -70,11 +71,16 @@ export function handleChat<Message, Context = AppContext>(
       const continued = lastAnswerOf(ctx.state)
       const recorder = new AnswerRecorder(ctx, continued)
       const deadlines = new Map(continued && ctx.state.deadlines)
-      recorder.run.chat = { deadlines }
+      const contexts = new ToolContexts(recorder.run.toolState.owner, ctx.state.contexts, continued)
+      recorder.run.chat = { contexts, deadlines }
       const stream = await answer({ messages: copyMessages(ctx), body, user }, ctx)
       const message = await recorder.record(requireStream(stream))
       requireNoFailure(recorder.run)
-      ctx.state = { ...applyAnswer(ctx.state, message), deadlines: [...deadlines] }
+      ctx.state = {
+        ...applyAnswer(ctx.state, message),
+        deadlines: [...deadlines],
+        contexts: contexts.toStored(message),
+      }
       await onFinish?.({ messages: copyMessages(ctx), isAborted: false }, ctx)
     },
     async stop(stop, ctx: TurnContext) {

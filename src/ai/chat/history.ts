@@ -3,6 +3,7 @@
  * them to the jobs that still wait, so a page sees the same history during a backlog.
  */
 import type { Part, UiMessage } from '../sdk.ts'
+import type { StoredContexts } from './tool-contexts.ts'
 
 const TURNS_MAX = 100
 const STOPPED = 'The answer was stopped.'
@@ -15,6 +16,7 @@ export interface ChatState {
   readonly open: { readonly turn: string; readonly at: number } | null
   /** The time at which the approval of each tool call in the last message times out. */
   readonly deadlines: readonly (readonly [toolCallId: string, at: number])[]
+  readonly contexts?: StoredContexts
 }
 
 /** `message` is a question, or the page's approvals and tool results for the last answer. */
