@@ -1,17 +1,19 @@
 /** The route's view of one chat. It needs no worker. */
 import { setTimeout } from 'node:timers/promises'
 import type { Holdfast } from '../../client/client.ts'
+import { clientInternals } from '../../client/client-internals.ts'
 import type { EntityRef } from '../../client/entities/entity-client.ts'
 import { isHoldfastError } from '../../core/errors.ts'
-import { isTerminal, JOB_STATES, type JobId, type JobRecord } from '../../core/job.ts'
+import type { JobId, JobRecord, JobState } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
+import { sequenceOf } from '../../entities/header.ts'
 import { FAILED, readStored } from '../event-stream.ts'
 import type { Part } from '../sdk.ts'
 import { furthestRun, runsOf, toMessage } from './chunks.ts'
 import type { ChatEntity, ChatMessages } from './definition.ts'
 import { type Ask, applyAsk, applyStop, type ChatState, lastAnswerOf, type Stop } from './history.ts'
 
-const UNFINISHED = JOB_STATES.filter((state) => !isTerminal(state))
+const FAILED_STATES: readonly JobState[] = ['dlq', 'cancelled']
 /** Allows for the difference between the clocks of the web server and the store. */
 const CLOCK_SKEW_MS = 5 * 60_000
 const REREAD_MS_MAX = 500
@@ -24,8 +26,7 @@ export interface ChatView {
 }
 
 /** A job that is completed here has stored its answer after the state was read. */
-export const isAnswering = ({ job }: ChatView): boolean =>
-  job !== undefined && job.state !== 'dlq' && job.state !== 'cancelled'
+export const isAnswering = ({ job }: ChatView): boolean => job !== undefined && !FAILED_STATES.includes(job.state)
 
 function ignoreMissingJob(error: unknown): undefined {
   if (!isHoldfastError(error) || error.code !== 'JOB_NOT_FOUND') throw error
@@ -51,20 +52,27 @@ export class StoredChat {
     }
   }
 
+  /** Returns the unfinished jobs in order. `ref.messages()` would also scan the jobs of all other chats. */
+  async #readSequence(): Promise<readonly (JobRecord & { readonly input?: unknown })[]> {
+    const { queue, type } = this.entity.job
+    const query = { queue, key: sequenceOf(type, this.#ref.key), limit: LIMITS.listLimit }
+    const { ids } = await clientInternals(this.hf).engine.backend.ask('sequence.get', query)
+    return (await Promise.all(ids.map((id) => this.hf.get(id)))).flatMap((job) => job ?? [])
+  }
+
   async #readOnce(): Promise<ChatView> {
     // The state is read last, so it has the change of any job that finishes meanwhile.
-    const { jobs } = await this.#ref.messages({ state: UNFINISHED, order: 'oldest', limit: LIMITS.listLimit })
-    const changes = jobs.filter(({ entity }) => entity?.message === 'ask' || entity?.message === 'stop')
-    const pending = await Promise.all(changes.map(({ id }) => this.hf.get(id)))
+    const jobs = await this.#readSequence()
     let state = (await this.#ref.state()) ?? this.entity.initial(this.#ref.key)
-    for (const job of pending)
-      if (job?.input)
-        state = job.entity?.message === 'ask' ? applyAsk(state, job.input as Ask) : applyStop(state, job.input as Stop)
+    for (const { entity, input } of jobs.filter((job) => job.input && !FAILED_STATES.includes(job.state))) {
+      if (entity?.message === 'ask') state = applyAsk(state, input as Ask)
+      if (entity?.message === 'stop') state = applyStop(state, input as Stop)
+    }
     const { open } = state
     if (open === null) return { state, job: undefined }
     const isAnswer = ({ metadata }: JobRecord): boolean => metadata?.chatTurn === open.turn
-    const since = new Date(open.at - CLOCK_SKEW_MS)
-    return { state, job: jobs.find(isAnswer) ?? (await this.#ref.messages({ since })).jobs.find(isAnswer) }
+    const failed = { state: FAILED_STATES, since: new Date(open.at - CLOCK_SKEW_MS) }
+    return { state, job: jobs.find(isAnswer) ?? (await this.#ref.messages(failed)).jobs.find(isAnswer) }
   }
 
   async readAnswer(id: JobId | undefined): Promise<{ runs: readonly (readonly Part[])[]; cursor: string | undefined }> {

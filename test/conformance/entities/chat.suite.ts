@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { approvalOf, expectTranscript, openPage, support } from '../../ai/chat-pages.ts'
 import { finish, SDKS, toolCall, usingTools } from '../../ai/sdks.ts'
 import { eventually } from '../../support/event.ts'
-import type { SuiteContext } from '../harness.ts'
+import type { HarnessConnectOptions, SuiteContext } from '../harness.ts'
 
 const [sdk] = SDKS
 const { ai, mockModel } = sdk
@@ -74,6 +74,31 @@ export function chatSuite({ harness }: SuiteContext): void {
       expect([model.doStreamCalls.length, route.mock.calls.length]).toEqual([2, asks ? 2 : 1])
     },
   )
+
+  it('reads no job of another chat during a backlog', async () => {
+    const replies: unknown[] = []
+    const wrap: HarnessConnectOptions['wrap'] = (backend) => {
+      const call = backend.call.bind(backend)
+      backend.call = async (...request) => {
+        const reply = await call(...request)
+        replies.push(reply)
+        return reply
+      }
+      return backend
+    }
+    const other = await serve()
+    void openPage(sdk, other.route, { id: 'other-chat' }).sendMessage({ text: 'Hi' })
+    await eventually(() => other.route.mock.settledResults[0]?.type === 'fulfilled', 'the backlog')
+    const { hf, route, page } = await serve({ wrap })
+    void page.sendMessage({ text: 'A' })
+    await eventually(() => route.mock.settledResults[0]?.type === 'fulfilled', 'the response')
+    const answerId = String((await other.hf.entity(support, 'one').messages()).jobs[0]?.id)
+    await hf.cancel(answerId)
+    await expectTranscript(page, 'A')
+    await page.stop()
+    expect(JSON.stringify(replies)).toContain(answerId)
+    expect(JSON.stringify(replies)).not.toContain('other-chat')
+  })
 
   it('runs in a thread', async () => {
     const { hf, page, suspended } = await serve()
