@@ -10,6 +10,7 @@ import type { UnlimitedCode } from '../core/warning-codes.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
 import { DISCARD_ANSWER } from '../steps/model-steps.ts'
+import type { ApprovalStatus, Policy } from './approval-policy.ts'
 import { asError, findControlError, findFinalError } from './errors.ts'
 import type { FailedCall } from './failed-calls.ts'
 import type { ExecuteOptions, Part, Tool } from './sdk.ts'
@@ -50,6 +51,8 @@ export interface OpenToolCall {
   readonly isUnknown?: boolean
   /** Set if `agentSignal` has interrupted the tool. */
   interruption?: Error
+  /** True in a chat once a step decides about the approval. */
+  isDecided?: boolean
   /** `valid` means that the SDK has accepted the input. */
   state: 'announced' | 'valid' | 'started'
 }
@@ -58,7 +61,10 @@ export interface OpenToolCall {
 export interface ChatRun {
   /** The time at which the approval of each tool call times out. */
   readonly deadlines: Map<string, number>
-  readonly contexts: { restore(toolName: string, options: ExecuteOptions): void }
+  readonly contexts: {
+    restore(toolName: string, options: ExecuteOptions): void
+    hasOwnChanges(toolName: string): boolean
+  }
   write?: (chunk: Part) => void
 }
 
@@ -78,6 +84,12 @@ export class AgentRun implements FailureMonitor {
   /** The errors that came from a checkpoint, with their steps. */
   readonly replayedErrors = new Map<unknown, string>()
   readonly structuredAnswers: StructuredAnswer[] = []
+  /** By `policyKey`, the valid calls of durable tools. Each function returns the status for the SDK. */
+  readonly policyTargets = new Map<string, (policy: Policy) => Promise<ApprovalStatus>>()
+  /** By `policyKey`, the policies that the first step of a call evaluates outside a chat. */
+  readonly policies = new Map<string, Policy>()
+  /** By tool, the functions that store a request for an approval which no step has decided. */
+  readonly requestStores = new Map<string, (toolCallId: string) => Promise<void>>()
   readonly toolState = new ToolState()
   preliminaryBytes = 0
   /** Counts model calls, tools, steps, waits and enqueues. */
@@ -109,6 +121,15 @@ export class AgentRun implements FailureMonitor {
 
   findToolCall(id: string): OpenToolCall | undefined {
     return this.toolCalls.get(id) ?? this.hiddenToolCalls.get(id)
+  }
+
+  /** Repeats the changes that the earlier jobs of a chat's answer have made to a tool's context. */
+  restoreContext(toolName: string, options: ExecuteOptions): void {
+    try {
+      if (this.scope.key === null) this.chat?.contexts.restore(toolName, options)
+    } catch (error) {
+      throw this.fail(error)
+    }
   }
 
   inScope<T>(scope: CallScope, call: () => T): T {
@@ -229,7 +250,7 @@ export class AgentRun implements FailureMonitor {
     const calls = [...this.toolCalls.values(), ...this.hiddenToolCalls.values()]
     const name = calls.find(({ state }) => state === 'valid')?.toolName
     if (name === undefined || this.chat !== null) return undefined
-    const problem = `the SDK did not run the tool '${name}'. Its toolApproval setting cannot suspend a job; use handleChat, or durableTools(ctx, tools, { ${name}: { needsApproval: true } })`
+    const problem = `the SDK did not run the tool '${name}'. To suspend the job for an approval, use toolApproval: durableApproval(ctx, setting)`
     return badStep('agent', name, problem)
   }
 }

@@ -10,6 +10,7 @@ export {
 } from './chat/handler.ts'
 export { type ChatAccess, type ChatRouteOptions, chatRoute } from './chat/route.ts'
 export { type ChatResponseOptions, chatResponse } from './chat-response.ts'
+export { durableApproval } from './durable-approval.ts'
 export { type DurableModelOptions, durableModel } from './durable-model.ts'
 export { type DurableToolOptions, durableTools, toolCallKey } from './durable-tools.ts'
 export { durableWriter } from './durable-writer.ts'

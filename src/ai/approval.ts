@@ -6,6 +6,7 @@ import type { JobId } from '../core/job.ts'
 import { parseShortText, show } from '../core/options/config.ts'
 import type { StepInfo } from '../definitions/step.ts'
 import type { AgentRun } from './agent-run.ts'
+import type { ApprovalStatus } from './approval-policy.ts'
 import type { ExecuteOptions } from './sdk.ts'
 import { errorChunk } from './ui-chunks.ts'
 
@@ -45,7 +46,7 @@ export interface ApprovalRequest {
   readonly step: string
   readonly options: ExecuteOptions
   readonly timeoutMs: number
-  readonly isNeeded: () => unknown
+  readonly decide: () => Promise<ApprovalStatus>
   /** Describes a call that is not in the live output, so that the user can see what to approve. */
   readonly hiddenCall: object | undefined
 }
@@ -55,16 +56,27 @@ export async function awaitApproval(
   run: AgentRun,
   request: ApprovalRequest,
 ): Promise<{ readonly denial: string | null } | null> {
-  const { step, options, timeoutMs, isNeeded, hiddenCall } = request
+  const { step, options, timeoutMs, decide, hiddenCall } = request
   const { toolCallId } = options
   // Some providers reuse the ids of tool calls. The step's key keeps an answer from matching the call of another job.
-  const ask = async ({ key }: StepInfo): Promise<string | null> => {
-    if (!(await isNeeded())) return null
-    await emitRequest(run, { approvalId: key, toolCallId, ...(hiddenCall && { hiddenCall }) })
+  const ask = async ({ key }: StepInfo): Promise<string | { readonly denial: string } | null> => {
+    const { type, reason } = await decide()
+    if (type === 'denied') {
+      const denial = denialText(reason)
+      if (hiddenCall === undefined) await run.ctx.emit(errorChunk(toolCallId, denial))
+      return { denial }
+    }
+    if (type !== 'user-approval') return null
+    await emitRequest(run, {
+      approvalId: key,
+      toolCallId,
+      ...(reason && { reason }),
+      ...(hiddenCall && { hiddenCall }),
+    })
     return key
   }
   const approvalId = await run.call(step, (ctx) => ctx.step(`${step}:request`, ask))
-  if (approvalId === null) return null
+  if (typeof approvalId !== 'string') return approvalId
   const wait = { signal: signalName(approvalId), timeout: timeoutMs }
   const answer = Object((await run.call(step, (ctx) => ctx.waitFor(`${step}:approval`, wait))) ?? TIMED_OUT)
   const approved = answer.approved === true

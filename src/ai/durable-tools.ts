@@ -5,7 +5,8 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
 import { AgentRun, type OpenToolCall } from './agent-run.ts'
-import { needsChatApproval } from './chat/approval.ts'
+import { decideApproval, NO_APPROVAL, policyKey } from './approval-policy.ts'
+import { needsChatApproval, storeDecision, storeSdkRequest } from './chat/approval.ts'
 import { checkArguments } from './errors.ts'
 import type { ExecuteOptions, Tool } from './sdk.ts'
 import { ToolCall, type ToolSettings } from './tool-call.ts'
@@ -81,8 +82,32 @@ function parseSettings(run: AgentRun, name: string, tool: Tool, options: Durable
   }
 }
 
+/**
+ * In version 7, a tool that the answer has not used yet may share objects with the context of this one. The SDK passes
+ * a context to a description before each model call, so those objects are restored in time.
+ */
+function restoringDescription({ run, name, tool }: ToolSettings): (options: ExecuteOptions) => unknown {
+  return (options) => {
+    run.restoreContext(name, options)
+    return typeof tool.description === 'function' ? tool.description(options) : tool.description
+  }
+}
+
+/** Lets `durableApproval` find the call. */
+function acceptPolicy(settings: ToolSettings, options: ExecuteOptions): void {
+  const { run, name } = settings
+  const { input } = Object(options)
+  const key = policyKey(name, input, options)
+  run.policyTargets.set(key, async (policy) => {
+    if (run.chat !== null)
+      return await storeDecision(settings, options.toolCallId, () => decideApproval(settings, input, options, policy))
+    run.policies.set(key, policy)
+    return NO_APPROVAL
+  })
+}
+
 function wrapTool(settings: ToolSettings): Tool {
-  const { run, tool, job } = settings
+  const { run, name, tool, job } = settings
   // The page or the provider runs such a tool.
   if (tool.execute === undefined && job === undefined)
     return settings.needsApproval ? { ...tool, needsApproval: needsChatApproval(settings) } : tool
@@ -90,12 +115,16 @@ function wrapTool(settings: ToolSettings): Tool {
     const call = run.findToolCall(toolCallId)
     if (call !== undefined && call.state !== 'started') call.state = state
   }
+  run.requestStores.set(name, (toolCallId) => storeSdkRequest(settings, toolCallId))
   return {
     ...tool,
+    ...(run.chat?.contexts.hasOwnChanges(name) && { description: restoringDescription(settings) }),
     // Outside a chat, nothing would continue the agent after the SDK's own approval.
     needsApproval: run.chat !== null && needsChatApproval(settings),
     onInputAvailable(options) {
       setState(options, 'valid')
+      run.restoreContext(name, options)
+      if (run.scope.key === null) acceptPolicy(settings, options)
       return tool.onInputAvailable?.(options)
     },
     execute(input, options) {

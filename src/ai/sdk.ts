@@ -45,6 +45,7 @@ export interface ExecuteOptions {
 
 export interface Tool {
   readonly type?: string
+  readonly description?: unknown
   readonly title?: string
   readonly metadata?: unknown
   readonly needsApproval?: unknown

@@ -4,22 +4,19 @@ import { isDeepStrictEqual } from 'node:util'
 import type { StepInfo } from '../definitions/step.ts'
 import { stepKey } from '../steps/key.ts'
 import { CAUGHT_ERROR } from '../steps/model-steps.ts'
-import { type AgentRun, CallScope, type OpenToolCall } from './agent-run.ts'
+import { CallScope, type OpenToolCall } from './agent-run.ts'
 import { awaitApproval } from './approval.ts'
+import { type ApprovalStatus, decideApproval, NO_APPROVAL, policyKey } from './approval-policy.ts'
+import { type ApprovalSettings, storeDecision } from './chat/approval.ts'
 import { asError, findControlError } from './errors.ts'
 import { PreliminaryOutputs, toJson } from './preliminary-outputs.ts'
-import { type ExecuteOptions, eitherSignal, type Part, type Tool } from './sdk.ts'
+import { type ExecuteOptions, eitherSignal, type Part } from './sdk.ts'
 import { digestOf, toolStepName } from './step-names.ts'
 import { restoreToolError, type ToolError, toToolError } from './tool-errors.ts'
 import { errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
 
-export interface ToolSettings {
-  readonly run: AgentRun
-  readonly name: string
-  readonly tool: Tool
+export interface ToolSettings extends ApprovalSettings {
   readonly job: unknown
-  readonly needsApproval: unknown
-  readonly approvalTimeoutMs: number
 }
 
 export interface ToolOutcome {
@@ -61,7 +58,7 @@ export class ToolCall {
   async run(): Promise<ToolOutcome> {
     const { run, job } = this.settings
     const step = this.#step
-    if (this.#scope.key === null) run.chat?.contexts.restore(this.settings.name, this.options)
+    run.restoreContext(this.settings.name, this.options)
     const denial = await this.#awaitApproval()
     if (denial !== null) return { error: { name: 'ToolDenied', message: denial } }
     if (job !== undefined) return this.#invoke()
@@ -147,15 +144,19 @@ export class ToolCall {
   async #awaitApproval(): Promise<string | null> {
     const { run, name, tool, needsApproval, approvalTimeoutMs: timeoutMs } = this.settings
     const { input, options } = this
+    // An unwrapped `toolApproval` has allowed the call.
+    if (run.chat !== null && this.#announced?.input !== undefined && !this.#announced.isDecided)
+      await storeDecision(this.settings, options.toolCallId, async () => NO_APPROVAL)
     // In a chat, the SDK has already asked.
     if (this.#scope.key === null ? run.chat !== null : !needsApproval) return null
+    const policy = run.policies.get(policyKey(name, input, options))
     // This runs in the first step of the call, so the user approves the corrected call.
-    const isNeeded = (): unknown => {
+    const decide = (): Promise<ApprovalStatus> => {
       this.#emitCorrection()
-      return typeof needsApproval === 'function' ? needsApproval.call(tool, input, options) : needsApproval
+      return decideApproval(this.settings, input, options, policy)
     }
     const hiddenCall = this.#isVisible ? undefined : { toolName: name, input, dynamic: tool.type === 'dynamic' }
-    const approval = await awaitApproval(run, { step: this.#step, options, timeoutMs, isNeeded, hiddenCall })
+    const approval = await awaitApproval(run, { step: this.#step, options, timeoutMs, decide, hiddenCall })
     this.#hasApproval = approval !== null
     return approval?.denial ?? null
   }

@@ -50,12 +50,18 @@ export class AnswerRecorder {
       const chunk: Part = JSON.parse(toJson(value))
       // The SDK reports an error that fails the attempt, such as a snooze, as the result of its tool.
       if (chunk.type === 'tool-output-error') this.run.requireNotFailed()
+      if (chunk.type === 'tool-approval-request' && !chunk.isAutomatic) await this.#storeRequest(chunk)
       await this.#add(chunk)
       if (chunk.type === 'error')
         throw this.run.fail(this.run.scope.swallowed ?? new Error(`the chat's stream reported: ${chunk.errorText}`))
     }
     await this.#emit({ type: RUN_END })
     return await toMessage(this.#chunks, this.continued)
+  }
+
+  async #storeRequest({ toolCallId = '' }: Part): Promise<void> {
+    const call = this.run.findToolCall(toolCallId)
+    if (call !== undefined && !call.isDecided) await this.run.requestStores.get(call.toolName)?.(toolCallId)
   }
 
   async #add(original: Part): Promise<void> {

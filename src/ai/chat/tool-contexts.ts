@@ -12,6 +12,9 @@ export interface StoredContexts {
   readonly byTool: readonly (readonly [toolName: string, ContextChanges])[]
 }
 
+/** Version 6 has one context for all tools. No provider accepts this text as the name of a tool. */
+const ALL_TOOLS = 'all tools'
+
 export class ToolContexts {
   readonly #changes: Map<string, ContextChanges>
   readonly #snapshots = new Map<string, ContextSnapshot>()
@@ -29,14 +32,17 @@ export class ToolContexts {
 
   /** The SDK reveals a context only when it passes it to a tool. */
   restore(toolName: string, options: ExecuteOptions): void {
-    // Version 6 has one context for all tools.
-    const name = 'experimental_context' in options ? 'tools' : toolName
+    const name = 'experimental_context' in options ? ALL_TOOLS : toolName
     const context = contextOf(options)
     if (context === undefined || this.#snapshots.has(name)) return
     const snapshot = new ContextSnapshot(this.owner, this.#initial).add(name, context)
     this.#snapshots.set(name, snapshot)
     const changes = this.#changes.get(name)
     if (changes !== undefined) snapshot.apply(name, changes, this.#restored)
+  }
+
+  hasOwnChanges(toolName: string): boolean {
+    return this.#changes.has(toolName)
   }
 
   toStored(answer: UiMessage | undefined): StoredContexts {
