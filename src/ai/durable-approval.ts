@@ -22,7 +22,7 @@ interface Call extends ExecuteOptions {
  * Wraps the `toolApproval` setting of SDK 7, so that each decision is checkpointed. Outside a chat, `'user-approval'`
  * suspends the job until `answerApproval` is called. The `needsApproval` of a durable tool still applies.
  */
-export function durableApproval<Setting>(ctx: JobContext<unknown>, toolApproval: NoInfer<Setting>): Setting {
+export function durableApproval<const Setting>(ctx: JobContext<unknown>, toolApproval: Setting): Setting {
   return checkArguments(() => {
     const run = AgentRun.of(ctx)
     if (typeof toolApproval === 'function')
