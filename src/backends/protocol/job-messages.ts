@@ -469,7 +469,13 @@ export interface JobProtocol {
   'job.list': {
     request: ListQuery
     /** `scannedCount` counts the jobs that were scanned. If the count is absent, only the returned jobs were. */
-    reply: { readonly jobs: readonly StoredJob[]; readonly cursor: string | null; readonly scannedCount?: number }
+    reply: {
+      readonly jobs: readonly StoredJob[]
+      readonly cursor: string | null
+      readonly scannedCount?: number
+      /** Set if the page may have ended early because its jobs are large. */
+      readonly isCutShort?: true
+    }
   }
   /** Returns each job's attempts in order, with the running attempt last. */
   'job.history': {

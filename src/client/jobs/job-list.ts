@@ -64,8 +64,8 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
     return backend.ask('job.list', { ...query, ...timeLimit, limit: pageSize, cursor })
   }
   const isMatch = filter ?? (() => true)
-  // Without a filter, the first store page that has any jobs is the result.
-  const minJobs = filter === null ? 1 : limit
+  // Without a filter, the first store page that has any jobs is the result, unless the store has cut it short.
+  let minJobs = filter === null ? 1 : limit
   const jobs: StoredJob[] = []
   let cursor = firstCursor
   let scanned = 0
@@ -83,6 +83,7 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
     scanned += page.scannedCount ?? page.jobs.length
     cursor = page.jobs.length > 0 && page.jobs.every(isBeyondRange) ? null : page.cursor
     if (filter !== null) pageSize = LIMITS.listLimit
+    else if (page.isCutShort) [minJobs, pageSize] = [limit, limit - jobs.length]
   } while (cursor !== null && jobs.length < minJobs && clock.monotonic() < deadline)
   if (cursor !== null && query.isOldestFirst === true) cursor = OLDEST_PREFIX + cursor
   return { jobs: jobs.map(toRecord), cursor, looked: scanned }

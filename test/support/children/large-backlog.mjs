@@ -17,12 +17,8 @@ const ids = []
 while (ids.length < Number(jobs)) ids.push((await hf.enqueue(echo, value)).id)
 measure('enqueue')
 
-let [listed, cursor] = [-SMALL_JOBS, null]
-do {
-  const page = await hf.list({ limit: 500, ...(cursor && { cursor }) })
-  listed += page.jobs.length
-  cursor = page.cursor
-} while (cursor)
+const { jobs: newest } = await hf.list({ limit: ids.length })
+const listed = newest.filter(({ id }, index) => id === ids.at(-1 - index)).length
 measure('list')
 
 await hf.runUntilEmpty({ handlers: [handle(echo, (input) => input)], concurrency: 10, lease: '2m' })

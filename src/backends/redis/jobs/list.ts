@@ -25,6 +25,9 @@ export interface ListContext {
   readonly clock: Pick<Clock, 'monotonic'>
 }
 
+/** Redis must copy a job's input to read the job. A call stops at this total, so that it stays within its deadline. */
+const CALL_BYTES_MAX = 64 * 1024 * 1024
+
 export async function listJobs(
   { session, clock }: ListContext,
   query: Request<'job.list'>,
@@ -41,15 +44,20 @@ export async function listJobs(
     const picked: Candidate[] = []
     const remaining = query.limit - jobs.length
     // Reading one extra job shows whether there is a next page.
-    while (!merge.pick(picked, remaining) && !isOutOfTime) {
+    while (!merge.pick(picked, remaining) && !isOutOfTime && !merge.isOverBytes) {
       await merge.readMore(remaining + 1 - picked.length)
       isOutOfTime = clock.monotonic() >= deadline
     }
     jobs.push(...(await readPicked(session, picked, query)))
     // Some jobs may have been removed or changed state since the scan.
-  } while (jobs.length < query.limit && merge.next !== null && !isOutOfTime)
+  } while (jobs.length < query.limit && merge.next !== null && !isOutOfTime && !merge.isOverBytes)
   // Without a filter every scanned job matches, so the count is not reported.
-  return { jobs, cursor: merge.cursor, ...(isFiltering(filter) && { scannedCount: merge.scannedCount }) }
+  return {
+    jobs,
+    cursor: merge.cursor,
+    ...(merge.isOverBytes && { isCutShort: true }),
+    ...(isFiltering(filter) && { scannedCount: merge.scannedCount }),
+  }
 }
 
 async function readPicked(
@@ -72,6 +80,7 @@ const JOBS_PER_QUEUE_MIN = 10
 /** Merges the scans of all queues. */
 class ScanMerger {
   scannedCount = 0
+  private pickedBytes = 0
   private readonly scans: readonly QueueScan[]
   /** A factor that widens the time range of a round when few jobs match. */
   private rangeFactor = 1
@@ -92,6 +101,10 @@ class ScanMerger {
     return best
   }
 
+  get isOverBytes(): boolean {
+    return this.pickedBytes >= CALL_BYTES_MAX
+  }
+
   /** Picks jobs in order until there are `limit`. Returns false if more must be read first. */
   pick(picked: Candidate[], limit: number): boolean {
     for (let scan = this.next; scan !== null; scan = this.next) {
@@ -99,6 +112,7 @@ class ScanMerger {
       if (first === undefined) return false
       if (picked.length >= limit) return true
       picked.push(first)
+      this.pickedBytes += first.bytes
       scan.matches = others
     }
     return true
