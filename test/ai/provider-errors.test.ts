@@ -136,7 +136,7 @@ describe.each(CASES)('AI SDK $version with $provider', ({ ai, version, provider,
 
   // The SDK takes a second for this many tokens, and only OpenAI repeats its metadata in each of them.
   if (provider === 'openai')
-    test('stores about as many bytes as long reasoning has', async () => {
+    test('stores about as many bytes as long reasoning has', { timeout: 120_000 }, async () => {
       const reasoning = 'Think it. '.repeat(3_000)
       const { settings } = await serve([{ reasoning }, ...blocks])
       const { hf, job } = await startAgent((ctx) => ai.streamText(settings(ctx)).text)
