@@ -14,8 +14,9 @@ const folder = temporaryFolder()
 
 async function runWithSmallHeap(script: string, ...args: readonly string[]) {
   const program = fileURLToPath(new URL(`../support/children/${script}`, import.meta.url))
-  const { stdout } = await promisify(execFile)(process.execPath, ['--max-old-space-size=256', program, ...args])
-  return JSON.parse(stdout)
+  const run = promisify(execFile)(process.execPath, ['--max-old-space-size=256', program, ...args])
+  onTestFinished(() => void run.child.kill())
+  return JSON.parse((await run).stdout)
 }
 
 async function urlOf(store: string): Promise<string> {

@@ -175,8 +175,14 @@ export function readJobs(
   const { letter, count } = READS[detail]
   return mapInBatches(ids, { idOf: (id) => id, maxItems: count, sizeOf, fallback: null }, async (queue, chunk) => {
     const idsInQueue = chunk.map(({ idInQueue }) => idInQueue)
-    const readRows = async (): Promise<readonly RedisReply[]> =>
-      listOf(await session.runOnJobs('job_read', queue, [letter, valueBytesMax ?? '', ...idsInQueue], hasMissingEntry))
+    const readRows = async (): Promise<readonly RedisReply[]> => {
+      const read: RedisReply[] = []
+      while (read.length < idsInQueue.length) {
+        const args = [letter, valueBytesMax ?? '', ...idsInQueue.slice(read.length)]
+        read.push(...listOf(await session.runOnJobs('job_read', queue, args, hasMissingEntry)))
+      }
+      return read
+    }
     let rows = await readRows()
     const placements = session.isTopic(queue) ? await readFields(session, queue, Key.placements, chunk) : []
     // A job that was deleted between the two reads must not be returned, because its replay would have no position.

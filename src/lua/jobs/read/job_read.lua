@@ -6,10 +6,12 @@
 --!   bytes_max  a larger payload or output is omitted. Empty for no limit
 --! args per job:
 --!   id
---! returns: per job, nil if it does not exist, or the row that `read_job` builds
+--! returns: per job that was read, nil if it does not exist, or the row that `read_job` builds
 --! flags: no-writes
 
 bytes_max = tonumber(bytes_max) or math.huge
+-- Redis serves no other client meanwhile, so the script stops after this much. The caller asks again for the rest.
+local bytes_left = 8 * 1024 * 1024
 
 -- Returns the job's attempts in order, and how many were ever written to the ring. The first attempts share one field.
 -- Later ones go to a ring of fields, in which the newest overwrites the oldest (see `History`).
@@ -52,6 +54,7 @@ local function read_job(id, queue_has_dependencies)
     attempts, ring_count = read_attempts(id)
   end
   local output = detail == ReadDetail.VALUES and redis.call('HGET', Key.outputs, id)
+  bytes_left = bytes_left - #definition - #(output or '')
   local omits_payload, omits_output = #definition > bytes_max, output and #output > bytes_max
   return {
     detail == ReadDetail.VALUES and not omits_payload and definition or Definition.without_payload(definition),
@@ -75,5 +78,6 @@ local has_dependencies = detail == ReadDetail.VALUES and redis.call('HEXISTS', K
 local rows = {}
 for arg_index = args_read + 1, #ARGV do
   table.insert(rows, read_job(ARGV[arg_index], has_dependencies))
+  if bytes_left <= 0 then break end
 end
 return rows
