@@ -18,13 +18,13 @@ import * as protocol from '../support/protocol.ts'
 type Trail = readonly JobEventType[]
 
 /**
- * Returns every path to a terminal state on which no event occurs more than twice. Suspensions and the postponement of
- * a queued job are excluded, because attempts do not record them.
+ * Returns every path to a terminal state on which no event occurs more than twice. Suspensions, yields and the
+ * postponement of a queued job are excluded, because attempts do not record them.
  */
 function trailsFrom(state: MachineState, prefix: Trail): readonly Trail[] {
   if (state !== 'new' && isTerminal(state)) return [prefix]
   return (Object.keys(TRANSITIONS[state]) as JobEventType[])
-    .filter((event) => state !== 'queued' || event !== 'schedule')
+    .filter((event) => state !== 'queued' || (event !== 'schedule' && event !== 'hold'))
     .filter((event) => event !== 'wait' && prefix.filter((each) => each === event).length < 2)
     .flatMap((event) => trailsFrom(nextState(state, event) as JobState, [...prefix, event]))
 }

@@ -31,7 +31,7 @@ const LEGAL: Readonly<Record<JobState | 'new', readonly JobState[]>> = {
   new: ['waiting', 'scheduled', 'queued'],
   waiting: ['queued', 'scheduled', 'cancelled', 'dlq'],
   scheduled: ['queued', 'cancelled', 'dlq'],
-  queued: ['running', 'scheduled', 'cancelled', 'dlq'],
+  queued: ['waiting', 'running', 'scheduled', 'cancelled', 'dlq'],
   running: ['completed', 'retry_wait', 'scheduled', 'queued', 'cancelled', 'dlq'],
   retry_wait: ['queued', 'cancelled', 'dlq'],
   completed: [],

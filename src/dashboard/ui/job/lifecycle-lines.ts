@@ -52,6 +52,7 @@ const LINES: readonly Line[] = [
   line('waiting', 'queued', 'M220 48H238C268 48 258 98 276 98', 258, 68),
   line('scheduled', 'queued', 'M220 160H238C268 160 258 110 276 110', 258, 150),
   line('queued', 'scheduled', 'M300 119V168H224', 262, 180, true),
+  line('queued', 'waiting', 'M300 89V40H224', 262, 34, true),
   line('queued', 'running', 'M392 104H452', 422, 98),
   line('running', 'queued', 'M500 89C500 60 348 60 348 85', 424, 60),
   line('running', 'retry_wait', 'M512 119V142C512 158 500 160 484 160', 526, 146),
