@@ -37,6 +37,11 @@ export const WARNINGS = {
       'Sync each commit on [PostgreSQL](../operations/postgres.md#durability-and-backups), or on [your SQLite connection](../guides/transactions.md#sqlite)',
     repeat: UNTIL_FIXED,
   },
+  BLOB_FOLDER_SHARED: {
+    meaning: 'Another copy of the database uses the same blobs, so none are deleted',
+    advice: '[Give each copy its own blob store](../guides/large-values.md#copies-of-a-database)',
+    repeat: checkedAt('Four times per `grace`'),
+  },
   BODY_ALREADY_PARSED: {
     meaning: 'A body parser may have rounded the numbers or dropped the duplicate keys of an HTTP enqueue',
     advice: '[Mount the dashboard before the parser](../guides/other-languages.md)',

@@ -24,6 +24,20 @@ export class BlobFolders {
   }
 
   async all(): Promise<readonly string[]> {
+    return (await this.#keys()).filter((key) => key.endsWith('/'))
+  }
+
+  /** Returns the names of the recent sweeps that ran on this copy of the store. */
+  async sweeps(): Promise<readonly string[]> {
+    return (await this.#keys()).filter((key) => !key.endsWith('/'))
+  }
+
+  async addSweep(name: string, obsolete: readonly string[]): Promise<void> {
+    const changes = [{ key: name, maxInFlight: 1 }, ...obsolete.map((key) => ({ key, maxInFlight: null }))]
+    await this.context.backend.ask('key.change', { queue, changes })
+  }
+
+  async #keys(): Promise<readonly string[]> {
     const { keys } = await this.context.backend.ask('key.list', { queue, keys: null, limit: FOLDERS_MAX, cursor: null })
     return keys.map(({ key }) => key).sort()
   }

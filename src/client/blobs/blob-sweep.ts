@@ -5,6 +5,9 @@
  *
  * The sweeps keep their records under `sweeps/` in the blob store, so any process can continue the work. A lost record
  * only delays a deletion.
+ *
+ * A copy of the store, such as a restored backup, has the same folder but needs other blobs. So a sweep saves its name
+ * in the store before it writes a record. A record with an unknown name comes from another copy, and stops deletion.
  */
 import { blobRefOf } from '../../backends/value/blob-ref.ts'
 import { nonce } from '../../core/random.ts'
@@ -18,6 +21,10 @@ type UnusedSince = ReadonlyMap<string, number>
 
 /** A sweep reads every record of the namespace, so all processes together run only this many per `grace`. */
 const SWEEPS_PER_GRACE = 4
+/** Bounds the names that the store collects per interval while the blob store rejects every record. */
+const TRIES_MAX = 8
+/** Another copy of the store counts as gone when it has not swept for this many times its `grace`. */
+const COPY_GRACES = 30
 const CONCURRENT_DELETES = 16
 /** Sets the time limit for reading a record, whose size is unknown. */
 const RECORD_BYTES = 16 * 1024 * 1024
@@ -27,19 +34,34 @@ export async function sweepBlobs(context: BlobContext): Promise<void> {
   const prefixes = await folders.all()
   if (prefixes.length === 0) return
   const sweeps = `${prefixes[0]}sweeps/`
-  const records: string[] = []
-  for await (const { key } of list(context, sweeps)) records.push(key)
+  const listed: string[] = []
+  for await (const { key } of list(context, sweeps)) listed.push(key.slice(sweeps.length))
+  const names = await folders.sweeps()
   const startedAt = await storeTime(context)
-  const ageOf = (key: string): number => Math.abs(startedAt - Number.parseInt(key.slice(sweeps.length), 10))
-  if (records.some((key) => ageOf(key) < graceMs / SWEEPS_PER_GRACE)) return
+  const ageOf = (name: string): number => Math.abs(startedAt - Number.parseInt(name, 10))
+  const isRecent = (name: string): boolean => ageOf(name) < graceMs / SWEEPS_PER_GRACE
+  const own = listed.filter((record) => names.some((name) => record.startsWith(name)))
+  if (own.some(isRecent) || names.filter(isRecent).length >= TRIES_MAX) return
+  const isLive = (record: string): boolean => ageOf(record) < COPY_GRACES * Number(record.split('-')[1])
+  const foreign = listed.filter((record) => !own.includes(record) && isLive(record))
+  const toKey = (record: string): string => sweeps + record
+  const records = listed.filter((record) => !foreign.includes(record)).map(toKey)
 
   const unused = new Map<string, number>()
   for (const prefix of prefixes)
     for await (const { key, modifiedAt } of list(context, `${prefix}values/`)) unused.set(key, modifiedAt)
   if (unused.size === 0) return deleteAll(context, records)
-  const name = `${sweeps}${startedAt}-${nonce(random)}`
+  const newName = `${startedAt}-${Math.ceil(graceMs)}-${nonce(random)}`
+  const obsolete = names.filter((name) => ageOf(name) > graceMs && !own.some((record) => record.startsWith(name)))
+  await folders.addSweep(newName, obsolete)
+  const name = toKey(newName)
   await write(context, `${name}-started`, new Map())
-  const earlier = await readLatest(context, records)
+  if (foreign.length > 0) {
+    const message = 'unused blobs are not deleted, because another copy of this database uses the same blob folder'
+    context.warn({ code: 'BLOB_FOLDER_SHARED', records: foreign.map(toKey) }, message)
+    return deleteAll(context, records)
+  }
+  const earlier = await readLatest(context, own.map(toKey))
   await dropReferenced(context, unused)
   const scannedAt = await storeTime(context)
 
