@@ -126,7 +126,7 @@ export type Blocker = Described &
     | { readonly kind: 'sub_job_limit'; readonly jobId: JobId; readonly concurrency: number }
     /** All running handlers of these workers wait for other jobs, and no worker can start this job. */
     | { readonly kind: 'slots_waiting'; readonly workerIds: readonly string[] }
-    /** These workers recently postponed jobs of this type, because they lack the codec or key for their values. */
+    /** These workers recently postponed jobs of this type, because they lack the codec, key or blob for their values. */
     | { readonly kind: 'missing_key'; readonly workerIds: readonly string[] }
     /** A debounced job waits for the previous job with its key. `state` is the state of that job, or null if unknown. */
     | { readonly kind: 'follow_up'; readonly jobId: JobId; readonly key: string; readonly state: JobState | null }
@@ -274,7 +274,7 @@ function missingKeyBlockers({ queue, type, leaseEpoch }: JobRecord, { workers }:
     .filter(({ unreadableTypes }) => unreadableTypes?.includes(type))
     .map(({ id }) => id)
   if (leaseEpoch === null || workerIds.length === 0) return []
-  const text = `${listNames(workerIds)} cannot decode the encrypted values of some ${type} jobs, which are postponed`
+  const text = `${listNames(workerIds)} cannot decrypt the values or load the blobs of some ${type} jobs, which are postponed`
   return [{ kind: 'missing_key', workerIds, text }]
 }
 

@@ -252,7 +252,7 @@ const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   no_worker: FINDING_ADVICE.no_worker,
   no_handler: FINDING_ADVICE.no_handler,
   missing_key:
-    'Give every worker the codec and all its keys. The VALUE_UNREADABLE warning in the log of the worker has the reason.',
+    'Give every worker the codec and all its keys, and check the blob store if you use one. The VALUE_UNREADABLE warning in the log of the worker has the reason.',
   row_locked: 'Commit or roll back that transaction, or end its session with SELECT pg_terminate_backend(PID).',
   owner_silent: FINDING_ADVICE.worker_silent,
   deadline_passed:

@@ -1,4 +1,5 @@
 /** Tests that a slow or unavailable blob store delays only the jobs that need it, and fails none. */
+import { rmSync } from 'node:fs'
 import { handle, type JobContext, retry } from 'holdfast'
 import { expect, it } from 'vitest'
 import { codeOf, eventually, gate } from '../../support/event.ts'
@@ -53,6 +54,15 @@ export function outageSuite({ harness }: SuiteContext): void {
       await harness().advance(120_000)
     }
     for (const job of jobs) expect(await job.result()).toBe(large('a'))
+  })
+
+  it('mentions blobs when it explains a job whose blob is missing', async () => {
+    const { folder, hf } = await open()
+    const { id } = await hf.enqueue(echo, large('a'))
+    for (const file of folder.files()) rmSync(file)
+    await harness().worker(hf, { handlers: [handle(echo, (input) => input)] })
+    const find = async () => (await hf.explain(id))?.blockers.find(({ kind }) => kind === 'missing_key')
+    expect((await eventually(find, 'the blocker')).text).toContain('load the blobs')
   })
 
   it('stores no job if its input cannot be uploaded', async () => {
