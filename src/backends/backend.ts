@@ -8,6 +8,7 @@ import type { Clock } from '../core/clock.ts'
 import { type HoldfastError, isHoldfastError } from '../core/errors.ts'
 import type { Random } from '../core/random.ts'
 import type { Warn } from '../core/telemetry.ts'
+import type { SlowLink } from '../core/time/slow-link.ts'
 import type { Capabilities } from './capabilities.ts'
 import type { LeaseTerms } from './lease/lease-policy.ts'
 import type { MessageType, Reply, Request } from './protocol/index.ts'
@@ -87,6 +88,7 @@ export interface BackendOptions {
   readonly warn: Warn
   /** The timeout for opening the store. */
   readonly openDeadlineMs: number
+  readonly slowLink?: SlowLink | undefined
 }
 
 /**

@@ -20,6 +20,7 @@ import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
 import { systemRandom } from '../core/random.ts'
+import { SlowLink } from '../core/time/slow-link.ts'
 import { raiseProcessLimits } from '../core/values/value-limits.ts'
 import type { DashboardClient } from '../dashboard/server/dashboard.ts'
 import type { AppContext } from '../definitions/app-context.ts'
@@ -266,7 +267,12 @@ export async function connect(
       'TIMERS_REPLACED',
       'the global timers were replaced before holdfast was loaded. Import holdfast before installing fake timers, or fake only Date',
     )
-  const platform = { clock: systemClock, timers: systemTimers, random: systemRandom }
+  const platform = {
+    clock: systemClock,
+    timers: systemTimers,
+    random: systemRandom,
+    slowLink: new SlowLink(systemClock),
+  }
   const warn = toWarn(parsed.logger, platform.clock)
   const tracing = await findTracing(platform.clock)
   const { namespace, callDeadlineMs: openDeadlineMs } = parsed

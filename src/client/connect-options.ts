@@ -12,6 +12,7 @@ import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnk
 import type { TimeAndRandom } from '../core/random.ts'
 import { createLogger, guardLogger, type Logger, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
+import type { SlowLink } from '../core/time/slow-link.ts'
 import { type BlobStore, parseBlobStore } from '../core/values/blob-store.ts'
 import { type Codec, parseCodec } from '../core/values/codec.ts'
 import { limitWarnings } from '../core/warnings.ts'
@@ -233,6 +234,7 @@ function guardInspect(inspect: Inspect, logger: Logger): Inspect {
 /** The injected dependencies of a client: backend, clock, timers and random source. Simulations replace them. */
 export interface Platform extends TimeAndRandom {
   readonly backend: Backend
+  readonly slowLink?: SlowLink
   readonly options?: ConnectOptions
   /** Receives the store's warnings. The client's warnings share its rate limit. */
   readonly warn?: Warn

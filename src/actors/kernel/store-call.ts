@@ -9,6 +9,7 @@ import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { InFlightSet, type Member } from '../../core/in-flight-set.ts'
 import type { TimeAndRandom } from '../../core/random.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
+import type { SlowLink } from '../../core/time/slow-link.ts'
 
 const BACKOFF_BASE_MS = 20
 const BACKOFF_CAP_MS = 1_000
@@ -19,6 +20,7 @@ export interface StoreCallOptions extends TimeAndRandom {
   readonly backend: Backend
   /** The time limit for one try. */
   readonly callDeadlineMs: number
+  readonly slowLink?: SlowLink | undefined
   /** Called with the finished parent jobs that a reply reports. */
   readonly onFinishedParents?: (parents: readonly FinishedParent[]) => void
 }
@@ -63,6 +65,15 @@ interface LockFailure {
  */
 const failsFast = (type: MessageType, { code }: HoldfastError): boolean =>
   code === 'STORE_FULL' && (type === 'job.enqueue' || type === 'queue.policy' || type === 'key.change')
+
+/** These calls keep their deadline on a slow link, because the application decides whether to repeat them. */
+const STRICT_DEADLINE: readonly MessageType[] = [
+  'job.enqueue',
+  'job.edit',
+  'job.signal',
+  'stream.publish',
+  'store.health',
+]
 
 export class StoreCaller {
   readonly outages = new OutageTracker()
@@ -191,10 +202,16 @@ export class StoreCaller {
       this.outages.asked(clock.monotonic())
       const pendingReply = backend.call(type, request)
       const pendingCall = { setIndex: -1, end: () => reject(closedError()) }
-      const deadline = this.deadlines.add(deadlineMs, () => {
+      const expire = (): void => {
+        const extensionMs = STRICT_DEADLINE.includes(type) ? 0 : (this.options.slowLink?.remainingMs ?? 0)
+        if (extensionMs > 0) {
+          deadline = this.deadlines.add(extensionMs, expire)
+          return
+        }
         this.pending.delete(pendingCall)
         reject(replyTimeoutError(backend.name, type, deadlineMs))
-      })
+      }
+      let deadline = this.deadlines.add(deadlineMs, expire)
       this.pending.add(pendingCall)
       const cleanUp = (): void => {
         this.deadlines.delete(deadline)

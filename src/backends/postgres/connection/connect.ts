@@ -78,8 +78,8 @@ export async function openedInTime<O extends OpenOptions, T>(options: O, open: (
   }
 }
 
-export function wiringOf({ clock, random, warn, timers = systemTimers, limits }: OpenOptions): Wiring {
-  return { clock, timers, random, warn, limits: { ...LIMITS, ...limits } }
+export function wiringOf({ clock, random, warn, timers = systemTimers, limits, slowLink }: OpenOptions): Wiring {
+  return { clock, timers, random, warn, slowLink, limits: { ...LIMITS, ...limits } }
 }
 
 function openSource(location: PostgresLocation, wiring: Wiring, deadlines: Deadlines): OwnPool | CallerPool {

@@ -79,6 +79,8 @@ const RETRIES_MAX = 8
 const RETRY_BACK_OFF = { baseMs: 10, maxMs: 500 }
 /** How long `close` waits for statements in flight. */
 const CLOSE_WAIT_MS = 1000
+/** The client still drops a connection that transfers nothing for `answerMs`. */
+const SLOW_LINK_SQL = "; SET LOCAL statement_timeout = '1min'; SET LOCAL idle_in_transaction_session_timeout = '1min'"
 
 export class PostgresDatabase implements Database {
   private readonly source: ClientSource
@@ -102,10 +104,10 @@ export class PostgresDatabase implements Database {
     this.isPooled = isPooled
     this.changes = new Changes(wiring.timers)
     const { server } = source
-    const { clock, timers, limits } = wiring
+    const { clock, limits } = wiring
     this.planAge = new PlanAge(clock)
     this.beginSql = beginStatement(limits)
-    this.exchange = new Exchange({ server, answerMs: limits.answerMs, deadlines, timers })
+    this.exchange = new Exchange({ server, deadlines, wiring })
     this.serverWatch = new ServerWatch({ server, exchange: this.exchange, changes: this.changes, settings, clock })
   }
 
@@ -136,6 +138,9 @@ export class PostgresDatabase implements Database {
 
   query(statement: Prepared, values: readonly unknown[], mode: RowMode = 'object'): Promise<QueryReply> {
     const work = async (): Promise<QueryReply> => {
+      // Only a transaction can raise the server's timeouts on every kind of connection.
+      if (this.exchange.isLinkSlow && statement.isOnce !== true)
+        return this.transact((query) => query(statement, values, mode), statement.isClaiming === true, this.beginSql)
       const client = await this.borrow(statement.isClaiming === true)
       return this.withRelease(client, () => this.send(client, { statement, values, mode }, 'statement'))
     }
@@ -207,7 +212,7 @@ export class PostgresDatabase implements Database {
       }
     }
     return this.withRelease(client, async () => {
-      await this.exchange.command(client, beginSql, 'transaction')
+      await this.exchange.command(client, this.exchange.isLinkSlow ? beginSql + SLOW_LINK_SQL : beginSql, 'transaction')
       try {
         const result = await run(query)
         isEnded = true

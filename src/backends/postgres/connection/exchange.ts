@@ -8,9 +8,10 @@ import {
   type QueryResult,
   types,
 } from 'pg'
-import type { Timers } from '../../../core/clock.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
+import { requestBytes, Transfers } from '../../shared/transfers.ts'
 import { type ClassifiedError, classifyError, type Stage, timedOut } from './errors.ts'
+import type { Wiring } from './wiring.ts'
 
 /** A statement to send. It is prepared on the server unless `isOnce` is set. */
 export interface Prepared {
@@ -41,9 +42,8 @@ export class StatementFailure extends Error {
 
 export interface ExchangeOptions {
   readonly server: string
-  readonly answerMs: number
   readonly deadlines: Deadlines
-  readonly timers: Timers
+  readonly wiring: Wiring
 }
 
 const namesByText = new Map<string, string>()
@@ -62,24 +62,61 @@ export function preparedName({ text }: Prepared): string {
   return name
 }
 
+/** A statement that times out with this much data marks the link as slow, for `SLOW_LINK_MS`. */
+const SLOW_LINK_BYTES = 2 * 1024 * 1024
+const SLOW_LINK_MS = 600_000
+
+/** The native driver has no socket. */
+const bytesReadBy = (client: object): number =>
+  (client as { connection?: { stream?: { bytesRead?: number } } }).connection?.stream?.bytesRead ?? 0
+
 export class Exchange {
+  private slowUntil: number | null = null
+
   constructor(private readonly options: ExchangeOptions) {}
+
+  /** True if the server's timeouts, which include the time on the network, recently interrupted a large transfer. */
+  get isLinkSlow(): boolean {
+    return this.slowUntil !== null && this.options.wiring.clock.monotonic() < this.slowUntil
+  }
 
   /** Rejects with StatementFailure. */
   send(client: PoolClient, query: QueryConfig | QueryArrayConfig, stage: Stage): Promise<QueryResult> {
-    const { server, answerMs, deadlines, timers } = this.options
+    const { server, deadlines, wiring } = this.options
+    const { clock, timers, slowLink } = wiring
+    const { answerMs, statementMs } = wiring.limits
+    const { values = [] } = query
+    const sentAt = clock.monotonic()
+    const readBefore = bytesReadBy(client)
+    let readAtCheck = readBefore
+    const transfers = new Transfers(clock)
+    transfers.startUpload(values)
     return new Promise((resolve, reject) => {
       let isSettled = false
       const fail = (thrown: unknown): void => {
         isSettled = true
+        const bytes = requestBytes(values) + bytesReadBy(client) - readBefore
+        if (bytes >= SLOW_LINK_BYTES && clock.monotonic() - sentAt >= statementMs) {
+          this.slowUntil = clock.monotonic() + SLOW_LINK_MS
+          // The retry needs time to reach its own first extension.
+          slowLink?.extendBy(answerMs)
+        }
         reject(new StatementFailure(classifyError(thrown, server, stage)))
       }
       const expire = (): void => {
-        if (!isSettled) fail(timedOut(server, answerMs, stage))
+        if (isSettled) return
+        const extensionMs = transfers.extensionMs(answerMs, bytesReadBy(client) - readAtCheck)
+        if (extensionMs === 0) {
+          fail(timedOut(server, answerMs, stage))
+          return
+        }
+        readAtCheck = bytesReadBy(client)
+        deadline = deadlines.add(extensionMs, () => timers.defer(expire))
+        slowLink?.extendBy(extensionMs)
       }
       // After an event loop stall, the timer fires before a reply that arrived in time is read. Deferring lets I/O run
       // first.
-      const deadline = deadlines.add(answerMs, () => timers.defer(expire))
+      let deadline = deadlines.add(answerMs, () => timers.defer(expire))
       const onReply = (error: Error, result: QueryResult): void => {
         deadlines.delete(deadline)
         if (isSettled) return

@@ -3,6 +3,7 @@
  */
 import type { Random, TimeAndRandom } from '../../../core/random.ts'
 import type { Warn } from '../../../core/telemetry.ts'
+import type { SlowLink } from '../../../core/time/slow-link.ts'
 
 export interface Limits {
   /** The longest wait for a new or pooled connection. */
@@ -55,6 +56,7 @@ export const beginStatement = ({ statementMs, lockMs, idleMs }: Limits): string 
 export interface Wiring extends TimeAndRandom {
   readonly warn: Warn
   readonly limits: Limits
+  readonly slowLink?: SlowLink | undefined
 }
 
 /** Exponential backoff with full jitter. */

@@ -38,6 +38,7 @@ export async function openServers(location: RedisLocation, options: ServersOptio
     callTimeoutMs: options.callTimeoutMs ?? CALL_TIMEOUT_MS,
     clientName: `holdfast:${options.namespace}${options.purpose === undefined ? '' : `:${options.purpose}`}`,
     settings,
+    slowLink: options.slowLink,
   }
   const servers = resolved.topology === 'cluster' ? new Cluster(resolved, wiring) : new Standalone(resolved, wiring)
   try {

@@ -10,6 +10,7 @@ import type { TimerHandle } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
 import { Deadlines } from '../../../core/time/deadlines.ts'
 import { type Login, readInTime } from '../../shared/login.ts'
+import { Transfers } from '../../shared/transfers.ts'
 import { coalesced } from '../coalesced.ts'
 import { commandOf } from './command.ts'
 import { connectorOf } from './connectors.ts'
@@ -51,6 +52,7 @@ export class Connection {
   private firstError: unknown
   private resolveEnded: () => void = () => {}
   private readonly deadlines: Deadlines
+  private readonly transfers: Transfers
   private readonly replicaWaits = new Map<number, () => Promise<number>>()
 
   constructor(
@@ -59,6 +61,7 @@ export class Connection {
     { number, onMessage }: Attempt,
   ) {
     this.deadlines = new Deadlines(wiring.clock, wiring.timers)
+    this.transfers = new Transfers(wiring.clock)
     this.redis = new Redis(driverOptions(target.driver(number), wiring.callTimeoutMs))
     this.ended = new Promise((resolve) => {
       this.resolveEnded = resolve
@@ -131,31 +134,44 @@ export class Connection {
     return report
   }
 
-  /** Sends one command. Rejects with a HoldfastError. On a timeout, the socket is also dropped. */
+  /** Sends one command. Rejects with a HoldfastError. A timeout waits for large transfers, and drops the socket. */
   send(name: string, args: readonly RedisArgument[], timeoutMs = this.wiring.callTimeoutMs): Promise<RedisReply> {
     const { server } = this.target
     if (!this.isOpen) return Promise.reject(notConnected(server))
     return new Promise((resolve, reject) => {
       const command = commandOf(name, args)
       this.redis.sendCommand(command)
+      const isUpload = this.transfers.startUpload(args)
+      const { stream } = this.redis
+      let { bytesRead } = stream
       let isSettled = false
       const expire = (): void => {
         if (isSettled) return
-        this.drop()
-        reject(timedOut(server, timeoutMs))
+        const extensionMs = this.isOpen ? this.transfers.extensionMs(timeoutMs, stream.bytesRead - bytesRead) : 0
+        if (extensionMs === 0) {
+          this.drop()
+          reject(timedOut(server, timeoutMs))
+          return
+        }
+        if (extensionMs === timeoutMs) bytesRead = stream.bytesRead
+        deadline = this.deadlines.add(extensionMs, expireSoon)
+        this.wiring.slowLink?.extendBy(extensionMs)
       }
       // After the event loop was blocked, the timer fires before a reply that arrived in time is read. Deferring the
       // timeout lets that reply be read first.
-      const deadline = this.deadlines.add(timeoutMs, () => this.wiring.timers.defer(expire))
+      const expireSoon = (): void => this.wiring.timers.defer(expire)
+      let deadline = this.deadlines.add(timeoutMs, expireSoon)
       command.promise.then(
         (reply: RedisReply) => {
           isSettled = true
           this.deadlines.delete(deadline)
+          if (isUpload) this.transfers.finishUpload()
           resolve(reply)
         },
         (error: unknown) => {
           isSettled = true
           this.deadlines.delete(deadline)
+          if (isUpload) this.transfers.finishUpload()
           const holdfastError = commandError(error, server)
           if (replyWordOf(holdfastError) === 'READONLY') this.drop()
           reject(holdfastError)

@@ -5,6 +5,7 @@
 import { isIP } from 'node:net'
 import type { RedisOptions } from 'ioredis'
 import type { Random, TimeAndRandom } from '../../../core/random.ts'
+import type { SlowLink } from '../../../core/time/slow-link.ts'
 import type { ReadLogin } from '../../shared/login.ts'
 import { addressOf, type Endpoint, type RedisLocation } from './location.ts'
 import type { SettingsCheck } from './settings-check.ts'
@@ -15,6 +16,7 @@ export interface Wiring extends TimeAndRandom {
   /** The name shown by CLIENT LIST. */
   readonly clientName: string
   readonly settings: SettingsCheck
+  readonly slowLink?: SlowLink | undefined
 }
 
 /** The address and credentials of one server. */
