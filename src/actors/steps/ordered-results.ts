@@ -27,7 +27,7 @@ export class OrderedResults {
     return this.#waiting.length === 0
   }
 
-  /** False while results or calls are waiting. A new call must not overtake either. */
+  /** False while results or calls are waiting. A new step must not overtake either. */
   get isIdle(): boolean {
     return this.isEmpty && this.#emptyWaiters.length === 0
   }

@@ -340,9 +340,11 @@ export class StepRun implements RunningSteps {
     const needsCheck = earlier?.isLost !== true && this.#patches?.needsCheck(earlier === null) === true
     try {
       if (caughtErrorWrite !== null && earlier === null) await caughtErrorWrite
+      // Steps start in call order. The waits of a race must all open before one of them takes a signal.
+      const isBehind = kind === 'step' ? !order.isIdle : !order.isEmpty
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
-      if (needsCheck || (earlier === null && (cache.isReplaying || !order.isIdle))) await order.whenEmpty()
+      if (needsCheck || (earlier === null && (cache.isReplaying || isBehind))) await order.whenEmpty()
       const stopped = this.#requireRunnable()
       if (stopped !== null) return stopped
       if (needsCheck) this.#patches?.verify()
