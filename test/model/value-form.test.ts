@@ -149,7 +149,7 @@ describe(`types added later (seed ${seed})`, () => {
     class ApiError extends Error {
       override name = 'ApiError'
       status = 429
-      headers = new Headers()
+      headers = new Headers({ 'retry-after': '3', 'set-cookie': 'session=1' })
     }
     const cause = new AggregateError([new TypeError('inner')], 'all failed')
     const error = Object.assign(new ApiError('too many', { cause }), { code: 'RATE_LIMIT' })
@@ -166,7 +166,7 @@ describe(`types added later (seed ${seed})`, () => {
       cause: { name: 'AggregateError', message: 'all failed', errors: [{ name: 'TypeError', message: 'inner' }] },
     }
     expect(decodeValue(stored)).toMatchObject({ error: expected, ok: false })
-    expect(decodeValue(stored)).not.toHaveProperty('error.headers')
+    expect(decodeValue(stored)).toHaveProperty('error.headers', { 'retry-after': '3' })
     expect(roundTrip([error, 1n])).toMatchObject([expected, 1n])
   })
 
