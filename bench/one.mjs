@@ -36,7 +36,7 @@ async function loadPeer() {
   if (values.against !== undefined) return sideOfCheckout(values.against, newFolder())
   if (values.peer === undefined) return null
   if (values.peer === 'bare') return import('./peer/bare-transactional.mjs')
-  installPeers()
+  if (values.peer !== 'piscina') installPeers()
   if (scenario.peerOf !== undefined) return scenario.peerOf(values.peer)
   if (values.peer === 'dbos') return import('./step/dbos.mjs')
   const { sideOf } = await import('./peer/queue.mjs')
@@ -46,6 +46,7 @@ async function loadPeer() {
 const scenario = await loadScenario(values.scenario)
 const peer = await loadPeer()
 const { options, runs: wantedRuns, rounds } = runOptions(values, scenario, peer)
+Object.assign(options, scenario.sharedOptions?.())
 const unit = scenario.unitOf?.(options) ?? scenario.unit
 /** Each run gets a new server, so that it does not pay for a log rewrite or a vacuum that an earlier run caused. */
 const isIsolated = scenario.defaults.isIsolated === true && values.url === undefined
@@ -61,7 +62,14 @@ async function replaceServer() {
   serverFolder = newFolder()
   const fsync = values.fsync ?? (values.store === 'redis' ? scenario.defaults.fsync : undefined)
   const Server = await SERVERS[values.store](options)
-  server = await Server.open({ url: values.url, fsync, folder: serverFolder, processes: options.processes })
+  const { rewritesLog } = scenario.defaults
+  server = await Server.open({
+    url: values.url,
+    fsync,
+    rewritesLog,
+    folder: serverFolder,
+    processes: options.processes,
+  })
 }
 
 async function measureOnServer(side, options) {

@@ -8,18 +8,24 @@ const EVERYWHERE = ['everyday', ...BASIC, 'threads-noop', 'steps', 'signal', 'fa
 
 export const STORES = {
   memory: EVERYWHERE,
-  sqlite: [...EVERYWHERE, 'transactional'],
-  redis: [...EVERYWHERE, 'scale'],
-  postgres: [...EVERYWHERE, 'scale', 'transactional', 'sustained', 'held-xmin'],
+  sqlite: [...EVERYWHERE, 'compute', 'transactional'],
+  redis: [...EVERYWHERE, 'compute', 'scale'],
+  postgres: [...EVERYWHERE, 'compute', 'scale', 'transactional', 'sustained', 'held-xmin'],
 }
 
 /** The scenarios of each peer, by store. A peer is tuned unless its name ends in -defaults. */
 export const PEERS = {
   memory: {},
-  sqlite: { bare: ['transactional'] },
-  redis: { bullmq: ['everyday', ...BASIC, 'threads-noop'], 'bullmq-defaults': ['everyday'], 'bee-queue': BASIC },
+  sqlite: { bare: ['transactional'], piscina: ['compute'] },
+  redis: {
+    bullmq: ['everyday', ...BASIC, 'threads-noop', 'compute'],
+    'bullmq-defaults': ['everyday', 'compute'],
+    'bee-queue': BASIC,
+    piscina: ['compute'],
+  },
   postgres: {
     bare: ['transactional'],
+    piscina: ['compute'],
     'graphile-worker': ['everyday', ...BASIC],
     'graphile-worker-defaults': ['everyday', ...BASIC],
     'pg-boss': ['everyday'],
@@ -29,6 +35,7 @@ export const PEERS = {
 }
 
 const MODES = ['backlog', 'steady', 'idle']
+const ISOLATIONS = ['thread', 'process']
 
 export const loadScenario = (name) => import(`./scenario/${name}.mjs`)
 
@@ -44,6 +51,7 @@ const OPTIONS = {
   store: { type: 'string', default: 'memory' },
   scenario: { type: 'string', default: 'everyday' },
   mode: { type: 'string' },
+  isolation: { type: 'string' },
   quiet: { type: 'boolean' },
   concurrency: { type: 'string' },
   jobs: { type: 'string' },
@@ -106,6 +114,14 @@ function checkEveryday({ scenario, mode, quiet, keep }) {
   if (keep !== undefined) usage('everyday uses the default retention, so it does not accept --keep')
 }
 
+function checkCompute({ scenario, isolation, keep }) {
+  if (scenario === 'compute' && keep !== undefined)
+    usage('compute uses the default retention, so it does not accept --keep')
+  if (isolation === undefined) return
+  if (scenario !== 'compute') usage('--isolation needs --scenario compute')
+  if (!ISOLATIONS.includes(isolation)) usage(`--isolation must be one of ${among(ISOLATIONS)}`)
+}
+
 function checkAgainst({ against, peer }) {
   if (against === undefined) return
   if (peer !== undefined) usage('pass either --peer or --against, not both')
@@ -141,31 +157,34 @@ export function readOptions(args) {
   if (only !== undefined && (only !== 'peer' || peer === undefined)) usage('--only peer needs --peer')
   if (values.rounds !== undefined && values.against === undefined) usage('--rounds needs --against')
   checkEveryday(values)
+  checkCompute(values)
   checkServer(values)
   checkAgainst(values)
   return values
 }
 
 /** The job count for both sides, which a slow peer can lower. Timed scenarios have none. */
-function jobsOf(values, defaults, { concurrency, peer }) {
+function jobsOf(values, defaults, { concurrency, payloadBytes, peer }) {
   if (defaults.jobs === undefined) return {}
   const ofStore = typeof defaults.jobs === 'number' ? defaults.jobs : defaults.jobs[values.store]
-  const usual = typeof ofStore === 'function' ? ofStore(concurrency) : ofStore
+  const usual = typeof ofStore === 'function' ? ofStore(concurrency, payloadBytes) : ofStore
   return { jobs: Number(values.jobs ?? Math.min(usual, peer?.jobs?.[values.scenario] ?? usual)) }
 }
 
 /** Returns the settings of a run. Command-line options override the defaults of the scenario and the peer. */
 export function runOptions(values, { defaults }, peer) {
-  const { mode = 'backlog', quiet = false, keep = '0' } = values
+  const { mode = 'backlog', quiet = false, isolation = 'thread', keep = '0' } = values
+  const ofScenario = { everyday: { mode, quiet }, compute: { isolation } }[values.scenario]
+  const payloadBytes = Number(values.payload ?? defaults.payloadBytes ?? 100)
   const concurrency = Number(values.concurrency ?? defaults.concurrency)
   const options = {
     store: values.store,
     scenario: values.scenario,
     ...(values.cluster ? { cluster: true } : {}),
     concurrency,
-    payloadBytes: Number(values.payload ?? defaults.payloadBytes ?? 100),
-    ...jobsOf(values, defaults, { concurrency, peer }),
-    ...(values.scenario === 'everyday' ? { mode, quiet } : { keepCompleted: keep === '0' ? 0 : keep }),
+    payloadBytes,
+    ...jobsOf(values, defaults, { concurrency, payloadBytes, peer }),
+    ...(ofScenario ?? { keepCompleted: keep === '0' ? 0 : keep }),
   }
   for (const name of ['steps', 'processes', 'minutes', 'seconds', 'rate', 'dead']) {
     const wanted = values[name] ?? defaults[name]

@@ -9,8 +9,9 @@ const SLOW_MICROSECONDS = 5_000
 const REWRITE_POLL_MS = 100
 
 /** With `fsync`, the server writes an append-only file in `folder`. Without it, persistence is off. */
-function serverArguments(port, { fsync, folder, isClusterNode }) {
+function serverArguments(port, { fsync, rewritesLog = true, folder, isClusterNode }) {
   const durability = fsync === undefined ? ['no'] : ['yes', '--appendfsync', fsync]
+  if (!rewritesLog) durability.push('--auto-aof-rewrite-percentage', '0')
   const address = ['--port', String(port), '--bind', '127.0.0.1', '--cluster-enabled', isClusterNode ? 'yes' : 'no']
   return [...address, '--dir', folder, '--save', '', '--appendonly', ...durability]
 }

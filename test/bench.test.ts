@@ -63,6 +63,17 @@ test.each([3_000, 30_000])('an everyday input of %i bytes is within a twentieth 
   expect(JSON.stringify(orderOf(bytes)).length / bytes).toBeCloseTo(1, 1)
 })
 
+test('compute jobs run in processes, paired with bare piscina', { timeout: 120_000 }, () => {
+  const args = '--scenario compute --store sqlite --isolation process --peer piscina --concurrency 2 --jobs 8 --runs 1'
+  const { status, stdout, stderr } = runBench(...args.split(' '))
+  expect(status, stderr).toBe(0)
+  expect(JSON.parse(stdout)).toMatchObject({
+    isolation: 'process',
+    peer: { name: 'piscina' },
+    ratio: expect.any(Number),
+  })
+})
+
 test('--url rejects a Redis server with keys in any database, and restores the settings of an empty one', async () => {
   const redis = await RedisServer.start()
   const other = new Redis(redis.url, { db: 3 })
