@@ -262,7 +262,7 @@ export function codecSuite({ capabilities, harness }: SuiteContext): void {
       await harness().worker(old, { handlers: [handle(task, (_, ctx) => ctx.waitFor('signal', { timeout: '1d' }))] })
       const summary = await eventually(async () => {
         const summary = (await old.explain(id))?.summary ?? ''
-        return /without using an attempt.*cannot decode/.test(summary) && summary
+        return /without using an attempt.*cannot decrypt the values/.test(summary) && summary
       }, 'the postponed job')
       expect(summary).toMatch(/^postponed, without using an attempt/)
     })
