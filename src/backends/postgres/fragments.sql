@@ -118,8 +118,8 @@ CASE WHEN {column}_bytes IS NULL THEN {column}::text ELSE E'\\x' || encode({colu
 CASE WHEN left({text}, 2) <> E'\\x' THEN {text}::json END
 
 -- fragment: value_if_bytes(text)
--- Decodes a value for its bytes column.
-CASE WHEN left({text}, 2) = E'\\x' THEN decode(substr({text}, 3), 'hex') END
+-- Decodes a value for its bytes column. `substr` would count every character, which is slower than the cast itself.
+CASE WHEN left({text}, 2) = E'\\x' THEN {text}::bytea END
 
 -- fragment: payload_size
 -- The stored size of the payload of `job`, which is known without reading the payload.

@@ -34,7 +34,7 @@ added_emitters AS (
   ON CONFLICT DO NOTHING
 )
 INSERT INTO holdfast.job_chunk (job_seq, last_number, is_text, data)
-SELECT leased.seq, leased.last_number, leased.is_text <> 0, decode(substr(leased.data, 3), 'hex')
+SELECT leased.seq, leased.last_number, leased.is_text <> 0, leased.data::bytea
 FROM leased
 WHERE leased.last_number > (@last_emitted_number(leased))
 ON CONFLICT DO NOTHING

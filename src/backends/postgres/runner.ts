@@ -151,7 +151,7 @@ export class Runner {
     const hasTokens = statement.rows.some(({ name }) => name === 'token')
     // A statement locks its jobs in the order of its input rows.
     const rows = hasTokens ? inClaimOrder(step.rows) : step.rows
-    const result = await query(statement, valuesFor(statement, this.ns, { ...step, rows }), mode)
+    const result = await query(statement, valuesFor(statement, this.ns, { ...step, rows }, true), mode)
     if (step.kind === 'write') return writtenOf(step, rows, result)
     return step.kind === 'change' ? result.count : (result.rows as readonly Row[])
   }

@@ -20,6 +20,7 @@ import { headerValues, statementsIn, textAt } from '../sql/sql-texts.ts'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
 import { arrayLiteral } from './connection/array-literal.ts'
 import type { Prepared, RowMode } from './connection/database.ts'
+import { TextArray } from './connection/text-array.ts'
 import { TEXTS } from './texts.js'
 
 export interface Column {
@@ -152,11 +153,12 @@ function encode(value: unknown, type: string): unknown {
 const column = (values: readonly unknown[]): string =>
   values.every((value) => value === null) ? '{}' : arrayLiteral(values)
 
-/** Builds the parameter values for a statement. */
+/** Builds the parameter values for a statement. Only `Exchange` can send a `TextArray`, and the application's ORM cannot. */
 export function valuesFor(
   statement: Statement,
   ns: number,
   { rows, args }: { readonly rows: readonly Row[]; readonly args?: Row },
+  allowsTextArrays = false,
 ): unknown[] {
   // Utility commands such as LOCK and SAVEPOINT take no parameters.
   if (!statement.text.includes('$')) return []
@@ -166,6 +168,10 @@ export function valuesFor(
     const value = scalars[name]
     values.push(Array.isArray(value) ? arrayLiteral(value) : encode(value, type))
   }
-  for (const { name, type } of statement.rows) values.push(column(rows.map((row) => encode(row[name], type))))
+  for (const { name, type } of statement.rows) {
+    const items = rows.map((row) => encode(row[name], type))
+    const longTexts = allowsTextArrays && type === 'value' ? TextArray.ifLong(items as (string | null)[]) : null
+    values.push(longTexts ?? column(items))
+  }
   return values
 }

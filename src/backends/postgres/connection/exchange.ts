@@ -11,6 +11,7 @@ import {
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { requestBytes, Transfers } from '../../shared/transfers.ts'
 import { type ClassifiedError, classifyError, type Stage, timedOut } from './errors.ts'
+import { TextArray } from './text-array.ts'
 import type { Wiring } from './wiring.ts'
 
 /** A statement to send. It is prepared on the server unless `isOnce` is set. */
@@ -70,6 +71,12 @@ const SLOW_LINK_MS = 600_000
 const bytesReadBy = (client: object): number =>
   (client as { connection?: { stream?: { bytesRead?: number } } }).connection?.stream?.bytesRead ?? 0
 
+/** The native driver, which has no `connection`, sends every parameter as text. */
+function toDriverValue(client: object, value: unknown): unknown {
+  if (!(value instanceof TextArray)) return value
+  return 'connection' in client ? value.toBinary() : value.toLiteral()
+}
+
 export class Exchange {
   private slowUntil: number | null = null
 
@@ -85,7 +92,7 @@ export class Exchange {
     const { server, deadlines, wiring } = this.options
     const { clock, timers, slowLink } = wiring
     const { answerMs, statementMs } = wiring.limits
-    const { values = [] } = query
+    const values = query.values?.map((value) => toDriverValue(client, value)) ?? []
     const sentAt = clock.monotonic()
     const readBefore = bytesReadBy(client)
     let readAtCheck = readBefore
@@ -125,7 +132,7 @@ export class Exchange {
         else resolve(result)
       }
       // With a callback, `query` does not return a promise.
-      void client.query({ ...query, types: COLUMN_TYPES }, onReply)
+      void client.query({ ...query, values, types: COLUMN_TYPES }, onReply)
     })
   }
 

@@ -25,7 +25,7 @@ BEGIN
       keys[i],
       -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
       CASE WHEN left(payloads[i], 2) <> E'\\x' THEN payloads[i] END,
-      CASE WHEN left(payloads[i], 2) = E'\\x' THEN decode(substr(payloads[i], 3), 'hex') END,
+      CASE WHEN left(payloads[i], 2) = E'\\x' THEN payloads[i]::bytea END,
       traces[i]
     );
     -- The JSON array `[partition, offset]`. The offset is not known yet.

@@ -64,7 +64,7 @@ BEGIN
     @each_option(in_{column}::{column_type}), in_replay_of,
     -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(in_payload, 2) <> E'\\x' THEN in_payload END::json,
-    CASE WHEN left(in_payload, 2) = E'\\x' THEN decode(substr(in_payload, 3), 'hex') END,
+    CASE WHEN left(in_payload, 2) = E'\\x' THEN in_payload::bytea END,
     in_deduplication,
     -- `has_dependencies` is true if finishing the job affects other jobs, and otherwise NULL.
     CASE WHEN in_deduplication IS NOT NULL OR in_sequence IS NOT NULL OR in_is_parent = 1 THEN true END,
