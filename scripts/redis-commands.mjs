@@ -23,6 +23,7 @@ export const CONDITIONAL = {
   'cluster|shards': 'a Cluster',
   'cluster|slots': 'a Cluster',
   hscan: '`holdfast reencrypt`',
+  hstrlen: 'faster claims of inputs above 128 KiB',
   persist: '`holdfast reencrypt`',
   select: 'a database other than 0',
   wait: '`waitReplicas`',

@@ -74,7 +74,7 @@ const retainedAckArguments = (leased, retentionMs) => [
   retentionMs,
   retentionMs,
   leased.length,
-  ...leased.flatMap(([id, token]) => [id, token, 5, `=j"${'x'.repeat(bytes)}"`]),
+  ...leased.flatMap(([id, token]) => [id, token, 5, `j"${'x'.repeat(bytes)}"`]),
 ]
 const otherAckArguments = (kind, [id, token], extra = '') => [
   kind,

@@ -155,7 +155,7 @@ describe('exact times', () => {
   test('jobs and outputs are removed when their retention expires', async () => {
     await fill()
     await queue.ackAndClaim({
-      kept: [5000, 1000, 1, 'r1', of('r1'), 7, '=j1'],
+      kept: [5000, 1000, 1, 'r1', of('r1'), 7, 'j1'],
       others: [other('dead', 'r2', of('r2'), { extra: 'X', retentionMs: '3000' })],
     })
     const maintenance = async (ms: number) => {

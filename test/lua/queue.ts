@@ -144,7 +144,7 @@ export class Queue {
     const of = (id: string): string => tokens.get(id) ?? ''
     await this.run('job_cancel', [0, '', '{}', 'x1'])
     await this.ackAndClaim({
-      kept: ['3600000', '60000', 1, 'c1', of('c1'), 3, '=j"out"'],
+      kept: ['3600000', '60000', 1, 'c1', of('c1'), 3, 'j"out"'],
       others: [
         other('cancel', 'k1', of('k1')),
         other('dead', 'd1', of('d1'), { extra: 'PERMANENT_ERROR' }),
@@ -329,7 +329,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       ...[1, 1, 1, acks.length],
       ...['r2', of('r2'), '', 9, 1, '7 1 {}'],
       ...['r1', of('r1')],
-      ...['3600000', '60000', 1, 'r2', of('r2'), 3, '=j2'],
+      ...['3600000', '60000', 1, 'r2', of('r2'), 3, 'j2'],
       ...acks.flat(),
       ...[1, 'w', 'cart\nk', ' default/r1\n{}\nj1', 2, 'e', 'far', '[]'],
     ],

@@ -46,7 +46,7 @@ test.each([
     const token = (await queue.redis.hget(topic.key('run'), 'a'))?.slice(1).split('|')[0] ?? ''
     await queue.redis.set(topic.key(role), 'damaged')
     const before = await queue.digest()
-    const acked = [...kept, 'a', token, ...(kept.length > 0 ? [5, '=j1'] : [])]
+    const acked = [...kept, 'a', token, ...(kept.length > 0 ? [5, 'j1'] : [])]
     const isDone = await run(ackAndClaim, ['1,00', 'w', 'n2', 60_000, 0, ...counts, ...acked]).then(
       () => true,
       () => false,

@@ -81,7 +81,9 @@ describe('values', () => {
     const body = Buffer.concat([Buffer.from('type\n\nb'), bytes])
     await queue.run('job_enqueue', ['a', '', body, 'b', '', body])
     const reply = list(await queue.ackAndClaim({}, 2))
-    const definition = String(list(reply[5])[0])
+    const definition = (await queue.redis.hgetBuffer(queue.key('definitions'), 'a'))?.toString('latin1') ?? ''
+    // The client reads a large definition itself.
+    expect(list(reply[5])[0]).toBe(bytes.length >= 128 * 1024 ? definition.length : definition)
     expect(Buffer.from(definition.slice(definition.indexOf('\n') + 1), 'latin1').equals(body)).toBe(true)
     const [a, b] = [await queue.token('a'), await queue.token('b')]
     const reported = Buffer.concat([Buffer.from('b'), bytes])
@@ -90,7 +92,7 @@ describe('values', () => {
     const failed = other('retry', 'b', b, { extra: 0 })
     failed[7] = bytes
     await queue.ackAndClaim({
-      kept: ['', '', 1, 'a', a, 1, Buffer.concat([Buffer.from('='), bytes])],
+      kept: ['', '', 1, 'a', a, 1, bytes],
       others: [failed],
     })
     expect((await queue.redis.hgetBuffer(queue.key('outputs'), 'a'))?.equals(bytes)).toBe(true)
@@ -128,7 +130,7 @@ describe('16-digit numbers', () => {
     expect(reply[4]).toEqual(['p', 'd'])
     const [p, d] = [await queue.token('p'), await queue.token('d')]
     const ackResults = await queue.ackAndClaim({
-      kept: [LARGE, LARGE, 1, 'd', d, LARGE, '=j1'],
+      kept: [LARGE, LARGE, 1, 'd', d, LARGE, 'j1'],
       others: [other('retry', 'p', p, { extra: LARGE })],
     })
     expect(list(ackResults)[0]).toBe('aa')
@@ -164,7 +166,7 @@ describe('batches', () => {
     expect(await queue.run('lease_renew', [60_000, ...pairs])).toBe('r'.repeat(size))
     expect(list(list(await queue.run('lease_find', [':w:nonce.', 0, size]))[2])).toHaveLength(size)
     const half = size / 2
-    const kept = ids.slice(half).flatMap((id) => [id, tokens.get(id) ?? '', 1, '=j1'])
+    const kept = ids.slice(half).flatMap((id) => [id, tokens.get(id) ?? '', 1, 'j1'])
     const acked = await queue.ackAndClaim({ unretained: pairs.slice(0, size), kept: [0, '', half, ...kept] })
     expect(list(acked)[0]).toBe('a'.repeat(size))
     expect(list(await queue.run('queue_maintain', [size]))[0]).toBe(half)

@@ -4,6 +4,7 @@
 
 import { HoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
+import { compactBytes } from '../../core/values/byte-views.ts'
 import { AckCode, ReplySuffix, StateCode } from '../../lua/key-map/codes.ts'
 import { Encoding } from '../../lua/key-map/records.ts'
 import type { RedisReply } from './connection/servers.ts'
@@ -47,7 +48,7 @@ export function storedValue(reply: RedisReply | undefined): Payload | null {
   if (reply === null || reply === undefined) return null
   const bytes = bufferOf(reply)
   if (bytes.length === 0 || bytes[0] === Encoding.UNDEFINED.charCodeAt(0)) return ''
-  return bytes[0] === Encoding.BYTES.charCodeAt(0) ? new Uint8Array(bytes.subarray(1)) : bytes.toString('utf8', 1)
+  return bytes[0] === Encoding.BYTES.charCodeAt(0) ? compactBytes(bytes.subarray(1)) : bytes.toString('utf8', 1)
 }
 
 /** Returns a number, or null for nil and the empty string. */

@@ -16,6 +16,7 @@ export function requestBytes(args: readonly unknown[]): number {
     if (typeof value === 'string') bytes += value.length < 1024 ? value.length : Buffer.byteLength(value)
     else if (ArrayBuffer.isView(value)) bytes += value.byteLength
     else if (Array.isArray(value)) bytes += requestBytes(value)
+    else if (typeof value === 'object' && value !== null && 'length' in value) bytes += Number(value.length)
   return bytes
 }
 

@@ -1,9 +1,10 @@
 /**
  * Builds ioredis commands whose RESP text is serialized in one pass. With 300 arguments, a call costs 36 µs of CPU
- * instead of the driver's 61 µs. Commands with binary arguments use the driver's serializer. A
- * text command does not retain its arguments, so they cannot leak into an error or a trace.
+ * instead of the driver's 61 µs. Binary arguments go to the socket without a copy. The driver does not see the
+ * arguments, so they cannot leak into an error or a trace.
  */
-import { Command } from 'ioredis'
+import type { Writable } from 'node:stream'
+import { Command, type Redis } from 'ioredis'
 import type { RedisArgument } from './servers.ts'
 
 class TextCommand extends Command {
@@ -19,11 +20,49 @@ class TextCommand extends Command {
   }
 }
 
+class BinaryCommand extends Command {
+  readonly #values: readonly RedisArgument[]
+
+  constructor(name: string, args: readonly RedisArgument[]) {
+    super(name, [], AS_BUFFERS)
+    this.#values = args
+  }
+
+  /** Writes the command up to its last binary argument. The driver writes the returned rest immediately. */
+  override toWritable(socket: Writable): string {
+    let text = `*${this.#values.length + 1}${separator(this.name.length)}${this.name}`
+    for (const value of this.#values) {
+      if (typeof value !== 'object') text += separator(Buffer.byteLength(String(value))) + value
+      else {
+        const { prefix, bytes } = 'prefix' in value ? value : { prefix: '', bytes: value }
+        socket.write(text + separator(value.length) + prefix)
+        socket.write(bytes)
+        text = ''
+      }
+    }
+    return `${text}\r\n`
+  }
+}
+
 /** Returns replies as buffers, without decoding them. */
 const AS_BUFFERS = { replyEncoding: null }
 
 export function commandOf(name: string, args: readonly RedisArgument[]): Command {
-  return isText(args) ? new TextCommand(name, args) : new Command(name, args.map(toDriverArgument), AS_BUFFERS)
+  return isText(args) ? new TextCommand(name, args) : new BinaryCommand(name, args)
+}
+
+export function sendCommand(
+  redis: Pick<Redis, 'sendCommand' | 'stream'>,
+  name: string,
+  args: readonly RedisArgument[],
+): Command {
+  const command = commandOf(name, args)
+  // The pieces of a binary command leave in one system call.
+  const corked = command instanceof BinaryCommand ? redis.stream : null
+  corked?.cork()
+  redis.sendCommand(command)
+  corked?.uncork()
+  return command
 }
 
 function isText(args: readonly RedisArgument[]): args is readonly (string | number)[] {
@@ -55,10 +94,4 @@ function joinArguments(name: string, args: readonly (string | number)[], sizeOf:
     serialized += (bytes < SEPARATORS.length ? SEPARATORS[bytes] : separator(bytes)) + text
   }
   return `${serialized}\r\n`
-}
-
-/** ioredis treats byte arrays other than Buffer as text. */
-function toDriverArgument(argument: RedisArgument): string | number | Buffer {
-  if (typeof argument !== 'object' || Buffer.isBuffer(argument)) return argument
-  return Buffer.from(argument.buffer, argument.byteOffset, argument.byteLength)
 }

@@ -12,7 +12,7 @@ import { Deadlines } from '../../../core/time/deadlines.ts'
 import { type Login, readInTime } from '../../shared/login.ts'
 import { Transfers } from '../../shared/transfers.ts'
 import { coalesced } from '../coalesced.ts'
-import { commandOf } from './command.ts'
+import { sendCommand } from './command.ts'
 import { connectorOf } from './connectors.ts'
 import {
   cannotConnect,
@@ -25,6 +25,7 @@ import {
   replyWordOf,
   timedOut,
 } from './errors.ts'
+import { freeJoinedChunks } from './joined-chunks.ts'
 import { checkVersion, readReport, type ServerReport } from './server-facts.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
 import type { Target, Wiring } from './wiring.ts'
@@ -113,6 +114,7 @@ export class Connection {
 
   private async handshake({ username = 'default', password }: Login, acceptsReplica: boolean): Promise<ServerReport> {
     await this.redis.connect()
+    freeJoinedChunks(this.redis)
     const { database, server } = this.target
     const login = password === undefined ? [] : ['AUTH', username, password]
     const steps = [
@@ -139,10 +141,9 @@ export class Connection {
     const { server } = this.target
     if (!this.isOpen) return Promise.reject(notConnected(server))
     return new Promise((resolve, reject) => {
-      const command = commandOf(name, args)
-      this.redis.sendCommand(command)
-      const isUpload = this.transfers.startUpload(args)
       const { stream } = this.redis
+      const command = sendCommand(this.redis, name, args)
+      const isUpload = this.transfers.startUpload(args)
       let { bytesRead } = stream
       let isSettled = false
       const expire = (): void => {

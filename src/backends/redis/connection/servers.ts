@@ -4,7 +4,14 @@
  */
 import type { LuaScript } from '../../../lua/script.ts'
 
-export type RedisArgument = string | Uint8Array | number
+/** One argument in two pieces, which saves copying the bytes. `length` is their total size in bytes. */
+export interface PrefixedBytes {
+  readonly prefix: string
+  readonly bytes: Uint8Array
+  readonly length: number
+}
+
+export type RedisArgument = string | Uint8Array | PrefixedBytes | number
 
 /** A RESP value as ioredis returns it in buffer mode. Bulk strings and status replies are Buffers, and nil is null. */
 export type RedisReply = Buffer | number | null | readonly RedisReply[]

@@ -3,9 +3,9 @@ import { EditCode } from '../../../lua/key-map/codes.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { unlessCorrupt } from '../jobs/control.ts'
-import { valueArgument } from '../jobs/update.ts'
 import { decodeLetter, textOf } from '../reply.ts'
 import { type RedisSession, splitJobId } from '../session.ts'
+import { valueArgument } from '../value-argument.ts'
 
 const OUTCOMES: Readonly<Record<string, 'edited' | 'started' | 'not_found' | 'damaged'>> = {
   [EditCode.EDITED]: 'edited',

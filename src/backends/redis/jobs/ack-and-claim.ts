@@ -37,6 +37,7 @@ import {
   sendOtherAcks,
 } from './ack.ts'
 import { type ClaimReply, ClaimState, type QueueResult, readClaimReply } from './claim.ts'
+import { lacksDefinitions, withDefinitions } from './large-definitions.ts'
 import { nonEmptyQueues, probe } from './lease.ts'
 import type { LostClaims } from './lost-claims.ts'
 import { type MixedQueues, refundTokens, releaseJobs, unhandledIn } from './mixed-queues.ts'
@@ -168,7 +169,7 @@ export class AckAndClaimCall {
     const limit = isTopic ? topicLimitArgument(claim ?? this.laterClaim(queue)) : queueLimit
     const claimArgs: ClaimArguments = { limit, workerId, nonce, leaseMs, ordinal }
     const types = claim === null ? [] : this.listener.mixedQueues.typesFor(claim.claim, queue)
-    const reply = listOf(
+    let reply = listOf(
       items.length === 0 && !isTopic
         ? await this.session.run('job_claim', queue, [
             ...claimArguments(claimArgs),
@@ -177,6 +178,7 @@ export class AckAndClaimCall {
           ])
         : await this.runAckAndClaim(queue, items, claimArgs),
     )
+    if (lacksDefinitions(reply)) reply = await withDefinitions(this.session, queue, reply)
     return this.handleReply(queue, readClaimReply(reply, { queue, workerId, nonce, ordinal }), claim?.claim ?? null)
   }
 

@@ -11,8 +11,9 @@ import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, textOf } from '../reply.ts'
 import { effectArguments, effectBytes } from '../sequences/entities.ts'
 import { BATCH, type RedisSession } from '../session.ts'
+import { valueArgument } from '../value-argument.ts'
 import { outcomeOf, termsText } from './record.ts'
-import { updateArguments, updateBytes, valueArgument } from './update.ts'
+import { updateArguments, updateBytes } from './update.ts'
 
 /** An ack with its job's id within the queue (`idInQueue`), and its index in the request. */
 export interface LocalAck {
@@ -113,7 +114,7 @@ export class AckSections {
         idInQueue,
         token,
         durationMs,
-        output === null || (outputRetentionMs === 0 && !this.hasDependencies) ? '' : valueArgument(output, '='),
+        output === null || (outputRetentionMs === 0 && !this.hasDependencies) ? '' : valueArgument(output),
       ]),
     ])
     return [...this.updates, ...this.unretained, ...retained, ...this.others]

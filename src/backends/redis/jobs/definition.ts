@@ -5,8 +5,11 @@
  */
 
 import type { JobDefinition, Payload } from '../../../core/job.ts'
+import { compactBytes } from '../../../core/values/byte-views.ts'
 import { Encoding, Time } from '../../../lua/key-map/records.ts'
 import { type FieldsWith, JOB_FIELD_LIST, JOB_FIELDS, type StoredJob } from '../../protocol/index.ts'
+import type { PrefixedBytes } from '../connection/servers.ts'
+import { valueArgument } from '../value-argument.ts'
 import { corruptRecordError, parseJson } from './record.ts'
 
 /** The fields that differ from their defaults. */
@@ -39,11 +42,8 @@ function packOptions(job: JobDefinition): string {
 }
 
 /** Encodes the definition without its header line, which the script adds. */
-export function packDefinition(job: JobDefinition): Payload {
-  const { type, payload } = job
-  const lines = `${type}\n${packOptions(job)}\n`
-  if (typeof payload === 'string') return payload === '' ? lines + Encoding.UNDEFINED : lines + Encoding.JSON + payload
-  return Buffer.concat([Buffer.from(lines + Encoding.BYTES, 'utf8'), payload])
+export function packDefinition(job: JobDefinition): string | PrefixedBytes {
+  return valueArgument(job.payload, `${job.type}\n${packOptions(job)}\n`)
 }
 
 /** Encodes the spec that `enqueue_batch.lua` decodes. It is empty for a job that is queued now at priority 0. */
@@ -84,7 +84,7 @@ const NEWLINE = 10
 function payloadOf(bytes: Buffer, from: number): Payload {
   const kind = bytes[from]
   if (kind === Encoding.JSON.charCodeAt(0)) return bytes.toString('utf8', from + 1)
-  if (kind === Encoding.BYTES.charCodeAt(0)) return new Uint8Array(bytes.subarray(from + 1))
+  if (kind === Encoding.BYTES.charCodeAt(0)) return compactBytes(bytes.subarray(from + 1))
   // Listings omit the payload.
   if (kind === Encoding.UNDEFINED.charCodeAt(0) || kind === undefined) return ''
   throw corruptRecordError('definition')

@@ -1,14 +1,14 @@
 /** Enqueues jobs, queue by queue. Enqueues are idempotent by job id, so a partly failed call can be resent. */
 
 import { HoldfastError } from '../../../core/errors.ts'
-import type { JobDefinition, JobId, JobState, Payload } from '../../../core/job.ts'
+import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import { EnqueueCode, EnqueueFlag } from '../../../lua/key-map/codes.ts'
 import { Sender } from '../../../lua/key-map/records.ts'
 import type { Variant } from '../../../lua/loader.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { asUnknownOutcome, awaitAll, isNotDone } from '../../shared/partial-outcome.ts'
 import { replyWordOf } from '../connection/errors.ts'
-import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import type { PrefixedBytes, RedisArgument, RedisReply } from '../connection/servers.ts'
 import { packRule } from '../deduplication/keys.ts'
 import { dependencyArguments, hasDependencies, hasParents, STATES } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/wake.ts'
@@ -265,7 +265,7 @@ interface PackedJob {
   readonly index: number
   readonly idInQueue: string
   readonly spec: string
-  readonly body: Payload
+  readonly body: string | PrefixedBytes
 }
 
 /** The cost of one parent or child id, expressed in bytes of payload. */

@@ -7,7 +7,6 @@ import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../../core/job.ts'
 import { AckCode } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
-import { Encoding } from '../../../lua/key-map/records.ts'
 import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
@@ -22,6 +21,7 @@ import {
   textOf,
 } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
+import { valueArgument } from '../value-argument.ts'
 import { readFields, readOutputs } from './read.ts'
 
 export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
@@ -80,12 +80,6 @@ export const stepBytes = ({ head, value }: Checkpoint): number => head.length + 
 /** Encodes one checkpoint as the arguments that `checkpoint_store.lua` decodes. */
 export function stepArguments({ number, takes, head, value }: Checkpoint): readonly RedisArgument[] {
   return [number, takes ?? '', valueArgument(value, `${head}\n`)]
-}
-
-/** Encodes a value as the prefix, a letter for its `Encoding`, and the data. */
-export function valueArgument(value: Payload, prefix = ''): Payload {
-  if (typeof value === 'string') return value === '' ? prefix + Encoding.UNDEFINED : prefix + Encoding.JSON + value
-  return Buffer.concat([Buffer.from(prefix + Encoding.BYTES), value])
 }
 
 export async function applyUpdates(

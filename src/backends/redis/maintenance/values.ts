@@ -6,12 +6,12 @@ import { Encoding, SortsAfter } from '../../../lua/key-map/records.ts'
 import { FEED, type Reply, type Request, type StoredField, type SwapSeries } from '../../protocol/index.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { EnqueueContext } from '../jobs/enqueue.ts'
-import { valueArgument } from '../jobs/update.ts'
 import { QueueKeys, scheduleJobsKey, streamsKey } from '../key.ts'
 import { bufferOf, listOf, textOf } from '../reply.ts'
 import type { Outbox } from '../sequences/outbox.ts'
 import { eventsAfter, partitionQueueName } from '../streams/stream-partition.ts'
 import { StreamRecords } from '../streams/stream-record.ts'
+import { valueArgument } from '../value-argument.ts'
 
 type Context = Pick<EnqueueContext, 'session' | 'registry'>
 type Page = Reply<'value.scan'>

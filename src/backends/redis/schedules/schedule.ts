@@ -21,10 +21,10 @@ import { batchesOf, filterSchedules } from '../../shared/schedule-requests.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { decodeJobs, encodeJobs } from '../jobs/job-json.ts'
-import { valueArgument } from '../jobs/update.ts'
 import { namespaceKeys } from '../key.ts'
 import { bufferOf, decodeLetter, listOf, numberOf, optionalNumber, storedValue, textOf } from '../reply.ts'
 import { chunksOf } from '../session.ts'
+import { valueArgument } from '../value-argument.ts'
 
 export interface ScheduleContext extends EnqueueContext {
   readonly clock: Clock
@@ -126,12 +126,8 @@ function encodeChange(change: ScheduleChange): readonly RedisArgument[] {
 }
 
 /** A record is `<revision> <next check time or empty> <body>`. */
-function encodeRecord({ revision, checkAt, body }: ScheduleRecord): Uint8Array {
-  const value = valueArgument(body)
-  return Buffer.concat([
-    Buffer.from(`${encodeRevision(revision)} ${checkAt ?? ''} `),
-    typeof value === 'string' ? Buffer.from(value) : value,
-  ])
+function encodeRecord({ revision, checkAt, body }: ScheduleRecord): RedisArgument {
+  return valueArgument(body, `${encodeRevision(revision)} ${checkAt ?? ''} `)
 }
 
 function decodeRecord([id, reply]: readonly RedisReply[]): StoredSchedule {

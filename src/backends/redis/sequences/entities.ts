@@ -6,9 +6,9 @@ import { Key } from '../../../lua/key-map/keys.ts'
 import type { CompletionEffects, ListedEntity, Reply, Request, StoredEntity } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { encodeJobs } from '../jobs/job-json.ts'
-import { valueArgument } from '../jobs/update.ts'
 import { bufferOf, listOf, numberOf, storedValue, textOf } from '../reply.ts'
 import { BATCH, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
+import { valueArgument } from '../value-argument.ts'
 import { afterPrefix, readGroups } from './member-groups.ts'
 
 /** An entity's name is a job type, so it contains no line feed. */

@@ -19,9 +19,10 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { unlessCorrupt } from '../jobs/control.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { parseJson } from '../jobs/record.ts'
-import { stepArguments, stepBytes, valueArgument } from '../jobs/update.ts'
+import { stepArguments, stepBytes } from '../jobs/update.ts'
 import { bufferOf, decodeLetter, hasMissing, hasMissingEntry, listOf, numberOf, storedValue, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession, splitJobId } from '../session.ts'
+import { valueArgument } from '../value-argument.ts'
 
 export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
   const jobs: (JobSteps | null)[] = queries.map(() => null)

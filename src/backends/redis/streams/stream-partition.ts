@@ -15,9 +15,9 @@ import {
 } from '../../protocol/index.ts'
 import { ByteLimit } from '../../shared/claim-limits.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { valueArgument } from '../jobs/update.ts'
 import { bufferOf, listOf, numberOf, optionalText, storedValue } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
+import { valueArgument } from '../value-argument.ts'
 import type { Member } from './stream-record.ts'
 
 /** The pseudo-queue name used in the partition's keys. No real queue can have this name. */

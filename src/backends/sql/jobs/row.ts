@@ -6,6 +6,7 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, JobState, Payload, RetryPolicy } from '../../../core/job.ts'
 import { JOB_STATES } from '../../../core/job.ts'
+import { compactBytes } from '../../../core/values/byte-views.ts'
 import type { ClaimedJob, FieldsWith, StoredJob } from '../../protocol/index.ts'
 import { partitionOfQueue } from '../topics/partition-queue.ts'
 import { isLabel } from './deferred-types.ts'
@@ -129,7 +130,7 @@ export function readPayload(value: unknown, id: string, column: string): Payload
 }
 
 const readBytes = (text: string): Payload =>
-  text.length === BYTES_MARK.length ? '' : new Uint8Array(Buffer.from(text.slice(BYTES_MARK.length), 'hex'))
+  text.length === BYTES_MARK.length ? '' : compactBytes(Buffer.from(text.slice(BYTES_MARK.length), 'hex'))
 
 const readPayloadOrNull = (value: unknown, id: string, column: string): Payload | null =>
   value === null ? null : readPayload(value, id, column)

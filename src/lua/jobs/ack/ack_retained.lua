@@ -14,7 +14,7 @@ local feed_finishes = Variant.DEPENDENCIES and require('streams/feed_finishes')
 -- Reads the group that follows position `offset`. Its arguments are:
 -- - retention_ms: how long to retain the jobs. Empty means forever.
 -- - output_retention_ms: how long to retain their outputs. Empty means as long as the job.
--- - count, and then per job: id, token, duration and output. The output is `=<value>`, or empty if there is none.
+-- - count, and then per job: id, token, duration and output. The output is empty if there is none.
 local function read_retained_group(offset)
   local retention_ms, output_retention_ms, count = unpack(ARGV, offset + 1, offset + ArgCount.GROUP_HEADER)
   local first_arg = offset + ArgCount.GROUP_HEADER + 1
@@ -35,11 +35,11 @@ end
 -- Collects the writes that store one job as completed.
 local function add_completed(writes, group, id, run_record, duration, output)
   local flags = string.byte(run_record) == RunRecord.CANCELLING_BYTE and FinishFlag.CANCEL_REQUESTED or ''
-  if output == '=' .. Encoding.UNDEFINED and not group.output_expires_at then
+  if output == Encoding.UNDEFINED and not group.output_expires_at then
     -- An undefined output is stored as a flag, which saves a hash field.
     flags = flags .. FinishFlag.OUTPUT_UNDEFINED
   elseif output ~= '' then
-    bulk.add_pair(writes.outputs, id, string.sub(output, 2)) -- without the `=`
+    bulk.add_pair(writes.outputs, id, output)
     if group.output_expires_at then bulk.add_pair(writes.output_expiry, group.output_expires_at, id) end
   end
   -- Replace the record's state and update time in place, which is faster than parsing it. Then append the fields of a

@@ -20,7 +20,7 @@
 --!   flags      any number of `ClaimFlag`
 --!   next_due   when a job is due or the pause ends, or empty
 --!   ids        the claimed jobs. Three lists in the same order follow: definitions, previous run records and retry
---!              settings. The last two are empty if no job has run before
+--!              settings. The last two are empty if no job has run before. A large definition may be just its size
 --!   throttle   a `ThrottleCode`, if a limit stopped the claim
 --!   signals    the unread signals of the completed jobs, if any (unread_signals.lua)
 --! flags: allow-oom

@@ -41,7 +41,7 @@ local function read_claimable(queue, limit, placeholder_count)
   for index = 1, #entries do
     ids[index] = sub(entries[index], Entry.ID_START)
   end
-  local definitions = read_definitions.read(ids) -- stops when the reply is full
+  local definitions = read_definitions.read_for_reply(ids) -- stops when the reply is full
   local job_count = #definitions
   local run_records, ready_ids = read_run_records(ids, is_outside_fifo, job_count)
   if job_count < #entries then

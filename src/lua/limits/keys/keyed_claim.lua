@@ -62,7 +62,7 @@ local function pick_jobs(queue, policy, request, allowance)
     scan_size = long_scan
     pick = try_pick(queue, policy, request, max_jobs, scan_size)
   end
-  local definitions = read_definitions.read(pick.ids)
+  local definitions = read_definitions.read_for_reply(pick.ids)
   if #definitions < pick.count then
     -- The reply has reached its size limit, so pick only the jobs that fit.
     pick = try_pick(queue, policy, request, #definitions, scan_size)
