@@ -64,6 +64,22 @@ describe('the prefetch buffer', () => {
     expect(prefetchAfter([0.001]).targetSize(10)).toBe(200)
   })
 
+  it.each([
+    { durationMs: 10, isInPool: true, size: 4 },
+    { durationMs: 25, isInPool: true, size: 4 },
+    { durationMs: 26, isInPool: true, size: 0 },
+    { durationMs: 10, isInPool: false, size: 0 },
+  ])(
+    'holds $size jobs for four slots after $durationMs ms (in the pool: $isInPool)',
+    ({ durationMs, isInPool, size }) => {
+      const prefetch = new Prefetch(200)
+      prefetch.recordDuration(durationMs, isInPool)
+      expect(prefetch.targetSize(4)).toBe(size)
+      prefetch.markSlow()
+      expect(prefetch.targetSize(4)).toBe(0)
+    },
+  )
+
   it('shrinks soon after handlers become slow', () => {
     expect(prefetchAfter([0.1, 0.1, 0.1, 60]).targetSize(10)).toBe(0)
   })
@@ -151,6 +167,21 @@ describe('a worker whose handlers become slow', () => {
     expect(ran.filter((entry) => entry.startsWith('second rest'))).toHaveLength(10)
     for (const { id } of jobs.slice(41))
       expect(await settled(hf.get(id))).toMatchObject({ state: 'completed', attempts: 1 })
+  })
+
+  it('counts the wait of a prefetched job from its own claim', async () => {
+    await enqueue([...Array(5).fill('fast'), 'slow', ...Array(10).fill('rest')])
+    const timers = world.process('handler')
+    const handler = handle(task, (input) => {
+      ran.push(input)
+      return input === 'slow' ? slow.passed : new Promise<void>((resolve) => timers.set(resolve, 4))
+    })
+    void hf.worker({ handlers: [handler], concurrency: 1 })
+    await world.run(world.time + 1_000, () => ran.includes('slow'))
+    await pass(1)
+    expect((await counts()).running).toBe(3)
+    await pass(MAX_WAIT_MS)
+    expect((await counts()).running).toBe(1)
   })
 
   it('does not reclaim released jobs while the slow job runs, however long the backlog is', async () => {

@@ -464,7 +464,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.admit(result.jobs, call.sentAt)
     this.batcher?.answered(mayHideBacklog ? { ...result, more: true } : result, filledQueue)
     this.fillSlots()
-    this.prefetch.armOverdueTimer(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
+    this.prefetch.armOverdueTimer(this.options.env, () => this.tell({ type: 'prefetchOverdue' }))
     if (this.isCallDue) this.scheduleCall()
     else this.beginIdleWait(this.claims.nextClaimDueInMs(result), this.freeSlots > 0 && this.mayClaim)
   }
@@ -602,7 +602,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.releaseUnstarted(overdue)
     // Stop prefetching, or each claim would take the same jobs again while the slow handlers run.
     if (overdue.length > 0) this.prefetch.markSlow()
-    this.prefetch.armOverdueTimer(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
+    this.prefetch.armOverdueTimer(this.options.env, () => this.tell({ type: 'prefetchOverdue' }))
     this.scheduleCall()
   }
 
@@ -627,7 +627,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private onAttemptFinished(actor: JobActor, attemptAck: Ack | null): void {
     this.running -= 1
     this.eventSlot?.onFinished(actor)
-    this.prefetch.recordDuration(actor.durationMs)
+    this.prefetch.recordDuration(actor.durationMs, actor.isInThread)
     this.pacing?.recordDuration(actor.durationMs)
     this.wasSynchronous = this.slice.isOpen
     this.queueAck(actor, attemptAck)

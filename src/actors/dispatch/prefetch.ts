@@ -2,19 +2,21 @@
  * Buffers the jobs that a dispatcher claimed beyond its free slots, and decides how many to prefetch. A prefetched job
  * has not started, but it is leased and its lease is renewed.
  *
- * Prefetching keeps slots from idling during a round trip to the store. It is used only while handlers take a few
- * milliseconds at most and more jobs are ready. A job that waits longer than `MAX_WAIT_MS` is released without using an
+ * Prefetching keeps slots from idling during a round trip to the store. It is used only while handlers are
+ * fast and more jobs are ready. A job that waits longer than `MAX_WAIT_MS` is released without using an
  * attempt, so that an idle worker can run it.
  */
-import type { TimerHandle, Timers } from '../../core/clock.ts'
+import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
 /** The longest time that a job may wait in the buffer. */
 export const MAX_WAIT_MS = 50
 /** The buffer is sized so that all of its jobs start within this time. */
 const DRAIN_MS = 10
-/** Handlers that take longer than this on average gain nothing from prefetching. */
+/** Inline handlers that take longer than this on average gain nothing from prefetching. */
 const SLOW_MS = 5
+/** An idle thread or process wastes a core, so up to this average each slot has its next job ready. */
+const SLOW_IN_POOL_MS = MAX_WAIT_MS / 2
 /** The delay between two calls while the handler threads have enough buffered jobs. */
 const CALL_DELAY_MS = DRAIN_MS / 2
 /** The weight of the latest attempt in the moving average. */
@@ -32,6 +34,7 @@ export class Prefetch {
   private buffer: (BufferedJob | undefined)[] = []
   private head = 0
   private averageMs: number | null = null
+  private wasLastInPool = false
   private overdueTimer: TimerHandle = null
   private callDelayTimer: TimerHandle = null
   private callDelayThreshold = 0
@@ -51,7 +54,8 @@ export class Prefetch {
   }
 
   /** Adds the duration of an attempt to the moving average. */
-  recordDuration(durationMs: number): void {
+  recordDuration(durationMs: number, isInPool = false): void {
+    this.wasLastInPool = isInPool
     this.averageMs = this.averageMs === null ? durationMs : this.averageMs + WEIGHT * (durationMs - this.averageMs)
   }
 
@@ -62,7 +66,8 @@ export class Prefetch {
 
   /** Returns the target number of jobs beyond the free slots, including the jobs already buffered. */
   targetSize(slots: number): number {
-    if (this.averageMs === null || this.averageMs > SLOW_MS) return 0
+    if (this.averageMs === null || this.averageMs > (this.wasLastInPool ? SLOW_IN_POOL_MS : SLOW_MS)) return 0
+    if (this.averageMs > SLOW_MS) return Math.min(this.limit, slots)
     const requested = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, DURATION_MIN_MS))
     return Math.min(this.limit, requested)
   }
@@ -84,13 +89,18 @@ export class Prefetch {
     return first?.actor
   }
 
-  /** Calls `onOverdue` once, after `MAX_WAIT_MS`. Does nothing if the buffer is empty or the timer is already set. */
-  armOverdueTimer(timers: Timers, onOverdue: () => void): void {
-    if (this.size === 0 || this.overdueTimer !== null) return
-    this.overdueTimer = timers.set(() => {
-      this.overdueTimer = null
-      onOverdue()
-    }, MAX_WAIT_MS)
+  /** Calls `onOverdue` once, when the oldest job has waited for `MAX_WAIT_MS`. Does nothing if the timer is already set. */
+  armOverdueTimer({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }, onOverdue: () => void): void {
+    const oldest = this.buffer[this.head]
+    if (oldest === undefined || this.overdueTimer !== null) return
+    const remainingMs = Math.ceil(oldest.bufferedAt + MAX_WAIT_MS - clock.monotonic())
+    this.overdueTimer = timers.set(
+      () => {
+        this.overdueTimer = null
+        onOverdue()
+      },
+      Math.max(1, remainingMs),
+    )
   }
 
   /** True while the dispatcher should delay its next call. */
