@@ -124,6 +124,7 @@ describe('imports', () => {
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random|runtime))/,
+      'workers/run-values.ts': /^src\/backends\/codec\.ts$/,
       'workers/thread-steps.ts': /^src\/transactions\/step-commit/,
       'workers/thread-transport.ts': /^src\/client\/jobs\/enqueue\.ts$/,
       'workers/lease-keeper.ts':

@@ -11,7 +11,7 @@
 import type { MessagePort } from 'node:worker_threads'
 import type { AbortReason, RunMessage } from '../src/actors/pool/run-message.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
-import type { EntityMessage, Failure, RetryPolicy } from '../src/core/job.ts'
+import type { EntityMessage, Failure, Payload, RetryPolicy } from '../src/core/job.ts'
 import type { FailureHooks } from '../src/core/origin.ts'
 import type { Interest } from '../src/core/steps/awaited.ts'
 import type { InvokeMethod, InvokeSettings } from '../src/core/steps/invoke-arguments.ts'
@@ -21,10 +21,13 @@ import type { MarkerMethod } from '../src/steps/markers.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
 import type { MemberData, MemberReply, MemberRequest, ProgramMessage } from './member-protocol.ts'
 
-/** The outcome of an attempt. `omitted` describes the parts of the output that could not be sent. */
+/**
+ * The outcome of an attempt. `omitted` describes the parts of the output that could not be sent. `payload` takes the
+ * place of `output` if the thread has encoded it.
+ */
 export type RunReply =
-  | readonly [output: unknown, failure?: undefined, omitted?: OmittedOutput | null]
-  | readonly [output: undefined, failure: Failure, omitted?: undefined]
+  | readonly [output: unknown, failure?: undefined, omitted?: OmittedOutput | null, payload?: Payload]
+  | readonly [output: undefined, failure: Failure, omitted?: undefined, payload?: undefined]
 
 /** The first message of a thread, sent through its `parentPort`. */
 export interface PortMessage {

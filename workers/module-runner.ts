@@ -17,13 +17,7 @@ import type { MainChannel, TaskScope } from './main-channel.ts'
 import type { LoadedModule } from './module-loader.ts'
 import { wrapHandler } from './module-middleware.ts'
 import { addonAdvice } from './native-addons.ts'
-import {
-  decodeInput,
-  type PreparedOutput,
-  prepareOutput,
-  requireBeforeDeadline,
-  toHandlerFailure,
-} from './run-values.ts'
+import { decodeInput, outputReply, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'
 import type { StartedPrograms } from './started-programs.ts'
 import { createContext } from './thread-transport.ts'
 
@@ -90,9 +84,9 @@ export class ModuleRunner {
         awaitUnlessSuspended(scope, withHooks(handler)(value, context))
       const entity = entityFor(module, request)
       this.#programs.task = request.task
-      let outcome: PreparedOutput
+      let outcome: RunReply
       if (request.isBatch) outcome = [await this.#runBatch(withHooks(module.handler), input, context)]
-      else if (entity === undefined) outcome = prepareOutput(await call(module.handler, input))
+      else if (entity === undefined) outcome = outputReply(await call(module.handler, input), request)
       else outcome = await runMessage(entity, input as ModuleInput, module.enqueueMiddleware, call)
       if (runMiddleware.length === 0) requireNoFailure(scope.monitor)
       if (scope.detachedSent !== null) await awaitUnlessSuspended(scope, scope.detachedSent)

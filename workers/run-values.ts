@@ -1,14 +1,16 @@
 /** Converts the input, output and error of a job in a handler thread or process. Single jobs and batches share it. */
 import type { RunRequest } from '../src/actors/pool/run-message.ts'
+import { decodeValue, encodeValue } from '../src/backends/codec.ts'
 import { sharedMonotonic, systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
-import type { Failure } from '../src/core/job.ts'
+import type { Failure, Payload } from '../src/core/job.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
 import { withProperties } from '../src/core/values/failure-properties.ts'
 import { extractSerializable, type OmittedOutput } from '../src/core/values/serializable-output.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import { sendable } from './clonable.ts'
+import type { RunReply } from './handler-protocol.ts'
 
 /** Throws if the job's deadline has passed. The main thread may be too busy to report it. */
 export function requireBeforeDeadline(startBefore: number | null): void {
@@ -26,13 +28,13 @@ class InputDecodeError extends HoldfastError {
   }
 }
 
-/** Parses JSON directly, so that threads need not load the codec. */
 export function decodeInput({ input, isEncoded }: Pick<RunRequest, 'input' | 'isEncoded'>): unknown {
   if (!isEncoded) return fromCloneable(input)
   try {
-    return JSON.parse(input as string)
-  } catch (cause) {
-    throw new InputDecodeError('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
+    return decodeValue(input as Payload)
+  } catch (error) {
+    const { code, message, cause } = error as HoldfastError
+    throw new InputDecodeError(code, message, { cause })
   }
 }
 
@@ -45,6 +47,16 @@ export function prepareOutput(output: unknown): PreparedOutput {
     return [sendable(output, 'output')]
   } catch {
     return prepareSalvagedOutput(output)
+  }
+}
+
+/** Encodes the output for the store, if the request allows it. The main thread handles an output that is rejected. */
+export function outputReply(output: unknown, { outputBytesMax }: Pick<RunRequest, 'outputBytesMax'>): RunReply {
+  if (outputBytesMax === null) return prepareOutput(output)
+  try {
+    return [undefined, undefined, null, encodeValue(output, 'output', outputBytesMax)]
+  } catch {
+    return prepareOutput(output)
   }
 }
 

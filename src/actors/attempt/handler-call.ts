@@ -10,6 +10,7 @@ import { sharedMonotonic } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
 import { callMonitored } from '../../core/steps/failure-monitor.ts'
+import { compactBytes } from '../../core/values/byte-views.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
@@ -51,6 +52,8 @@ export interface CallOwner extends AttemptOwner {
   /** The handler failed in the pool. `isUnloaded` means that its module did not load. */
   endWithFailure(failure: Failure, isUnloaded: boolean): void
 }
+
+const TRANSFER_FROM_BYTES = 64 * 1024
 
 export class HandlerCall {
   /** The run in the pool. Null for an inline handler, and until the input is validated. */
@@ -124,13 +127,29 @@ export class HandlerCall {
     this.owner.endWithError(reason)
   }
 
-  /**
-   * True if the input goes to the handler's thread as JSON text, so that the main thread neither parses nor clones it.
-   */
+  /** True if the input goes to the handler's thread as it is stored, so that the main thread does not decode it. */
   get isSentEncoded(): boolean {
     const { kind, contract } = this.handler
-    const { payload } = this.owner.job
-    return kind === 'thread' && contract.input === null && typeof payload === 'string' && payload !== ''
+    return kind === 'thread' && contract.input === null && !this.isInputTransferred
+  }
+
+  /**
+   * Decoding large bytes here and transferring them takes one copy, and sending them encoded takes three. The main
+   * thread loses those bytes, so no code of the application may have seen the input.
+   */
+  private get isInputTransferred(): boolean {
+    const { handler, owner } = this
+    const { payload } = owner.job
+    if (typeof payload === 'string' || payload.length < TRANSFER_FROM_BYTES || handler.kind !== 'thread') return false
+    const isPrivate =
+      handler.contract.input === null && handler.entity === undefined && owner.env.middleware.length === 0
+    return isPrivate && handler.isolation.kind === 'thread' && handler.batch === undefined
+  }
+
+  /** If the main thread does not read the output, the handler's thread encodes it. */
+  private get readsOutput(): boolean {
+    const { contract, entity } = this.handler
+    return (contract.output ?? null) !== null || entity !== undefined || this.middleware !== null
   }
 
   private validate(
@@ -233,12 +252,15 @@ export class HandlerCall {
       const failure = { code: 'INTERNAL', message: 'the worker has a thread handler but no pool' }
       return Promise.resolve({ kind: 'failed', failure })
     }
+    const transferList = this.isInputTransferred ? [] : undefined
     const task: ThreadTask = {
       module,
       isolation,
       needs,
-      input: isEncoded ? input : toCloneable(input),
+      input: isEncoded ? input : toCloneable(input, transferList),
+      transferList,
       isEncoded,
+      outputBytesMax: this.readsOutput ? null : env.payloadBytesMax,
       logFrom: lowestEnabledLevel(env.logger, storedLogLevel(env)),
       startBefore: owner.deadlineInMs === null ? null : sharedMonotonic() + owner.deadlineInMs,
       onStart: this.onThreadStart,
@@ -252,16 +274,17 @@ export class HandlerCall {
   }
 
   private onThreadFinished(outcome: ThreadOutcome): void {
-    if (outcome.kind === 'succeeded') this.onHandlerReturned(outcome.output, outcome.omitted)
+    if (outcome.kind === 'succeeded') this.onHandlerReturned(outcome.output, outcome.omitted, outcome.payload)
     else this.owner.endWithFailure(outcome.failure, outcome.kind === 'unloaded')
   }
 
-  /** `omitted` describes the parts of the output that a thread could not send. */
-  protected onHandlerReturned(output: unknown, omitted: OmittedOutput | null): void {
+  /** `omitted` describes the parts of the output that a thread could not send. `payload` is an output that it encoded. */
+  protected onHandlerReturned(output: unknown, omitted: OmittedOutput | null, payload?: Payload): void {
     const { owner } = this
     if (owner.isOver) return
     if (discardsOutput(owner.abortedBy)) owner.endWithError(owner.abortedBy)
-    else this.validateOutput(output, omitted)
+    else if (payload === undefined) this.validateOutput(output, omitted)
+    else this.completeWith(typeof payload === 'string' ? payload : compactBytes(payload))
   }
 
   protected validateOutput(output: unknown, omitted: OmittedOutput | null): void {

@@ -5,6 +5,7 @@
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import type { Readable } from 'node:stream'
+import { types } from 'node:util'
 import type { ProcessMessage, RunReply } from '../../../workers/handler-protocol.ts'
 import type { MemberReply, MemberRequest } from '../../../workers/member-protocol.ts'
 import type { TimerHandle } from '../../core/clock.ts'
@@ -253,8 +254,8 @@ function asFailure(value: unknown): Failure {
 
 function isReply(value: unknown): value is RunReply {
   if (!Array.isArray(value)) return false
-  const [_output, failure]: unknown[] = value
-  if (failure === undefined) return true
+  const [_output, failure, _omitted, payload]: unknown[] = value
+  if (failure === undefined) return payload === undefined || typeof payload === 'string' || types.isUint8Array(payload)
   if (typeof failure !== 'object' || failure === null) return false
   const { code, message } = failure as Readonly<Record<string, unknown>>
   return typeof code === 'string' && typeof message === 'string'

@@ -106,7 +106,8 @@ export class HandlerThread extends PoolMember {
   }
 
   protected sendRun(run: PoolRun): void {
-    this.#piscina.run(runMessage(run, this.devices)).then(
+    const { transferList } = run.parts.task
+    this.#piscina.run(runMessage(run, this.devices), transferList && { transferList }).then(
       (reply: RunReply) => this.#onReply(run, reply),
       (error: unknown) => {
         if (!this.isEnding && isUncloneable(run, error)) this.onUnsendable(run, error)

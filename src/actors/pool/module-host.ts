@@ -189,7 +189,7 @@ export class ModuleHost implements RunOwner, MemberListener {
     await succeedsWithin(exited, EXIT_DEADLINE_MS, this.#options.timers)
   }
 
-  onReply(member: PoolMember, run: PoolRun, [output, failure, omitted = null]: RunReply): void {
+  onReply(member: PoolMember, run: PoolRun, [output, failure, omitted = null, payload]: RunReply): void {
     this.#options.moduleFailures.recordLoaded(run.parts.task)
     const isWorn = this.#isLastJob(member) || member.isBloated
     if (isWorn && this.#options.isDedicated) this.#recycled.set(member, run.parts.module)
@@ -197,7 +197,7 @@ export class ModuleHost implements RunOwner, MemberListener {
     else this.#makeIdle(member)
     const outcome: ThreadOutcome =
       failure === undefined
-        ? { kind: 'succeeded', output: fromCloneable(output), omitted }
+        ? { kind: 'succeeded', output: fromCloneable(output), omitted, payload }
         : { kind: 'failed', failure }
     this.#finish(run, outcome)
   }

@@ -34,8 +34,10 @@ export interface RunRequest {
   /** The index of the handler module in `MemberData.modules`. */
   readonly module: number
   readonly input: unknown
-  /** True if `input` is the stored JSON text, which the thread must parse. */
+  /** True if `input` is the stored payload, which the thread must decode. */
   readonly isEncoded: boolean
+  /** Asks the thread to encode the output, up to this size. Null if the main thread needs the value itself. */
+  readonly outputBytesMax: number | null
   /** True if `input` is the `ItemMessage` of each job of a batch. The output is then a `BatchOutcome`. */
   readonly isBatch: boolean
   /**
@@ -53,11 +55,11 @@ export type RunMessage = ReturnType<typeof encodeRun>
 
 // biome-ignore format: the rows match those of decodeRun
 export function encodeRun(request: RunRequest) {
-  const { task, module, input, isEncoded, isBatch, reportsStart, logFrom, startBefore, job } = request
+  const { task, module, input, isEncoded, outputBytesMax, isBatch, reportsStart, logFrom, startBefore, job } = request
   const { jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId } = job
   const { deadlineAt, scheduleId, scheduledFor, metadata, traceId, lastProgress, resources } = job
   return [
-    task, module, input, isEncoded, isBatch, reportsStart, logFrom, startBefore,
+    task, module, input, isEncoded, outputBytesMax, isBatch, reportsStart, logFrom, startBefore,
     jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
     deadlineAt, scheduleId, scheduledFor, metadata, traceId, lastProgress, resources,
   ] as const
@@ -66,7 +68,7 @@ export function encodeRun(request: RunRequest) {
 // biome-ignore format: the rows match those of encodeRun
 export function decodeRun(message: RunMessage): RunRequest {
   const [
-    task, module, input, isEncoded, isBatch, reportsStart, logFrom, startBefore,
+    task, module, input, isEncoded, outputBytesMax, isBatch, reportsStart, logFrom, startBefore,
     jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
     deadlineAt, scheduleId, scheduledFor, metadata, traceId, lastProgress, resources,
   ] = message
@@ -74,5 +76,5 @@ export function decodeRun(message: RunMessage): RunRequest {
     jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
     deadlineAt, scheduleId, scheduledFor, metadata, traceId, lastProgress, resources,
   }
-  return { task, module, input, isEncoded, isBatch, reportsStart, logFrom, startBefore, job }
+  return { task, module, input, isEncoded, outputBytesMax, isBatch, reportsStart, logFrom, startBefore, job }
 }

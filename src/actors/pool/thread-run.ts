@@ -7,7 +7,7 @@
  */
 
 import { toFailure } from '../../core/failure.ts'
-import type { Failure } from '../../core/job.ts'
+import type { Failure, Payload } from '../../core/job.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import type { Needs } from '../../definitions/resources.ts'
@@ -19,10 +19,13 @@ import type { ThreadServices } from './run-services.ts'
 export interface ThreadTask extends Pick<RunRequest, 'input' | 'job' | 'startBefore' | 'logFrom'> {
   readonly module: URL
   readonly isolation: Isolation
-  /** True if `input` is the stored JSON text instead. */
+  /** True if `input` is the stored payload instead. */
   readonly isEncoded?: boolean
+  /** Memory in `input` that a thread takes over without a copy. */
+  readonly transferList?: ArrayBuffer[] | undefined
   /** See `RunRequest`. */
   readonly isBatch?: boolean
+  readonly outputBytesMax?: number | null
   /**
    * Called when the handler begins. That may be long after `run`, if a thread has to start and load the module first.
    */
@@ -36,7 +39,13 @@ export interface ThreadTask extends Pick<RunRequest, 'input' | 'job' | 'startBef
  * `unloaded`: its module failed to load twice.
  */
 export type ThreadOutcome =
-  | { readonly kind: 'succeeded'; readonly output: unknown; readonly omitted: OmittedOutput | null }
+  | {
+      readonly kind: 'succeeded'
+      readonly output: unknown
+      readonly omitted: OmittedOutput | null
+      /** The encoded output, in place of `output`. */
+      readonly payload?: Payload | undefined
+    }
   | { readonly kind: 'failed' | 'crashed' | 'unloaded'; readonly failure: Failure }
 
 export interface ThreadRun {
@@ -125,6 +134,7 @@ export function runMessage(run: PoolRun, devices: DeviceLease | null): RunMessag
     module,
     input: task.input,
     isEncoded: task.isEncoded === true,
+    outputBytesMax: task.outputBytesMax ?? null,
     isBatch: task.isBatch === true,
     reportsStart: task.onStart !== null,
     logFrom: task.logFrom,

@@ -20,6 +20,15 @@ export function placeholderFor(value: object): Placeholder | null {
   return Buffer.isBuffer(value) ? tagged('buffer', new Uint8Array(value)) : null
 }
 
+/** Sending copies the bytes anyway, so a Buffer that has its memory to itself needs no copy before that. */
+function uncopiedPlaceholderFor(value: object, memory?: ArrayBuffer[]): Placeholder | null {
+  const ownsMemory =
+    Buffer.isBuffer(value) && types.isArrayBuffer(value.buffer) && value.length === value.buffer.byteLength
+  if (!ownsMemory || value.length === 0) return placeholderFor(value)
+  memory?.push(value.buffer as ArrayBuffer)
+  return tagged('buffer', new Uint8Array(value.buffer))
+}
+
 /** Marks a value as containing placeholders that the receiver must restore. */
 export const withPlaceholders = (value: unknown): Placeholder => tagged('value', value)
 
@@ -42,9 +51,12 @@ export function fromCloneable(value: unknown): unknown {
   return placeholder === null ? value : new Replacer(restorePlaceholder).copy(placeholder[1])
 }
 
-/** Prepares a value on the main thread for sending. Returns the value itself if it needs no placeholders. */
-export function toCloneable(value: unknown): unknown {
-  const replacer = new Replacer(placeholderFor)
+/**
+ * Prepares a value on the main thread for sending. Returns the value itself if it needs no placeholders. `memory`
+ * receives the memory of its Buffers, for a caller that may transfer it.
+ */
+export function toCloneable(value: unknown, memory?: ArrayBuffer[]): unknown {
+  const replacer = new Replacer((part) => uncopiedPlaceholderFor(part, memory))
   const copy = replacer.copy(value)
   return replacer.count === 0 ? value : withPlaceholders(copy)
 }

@@ -1,5 +1,7 @@
 /** Serialization of inputs and outputs: dates, bigints, size limits and Unicode. */
-import { defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
+import { randomBytes } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { defineJob, handle, inThread, type JobContext, type Middleware, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, rejection, within } from '../../support/event.ts'
 import instances, { invite, tenant } from '../../support/handlers/instances.mjs'
@@ -11,6 +13,7 @@ import type { SuiteContext } from '../harness.ts'
 const task = defineJob<unknown, unknown>('task', { retry: retry.none() })
 const KINDS_MODULE = new URL('../../support/handlers/kinds.mjs', import.meta.url)
 const INSTANCES_MODULE = new URL('../../support/handlers/instances.mjs', import.meta.url)
+const REVERSES_MODULE = new URL('../../support/handlers/reverses.mjs', import.meta.url)
 const SCRIPTS = ['😀𝒳', 'שלום عربى', 'e\u0301\u0327', 'a\u2028b\u2029c', '\ufeffbom', 'NUL \u0000 in it', '漢字']
 
 export function payloadSuite({ harness }: SuiteContext): void {
@@ -38,6 +41,40 @@ export function payloadSuite({ harness }: SuiteContext): void {
       expect(given).toEqual({ d: new Date(0), list: [new Date(86_400_000)] })
       expect(outcome).toEqual(given)
       expect((outcome as { d: unknown }).d).toBeInstanceOf(Date)
+    })
+
+    it.each([
+      { isolation: 'thread', hasMiddleware: false },
+      { isolation: 'thread', hasMiddleware: true },
+      { isolation: 'process', hasMiddleware: false },
+    ] as const)(
+      'keeps a large input intact for retries, listeners and middleware: %o',
+      async ({ isolation, hasMiddleware }) => {
+        const hf = await harness().connect()
+        const retried = defineJob<unknown, { bytes: Buffer }>('retried', { retry: retry.fixed(2, 0) })
+        const input = { bytes: randomBytes(400_000), text: SCRIPTS.join() }
+        const seen: unknown[] = []
+        const middleware: Middleware = { run: (job, next) => next().finally(() => seen.push(job.input)) }
+        const handlers = [inThread(retried, REVERSES_MODULE, { isolation })]
+        const worker = await harness().worker(hf, {
+          handlers,
+          concurrency: 1,
+          middleware: hasMiddleware ? [middleware] : [],
+        })
+        worker.on('completed', (event) => seen.push(event.input))
+        const { bytes, ...rest } = await (await hf.enqueue(retried, input)).result()
+        await worker.stop()
+        expect([bytes.reverse().equals(input.bytes), rest]).toEqual([true, { text: input.text, ownsMemory: true }])
+        expect(seen.map((each) => isDeepStrictEqual(each, input))).toEqual(hasMiddleware ? [true, true, true] : [true])
+      },
+    )
+
+    it('stores long, short and missing inputs of one batch unchanged', async () => {
+      const hf = await harness().connect()
+      const inputs = [`${SCRIPTS.join()}"\\{}`.repeat(500), undefined, null, 'NULL', randomBytes(3_000), '\\x00']
+      const jobs = await hf.enqueueMany(inputs.map((input) => ({ job: task, input })))
+      await harness().worker(hf, { handlers: [handle(task, (input) => input)] })
+      expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(inputs)
     })
 
     it('preserves a bigint, and rejects an unserializable value at enqueue with its path', async () => {
