@@ -16,9 +16,15 @@ const NAMES = {
   'graphile-worker': 'Graphile Worker',
   'pg-boss': 'pg-boss',
   dbos: 'DBOS',
+  piscina: 'piscina',
 }
 const libraryOf = ({ name }) => NAMES[name.replace(/-defaults$/, '')]
-const peerName = (peer) => `${peer.name.endsWith('-defaults') ? '' : 'tuned '}${libraryOf(peer)}`
+const NO_QUEUE = 'piscina without a queue'
+
+function peerName(peer) {
+  if (peer.name === 'piscina') return NO_QUEUE
+  return `${peer.name.endsWith('-defaults') ? '' : 'tuned '}${libraryOf(peer)}`
+}
 
 /** Rounds to three significant digits, because a fourth is not reproducible. */
 export function figure(value) {
@@ -33,7 +39,7 @@ const distinct = (values) => [...new Set(values)]
 
 function linesOf({ id, store, scenario, label, p50Label, report }) {
   const { ours, peer, unit, ratio, extraRatio, mode } = report
-  const common = { id, store: NAMES[store], isEveryday: scenario === 'everyday', peer: peer && peerName(peer) }
+  const common = { id, store: NAMES[store], scenario, peer: peer && peerName(peer) }
   const cell = ({ median, extra }) =>
     `${figure(median)} ${unit}${mode === 'backlog' ? `, ${figure(extra.throughput)} jobs/s` : ''}`
   const main = { ...common, label, ours: cell(ours), theirs: peer && cell(peer), ratio }
@@ -64,9 +70,9 @@ function conditions(reports) {
   return wrapped(`Measured on ${distinct(parts.flatMap((part) => reports.map(part)).filter(Boolean)).join(', ')}.`)
 }
 
-/** Names every row that Holdfast loses, however narrowly. */
+/** Names every row that Holdfast loses to another queue, however narrowly. */
 function losses(lines) {
-  const lost = lines.filter(({ ratio }) => ratio < 1)
+  const lost = lines.filter(({ ratio, peer }) => ratio < 1 && peer !== NO_QUEUE)
   if (lost.length === 0) return ''
   const items = distinct(lost.map(({ peer }) => peer)).map((name) => {
     const rows = lost.filter(({ peer }) => peer === name)
@@ -99,12 +105,21 @@ function between(file, blocks) {
 export function filesOf(stored, root) {
   const rows = PLAN.filter(({ id }) => id in stored).map((row) => ({ ...row, ...stored[row.id] }))
   const lines = rows.flatMap(linesOf)
-  const everyday = lines.filter(({ isEveryday }) => isEveryday)
-  const others = lines.filter(({ isEveryday }) => !isEveryday)
+  const everyday = lines.filter(({ scenario }) => scenario === 'everyday')
+  const compute = lines.filter(({ scenario }) => scenario === 'compute')
+  const others = lines.filter((line) => !everyday.includes(line) && !compute.includes(line))
   const headlines = everyday.filter(({ id }) => id.endsWith('/backlog'))
   const blocks = {
-    'README.md': [table('Everyday jobs', headlines), losses(lines)],
+    'README.md': [
+      table(
+        'Compute jobs',
+        compute.filter(({ id }) => /^redis.*(small|large)$/.test(id)),
+      ),
+      table('Everyday jobs', headlines),
+      losses(lines),
+    ],
     'docs/performance.md': [
+      table('Compute jobs', compute),
       table('Everyday jobs', everyday),
       table('Empty handlers', others),
       serverCapacity(rows),

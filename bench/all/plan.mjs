@@ -13,8 +13,20 @@ const STEADY = '100 jobs a second'
 const EMPTY = 'empty jobs, deleted at once'
 const LATENCY = 'latency from another process'
 
+const LARGE = '--payload 800000'
+const PROCESSES = '--isolation process'
+const PISCINA = '--peer piscina'
+
 /** The rows are chosen by what users decide by, not by how well Holdfast does in them. */
 export const PLAN = [
+  row('redis/compute/small', '4 kB, threads', BULLMQ),
+  row('redis/compute/large', '800 kB, threads', `${LARGE} ${BULLMQ}`),
+  row('redis/compute/small-process', '4 kB, processes', `${PROCESSES} ${BULLMQ}`),
+  row('redis/compute/large-process', '800 kB, processes', `${LARGE} --jobs 200 ${PROCESSES} ${BULLMQ}`),
+  row('postgres/compute/small', '4 kB, threads', `--jobs 500 ${PISCINA}`),
+  row('postgres/compute/large', '800 kB, threads', `${LARGE} --jobs 200 ${PISCINA}`),
+  row('sqlite/compute/small', '4 kB, threads', `--jobs 500 ${PISCINA}`),
+  row('sqlite/compute/large', '800 kB, threads', `${LARGE} --jobs 200 ${PISCINA}`),
   row('redis/everyday/backlog', 'backlog', BULLMQ),
   row('redis/everyday/steady', STEADY, `--mode steady --seconds 10 ${BULLMQ}`, `latency at ${STEADY}`),
   row('redis/everyday/idle', 'memory of an idle worker', `--mode idle --seconds 10 ${BULLMQ}`),
