@@ -1,6 +1,6 @@
 /**
  * The route table. Most screens are in one bundle, because an extra request, which must pass `authorize`, costs more
- * than their size. The entity screens include the statechart, so they load on demand.
+ * than their size. The screens of entities and other optional features load on demand.
  */
 
 import type { FunctionComponent } from 'preact'
@@ -16,9 +16,6 @@ import { OperationScreen } from './screens/operation.tsx'
 import { OverviewScreen } from './screens/overview.tsx'
 import { QueueScreen } from './screens/queue.tsx'
 import { QueuesScreen } from './screens/queues.tsx'
-import { SchedulesScreen } from './screens/schedules.tsx'
-import { StreamsScreen } from './screens/streams.tsx'
-import { TopicsScreen } from './screens/topics.tsx'
 import { WorkersScreen } from './screens/workers.tsx'
 
 export interface Screen {
@@ -28,13 +25,18 @@ export interface Screen {
   readonly nav?: { readonly name: string; readonly icon: IconName; readonly letter: string }
 }
 
-const entityScreen = (name: 'EntitiesScreen' | 'EntityKeysScreen' | 'EntityScreen'): Screen['component'] =>
-  lazy(() =>
-    import('./entity/entity-screens.ts').then<Screen['component'], Screen['component']>(
-      (screens) => screens[name],
-      () => LoadFailure,
-    ),
-  )
+const lazyScreens =
+  <Name extends string>(load: () => Promise<Record<Name, Screen['component']>>) =>
+  (name: Name): Screen['component'] =>
+    lazy(() =>
+      load().then<Screen['component'], Screen['component']>(
+        (screens) => screens[name],
+        () => LoadFailure,
+      ),
+    )
+
+const entityScreen = lazyScreens(() => import('./entity/entity-screens.ts'))
+const optionalScreen = lazyScreens(() => import('./screens/optional-screens.ts'))
 
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
@@ -45,7 +47,11 @@ export const SCREENS: readonly Screen[] = [
   { path: '/dead', component: DeadScreen, nav: { name: 'Dead letters', icon: 'dead', letter: 'd' } },
   { path: '/dead/:cause', component: CauseScreen },
   { path: '/operations/:queue/:id', component: OperationScreen },
-  { path: '/schedules', component: SchedulesScreen, nav: { name: 'Schedules', icon: 'schedules', letter: 's' } },
+  {
+    path: '/schedules',
+    component: optionalScreen('SchedulesScreen'),
+    nav: { name: 'Schedules', icon: 'schedules', letter: 's' },
+  },
   {
     path: '/entities',
     component: entityScreen('EntitiesScreen'),
@@ -53,7 +59,11 @@ export const SCREENS: readonly Screen[] = [
   },
   { path: '/entities/:queue/:name', component: entityScreen('EntityKeysScreen') },
   { path: '/entities/:queue/:name/entity', component: entityScreen('EntityScreen') },
-  { path: '/topics', component: TopicsScreen, nav: { name: 'Topics', icon: 'topics', letter: 't' } },
-  { path: '/streams', component: StreamsScreen, nav: { name: 'Streams', icon: 'streams', letter: 'r' } },
+  { path: '/topics', component: optionalScreen('TopicsScreen'), nav: { name: 'Topics', icon: 'topics', letter: 't' } },
+  {
+    path: '/streams',
+    component: optionalScreen('StreamsScreen'),
+    nav: { name: 'Streams', icon: 'streams', letter: 'r' },
+  },
   { path: '/workers', component: WorkersScreen, nav: { name: 'Workers', icon: 'workers', letter: 'w' } },
 ]
