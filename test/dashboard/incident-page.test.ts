@@ -12,6 +12,13 @@ import * as protocol from '../support/protocol.ts'
 import { silent } from '../support/silent.ts'
 
 const HOUR_MS = 3_600_000
+const USAGE = {
+  memoryMb: 100,
+  childMemoryMb: 50,
+  cpuCores: 0.5,
+  resources: [{ name: 'gpu', capacity: 2, used: 1 }],
+  pools: [{ types: ['resize'], kind: 'process', size: 1, running: 1, limit: 3 }],
+} as const
 
 let agoMs = 0
 const clock = { now: () => systemClock.now() - agoMs, monotonic: () => systemClock.monotonic() }
@@ -33,7 +40,9 @@ beforeAll(async () => {
   await protocol.sendAck(store, { ...protocol.dead(attempt), durationMs: 2_000 })
   // The only worker of the queue fills its slots, then stops sending heartbeats.
   agoMs = 18_000
-  await protocol.announce(store, [protocol.heartbeatOf('worker-a', { queues: ['mail'], concurrency: 1, running: 1 })])
+  await protocol.announce(store, [
+    protocol.heartbeatOf('worker-a', { queues: ['mail'], concurrency: 1, running: 1, ...USAGE }),
+  ])
   ids.orphan = (await protocol.put(store, { queue: 'mail' })).id
   await protocol.claimOne(store, { queues: ['mail'], leaseMs: 5_000 })
   ids.late = (await protocol.put(store, { queue: 'mail', deadlineAt: clock.now() + 10_000 })).id
@@ -67,6 +76,19 @@ test('reports a dead worker as missing and not as busy, and links its jobs to th
     await page.getByText('will be recovered after lease expiry').waitFor()
     await page.locator('main').getByText('worker-a').first().waitFor()
   }
+})
+
+test('shows the memory, CPU, resources and pools of a worker', async () => {
+  await page.goto(`${base}/workers`)
+  await page.getByRole('button', { name: 'worker-a' }).tap()
+  expect(await page.locator('tbody tr').first().innerText()).toMatch(/gpu 1 of 2\s+150 MiB\s+0.50 cores/)
+  expect(await page.getByRole('table', { name: 'Pools' }).innerText()).toMatch(/resize\s+process\s+1\s+1 of 3/)
+})
+
+test('shows the error of a dead letter without scrolling', async () => {
+  await page.goto(`${base}/jobs/${ids.patient}`)
+  const box = await page.getByRole('region', { name: 'Error' }).getByText('no use').boundingBox()
+  expect(box?.y).toBeLessThan(422)
 })
 
 test('keeps a 2 s attempt visible next to a one-hour wait', async () => {

@@ -1,4 +1,6 @@
 /** The errors of a job, newest first. Application stack frames are highlighted, and nested causes are indented. */
+
+import { firstFailure } from '../../../core/first-cause.ts'
 import type { AttemptRecord, Failure } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
 import { Copy } from '../parts/copy.tsx'
@@ -33,6 +35,25 @@ export function Failures({ job: { job, attempts } }: { job: Job }) {
       <FailureText failure={failure} />
     </details>
   ))
+}
+
+/** The error that a reader looks for first, with the line that threw it. For a caller, this is its sub-job's error. */
+export function FirstError({ failure }: { failure: Failure }) {
+  const first = firstFailure(failure)
+  const frame = first.stack?.split('\n').find((line) => FRAME.test(line) && !LIBRARY_FRAME.test(line))
+  return (
+    <section class="first-error" aria-label="Error">
+      <Text
+        as="strong"
+        class="first-error-message"
+      >{`${first === failure ? (first.name ?? 'Error') : 'A sub-job failed'}: ${first.message}`}</Text>
+      {frame !== undefined && (
+        <Text as="span" class="id">
+          {frame.trim()}
+        </Text>
+      )}
+    </section>
+  )
 }
 
 export function FailureText({ failure }: { failure: Failure }) {

@@ -4,7 +4,7 @@ import type { Job } from '../../job-api.ts'
 import { RelatedJobs } from '../graph/graph.tsx'
 import { Attempts } from '../job/attempts.tsx'
 import { JobStatus } from '../job/explanation.tsx'
-import { Failures } from '../job/failure.tsx'
+import { Failures, FirstError } from '../job/failure.tsx'
 import { Fields, Values } from '../job/fields.tsx'
 import { JobActions } from '../job/job-actions.tsx'
 import { Lifecycle } from '../job/lifecycle.tsx'
@@ -57,6 +57,14 @@ function JobLoader({ id }: { id: JobId }) {
 function Screen({ job: detail }: { job: Job }) {
   const { job } = detail
   const { id, type, state, createdAt, deduplication, followUpOf, invokedBy, hookOf } = job
+  const history = (
+    <div key="history" class="history">
+      <Lifecycle transitions={detail.way} state={state} />
+      <Attempts job={detail} />
+    </div>
+  )
+  const details = <Details key="details" job={detail} />
+  const failure = state === 'dlq' || state === 'retry_wait' ? job.lastFailure : null
   return (
     <div class="job">
       <ScreenHeader
@@ -90,16 +98,13 @@ function Screen({ job: detail }: { job: Job }) {
         <Neighbours id={id} />
         <JobActions job={detail} />
       </ScreenHeader>
+      {failure !== null && <FirstError failure={failure} />}
       <JobStatus job={detail} />
       <Progress job={job} />
       {detail.hasLiveOutput && <LiveOutput job={detail} />}
       {detail.hasRelatives && <RelatedJobs job={detail} />}
       {detail.explanation.steps !== undefined && <Steps job={detail} />}
-      <div class="history">
-        <Lifecycle transitions={detail.way} state={state} />
-        <Attempts job={detail} />
-      </div>
-      <Details job={detail} />
+      {job.lastFailure === null || state === 'completed' ? [history, details] : [details, history]}
     </div>
   )
 }

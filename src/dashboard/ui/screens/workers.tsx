@@ -8,6 +8,7 @@ import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, Table } from '../parts/table.tsx'
 import { Since } from '../parts/time.tsx'
 import { Slots, WorkerState } from '../parts/worker-rows.tsx'
+import { cores, memory, USAGE_COLUMNS, UsageTables } from '../parts/worker-usage.tsx'
 import { jobPath } from '../routes.ts'
 
 const EVERY_MS = 3_000
@@ -82,53 +83,65 @@ const COLUMNS: readonly Column<WorkerRow>[] = [
   { head: 'Worker', phone: 'above', cell: ({ id }) => id },
   { head: 'Status', phone: 'above', cell: (worker) => <WorkerState worker={worker} /> },
   { head: 'Slots', cell: (worker) => <Slots worker={worker} /> },
+  ...USAGE_COLUMNS,
   {
     head: 'Queues',
     isWide: true,
     phone: 'none',
     cell: ({ queues, moreQueues }) => `${queues.join(', ')}${moreQueues > 0 ? ` and ${moreQueues} more` : ''}`,
   },
-  { head: 'Uptime', isNumber: true, cell: ({ startedAt }) => <Since at={startedAt} /> },
   { head: 'Last heartbeat', isNumber: true, phone: 'none', cell: ({ lastBeatMs }) => `${formatAge(lastBeatMs)} ago` },
-  { head: 'Host · PID', phone: 'none', cell: ({ host, pid }) => `${host} · ${pid}` },
 ]
 
 function Details({ worker }: { worker: WorkerRow }) {
   const { jobs, types, moreTypes, queues, host, pid, nodeVersion, version, running } = worker
+  const { childMemoryMb = 0, childCpuCores } = worker
   return (
-    <div class="columns is-two">
-      <section>
-        <h2>Running jobs</h2>
-        <Table
-          empty="No jobs are running."
-          isNarrow
-          name={`Jobs of ${worker.id}`}
-          rows={jobs}
-          keyOf={({ id }) => id}
-          opens={({ id }) => jobPath(id)}
-          columns={RUNNING_JOB_COLUMNS}
-        />
-        {running > jobs.length && jobs.length > 0 && (
-          <p class="muted">and {plural(running - jobs.length, 'more job')}</p>
-        )}
-      </section>
-      <section>
-        <h2>Details</h2>
-        <dl class="facts">
-          <Fact name="Queues">{queues.join(', ') || 'none'}</Fact>
-          <Fact name="Job types">
-            {types.slice(0, TYPES_SHOWN).join(', ')}
-            {types.length + moreTypes > TYPES_SHOWN && ` and ${types.length + moreTypes - TYPES_SHOWN} more`}
-          </Fact>
-          <Fact name="Process">
-            {pid} on {host}
-          </Fact>
-          <Fact name="Versions">
-            Node {nodeVersion.replace(/^v/, '')}, Holdfast {version}
-          </Fact>
-        </dl>
-      </section>
-    </div>
+    <>
+      <div class="columns is-two">
+        <section>
+          <h2>Running jobs</h2>
+          <Table
+            empty="No jobs are running."
+            isNarrow
+            name={`Jobs of ${worker.id}`}
+            rows={jobs}
+            keyOf={({ id }) => id}
+            opens={({ id }) => jobPath(id)}
+            columns={RUNNING_JOB_COLUMNS}
+          />
+          {running > jobs.length && jobs.length > 0 && (
+            <p class="muted">and {plural(running - jobs.length, 'more job')}</p>
+          )}
+        </section>
+        <section>
+          <h2>Details</h2>
+          <dl class="facts">
+            <Fact name="Queues">{queues.join(', ') || 'none'}</Fact>
+            <Fact name="Job types">
+              {types.slice(0, TYPES_SHOWN).join(', ')}
+              {types.length + moreTypes > TYPES_SHOWN && ` and ${types.length + moreTypes - TYPES_SHOWN} more`}
+            </Fact>
+            <Fact name="Process">
+              {pid} on {host}
+            </Fact>
+            {childMemoryMb > 0 && (
+              <Fact name="Child processes">
+                {memory(childMemoryMb)}
+                {childCpuCores !== undefined && `, ${cores(childCpuCores)}`}
+              </Fact>
+            )}
+            <Fact name="Uptime">
+              <Since at={worker.startedAt} />
+            </Fact>
+            <Fact name="Versions">
+              Node {nodeVersion.replace(/^v/, '')}, Holdfast {version}
+            </Fact>
+          </dl>
+        </section>
+      </div>
+      <UsageTables worker={worker} />
+    </>
   )
 }
 
