@@ -6,7 +6,7 @@ import { encodeValue } from '../backends/codec.ts'
 import { CHILDREN_MAX } from '../backends/protocol/index.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { BEFORE_HOOK_TRIGGERS, findDueHook, hookNameFor } from '../core/hooks.ts'
-import type { JobId } from '../core/job.ts'
+import type { JobId, JobRecord } from '../core/job.ts'
 import { BEYOND_LAST_VALUE } from '../core/live-output.ts'
 import { originOf } from '../core/origin.ts'
 import { isTrigger } from '../core/trigger.ts'
@@ -15,6 +15,7 @@ import { type DashboardClient, dashboards } from '../dashboard/server/dashboard.
 import type { ClientMethods, DataSource, LinkedJob } from '../dashboard/server/data-source.ts'
 import { readHookStatus } from '../explain/hook-status.ts'
 import { readHeads } from '../explain/step-summaries.ts'
+import { readUnresolved } from '../findings/dead-letters.ts'
 import { readStoreFindings } from '../findings/store.ts'
 import { toRecords } from '../steps/checkpoint.ts'
 import type { Engine } from '../worker/engine.ts'
@@ -56,6 +57,11 @@ export const dataSourceOf = (
   entityAdmin: entityAdmin(calls, backend),
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, ...resuming }),
   stepHeads: async (job) => toRecords((await readHeads(job, backend)).steps),
+  records: async (ids) => {
+    const jobs = new Map<JobId, JobRecord>()
+    for await (const job of eachJob(ids.filter(isJobId), backend)) jobs.set(job.id, toRecord(job))
+    return jobs
+  },
   linkedJobs: (ids) => readLinkedJobs(ids, backend),
   states: (ids) => readStates(ids, backend, STATES_PER_READ).then((states) => ids.map((id) => states.get(id) ?? null)),
   childIds: (id, limit) => readChildIds(id, limit, backend),
@@ -71,6 +77,7 @@ export const dataSourceOf = (
     return typeof bytes === 'number' ? bytes : null
   },
   storeFindings: () => readStoreFindings(backend),
+  unresolved: (deadLetters) => readUnresolved(deadLetters, backend, clock.now()),
   now: () => clock.now(),
   stats: polledCounts(backend, clock),
   usage: async (queue) => (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null,

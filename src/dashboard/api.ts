@@ -81,6 +81,8 @@ export type Counts = Readonly<Record<JobState, Count>>
 export interface Chart {
   readonly from: number
   readonly everyMs: number
+  /** The value of each line over the last 5 minutes, by its name. */
+  readonly recent?: Readonly<Record<string, number | null>>
   readonly lines: readonly { readonly name: string; readonly values: readonly (number | null)[] }[]
 }
 
@@ -107,6 +109,7 @@ export interface Overview extends ApiResponse {
   }
   /** When the first worker of each release started. */
   readonly releases: readonly { readonly name: string; readonly at: number }[]
+  /** The top first causes. A count includes the callers and hooks that failed as a result. */
   readonly causes: readonly (CauseInfo & Count)[]
   readonly slowest: readonly {
     readonly type: string
@@ -131,6 +134,8 @@ export interface QueueRow {
   readonly isCrowdedOut: boolean
   /** Jobs finished per second in the last 5 minutes, or null if there is no data. */
   readonly perSecond: number | null
+  /** Like `perSecond`, without dead-lettered and cancelled jobs. The screens call this figure throughput. */
+  readonly completedPerSecond: number
   /** The estimated time to drain the ready jobs. Null if the queue is not shrinking or the rate is unknown. */
   readonly doneInMs: number | null
   /** The change in ready jobs per second, or null if there are too few samples. */
@@ -158,7 +163,10 @@ export interface QueueDetail extends ApiResponse {
   readonly workers: readonly WorkerInfo[]
   readonly types: readonly {
     readonly type: string
+    /** Jobs finished per second in the last hour. */
     readonly perSecond: number
+    /** Jobs completed per second in the last 5 minutes. */
+    readonly completedPerSecond: number
     readonly p95Ms: number | null
     readonly failed: number
   }[]

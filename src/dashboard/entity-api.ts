@@ -3,6 +3,7 @@
 import type { EntityAddress, EntityKind } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord } from '../core/job.ts'
 import type { EntityHeader } from '../entities/header.ts'
+import type { UnresolvedDeadLetter } from '../findings/dead-letters.ts'
 import type { ApiResponse, Count, JobRow } from './job-api.ts'
 import type { MachineInstance, PublishedCharts } from './machine-api.ts'
 
@@ -59,6 +60,8 @@ export interface EntityAdmin {
   /** Returns the kinds that have records or a live worker, ordered by name. */
   kinds(): Promise<readonly KindInfo[]>
   list(kind: EntityKind, options: { prefix?: string; cursor?: string | null; limit?: number }): Promise<RecordPage>
+  /** Selects the dead letters that a machine still waits for. */
+  blockingMachines(deadLetters: readonly JobRecord[]): Promise<readonly UnresolvedDeadLetter[]>
   charts(kind: EntityKind): Promise<PublishedCharts>
   /** `state` is not migrated. It is undefined if the entity has none. */
   get(address: EntityAddress): Promise<EntitySnapshot & { readonly state: unknown }>

@@ -208,6 +208,10 @@ export interface JobActionResult extends ApiResponse {
 
 /** A group of dead letters with the same cause. See `causes.ts` for the grouping rules. */
 export interface CauseInfo extends Cause {
+  /** Set on the error of callers or hooks that all failed after the same error: the ID of that error. */
+  readonly firstCause?: string
+  /** Set if all jobs have the same role. A `caller` failed with its sub-job, and is not a sub-job itself. */
+  readonly role?: 'caller' | 'sub-job' | 'hook'
   readonly types: readonly string[]
   readonly count: number
   readonly firstAt: number

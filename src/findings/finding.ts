@@ -26,6 +26,9 @@ export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
   worker_silent: "Check the worker's process and host. The lease expires automatically.",
   growing: 'Add workers, or raise their concurrency or the limits of the queue.',
   failing: 'List the errors (holdfast dlq), fix their cause, then replay the jobs.',
+  dead_letters: 'Fix the cause and replay the jobs, or remove them.',
+  machine_stuck: 'Fix the cause, then replay the dead letter. Until then, only another event can move the instance on.',
+  resource_shortage: 'Add a worker that has the resource, or check the running jobs that hold it.',
   head_stuck:
     'Wait for the blocking job to finish. If it cannot succeed, fail it manually (holdfast topic fail-head) and replay it after you fix the cause.',
   schedule_held: 'Start a worker, or find out why the previous run has not finished (holdfast explain).',
@@ -53,6 +56,9 @@ export interface Finding {
     | 'worker_silent'
     | 'growing'
     | 'failing'
+    | 'dead_letters'
+    | 'machine_stuck'
+    | 'resource_shortage'
     | 'head_stuck'
     | 'schedule_held'
     | 'schedule_skipping'

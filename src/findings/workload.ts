@@ -50,6 +50,8 @@ export interface FindingInputs {
   readonly pausedKeys: readonly PausedKeys[]
   readonly topics: readonly TopicInfo[]
   readonly schedules: readonly ScheduleInfo[]
+  /** The findings of `dead-letters.ts` and `blocked-jobs.ts`. */
+  readonly aboutJobs?: readonly Finding[]
 }
 
 /** A grace period, so that a restart or deployment is not reported as a missing worker. */
@@ -61,6 +63,12 @@ const SKIPPED_RECENTLY_MS = 3_600_000
 
 const NAMES_SHOWN = 3
 
+/** A finding is left out if its queue has a finding of the other kind, which describes the same problem. */
+const COVERED_BY: Partial<Record<Finding['kind'], Finding['kind']>> = {
+  dead_letters: 'failing',
+  crowded_out: 'resource_shortage',
+}
+
 /** Among findings of the same level, a higher `weight` (usually the number of affected jobs) is listed first. */
 type WeightedFinding = Omit<Finding, 'advice'> & { readonly weight: number }
 
@@ -69,7 +77,7 @@ export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
   const acrossQueues = failingAcrossQueues(
     inputs.queues.map(({ queue }) => recentAttempts(series.get(queue) ?? [], inputs.nowMs)),
   )
-  const findings = [
+  const findings: readonly WeightedFinding[] = [
     ...inputs.queues.flatMap((row) => queueFindings(row, { ...inputs, minutes: series.get(row.queue) ?? [] })),
     ...(acrossQueues.length > 0
       ? acrossQueues
@@ -79,8 +87,12 @@ export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
     ...inputs.topics.flatMap(topicFindings),
     ...inputs.schedules.flatMap((schedule) => overdueSchedule(schedule, inputs)),
     ...inputs.schedules.flatMap((schedule) => skippedTicks(schedule, inputs.nowMs)),
+    ...(inputs.aboutJobs ?? []).map((each) => ({ ...each, weight: 0 })),
   ]
+  const isCovered = ({ kind, queue }: WeightedFinding): boolean =>
+    kind in COVERED_BY && findings.some((other) => other.kind === COVERED_BY[kind] && (other.queue ?? queue) === queue)
   return findings
+    .filter((each) => !isCovered(each))
     .sort((a, b) => bySeverity(a, b) || b.weight - a.weight || (a.subject < b.subject ? -1 : 1))
     .map(({ weight: _weight, ...finding }) => ({ ...finding, advice: ADVICE[finding.kind] }))
 }

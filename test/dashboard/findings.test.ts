@@ -7,6 +7,7 @@ import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
 import type { Finding } from '#dist/src/dashboard/api.js'
 import { deriveFindings } from '#dist/src/dashboard/server/overview/findings.js'
+import { recentFigures } from '#dist/src/dashboard/server/overview/throughput.js'
 import { queueRows, type Snapshot } from '#dist/src/dashboard/server/queues/queue-rows.js'
 import { partitionHealth } from '#dist/src/findings/rules.js'
 import type { FindingInputs } from '#dist/src/findings/workload.js'
@@ -237,6 +238,18 @@ test.each<[string, Given, string | null]>([
     (finding) => `${finding.level} ${finding.kind} ${finding.subject}: ${finding.text}`,
   )
   expect(lines).toEqual(text === null ? [] : [text])
+})
+
+test.each([
+  [1, 30],
+  [20, 1],
+  [20, 59],
+])('reports a steady 2 jobs/s after %i min %i s', (wholeMinutes, seconds) => {
+  const minutes = Array.from({ length: wholeMinutes + 1 }, (_, index) => ({
+    ...ended('send', { completed: 2 * (index < wholeMinutes ? 60 : seconds) }),
+    at: NOW + (index - wholeMinutes) * MINUTE,
+  }))
+  expect(recentFigures({ nowMs: NOW + seconds * 1_000, minutes }).completed).toBe(2)
 })
 
 test('sorts the most severe findings first', () => {

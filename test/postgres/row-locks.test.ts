@@ -1,10 +1,12 @@
 /** A row that another session keeps locked delays only the work that needs it. */
 import { randomBytes } from 'node:crypto'
+import type { WorkerInfo } from 'holdfast'
 import { type ConnectOptions, connect, defineJob, type Holdfast, handle } from 'holdfast'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, ClaimedJob, LeaseRef } from '#dist/src/backends/protocol/index.js'
+import { readBlockedJobs } from '#dist/src/findings/blocked-jobs.js'
 import { QUEUE, setPolicy } from '../support/keys.ts'
 import { pollFor } from '../support/poll.ts'
 import { ACKS, claim, claimOf, claimResultOf, definition, put, requeue } from '../support/protocol.ts'
@@ -208,6 +210,22 @@ it.each([true, false])('explain names the session that has locked a job (certain
   })
   expect((await hf.explain(lockedId))?.summary).toContain(`session ${pid}`)
   expect(await lockOf(freeId)).toBeUndefined()
+})
+
+it('reports a ready job whose row is locked to a client without workers', async () => {
+  const hf = await client()
+  const { id } = await hf.enqueue('task', null)
+  await tx.query('SELECT FROM holdfast.job WHERE id = $1 FOR UPDATE', [id])
+  const queues = (await hf.queues()).map((stats) => ({ ...stats, oldestReadyMs: 60_000 }))
+  const worker = { queues: ['default'], isAlive: true, running: 0, concurrency: 1 } as unknown as WorkerInfo
+  const read = () => readBlockedJobs(hf, { nowMs: Date.now(), queues, workers: [worker], aboutStore: [] })
+  expect(await pollFor('the finding', async () => (await read())[0])).toMatchObject({
+    kind: 'row_locked',
+    jobId: id,
+    text: expect.stringContaining('forgetful'),
+  })
+  await tx.query('ROLLBACK')
+  expect(await read()).toEqual([])
 })
 
 it('names a queue that a locked policy stops in health().warnings, until the lock is released', async () => {

@@ -1,8 +1,14 @@
 /** Shows the findings that have no `doctor` check of their own. They are notes, so they never change the exit code. */
+
+import { entityAdmin } from '../../client/entities/entity-admin.ts'
 import { queueRows } from '../../dashboard/server/queues/queue-rows.ts'
+import { readBlockedJobs } from '../../findings/blocked-jobs.ts'
+import { DeadLetterTally } from '../../findings/dead-letters.ts'
 import { workloadFindings } from '../../findings/workload.ts'
 import type { Finding, Holdfast } from '../../index.ts'
 import { type Check, note } from './check.ts'
+
+const NEWEST_DEAD_LETTERS = { state: 'dlq', limit: 500, within: 1_000 } as const
 
 /** The names and statuses of the checks for these kinds are part of the `--json` output. */
 const HAS_OWN_CHECK: readonly Finding['kind'][] = [
@@ -19,13 +25,17 @@ export async function checkFindings(
   nowMs: number,
 ): Promise<readonly Check[]> {
   // The other checks report a store that cannot be read.
-  const findings = [...warnings, ...(await readWorkloadFindings(store, nowMs).catch(() => []))]
+  const findings = [...warnings, ...(await readWorkloadFindings(store, warnings, nowMs).catch(() => []))]
   return findings
     .filter(({ kind }) => !HAS_OWN_CHECK.includes(kind))
     .map(({ kind, subject, text, advice }) => note(kind, `${subject}: ${text}`, advice))
 }
 
-async function readWorkloadFindings(store: Holdfast, nowMs: number): Promise<readonly Finding[]> {
+async function readWorkloadFindings(
+  store: Holdfast,
+  aboutStore: readonly Finding[],
+  nowMs: number,
+): Promise<readonly Finding[]> {
   const [stats, workers, topics, schedules] = await Promise.all([
     store.queues(),
     store.workers(),
@@ -34,5 +44,14 @@ async function readWorkloadFindings(store: Holdfast, nowMs: number): Promise<rea
   ])
   const shared = { nowMs, workers, minutes: [] }
   const queues = queueRows({ ...shared, queues: stats, policies: [], growth: () => null })
-  return workloadFindings({ ...shared, queues, topics, schedules, pausedKeys: [], leasedBy: () => 0 })
+  const reads = [readBlockedJobs(store, { nowMs, queues: stats, workers, aboutStore }), readStuckMachines(store)]
+  const aboutJobs = (await Promise.all(reads.map((read) => read.catch(() => [])))).flat()
+  return workloadFindings({ ...shared, aboutJobs, queues, topics, schedules, pausedKeys: [], leasedBy: () => 0 })
+}
+
+async function readStuckMachines(store: Holdfast): Promise<readonly Finding[]> {
+  const { jobs, cursor } = await store.list(NEWEST_DEAD_LETTERS)
+  const tally = new DeadLetterTally()
+  for (const each of await entityAdmin(store).blockingMachines(jobs)) tally.add(each)
+  return tally.findings(cursor === null)
 }

@@ -38,6 +38,7 @@ import { MACHINE_MESSAGES } from '../../entities/machine-state.ts'
 import { unpackChart } from '../../entities/packed-chart.ts'
 import { NO_STATE } from '../../entities/state.ts'
 import { readMismatch } from '../../explain/entity-status.ts'
+import { readBlockingMachines } from '../../findings/dead-letters.ts'
 import { seenWorkers } from '../../worker/worker-list.ts'
 import { clientInternals } from '../client-internals.ts'
 import { eachJob } from '../dependencies/relatives.ts'
@@ -70,6 +71,7 @@ export function entityAdmin(
       const { entities, cursor } = await listEntities(backend, parseKind(kind), options)
       return { entities: entities.map(toEntityRecord), cursor }
     },
+    blockingMachines: (deadLetters) => readBlockingMachines(deadLetters, backend),
     charts: async (kind) => readCharts(backend, parseKind(kind)),
     get: async (address) => readEntity(backend, parseAddress(address)),
     send: async (address, message) => sendMessage({ client, backend }, parseAddress(address), message),

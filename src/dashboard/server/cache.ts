@@ -4,6 +4,7 @@
  */
 import type { QueuePolicy, QueueStats, SeriesBucket, SeriesEveryMs } from '../../backends/protocol/index.ts'
 import { JOB_STATES, type JobRecord } from '../../core/job.ts'
+import { readBlockedJobs } from '../../findings/blocked-jobs.ts'
 import type { Finding } from '../../findings/finding.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
 import type { DataSource } from './data-source.ts'
@@ -22,6 +23,7 @@ const REFRESH_MS = {
   pausedKeys: 10_000,
   series: 10_000,
   storeFindings: 15_000,
+  blockedJobs: 15_000,
   fullCount: 20_000,
 } as const
 /** Refresh intervals for topics and schedules. The longer one applies if the store has none, which is common. */
@@ -61,6 +63,7 @@ export class DashboardCache {
   readonly schedules: SharedQuery<Schedules>
   readonly storeBytes: SharedQuery<number | null>
   readonly storeFindings: SharedQuery<readonly Finding[]>
+  readonly blockedJobs: SharedQuery<readonly Finding[]>
   readonly ready = new ReadyHistory()
   readonly #releases = new Map<string, number>()
   readonly #fullCount: SharedQuery<readonly QueueStats[]>
@@ -95,6 +98,7 @@ export class DashboardCache {
       (previous) => this.#loadStoreFindings(previous),
       REFRESH_MS.storeFindings,
     )
+    this.blockedJobs = query(() => this.#loadBlockedJobs(), REFRESH_MS.blockedJobs)
     // The size is optional, so a failure waits for the normal interval instead of being retried soon.
     this.storeBytes = query(() => source.storeBytes().catch(() => null), SLOW_REFRESH_MS.unused)
     this.#minuteBuckets = query((previous) => this.#loadSeries(previous, 60_000, 2 * HOUR_MS), REFRESH_MS.series)
@@ -138,6 +142,11 @@ export class DashboardCache {
       ({ value }) => value,
       () => [],
     )
+  }
+
+  /** When the buckets of the last hour were read, on the store's clock. */
+  minutesReadAt(): number {
+    return (this.#minuteBuckets.peek()?.at ?? this.#source.now()) + this.#clockOffsetMs
   }
 
   /** Memoizes charts until the series changes, because summing a week of buckets is expensive. */
@@ -194,6 +203,15 @@ export class DashboardCache {
   async #loadStoreFindings(previous: readonly Finding[] | null): Promise<readonly Finding[]> {
     const findings = await this.#source.storeFindings()
     return findings.some(({ kind }) => kind === 'store_unchecked') ? (previous ?? []) : findings
+  }
+
+  async #loadBlockedJobs(): Promise<readonly Finding[]> {
+    const [{ value: queues }, { value: workers }, { value: aboutStore }] = await Promise.all([
+      this.queues.latest(),
+      this.workers.latest(),
+      this.storeFindings.latest(),
+    ])
+    return readBlockedJobs(this.#source, { nowMs: this.now(), queues, workers, aboutStore })
   }
 
   async #loadPausedKeys(): Promise<readonly PausedKeys[]> {

@@ -23,6 +23,7 @@ import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import type { TopicInfo } from '../../definitions/topic.ts'
 import type { Explanation } from '../../explain/explain.ts'
 import type { HookStatus } from '../../explain/hook-status.ts'
+import type { UnresolvedDeadLetter } from '../../findings/dead-letters.ts'
 import type { Finding } from '../../findings/finding.ts'
 import type { ScheduleInfo } from '../../schedules/schedule-info.ts'
 import type { WorkerOptions } from '../../worker/worker.ts'
@@ -113,6 +114,8 @@ export interface LinkedJob extends JobRecord {
 export interface DataSource extends ClientMethods {
   readonly entityAdmin: EntityAdmin
   /** Returns the jobs that exist, without their inputs and outputs. */
+  records(ids: readonly JobId[]): Promise<ReadonlyMap<JobId, JobRecord>>
+  /** Like `records`, with the relatives of each job. */
   linkedJobs(ids: readonly JobId[]): Promise<ReadonlyMap<JobId, LinkedJob>>
   /** A state is null if the job does not exist. */
   states(ids: readonly JobId[]): Promise<readonly (JobState | null)[]>
@@ -132,6 +135,8 @@ export interface DataSource extends ClientMethods {
   /** Returns the size of the store in bytes, or null if the backend cannot measure it. */
   storeBytes(): Promise<number | null>
   storeFindings(): Promise<readonly Finding[]>
+  /** Selects the dead letters that need attention. */
+  unresolved(deadLetters: readonly JobRecord[]): Promise<readonly UnresolvedDeadLetter[]>
   now(): number
   /** If the store has to scan jobs to count them, it may stop early and report `atMost + 1`. */
   stats(options: { readonly atMost: number }): Promise<readonly QueueStats[]>

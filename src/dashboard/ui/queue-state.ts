@@ -28,6 +28,10 @@ const PROBLEMS: Partial<Record<Finding['kind'], readonly [label: string, nextSte
   ],
   growing: ['backlog growing', 'Add workers or raise the concurrency.'],
   failing: ['jobs failing', 'Check the errors of the failed jobs.'],
+  dead_letters: ['dead letters', 'Fix the cause and replay the jobs, or remove them.'],
+  machine_stuck: ['machine stuck', 'Fix the cause, then replay the dead letter.'],
+  resource_shortage: ['waiting for a resource', 'Add a worker that has the resource.'],
+  row_locked: ['row locked', 'End the transaction of that session.'],
   head_stuck: ['partition blocked', 'Fix the failing job, or dead-letter it on the Topics screen.'],
 }
 
@@ -68,7 +72,7 @@ function normalState(queue: QueueRow, nowMs: number): QueueState {
     return state(
       'good',
       'active',
-      `${plural(counts.running.count, 'job')} running, ${rate(perSecond ?? 0)} finished per second.`,
+      `${plural(counts.running.count, 'job')} running, ${rate(queue.completedPerSecond)} completed per second.`,
     )
   return state('quiet', ready.count > 0 ? 'waiting' : 'idle', 'No jobs are running.')
 }

@@ -83,9 +83,13 @@ export function dashboardSuite({ harness, capabilities }: SuiteContext): void {
       await worker.stop()
       await hf.pause('mail')
       await hf.enqueue(send, { isBad: false })
+      await eventually(async () => (await get<{ isOver: boolean }>('causes')).isOver, 'the dead letters are scanned')
       const overview = await get<Overview>('overview')
       expect(overview.counts).toMatchObject({ queued: { count: 1 }, completed: { count: 2 }, dlq: { count: 1 } })
-      expect(overview.verdicts).toMatchObject([{ kind: 'paused', subject: 'mail' }])
+      expect(overview.verdicts).toMatchObject([
+        { kind: 'paused', subject: 'mail' },
+        { kind: 'dead_letters', subject: 'mail' },
+      ])
       const sumOf = (name: string): number =>
         (overview.charts.ended.lines.find((line) => line.name === name)?.values ?? []).reduce<number>(
           (sum, value) => sum + (value ?? 0),

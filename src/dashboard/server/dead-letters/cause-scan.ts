@@ -5,6 +5,8 @@
  */
 
 import { setTimeout as pause, setImmediate as yieldToEventLoop } from 'node:timers/promises'
+import type { JobRecord } from '../../../core/job.ts'
+import type { Finding } from '../../../findings/finding.ts'
 import { causeOf, exactMessage } from '../../causes.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
@@ -12,6 +14,7 @@ import type { DataSource } from '../data-source.ts'
 import { canView } from '../jobs/job-access.ts'
 import { redactFailure } from '../jobs/job-view.ts'
 import { CauseCounter, type CountedCause } from './cause-count.ts'
+import { withPredecessors } from './predecessors.ts'
 
 const PAGE_SIZE = 200
 /**
@@ -96,10 +99,19 @@ class CauseScanner {
     return false
   }
 
+  async #count(jobs: readonly JobRecord[]): Promise<void> {
+    const [related, unresolved] = await Promise.all([
+      withPredecessors(jobs, this.#source),
+      this.#source.unresolved(jobs),
+    ])
+    for (const job of jobs) this.#currentPass.add(job, related)
+    for (const each of unresolved) this.#currentPass.unresolved.add(each)
+  }
+
   /** Scans one page. Returns true if it completed a pass. */
   async #scanPage(limit: number): Promise<boolean> {
     const page = await this.#source.list({ state: 'dlq', limit, cursor: this.#cursor, within: BURST_MS })
-    for (const job of page.jobs) this.#currentPass.add(job)
+    if (page.jobs.length > 0) await this.#count(page.jobs)
     this.#cursor = page.cursor
     this.#scannedAt = performance.now()
     if (this.#cursor !== null) return false
@@ -115,10 +127,20 @@ const sleep = (ms: number): Promise<void> => pause(ms, undefined, { ref: false }
 
 const scanners = new WeakMap<DataSource, CauseScanner>()
 
-export async function showCauses({ source, access, query, redact }: RouteContext): Promise<Causes> {
+function scannerOf(source: DataSource): CauseScanner {
   const scanner = scanners.get(source) ?? new CauseScanner(source)
   scanners.set(source, scanner)
-  const { counter, isOver } = await scanner.read()
+  return scanner
+}
+
+/** Returns the findings about the dead letters of all queues. */
+export async function scannedFindings(source: DataSource): Promise<readonly Finding[]> {
+  const { counter, isOver } = await scannerOf(source).read()
+  return counter.unresolved.findings(isOver)
+}
+
+export async function showCauses({ source, access, query, redact }: RouteContext): Promise<Causes> {
+  const { counter, isOver } = await scannerOf(source).read()
   const nowMs = source.now()
   const queue = query.get('queue') || null
   const isVisible = (name: string): boolean => canView(access, name) && (queue === null || queue === name)

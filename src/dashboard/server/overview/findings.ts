@@ -13,8 +13,10 @@ export function deriveFindings(inputs: FindingInputs, aboutStore: readonly Share
 
 const link = (label: string, to: string): FindingAction => ({ kind: 'open', label, to })
 
-function actionsFor({ kind, subject, queue, jobId = '' }: SharedFinding): readonly FindingAction[] {
+function actionsFor({ kind, subject, queue, jobId }: SharedFinding): readonly FindingAction[] {
   const viewQueue = queue === undefined ? [] : [link('View queue', `/queues/${encodeURIComponent(queue)}`)]
+  const viewJob =
+    jobId === undefined ? [] : [link('View job', `/jobs/${jobId.split('/').map(encodeURIComponent).join('/')}`)]
   switch (kind) {
     case 'paused':
       return [{ kind: 'resume', queue: subject }, ...viewQueue]
@@ -24,21 +26,23 @@ function actionsFor({ kind, subject, queue, jobId = '' }: SharedFinding): readon
     case 'worker_silent':
     case 'lease_expired':
       return [link('View workers', '/workers'), ...viewQueue]
+    case 'dead_letters':
+      // The first cause may be a sub-job in another queue, which a filter would hide.
+      return [link('View errors', '/dead'), ...viewQueue]
     case 'failing':
       return [
         link('View errors', queue === undefined ? '/dead' : `/dead?queue=${encodeURIComponent(queue)}`),
         ...viewQueue,
       ]
     case 'head_stuck':
-      return [
-        link('View job', `/jobs/${jobId.split('/').map(encodeURIComponent).join('/')}`),
-        link('View topics', '/topics'),
-      ]
+      return [...viewJob, link('View topics', '/topics')]
+    case 'resource_shortage':
+      return [...viewJob, link('View workers', '/workers')]
     case 'schedule_held':
     case 'schedule_skipping':
       return [link('View schedules', '/schedules')]
     default:
-      return viewQueue
+      return [...viewJob, ...viewQueue]
   }
 }
 

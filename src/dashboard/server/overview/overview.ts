@@ -1,9 +1,10 @@
 /** `GET overview`: metrics, charts and findings, which are the problems that need an operator's attention. */
 import { invalidArgument } from '../../../core/errors.ts'
-import { outcomeIn, quantileIn, SERIES_OUTCOMES } from '../../../core/series.ts'
+import { quantileIn, SERIES_OUTCOMES } from '../../../core/series.ts'
 import { isAcceptingJobs } from '../../../findings/rules.ts'
-import { failedCount, sumBuckets, sumByType } from '../../../findings/series-totals.ts'
+import { sumByType } from '../../../findings/series-totals.ts'
 import type { Overview } from '../../api.ts'
+import { byFirstCause } from '../../cause-groups.ts'
 import { type DashboardCache, RUNNING_MAX } from '../cache.ts'
 import type { RouteContext, Routes } from '../context.ts'
 import { showCauses } from '../dead-letters/cause-scan.ts'
@@ -11,9 +12,11 @@ import { redactRecord, toJobRow } from '../jobs/job-view.ts'
 import { resumeOperations } from '../operations/operations.ts'
 import { CHART_HOURS } from '../preload.ts'
 import { HOUR_MS, isShownTo, loadPausedKeys, loadSnapshot } from '../queues/queue-routes.ts'
-import { queueRows, sumCounts, THROUGHPUT_WINDOW_MS } from '../queues/queue-rows.ts'
+import { queueRows, sumCounts } from '../queues/queue-rows.ts'
 import { deriveFindings, visibleFindings } from './findings.ts'
-import { buildCharts, fromFirstData, intervalsTo, rounded } from './series-sum.ts'
+import { loadJobFindings } from './job-findings.ts'
+import { buildCharts, fromFirstData, intervalsTo } from './series-sum.ts'
+import { recentFigures } from './throughput.ts'
 
 const FINDINGS_MAX = 50
 const TOP_LIST_SIZE = 5
@@ -55,7 +58,8 @@ async function loadCharts(cache: DashboardCache, { query, access }: RouteContext
 /** Returns the top errors, new ones first. If the scan fails, the overview is returned without them. */
 async function topErrors(ctx: RouteContext): Promise<Overview['causes']> {
   const { causes, isOver } = await showCauses(ctx).catch(() => ({ causes: [], isOver: false }))
-  return [...causes]
+  return byFirstCause(causes)
+    .map(({ consequences: _consequences, total, ...cause }) => ({ ...cause, count: total }))
     .sort((a, b) => Number(b.isNew) - Number(a.isNew))
     .slice(0, TOP_LIST_SIZE)
     .map((cause) => ({ ...cause, isMore: !isOver }))
@@ -76,12 +80,17 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
   const counts = sumCounts(queues)
   const running = counts.running.count > 0 ? (await cache.running.latest()).value : []
   const hasAllRunning = running.length < RUNNING_MAX
+  const [aboutJobs, causes] = await Promise.all([
+    loadJobFindings(cache, ctx, snapshot),
+    counts.dlq.count > 0 ? topErrors(ctx) : [],
+  ])
   const findings = deriveFindings(
     {
       nowMs,
       queues: rows,
       workers,
       minutes,
+      aboutJobs,
       leasedBy: (worker) =>
         hasAllRunning ? running.filter(({ workerId }) => workerId === worker.id).length : worker.running,
       pausedKeys: await loadPausedKeys(cache, ctx, snapshot),
@@ -90,8 +99,7 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
     },
     visibleFindings(aboutStore.value, access),
   )
-  const recentTotals = sumBuckets(minutes.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS))
-  const perSecond = (count: number): number => rounded((count * 1_000) / THROUGHPUT_WINDOW_MS)
+  const recent = recentFigures(snapshot)
   const activeWorkers = workers.filter(isAcceptingJobs)
   return {
     nowMs,
@@ -103,16 +111,13 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
       used: activeWorkers.reduce((sum, worker) => sum + worker.running, 0),
       all: activeWorkers.reduce((sum, worker) => sum + worker.concurrency, 0),
     },
-    perSecond: {
-      completed: perSecond(outcomeIn(recentTotals, 'completed')),
-      failed: perSecond(failedCount(recentTotals)),
-    },
-    waitP95Ms: quantileIn(recentTotals, 'wait', 0.95),
-    charts,
+    perSecond: { completed: recent.completed, failed: recent.failed },
+    waitP95Ms: recent.p95,
+    charts: { ...charts, ended: { ...charts.ended, recent }, wait: { ...charts.wait, recent } },
     // The size covers all queues. The page does not wait for it, because a table lock can delay the query.
     storeBytes: access.queues === null ? (cache.storeBytes.peek()?.value ?? null) : null,
     releases: cache.releases,
-    causes: counts.dlq.count > 0 ? await topErrors(ctx) : [],
+    causes,
     slowest: slowestTypes(minutes),
     longest: running
       .filter(isShown)

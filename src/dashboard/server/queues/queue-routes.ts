@@ -11,7 +11,9 @@ import type { RequestDeduplicator } from '../idempotent-requests.ts'
 import { canView, isInternalQueue, requireAbility } from '../jobs/job-access.ts'
 import { redactRecord, toJobRow } from '../jobs/job-view.ts'
 import { deriveFindings } from '../overview/findings.ts'
+import { loadJobFindings } from '../overview/job-findings.ts'
 import { buildCharts, fromFirstData, intervalsTo, rounded } from '../overview/series-sum.ts'
+import { recentFigures } from '../overview/throughput.ts'
 import { keyRedactor } from './key-redaction.ts'
 import { type PausedKeys, visiblePausedKeys } from './paused-keys.ts'
 import { queueRows, type Snapshot } from './queue-rows.ts'
@@ -39,6 +41,7 @@ export async function loadSnapshot(
     minutes: minutes
       .filter(({ at }) => at > cache.now() - HOUR_MS)
       .map(({ at, points }) => ({ at, points: points.filter(isShown) })),
+    minutesReadAt: cache.minutesReadAt(),
     growth: (queue) => cache.ready.growth(queue),
   }
 }
@@ -107,7 +110,8 @@ async function findingsAbout(
 ) {
   const topics = (await cache.topics.latest()).value.filter(({ topic }) => queues.some(({ queue }) => queue === topic))
   const pausedKeys = await loadPausedKeys(cache, ctx, snapshot)
-  return deriveFindings({ ...snapshot, queues, topics, pausedKeys, schedules: [], leasedBy: () => 0 })
+  const aboutJobs = await loadJobFindings(cache, ctx, snapshot)
+  return deriveFindings({ ...snapshot, aboutJobs, queues, topics, pausedKeys, schedules: [], leasedBy: () => 0 })
 }
 
 export function requireVisibleQueue({ params: { queue = '' }, access }: RouteContext): string {
@@ -137,11 +141,12 @@ async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<Queu
       .map(({ type, numbers }) => ({
         type,
         perSecond: rounded((finishedCount(numbers) * 1_000) / HOUR_MS),
+        completedPerSecond: recentFigures(snapshot, queueBuckets, (point) => point.type === type).completed,
         p95Ms: quantileIn(numbers, 'run', 0.95),
         failed: failedCount(numbers),
       }))
       .sort((a, b) => b.perSecond - a.perSecond),
-    chart: fromFirstData({ ended }).ended,
+    chart: { ...fromFirstData({ ended }).ended, recent: recentFigures(snapshot, queueBuckets) },
   }
 }
 

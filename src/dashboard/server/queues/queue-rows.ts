@@ -7,12 +7,13 @@ import { JOB_STATES } from '../../../core/job.ts'
 import { mayRun } from '../../../core/worker-handlers.ts'
 import { slotsFor } from '../../../core/worker-usage.ts'
 import { workersServing } from '../../../findings/rules.ts'
-import { byQueue, finishedCount, sumBuckets } from '../../../findings/series-totals.ts'
+import { byQueue } from '../../../findings/series-totals.ts'
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
 import type { Counts, QueueRow } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
 import { COUNT_MAX } from '../overview/ready-history.ts'
 import { finishedSeries, intervalsTo, rounded } from '../overview/series-sum.ts'
+import { recentFigures } from '../overview/throughput.ts'
 
 export interface CountedQueue extends QueueStats {
   /** The cap on this queue's counts, if it is lower than `COUNT_MAX`. */
@@ -26,12 +27,12 @@ export interface Snapshot {
   readonly workers: readonly WorkerInfo[]
   /** One bucket per minute, for at least the last hour. */
   readonly minutes: readonly SeriesBucket[]
+  /** Rates end at this time, because `minutes` has no later attempts. Default: `nowMs`. */
+  readonly minutesReadAt?: number
   /** Returns the change in a queue's ready jobs per second, or null if there are too few samples. */
   readonly growth: (queue: string) => number | null
 }
 
-/** Throughput is averaged over this window. */
-export const THROUGHPUT_WINDOW_MS = 300_000
 /** A queue counts as crowded out after this wait. It is three heartbeats, because they report the slot usage. */
 const STARVED_MS = 15_000
 const LAST_HOUR = { everyMs: 300_000, spanMs: 3_600_000 } as const
@@ -63,9 +64,8 @@ function toQueueRow(stats: CountedQueue, snapshot: Snapshot, buckets: readonly S
   const { nowMs, policies, workers, minutes, growth: growthOf } = snapshot
   const { queue, oldestReadyMs } = stats
   const activeWorkers = workersServing(queue, workers)
-  const recentBuckets = buckets.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS)
-  const perSecond =
-    minutes.length === 0 ? null : rounded((finishedCount(sumBuckets(recentBuckets)) * 1_000) / THROUGHPUT_WINDOW_MS)
+  const recent = recentFigures(snapshot, buckets)
+  const perSecond = minutes.length === 0 ? null : recent.finished
   const policy = findPolicy(policies, stats)
   const growth = growthOf(queue)
   const counts = sumCounts([stats])
@@ -78,6 +78,7 @@ function toQueueRow(stats: CountedQueue, snapshot: Snapshot, buckets: readonly S
     oldestReadyMs,
     policy,
     perSecond,
+    completedPerSecond: recent.completed,
     workers: activeWorkers.length,
     slots: activeWorkers.reduce((sum, { concurrency }) => sum + concurrency, 0),
     isCrowdedOut:

@@ -202,14 +202,15 @@ function Chart({ Plot, title, data, format, unit = '', marks }: ChartProps & { P
     <figure class="chart">
       <figcaption>
         <h2>{title}</h2>
+        {cursorTime === null && data.recent !== undefined && <span class="muted">labels: last 5 min</span>}
         {cursorTime !== null && <span class="muted">{dayTime(cursorTime, zone.value)}</span>}
       </figcaption>
       <div class="chart-body" aria-hidden="true">
         <div ref={container} />
         <ul>
           {lines.map(({ name, values }, index) => {
-            const value =
-              cursorIndex.value === null ? values.findLast((each) => each !== null) : values[cursorIndex.value]
+            const current = data.recent === undefined ? values.findLast((each) => each !== null) : data.recent[name]
+            const value = cursorIndex.value === null ? current : values[cursorIndex.value]
             return (
               <li
                 key={name}

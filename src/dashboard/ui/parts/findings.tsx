@@ -48,7 +48,14 @@ export function Findings({ overview }: { overview: Overview }) {
   )
 }
 
-function FindingRow({ level, subject, text, acts }: Finding) {
+/** What the application notices, for findings whose text only describes the server. */
+const EFFECTS: Partial<Record<Finding['kind'], string>> = {
+  store_full: 'The store is full, so enqueues fail with STORE_FULL until it has free space.',
+}
+
+function FindingRow({ kind, level, subject, text, advice, acts }: Finding) {
+  // A finding with buttons leads to a screen that has the next step.
+  const note = EFFECTS[kind] ?? (acts.length === 0 ? advice : null)
   return (
     <li class={`is-${level}`}>
       <Icon name="warn" />
@@ -57,6 +64,7 @@ function FindingRow({ level, subject, text, acts }: Finding) {
           <Text>{subject}</Text>:
         </b>{' '}
         <Text>{text}</Text>
+        {note !== null && <span class="note muted">{note}</span>}
       </p>
       <div class="actions">
         {acts.map((action) => (

@@ -2,6 +2,9 @@
  * The screen for one error group of dead letters: a chart of occurrences, the latest error in full, and the affected
  * jobs.
  */
+
+import { listNames } from '../../../explain/wording.ts'
+import { byFirstCause, type CauseGroup } from '../../cause-groups.ts'
 import type { CauseInfo, Causes, Job } from '../../job-api.ts'
 import { actOnCause, Cause, causesPollInterval } from '../job/cause-parts.tsx'
 import { FailureText } from '../job/failure.tsx'
@@ -11,10 +14,11 @@ import { LazyChart } from '../parts/chart.tsx'
 import { number, plural } from '../parts/format.ts'
 import { Empty, ErrorNotice, Loaded, Loading } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
+import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { isAllowed, useResource } from '../requests.ts'
-import { href, jobApiPath, jobPath, type ScreenProps } from '../routes.ts'
+import { buildPath, href, jobApiPath, jobPath, type ScreenProps } from '../routes.ts'
 
 const HOUR_MS = 3_600_000
 const PARENT = { name: 'Dead letters', path: '/dead' }
@@ -41,7 +45,10 @@ export function CauseScreen({ params: { cause: id = '' } }: ScreenProps) {
   )
 }
 
-function CauseDetails({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; causes: Causes }) {
+function CauseDetails({ cause, causes }: { cause: CauseInfo; causes: Causes }) {
+  const { nowMs, isOver } = causes
+  const group = byFirstCause(causes.causes).find((each) => each.id === (cause.firstCause ?? cause.id))
+  const hasRelatedErrors = group !== undefined && group.consequences.length > 0
   const { id, count, types, firstAt, lastAt, lastDay, sample } = cause
   const query = new URLSearchParams({ state: 'dlq', cause: id })
   const jobList = useJobList(query)
@@ -59,7 +66,7 @@ function CauseDetails({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; 
           </>
         }
       >
-        {isAllowed('replay') && (
+        {isAllowed('replay') && !hasRelatedErrors && (
           <ActionButton
             label={`Replay ${number(count)}${isOver ? '' : '+'}…`}
             kind="main"
@@ -67,9 +74,13 @@ function CauseDetails({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; 
           />
         )}
         {isAllowed('remove') && (
-          <ActionButton label="Remove…" run={() => actOnCause('remove', cause, { asOf: nowMs, isOver })} />
+          <ActionButton
+            label={hasRelatedErrors ? `Remove ${number(count)}…` : 'Remove…'}
+            run={() => actOnCause('remove', cause, { asOf: nowMs, isOver })}
+          />
         )}
       </ScreenHeader>
+      {hasRelatedErrors && <RelatedErrors group={group} causes={causes} />}
       <LazyChart
         title="Dead letters per hour"
         data={{ from, everyMs: HOUR_MS, lines: [{ name: 'dead letters', values: lastDay }] }}
@@ -84,6 +95,59 @@ function CauseDetails({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; 
         <JobRows {...jobList} emptyState={<p class="muted">No jobs remain in this group.</p>} />
       </section>
     </div>
+  )
+}
+
+const ROLE_ORDER: readonly CauseInfo['role'][] = [undefined, 'sub-job', 'caller', 'hook']
+
+function RelatedErrors({ group, causes: { nowMs, isOver } }: { group: CauseGroup; causes: Causes }) {
+  const consequences = [...group.consequences].sort((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role))
+  const hasCallers = consequences.some(({ role }) => role === 'caller')
+  const columns: readonly Column<CauseInfo>[] = [
+    {
+      head: 'Job type',
+      phone: 'above',
+      cell: ({ id, types }) => <RowLink target={buildPath('dead', id)}>{listNames(types, ', ', 2)}</RowLink>,
+    },
+    { head: 'Role', cell: ({ id, role = 'job' }) => (id === group.id ? `${role}, failed first` : role) },
+    { head: 'Jobs', isNumber: true, cell: ({ count }) => number(count) },
+    {
+      head: 'Error',
+      isWide: true,
+      cell: (cause) =>
+        cause !== group && cause.code === 'INVOKE_FAILED' ? 'Its sub-job failed' : <Cause cause={cause} />,
+    },
+    {
+      head: 'Actions',
+      isHeaderHidden: true,
+      phone: 'above',
+      cell: (cause) =>
+        isAllowed('replay') && (
+          <ActionButton
+            label={`Replay ${number(cause.count)}${isOver ? '' : '+'}…`}
+            about={cause.types.join(', ')}
+            kind={(hasCallers ? cause.role === 'caller' : cause === group) ? 'main' : 'plain'}
+            run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
+          />
+        ),
+    },
+  ]
+  return (
+    <section>
+      <h2>{plural(group.total, 'job')} failed together</h2>
+      {hasCallers && (
+        <p class="muted lead">
+          Replay the callers, which run their sub-jobs again. Replaying a sub-job does not continue its caller.
+        </p>
+      )}
+      <Table
+        name="Related errors"
+        columns={columns}
+        rows={[group, ...consequences]}
+        keyOf={({ id }) => id}
+        opens={({ id }) => buildPath('dead', id)}
+      />
+    </section>
   )
 }
 

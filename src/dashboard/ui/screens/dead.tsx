@@ -3,6 +3,7 @@
  * group.
  */
 import { useLocation } from 'preact-iso/router'
+import { byFirstCause, type CauseGroup } from '../../cause-groups.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import { causeFilter, causesApiPath } from '../../server/preload.ts'
 import { actOnCause, Cause, causesPollInterval } from '../job/cause-parts.tsx'
@@ -50,6 +51,7 @@ const ActiveFilter = ({ filterText }: { filterText: string }) => (
 
 function CauseList({ causes: { causes, looked, isOver, nowMs } }: { causes: Causes }) {
   const total = causes.reduce((sum, { count }) => sum + count, 0)
+  const groups = byFirstCause(causes)
   if (total === 0 && isOver)
     return (
       <Empty title="No dead letters">
@@ -59,13 +61,13 @@ function CauseList({ causes: { causes, looked, isOver, nowMs } }: { causes: Caus
   return (
     <>
       <p class="muted lead" role="status">
-        {plural(total, 'dead letter')} in {plural(causes.length, 'error group')}
+        {plural(total, 'dead letter')} in {plural(groups.length, 'error group')}
         {!isOver && `. Still scanning: ${number(looked)} checked so far.`}
       </p>
       <Table
         name="Error groups"
         columns={causeColumns(nowMs, isOver)}
-        rows={causes}
+        rows={groups}
         keyOf={({ id }) => id}
         opens={(cause) => (isCatchAll(cause) ? null : causePath(cause))}
       />
@@ -73,7 +75,7 @@ function CauseList({ causes: { causes, looked, isOver, nowMs } }: { causes: Caus
   )
 }
 
-const causeColumns = (nowMs: number, isOver: boolean): readonly Column<CauseInfo>[] => [
+const causeColumns = (nowMs: number, isOver: boolean): readonly Column<CauseGroup>[] => [
   {
     head: 'Error',
     phone: 'above',
@@ -87,8 +89,14 @@ const causeColumns = (nowMs: number, isOver: boolean): readonly Column<CauseInfo
         </RowLink>
       ),
   },
-  { head: 'Job type', phone: 'below', cell: ({ types }) => <Types types={types} /> },
-  { head: 'Jobs', isNumber: true, cell: ({ count }) => <b>{number(count)}</b> },
+  {
+    head: 'Job type',
+    phone: 'below',
+    cell: ({ types, consequences }) => (
+      <Types types={[...new Set([...types, ...consequences.flatMap((each) => each.types)])]} />
+    ),
+  },
+  { head: 'Jobs', isNumber: true, cell: ({ total }) => <b>{number(total)}</b> },
   { head: 'Last seen', cell: ({ lastAt }) => <Time at={lastAt} /> },
   { head: 'Last 24 h', phone: 'none', cell: ({ lastDay }) => <Spark values={lastDay} label="Dead letters per hour" /> },
   {
@@ -96,13 +104,19 @@ const causeColumns = (nowMs: number, isOver: boolean): readonly Column<CauseInfo
     isHeaderHidden: true,
     phone: 'above',
     cell: (cause) =>
-      isAllowed('replay') &&
-      !isCatchAll(cause) && (
-        <ActionButton
-          label={`Replay ${number(cause.count)}${isOver ? '' : '+'}…`}
-          about={cause.text}
-          run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
-        />
+      cause.consequences.length > 0 ? (
+        <a class="button is-plain" href={href(causePath(cause))}>
+          Review<Text as="span" class="visually-hidden">{` ${cause.text}`}</Text>
+        </a>
+      ) : (
+        isAllowed('replay') &&
+        !isCatchAll(cause) && (
+          <ActionButton
+            label={`Replay ${number(cause.count)}${isOver ? '' : '+'}…`}
+            about={cause.text}
+            run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
+          />
+        )
       ),
   },
 ]

@@ -139,7 +139,7 @@ const JobTypes = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
       opens={({ type }) => `/jobs?queue=${encodeURIComponent(queue.queue)}&type=${encodeURIComponent(type)}`}
       columns={[
         { head: 'Type', isWide: true, cell: ({ type }) => type },
-        { head: 'Jobs/s', isNumber: true, cell: ({ perSecond }) => rate(perSecond) },
+        { head: 'Jobs/s (5 min)', isNumber: true, cell: ({ completedPerSecond }) => rate(completedPerSecond) },
         { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => (p95Ms === null ? '–' : formatDuration(p95Ms)) },
         { head: 'Failed', isNumber: true, cell: ({ failed }) => number(failed) },
       ]}
