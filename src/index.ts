@@ -69,9 +69,11 @@ export type {
   JobRecord,
   JobRelative,
   JobState,
+  JobWait,
   ParentPolicy,
   RetryPolicy,
   SnoozeScope,
+  WaitKind,
 } from './core/job.ts'
 export { JOB_STATES } from './core/job.ts'
 export { jobMachine } from './core/job-machine.ts'
@@ -133,6 +135,7 @@ export type {
   EnqueueRequest,
   EnqueueRequests,
   JobPage,
+  ListedJob,
   ListOptions,
   LogLine,
   ReplayOptions,

@@ -15,6 +15,7 @@ import { resolveDeduplication } from '../src/definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../src/definitions/input-validation.ts'
 import type { JobContext, JobLogger } from '../src/definitions/job-context.ts'
 import type { EnqueueOptions, JobContract } from '../src/definitions/job-definition.ts'
+import { resolveLabel } from '../src/definitions/label.ts'
 import { type Middleware, runEnqueueHooks } from '../src/definitions/middleware.ts'
 import { resolveSequence } from '../src/definitions/sequence.ts'
 import type { TopicKey } from '../src/definitions/topic.ts'
@@ -139,7 +140,7 @@ function enqueueRequest(
 ) {
   const step = currentStepCall()
   const contract = typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job))
-  const keyed = withConcurrencyKey(job, input, withTopicKey(job, input, enqueueOptions))
+  const keyed = withConcurrencyKey(job, input, withTopicKey(job, input, withLabelOption(job, input, enqueueOptions)))
   const plain = withSequenceKey(job, input, withDeduplicationKey(job, input, keyed))
   const options: ThreadEnqueue = {
     contract,
@@ -216,6 +217,12 @@ function withTopicKey(job: JobContract | string, input: unknown, options: Option
   const key = options?.key ?? (job.key as (input: unknown) => TopicKey)(input)
   return { ...options, topic: options?.topic ?? job.topic, key }
 }
+
+/** Calls the `label` function, which cannot be sent to the main thread. */
+const withLabelOption = (job: JobContract | string, input: unknown, options: Options): Options =>
+  typeof job === 'string' || job.label === undefined
+    ? options
+    : { ...options, label: resolveLabel(job, input, options?.label) }
 
 /** Calls the `concurrencyKey` function for the same reason. `validateAsClient` describes an invalid result. */
 function withConcurrencyKey(job: JobContract | string, input: unknown, options: Options): Options {

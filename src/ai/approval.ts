@@ -1,6 +1,8 @@
 /** Both ends of a tool approval: the job emits a request and waits for a signal, which `answerApproval` sends. */
+
 import { setImmediate } from 'node:timers/promises'
 import type { Holdfast } from '../client/client.ts'
+import { approvalSignal } from '../core/approvals.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { JobId } from '../core/job.ts'
 import { parseShortText, show } from '../core/options/config.ts'
@@ -24,8 +26,6 @@ export interface ApprovalAnswer {
   readonly reason?: string | undefined
 }
 
-const signalName = (approvalId: string): string => `~approval/${approvalId}`
-
 export const denialText = (reason: unknown): string => `The tool call was denied.${reason ? ` ${reason}` : ''}`
 
 /** Approves or denies a tool call without `useChat`. Only the first answer counts. Returns the result of `hf.signal`. */
@@ -35,7 +35,7 @@ export async function answerApproval(
   answer: ApprovalAnswer,
 ): Promise<'delivered' | 'stored' | 'already_terminal'> {
   const { id, approved, reason } = Object(answer)
-  const name = signalName(parseShortText(id, 'id', ID_BYTES_MAX))
+  const name = approvalSignal(parseShortText(id, 'id', ID_BYTES_MAX))
   if (typeof approved !== 'boolean') throw invalidArgument('approved', `expected true or false; got ${show(approved)}`)
   if (typeof (reason ?? '') !== 'string' || Buffer.byteLength(reason ?? '') > REASON_BYTES_MAX)
     throw invalidArgument('reason', `expected a string of at most ${REASON_BYTES_MAX} bytes; got ${show(reason)}`)
@@ -77,7 +77,7 @@ export async function awaitApproval(
   }
   const approvalId = await run.call(step, (ctx) => ctx.step(`${step}:request`, ask))
   if (typeof approvalId !== 'string') return approvalId
-  const wait = { signal: signalName(approvalId), timeout: timeoutMs }
+  const wait = { signal: approvalSignal(approvalId), timeout: timeoutMs }
   const answer = Object((await run.call(step, (ctx) => ctx.waitFor(`${step}:approval`, wait))) ?? TIMED_OUT)
   const approved = answer.approved === true
   const reason = typeof answer.reason === 'string' && { reason: answer.reason }

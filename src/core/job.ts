@@ -271,6 +271,33 @@ export interface Checkpoint {
  */
 export type ParentPolicy = 'cancel' | 'run' | 'wait'
 
+/** A job that waits for several things lists them in this order. */
+export const WAIT_KINDS = [
+  'approval',
+  'signal',
+  'callback',
+  'sub_job',
+  'sleep',
+  'start_time',
+  'parent',
+  'turn',
+] as const
+
+/**
+ * What a job waits for. `approval` is the approval of an agent's tool call, and `sub_job` includes `ctx.ask`. `sleep`
+ * includes jobs that were snoozed or postponed. `turn` is an earlier job of the same sequence, debounce key or
+ * `ctx.invokeMany` call.
+ */
+export type WaitKind = (typeof WAIT_KINDS)[number]
+
+/** One thing that a `scheduled` or `waiting` job waits for. */
+export interface JobWait {
+  /** The kind of event. */
+  readonly kind: WaitKind
+  /** The names of the first 10 signals or callbacks. Absent for the other kinds. */
+  readonly names?: readonly string[]
+}
+
 /** A stored job. Times are epoch milliseconds on the store's clock. */
 export interface JobRecord extends LaneAlias {
   /** The id of the job. */
@@ -281,6 +308,10 @@ export interface JobRecord extends LaneAlias {
   readonly queue: string
   /** The current state. */
   readonly state: JobState
+  /** What the job waits for. Set only if its state is `scheduled` or `waiting`. */
+  readonly waitingFor?: readonly JobWait[]
+  /** The label from the job definition or the enqueue options. Absent if the job has none. */
+  readonly label?: string
   /** Jobs with a higher priority are claimed first. */
   readonly priority: number
   /** When the job was enqueued. */

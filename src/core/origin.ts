@@ -20,6 +20,7 @@ export interface JobOrigin {
   }
   /** The context of the span that enqueued the job, as written by the OpenTelemetry propagators. */
   readonly trace?: Readonly<Record<string, string>>
+  readonly label?: string
   /** The caller of a sub-job. */
   readonly invokedBy?: JobId
   /** The job's parents, in the order that the caller listed them. */
@@ -79,6 +80,14 @@ export const withOrigin = (metadata: Metadata | null, origin: JobOrigin): Metada
 
 export const originOf = (metadata: Metadata | null): JobOrigin | null =>
   metadata !== null && Object.hasOwn(metadata, ORIGIN_KEY) ? (metadata[ORIGIN_KEY] as JobOrigin) : null
+
+/** Sets the job's label, or removes it. Returns `metadata` itself if the label stays the same. */
+export function withLabel(metadata: Metadata | null, label: string | null): Metadata | null {
+  if ((originOf(metadata)?.label ?? null) === label) return metadata
+  if (label !== null) return withOrigin(metadata, { label })
+  const { label: _removed, ...origin } = originOf(metadata) ?? {}
+  return withOrigin(ownMetadata(metadata), origin)
+}
 
 /** True for an entity's jobs that are not messages: timers, tasks and the cancellations of tasks. */
 export const isAuxiliaryJob = (job: { readonly metadata: Metadata | null; readonly sequence?: string }): boolean =>

@@ -227,6 +227,8 @@ export interface Schedules extends ApiResponse {
 /** `GET topics`; `POST topics/:topic/fail-head` with `{ partition, id, reason, requestId }`. */
 export interface Topics extends ApiResponse {
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly PartitionInfo[] }[]
+  /** What the `scheduled` and `waiting` head jobs wait for, by job ID. */
+  readonly waits: Readonly<Record<string, JobRow['waitingFor']>>
 }
 
 export interface StreamGroupRow extends GroupInfo {

@@ -1,6 +1,6 @@
 /** The response types of the data API for the graph around a job. The conventions in `api.ts` apply. */
 
-import type { JobId, JobState } from '../core/job.ts'
+import type { JobId, JobState, JobWait } from '../core/job.ts'
 import type { ApiResponse } from './job-api.ts'
 
 /**
@@ -18,6 +18,7 @@ export interface JobNode {
   readonly id: JobId | null
   readonly type: string | null
   readonly status: NodeStatus
+  readonly waitingFor?: readonly JobWait[]
   /** The start of the latest attempt. For a job with sub-jobs, this is the enqueue time, so that it covers all runs. */
   readonly startedAt: number | null
   readonly finishedAt: number | null

@@ -1,6 +1,6 @@
 /** The request and response types of the data API for jobs. The conventions in `api.ts` apply. */
 
-import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
+import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState, WaitKind } from '../core/job.ts'
 import type { StepRecord } from '../definitions/step.ts'
 import type { Explanation } from '../explain/explain.ts'
 import type { Cause } from './causes.ts'
@@ -38,7 +38,13 @@ export type JobRow = Pick<
   | 'workerId'
   | 'dlqCode'
   | 'replayOf'
+  | 'label'
+  | 'waitingFor'
 > & {
+  /** The job's distinct keys, shortened. Absent if it has none. */
+  readonly keys?: readonly string[]
+  /** The first entries of the metadata, as shortened `name=value` texts. Absent if there are none. */
+  readonly meta?: readonly string[]
   /** The message type, if the job belongs to an entity. */
   readonly message?: string
   /** The last error, on one line. */
@@ -49,11 +55,13 @@ export type JobRow = Pick<
 
 /**
  * A job filter. Its query parameters are `state` (comma-separated), `queue`, `partition`, `type`, `key`, `sequence`,
- * `cause`, `worker`, `text`, `meta.NAME`, `since` and `until`. `text` searches the ID, type, keys, metadata and error.
+ * `cause`, `worker`, `waitingFor`, `text`, `meta.NAME`, `since` and `until`.
+ * `text` searches the ID, type, label, keys, metadata, awaited signals and error.
  * `since` and `until` bound the enqueue time, in epoch milliseconds or as a duration before now, such as `2h`.
  */
 export interface JobFilter {
   readonly states?: readonly JobState[]
+  readonly waitingFor?: WaitKind
   readonly queue?: string
   readonly partition?: number
   readonly type?: string

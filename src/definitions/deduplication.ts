@@ -140,11 +140,11 @@ const DEBOUNCE_CONFLICTS = {
 export const conflictsWithDebounce = (field: keyof typeof DEBOUNCE_CONFLICTS): HoldfastError =>
   invalidArgument(field, `cannot be combined with debounce, because ${DEBOUNCE_CONFLICTS[field]}`)
 
-export function callKeyFunction(key: unknown, input: unknown, field: string, type: string): unknown {
+export function callKeyFunction(key: unknown, input: unknown, field: string, type: string, noun = 'key'): unknown {
   try {
     return (key as (input: unknown) => unknown)(input)
   } catch (cause) {
-    throw invalidArgument(field, `the key function of '${type}' failed: ${toFailure(cause).message}`)
+    throw invalidArgument(field, `the ${noun} function of '${type}' failed: ${toFailure(cause).message}`)
   }
 }
 

@@ -53,6 +53,7 @@ const UNSUPPORTED_OPTIONS = {
   debounce: `every failure creates its own hook job. ${ENQUEUE_FROM_HANDLER}`,
   topic: `a key function cannot be stored with a job. ${ENQUEUE_FROM_HANDLER}`,
   sequence: `a key function cannot be stored with a job. ${ENQUEUE_FROM_HANDLER}`,
+  label: 'a hook job inherits the label of the job that failed. Remove the option',
   concurrencyKey: 'a hook job inherits the concurrency key of the job that failed. Remove the option',
 } as const
 

@@ -29,6 +29,7 @@ import {
 } from './deduplication.ts'
 import type { AfterChoice } from './dependencies.ts'
 import { type HookContract, parseHookContract } from './failure-hooks.ts'
+import { type LabelContract, parseLabelContract } from './label.ts'
 import { parseRetryOption, type RetryOption } from './retry-policy.ts'
 import { parseSequenceContract, type SequenceContract } from './sequence.ts'
 import { INTERNAL_SIGNAL_PREFIX, type SignalSchemas } from './signals.ts'
@@ -46,6 +47,7 @@ export interface ContractOptions<
     ConcurrencyKeyContract<StandardSchemaV1.InferInput<InputSchema>>,
     DeduplicationContract<StandardSchemaV1.InferInput<InputSchema>>,
     SequenceContract<StandardSchemaV1.InferInput<InputSchema>>,
+    LabelContract<StandardSchemaV1.InferInput<InputSchema>>,
     HookContract<StandardSchemaV1.InferInput<InputSchema>> {
   /**
    * Schema of the input: any Standard Schema v1 (https://standardschema.dev). The input is validated at enqueue, and
@@ -130,6 +132,8 @@ export interface JobContract<
   readonly key?: (input: never) => TopicKey
   /** Returns the concurrency key for an input, if the definition sets one. */
   readonly concurrencyKey?: (input: never) => string | null
+  /** Returns the label for an input, if the definition sets one. */
+  readonly label?: (input: never) => string | null | undefined
   /** Returns the sequence key for an input, if the definition sets one. */
   readonly sequence?: (input: never) => DeduplicationKey | null
   /** True if a dead letter keeps its sequence blocked. */
@@ -158,6 +162,7 @@ const CONTRACT_OPTIONS = new Set([
     'input',
     'output',
     'signals',
+    'label',
     'queue',
     'retry',
     'timeout',
@@ -172,12 +177,13 @@ const CONTRACT_OPTIONS = new Set([
 /** The options of a job definition whose input type is given as a type parameter and not inferred from a schema. */
 type Untyped<Input, Without extends string = never> = Omit<
   ContractOptions,
-  'key' | 'concurrencyKey' | 'sequence' | 'unique' | 'debounce' | 'onDead' | 'onCancelled' | Without
+  'key' | 'concurrencyKey' | 'sequence' | 'unique' | 'debounce' | 'onDead' | 'onCancelled' | 'label' | Without
 > &
   TopicContract<Input> &
   ConcurrencyKeyContract<Input> &
   DeduplicationContract<Input> &
   SequenceContract<Input> &
+  LabelContract<Input> &
   HookContract<Input>
 
 /**
@@ -249,6 +255,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     ...topic,
     ...parseConcurrencyKeyContract(options),
     ...parseDeduplicationContract(options, type),
+    ...parseLabelContract(options),
     ...parseSequenceContract(options),
     ...parseHookContract(options, type),
   })
@@ -298,6 +305,8 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
    * key from the job definition. Null means no sequence.
    */
   readonly sequence?: DeduplicationKey | null
+  /** Describes the job in job lists. Default: the label from the job definition. Null means no label. */
+  readonly label?: string | null
   /** A JSON object for your own use, included in job lists. At most 16 KiB. */
   // biome-ignore lint/suspicious/noExplicitAny: with `unknown`, class instances and interfaces would not be accepted
   readonly metadata?: Readonly<Record<string, any>>

@@ -1,6 +1,6 @@
 /** The request and response types of `enqueueMany()`, `list()` and `replay()`. */
 
-import type { JobRecord, JobState } from '../core/job.ts'
+import type { JobRecord, JobState, WaitKind } from '../core/job.ts'
 import type { Duration } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
 import type { DeduplicationKey } from './deduplication.ts'
@@ -66,6 +66,10 @@ export interface ListOptions {
    * letters).
    */
   readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
+  /** Only jobs that wait for this kind of event. It scans the `scheduled` or `waiting` jobs, so consider `within`. */
+  readonly waitingFor?: WaitKind
+  /** Only jobs whose label contains this text, ignoring case. It scans the jobs, so consider `within`. */
+  readonly label?: string
   /** Only jobs of this type. Default: all types. */
   readonly type?: string
   /** Only jobs whose `concurrencyKey`, `idempotencyKey`, `unique` key or `debounce` key has this value. */
@@ -84,6 +88,8 @@ export interface ListOptions {
   readonly until?: Instant | LibraryInstant
   /** Whether the `newest` or the `oldest` jobs come first, by the time of their enqueue. Default `newest`. */
   readonly order?: 'newest' | 'oldest'
+  /** Adds each job's `input`. A page then ends early, with a cursor, once its inputs reach 16 MiB. Default false. */
+  readonly inputs?: boolean
   /** Page size, 1 to 500. Default 100. */
   readonly limit?: number
   /** The `cursor` of the previous page. */
@@ -95,9 +101,15 @@ export interface ListOptions {
   readonly within?: Duration
 }
 
+/** A job in the result of `list()`. */
+export interface ListedJob extends JobRecord {
+  /** The input that the job was enqueued with. Set only with `inputs: true`. */
+  readonly input?: unknown
+}
+
 export interface JobPage {
-  /** The jobs in the requested order, without inputs and outputs. */
-  readonly jobs: readonly JobRecord[]
+  /** The jobs in the requested order. They have no outputs, and have inputs only on request. */
+  readonly jobs: readonly ListedJob[]
   /** Pass this to `list()` to get the next page. Null on the last page. */
   readonly cursor: string | null
   /** Number of jobs that were scanned to produce this page. */

@@ -1,4 +1,5 @@
 /** Builds the parts of an explanation that describe steps, waits and signals. */
+import { isApprovalSignal, toolOfApproval } from '../core/approvals.ts'
 import type { JobRecord } from '../core/job.ts'
 import { nearest } from '../core/options/nearest.ts'
 import { shellWord } from '../core/options/shell-word.ts'
@@ -14,11 +15,13 @@ const NAMES_MAX = 3
 export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, nowMs: number): string | null {
   const firstWait = steps?.waits.find(({ signal }) => signal !== null) ?? steps?.waits[0]
   if (steps === undefined || firstWait === undefined) return null
-  const signals = awaitedSignals(steps).map((name) => `'${name}'`)
-  const activity =
-    signals.length === 0
-      ? `sleeping in '${firstWait.name}'`
-      : `waiting for the signal ${listNames(signals, ' or ', NAMES_MAX)}`
+  const signals = awaitedSignals(steps).flatMap((name) => (isApprovalSignal(name) ? [] : `'${name}'`))
+  const tools = steps.waits.flatMap(({ name, signal }) => (isApprovalSignal(signal) ? `'${toolOfApproval(name)}'` : []))
+  const events = [
+    tools.length > 0 && `approval to call the tool ${listNames(tools, ' and ', NAMES_MAX)}`,
+    signals.length > 0 && `the signal ${listNames(signals, ' or ', NAMES_MAX)}`,
+  ].filter(Boolean)
+  const activity = events.length === 0 ? `sleeping in '${firstWait.name}'` : `waiting for ${events.join(' or ')}`
   const until = new Date(runAt).toISOString().replace(/\.\d+/, '')
   return `${activity} (${formatDuration(Math.max(0, nowMs - firstWait.since))} so far), until ${until} at the latest`
 }
@@ -66,6 +69,9 @@ export function stepAdvice(
     return `${defaultAdvice ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume).`.trim()
   const awaited = awaitedSignals(steps)
   if (state !== 'scheduled' || awaited[0] === undefined) return defaultAdvice
+  const approval = awaited.find(isApprovalSignal)
+  if (approval !== undefined)
+    return `Check the arguments of the call in the live output (holdfast watch ${id}), then approve or deny it (holdfast signal ${id} ${shellWord(approval)} '{"approved":true}'). Without an answer, the call is denied. ${defaultAdvice ?? ''}`.trim()
   const candidates = awaited.slice(0, NAMES_MAX)
   const typo = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, candidates) !== null)
   const signal = (typo && nearest(typo.name, candidates)) ?? awaited[0]

@@ -71,12 +71,70 @@ test('offers to resume a dead letter without a hook, even if only some sub-jobs 
   expect(await mainButtons()).toEqual(['Replay remaining steps'])
 })
 
+test('finds a job that waits for approval, shows its label as text, and approves it', async () => {
+  await stepped(hf, 'approval')
+  const label = '<img src=x> Refund'
+  const job = await hf.enqueue(order, 'secret', { label, idempotencyKey: 'o-7', metadata: { tenant: 42 } })
+  const wait = { signal: '~approval/1', timeout: '1d' } as const
+  const handlers = [handle(order, (_input, ctx) => ctx.waitFor('tool:refund:call-1:approval', wait))]
+  await hf.runUntilEmpty({ handlers })
+  await open('/jobs')
+  await page.getByText('signal “approved”').waitFor()
+  await page.getByLabel('Waiting for', { exact: true }).selectOption('approval')
+  await page.getByText('1 found').waitFor()
+  expect(await page.locator('tbody').innerText()).toMatch(/waiting for approval.*<img src=x> Refund.*o-7.*tenant=42/s)
+  expect(await page.content()).not.toContain('secret')
+  await page.getByText(label).click()
+  await page.getByText("approval to call the tool 'refund'").waitFor()
+  await press('Approve…')
+  await press('Approve call')
+  await page.getByText('Answer delivered').waitFor()
+  await hf.runUntilEmpty({ handlers })
+  expect(await job.result()).toEqual({ approved: true })
+})
+
+test('cancels only the jobs with the selected wait', async () => {
+  const ids = [await stepped(hf, 'approval'), await stepped(hf, 'sleep')]
+  await open('/jobs?waitingFor=signal')
+  await page.getByText('All matching').click()
+  await page.getByText('Cancel…').click()
+  await press('Cancel all')
+  const operations = async () => (await hf.list({ state: 'completed', inputs: true })).jobs
+  // An earlier release reads only `filter`, which must not match any job.
+  await expect.poll(operations, { timeout: 10_000 }).toMatchObject([{ input: { filter: { until: 0 } } }])
+  expect(await Promise.all(ids.map(async (id) => (await hf.get(id))?.state))).toEqual(['cancelled', 'scheduled'])
+})
+
+test('searches labels only after redaction', async () => {
+  await hf.enqueue(order, null, { label: 'For Ada' })
+  await hf.enqueue(pack, 1, { label: 'From Ada' })
+  await open('/jobs?text=ada', {
+    redact: (value, { type, part }) => (type === 'pack' && part === 'label' ? null : value),
+  })
+  await page.getByText('1 found').waitFor()
+  expect(await page.locator('.job-line b').allInnerTexts()).toEqual(['For Ada'])
+})
+
+test('says that it is scanning, and stops on request', async () => {
+  const json = { nowMs: 0, filter: {}, jobs: [], looked: 10, cursor: 'more', total: null }
+  await page.route('**/api/jobs?*', (route) => route.fulfill({ json }))
+  await open('/jobs?waitingFor=approval')
+  await page.getByText('No match in the newest 60 jobs').waitFor()
+  await press('Search older jobs')
+  await page.getByText(/Scanning… 0 found, [\d,]{3,} scanned/).waitFor()
+  await page.getByRole('button', { name: 'Stop' }).press('Enter')
+  await page.getByText('No match in the newest').waitFor()
+})
+
 test('gives a suspended caller the same state in its header and in the diagram', async () => {
   const { id } = await hf.enqueue(order, null)
   await hf.runUntilEmpty({ handlers: [handle(order, (_input, ctx) => ctx.invoke('pack', pack, 1, { queue: 'far' }))] })
   await open(`/jobs/${id}`)
   const states = [page.locator('h1 .state'), page.locator('.card[aria-current] .card-status')]
-  expect(await Promise.all(states.map((state) => state.innerText()))).toEqual(['scheduled', 'scheduled'])
+  expect(await Promise.all(states.map((state) => state.innerText()))).toEqual([
+    'waiting for sub-job',
+    'waiting for sub-job',
+  ])
   expect(await mainButtons()).toEqual([])
   expect(await page.locator('.why').innerText()).toMatch(/suspended until its sub-jobs finish/i)
 })

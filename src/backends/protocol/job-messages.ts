@@ -319,7 +319,9 @@ export type RemoveOutcome = 'removed' | 'running' | 'pending' | 'not_found'
 /** A job record as a store returns it, with its values still encoded. */
 export interface StoredJob
   extends ReadFields,
-    Omit<JobRecord, keyof ReadFields | 'lane' | 'progress' | 'scheduleId' | 'scheduledFor'> {
+    Omit<JobRecord, keyof ReadFields | 'lane' | 'progress' | 'scheduleId' | 'scheduledFor' | 'label' | 'waitingFor'> {
+  /** The signals that would wake a `scheduled` job. Absent if there are none. */
+  readonly awaits?: readonly string[]
   /** The parents that still block a `waiting` job. Set only by `job.get`. */
   readonly blockingParents?: readonly JobId[]
   /** The jobs that depend on this one, with the first 25 ids. Set only by `job.get`, and absent if there are none. */

@@ -52,10 +52,12 @@ const PAGE_TIMEOUT = '10s' as const
 
 export const jobsCommand: Command = {
   name: 'jobs',
-  usage: `jobs [--state STATE[,STATE]] ${FILTER_USAGE}`,
+  usage: `jobs [--state STATE[,STATE]] [--waiting-for KIND] [--label TEXT] ${FILTER_USAGE}`,
   summary: 'list jobs',
   options: {
     state: { type: 'string', multiple: true, meaning: 'only jobs in these states: queued, running, dlq, …' },
+    'waiting-for': { type: 'string', meaning: 'only jobs that wait for this: approval, signal, sub_job, …' },
+    label: { type: 'string', meaning: 'only jobs whose label contains this text' },
     ...FILTER_FLAGS,
   },
   run: (context) => listJobs(context, statesFlag(context.flags, 'state')),
@@ -115,6 +117,8 @@ async function listJobs(context: CommandContext, state: readonly JobState[] | un
   const options: ListOptions = defined({
     ...filter,
     state,
+    waitingFor: textFlag(flags, 'waiting-for') as ListOptions['waitingFor'],
+    label: textFlag(flags, 'label'),
     within: PAGE_TIMEOUT,
     order: textFlag(flags, 'order') as ListOptions['order'],
     limit: numberFlag(flags, 'limit'),
@@ -162,8 +166,15 @@ function showPage({ output }: CommandContext, page: JobPage): void {
   })
 }
 
-export const showJobTable = (output: Output, jobs: readonly JobRecord[]): void =>
-  output.table(['JOB', 'TYPE', 'STATE', 'ATTEMPTS', 'AGE', 'ERROR'], jobs.map(toRow))
+export function showJobTable(output: Output, jobs: readonly JobRecord[]): void {
+  const heads = ['JOB', 'TYPE', 'STATE', 'ATTEMPTS', 'AGE', 'ERROR']
+  if (jobs.every(({ label }) => label === undefined)) output.table(heads, jobs.map(toRow))
+  else
+    output.table(
+      [...heads, 'LABEL'],
+      jobs.map((job) => [...toRow(job), shorten(job.label ?? '', 60)]),
+    )
+}
 
 function toRow(job: JobRecord): readonly Cell[] {
   // Earlier failures of a completed job are shown by `job` and `explain`, not in the list.

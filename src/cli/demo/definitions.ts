@@ -86,20 +86,31 @@ export interface RunReport {
   readonly extras: Readonly<Record<string, ExtraJob>>
 }
 
-export const scanJob = defineJob<ScanInput, ScanOutput>('demo.scan', persistent)
-export const fileJob = defineJob<FileInput, FileDigest>('demo.file', persistent)
-export const reportJob = defineJob<null, RunReport>('demo.report', persistent)
+export const scanJob = defineJob<ScanInput, ScanOutput>('demo.scan', { ...persistent, label: ({ folder }) => folder })
+export const fileJob = defineJob<FileInput, FileDigest>('demo.file', { ...persistent, label: ({ path }) => path })
+export const reportJob = defineJob<null, RunReport>('demo.report', {
+  ...persistent,
+  label: () => 'Totals of all files',
+})
 
 /** Fails twice, then succeeds. It allows many attempts because killing the process also uses one. */
 export const flakyJob = defineJob<{ readonly failures: number }, string>('demo.flaky', {
   retry: retry.fixed(50, '300ms'),
   maxCrashes: 50,
+  label: ({ failures }) => `Fails ${failures} times, then succeeds`,
 })
 /** Crashes its thread on every attempt, and is dead-lettered after three crashes. */
-export const poisonJob = defineJob<null>('demo.poison', { retry: retry.fixed(50, '100ms'), maxCrashes: 3 })
+export const poisonJob = defineJob<null>('demo.poison', {
+  retry: retry.fixed(50, '100ms'),
+  maxCrashes: 3,
+  label: () => 'Crashes its thread',
+})
 /** Is enqueued with a deadline that has already passed. */
-export const lateJob = defineJob<null>('demo.late')
-export const delayedJob = defineJob<null, string>('demo.delayed', persistent)
+export const lateJob = defineJob<null>('demo.late', { label: () => 'Misses its deadline' })
+export const delayedJob = defineJob<null, string>('demo.delayed', {
+  ...persistent,
+  label: () => 'Starts after a delay',
+})
 
 export const DELAY_MS = 2_000
 export const EXTRA_TYPES = [flakyJob.type, poisonJob.type, lateJob.type, delayedJob.type] as const

@@ -8,13 +8,14 @@ import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState, type Payload } from '../../core/job.ts'
 import { parseName, refuseUnknown } from '../../core/options/config.ts'
-import { originOf, withOrigin } from '../../core/origin.ts'
+import { originOf, withLabel, withOrigin } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseRunAt } from '../../core/time/instant.ts'
 import { type DeduplicationKey, parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import { resolveLabel } from '../../definitions/label.ts'
 import { warnIfInputSkipsHooks } from '../../definitions/middleware.ts'
 import { resolveSequence } from '../../definitions/sequence.ts'
 import { conflictsWithTopic } from '../../definitions/topic.ts'
@@ -30,7 +31,8 @@ export interface UpdateOptions<Input = unknown> {
   readonly job?: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown>
   /**
    * Replaces the input. The job's keys, such as its unique key and sequence key, do not change even if they were
-   * computed from the old input. With `job`, an input that belongs to another sequence is rejected.
+   * computed from the old input. With `job`, an input that belongs to another sequence is rejected. The label is
+   * computed again with `job`, and is removed without it.
    */
   readonly input?: NoInfer<Input>
   /** Replaces the priority. Jobs of a topic have no priority. */
@@ -105,12 +107,21 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
   // The job's parents, schedule and trace are stored in its metadata, and must survive the change.
   const origin = originOf(job.metadata)
   if (edit.metadata !== undefined && origin !== null) edit = { ...edit, metadata: withOrigin(edit.metadata, origin) }
-  const result = await backend.ask('job.edit', edit)
+  const result = await backend.ask('job.edit', withCurrentLabel(edit, job, target))
   if (result.outcome === 'not_found') throw notFound(id, namespace)
   if (result.outcome === 'started') throw alreadyStarted(id, result.state)
   if (edit.payload !== undefined) warnIfInputSkipsHooks(id, definition.middleware, context.warn)
   if (edit.payload !== undefined && target?.sequence === undefined) warnIfSequenceIsKept(job, context.warn)
   if (changes.metadata !== undefined) warnOfRemovedMetadata(toRecord(job), changes.metadata ?? {}, context)
+}
+
+/** A label must not describe an input that was replaced. */
+function withCurrentLabel(edit: JobEdit, job: StoredJob, target: JobContract | null): JobEdit {
+  if (edit.payload === undefined) return edit
+  const label = target?.label === undefined ? null : resolveLabel(target, decodeValue(edit.payload))
+  const before = edit.metadata === undefined ? job.metadata : edit.metadata
+  const metadata = withLabel(before, label)
+  return metadata === before ? edit : { ...edit, metadata }
 }
 
 /**

@@ -22,8 +22,13 @@ const DEDUPLICATION_MS = 86_400_000
 
 export function buildHookJob(source: StoredJob, hook: DueHook, context: HookJobContext): JobDefinition {
   const job = prepareHookJob(source, hook, context)
-  const { trace } = originOf(source.metadata) ?? {}
-  const origin = { ...originOf(job.metadata), hookOf: { id: source.id, hook: hook.name }, ...(trace && { trace }) }
+  const { trace, label } = originOf(source.metadata) ?? {}
+  const origin = {
+    ...originOf(job.metadata),
+    hookOf: { id: source.id, hook: hook.name },
+    ...(trace && { trace }),
+    ...(label && { label }),
+  }
   const { concurrencyKey, traceId } = source
   return { ...job, id: hook.id, concurrencyKey, traceId, metadata: withOrigin(ownMetadata(source.metadata), origin) }
 }

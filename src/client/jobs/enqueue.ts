@@ -18,7 +18,7 @@ import {
   parseText,
   refuseUnknown,
 } from '../../core/options/config.ts'
-import { type Override, refuseOrigin, withOrigin } from '../../core/origin.ts'
+import { type Override, refuseOrigin, withLabel, withOrigin } from '../../core/origin.ts'
 import { createUlidFactory, nonce } from '../../core/random.ts'
 import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
@@ -32,6 +32,7 @@ import {
 import { parseAfter } from '../../definitions/dependencies.ts'
 import { type Check, checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
+import { resolveLabel } from '../../definitions/label.ts'
 import { type Middleware, runEnqueueHooks, withHook } from '../../definitions/middleware.ts'
 import { parseRetryPolicy } from '../../definitions/retry-policy.ts'
 import { conflictsWithSequence, resolveSequence } from '../../definitions/sequence.ts'
@@ -70,6 +71,7 @@ export const ENQUEUE_OPTIONS = new Set([
   'debounce',
   'concurrencyKey',
   'sequence',
+  'label',
   'metadata',
   'traceId',
   'keepResult',
@@ -92,6 +94,7 @@ export type EnqueueTarget = Pick<
   | 'topic'
   | 'key'
   | 'concurrencyKey'
+  | 'label'
   | 'unique'
   | 'debounce'
   | 'sequence'
@@ -192,7 +195,7 @@ function toDefinition(
         ? null
         : parseText(idempotencyKey, 'idempotencyKey', LIMITS.idempotencyKeyChars),
     concurrencyKey: resolveConcurrencyKey(target, input, concurrencyKey),
-    metadata,
+    metadata: withLabel(metadata, resolveLabel(target, input, options.label)),
     traceId: traceId === undefined ? findTraceId(metadata, input) : parseText(traceId, 'traceId', LIMITS.nameChars),
     keepResultMs: keepResult === undefined ? target.keepResultMs : parseDuration(keepResult, 'keepResult'),
     replayOf: null,

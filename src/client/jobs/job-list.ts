@@ -11,6 +11,7 @@ import { withCurrentNames } from '../../core/lane-aliases.ts'
 import {
   DEFAULTS,
   LIMITS,
+  parseFlag,
   parseInteger,
   parseJobType,
   parseName,
@@ -18,17 +19,19 @@ import {
   refuseUnknown,
   show,
 } from '../../core/options/config.ts'
-import { ownMetadata } from '../../core/origin.ts'
+import { originOf, ownMetadata } from '../../core/origin.ts'
 import { parseDuration } from '../../core/time/duration.ts'
 import { parseInstant } from '../../core/time/instant.ts'
 import { parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
+import { parseWaitKind, stateOfWait, waitsOf } from '../../explain/job-waits.ts'
 import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { toRecord } from './job-record.ts'
+import { PageInputs } from './list-inputs.ts'
 
 const OPTIONS = new Set([
-  ...['queue', 'state', 'type', 'order', 'limit', 'cursor'],
+  ...['queue', 'state', 'type', 'order', 'limit', 'cursor', 'inputs', 'label', 'waitingFor'],
   ...['key', 'sequence', 'partition', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
 /**
@@ -57,6 +60,7 @@ type ListContext = Pick<Engine, 'backend' | 'clock'>
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
   const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(withCurrentNames(options))
+  const inputs = parseFlag(options.inputs, 'inputs') ? new PageInputs(backend) : null
   const deadline = clock.monotonic() + withinMs
   const readPage = (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
     const timeLimit =
@@ -67,15 +71,19 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
   // Without a filter, the first store page that has any jobs is the result, unless the store has cut it short.
   let minJobs = filter === null ? 1 : limit
   const jobs: StoredJob[] = []
+  const countFitting = async (matches: readonly StoredJob[]): Promise<number> => {
+    const candidates = [...jobs, ...matches].slice(0, limit)
+    return (inputs === null ? candidates.length : await inputs.load(candidates)) - jobs.length
+  }
   let cursor = firstCursor
   let scanned = 0
   let pageSize = filter === null ? limit : Math.max(limit, PAGE_MIN)
   do {
     let page = await readPage(cursor, pageSize)
     let matches = page.jobs.filter(isMatch)
-    while (matches.length > limit - jobs.length) {
+    for (let count = await countFitting(matches); count < matches.length; count = await countFitting(matches)) {
       // Too many jobs match. Read the page again, up to the last match that fits.
-      const lastMatch = matches[limit - jobs.length - 1] as StoredJob
+      const lastMatch = matches[count - 1] as StoredJob
       page = await readPage(cursor, page.jobs.indexOf(lastMatch) + 1)
       matches = page.jobs.filter(isMatch)
     }
@@ -84,15 +92,15 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
     cursor = page.jobs.length > 0 && page.jobs.every(isBeyondRange) ? null : page.cursor
     if (filter !== null) pageSize = LIMITS.listLimit
     else if (page.isCutShort) [minJobs, pageSize] = [limit, limit - jobs.length]
-  } while (cursor !== null && jobs.length < minJobs && clock.monotonic() < deadline)
+  } while (cursor !== null && jobs.length < minJobs && !inputs?.isFull && clock.monotonic() < deadline)
   if (cursor !== null && query.isOldestFirst === true) cursor = OLDEST_PREFIX + cursor
-  return { jobs: jobs.map(toRecord), cursor, looked: scanned }
+  return { jobs: inputs?.addTo(jobs) ?? jobs.map(toRecord), cursor, looked: scanned }
 }
 
 /** Validates the options before the store is called. */
 function parseList(options: ListOptions): ParsedList {
   refuseUnknown(options, OPTIONS, 'options')
-  const { queue, state, type, limit = DEFAULTS.listLimit, cursor = null, since, until, within } = options
+  const { queue, type, limit = DEFAULTS.listLimit, cursor = null, since, until, within } = options
   const { order = 'newest' } = options
   if (order !== 'newest' && order !== 'oldest')
     throw invalidArgument('order', `expected 'newest' or 'oldest'; got ${show(order)}`)
@@ -105,7 +113,7 @@ function parseList(options: ListOptions): ParsedList {
   return {
     query: {
       queue: queue === undefined ? null : parseName(queue, 'queue'),
-      states: state === undefined ? null : parseStates(state),
+      states: statesToScan(options),
       type: type === undefined ? null : parseJobType(type),
       ...(isOldestFirst && { isOldestFirst }),
     },
@@ -117,8 +125,16 @@ function parseList(options: ListOptions): ParsedList {
   }
 }
 
+/** Each kind of wait occurs in one state, which spares the store the other jobs. */
+function statesToScan({ state, waitingFor }: ListOptions): ListQuery['states'] {
+  const states = state === undefined ? null : parseStates(state)
+  if (waitingFor === undefined) return states
+  const required = stateOfWait(parseWaitKind(waitingFor))
+  return states?.includes(required) === false ? [] : [required]
+}
+
 function buildFilter(
-  { key, sequence, partition, worker, metadata, since, until }: ListOptions,
+  { key, sequence, partition, worker, metadata, since, until, label, waitingFor }: ListOptions,
   times: { readonly since: number; readonly until: number },
 ): Filter | null {
   const rules: Filter[] = []
@@ -130,6 +146,11 @@ function buildFilter(
       (job) =>
         job.concurrencyKey === expected || job.idempotencyKey === expected || job.deduplication?.key === expected,
     )
+  }
+  if (waitingFor !== undefined) rules.push((job) => waitsOf(job)?.some(({ kind }) => kind === waitingFor) === true)
+  if (label !== undefined) {
+    const expected = parseText(label, 'label', LIMITS.labelChars).toLowerCase()
+    rules.push((job) => originOf(job.metadata)?.label?.toLowerCase().includes(expected) === true)
   }
   if (sequence !== undefined) {
     const expected = parseDeduplicationKey(sequence, 'sequence')

@@ -1,24 +1,34 @@
 /** Converts a stored job to its public form: decodes the values and drops the internal fields. */
+
 import { decodeForDisplay } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDetail, JobRecord } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
+import { waitsOf } from '../../explain/job-waits.ts'
 
 export function toRecord(job: StoredJob): JobRecord {
-  const { payload: _payload, output: _output, progress, ...withoutValues } = job
+  const { payload: _payload, output: _output, awaits: _awaits, progress, ...withoutValues } = job
   const { maxAttemptsFixed: _fixed, keepResultMs: _keep, keyHash: _hash, ...withoutSettings } = withoutValues
   const { blockingParents: _open, children: _children, position: _position, ...record } = withoutSettings
   const { id: scheduleId = null, at: scheduledFor = null } = originOf(record.metadata)?.schedule ?? {}
-  const { invokedBy, hookOf, entity } = originOf(record.metadata) ?? {}
+  const { invokedBy, hookOf, entity, label } = originOf(record.metadata) ?? {}
+  const waitingFor = waitsOf(job)
   const origin = {
     metadata: ownMetadata(record.metadata),
     scheduleId,
     scheduledFor,
+    ...(label && { label }),
     ...(entity && { entity }),
     ...(hookOf && { hookOf }),
     ...(invokedBy && { invokedBy }),
   }
-  return { ...record, ...origin, lane: record.queue, progress: progress === null ? null : decodeForDisplay(progress) }
+  return {
+    ...record,
+    ...origin,
+    ...(waitingFor && { waitingFor }),
+    lane: record.queue,
+    progress: progress === null ? null : decodeForDisplay(progress),
+  }
 }
 
 export function toDetail(job: StoredJob): JobDetail {

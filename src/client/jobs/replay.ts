@@ -10,7 +10,7 @@ import { invalidArgument } from '../../core/errors.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { parseName } from '../../core/options/config.ts'
-import { originOf, replayMetadata, withOrigin } from '../../core/origin.ts'
+import { originOf, replayMetadata, withLabel, withOrigin } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { parseRunAt } from '../../core/time/instant.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
@@ -54,6 +54,7 @@ export function replayed(
   const { keyHash, position } = queue === source.queue ? source : {}
   const { deduplication } = source
   const isDeadlinePast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
+  const metadata = replayMetadata(withSendTime(source), clock.now())
   return withHookTrigger({
     id: `${queue}/${definition.ulid()}`,
     type: source.type,
@@ -71,7 +72,8 @@ export function replayed(
     maxCrashes: source.maxCrashes,
     idempotencyKey: null,
     concurrencyKey: source.concurrencyKey,
-    metadata: replayMetadata(withSendTime(source), clock.now()),
+    // The label describes the old input, and only the job definition could compute another.
+    metadata: 'input' in options ? withLabel(metadata, null) : metadata,
     traceId: source.traceId,
     keepResultMs: source.keepResultMs,
     replayOf: source.id,

@@ -15,6 +15,7 @@ export const LIMITS = {
   nameChars: 128,
   idempotencyKeyChars: 512,
   concurrencyKeyBytes: 256,
+  labelChars: 200,
   metadataBytes: 16 * 1024,
   priority: 2 ** 31 - 1,
   attempts: 10_000,

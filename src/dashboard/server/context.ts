@@ -14,7 +14,7 @@ export interface Access {
 }
 
 /** Tells `redact` which part of a job it has received, such as the input or the output. */
-export type ShownPart = 'input' | 'output' | 'progress' | 'metadata' | 'key' | 'failure' | 'log'
+export type ShownPart = 'input' | 'output' | 'progress' | 'metadata' | 'key' | 'label' | 'failure' | 'log'
 
 export interface RouteContext {
   readonly source: DataSource

@@ -58,7 +58,7 @@ export interface DashboardOptions {
    * users.
    */
   readonly showInputs?: boolean
-  /** Returns the value to display in place of a job's input, output, progress, metadata, key, failure or log line. */
+  /** Returns what to display in place of a job's input, output, progress, metadata, key, label, failure or log line. */
   readonly redact?: (value: unknown, about: { readonly type: string; readonly part: ShownPart }) => unknown
   /** The URL template for links to your tracing UI. It must contain `{traceId}`. */
   readonly traceUrl?: string

@@ -99,3 +99,7 @@ export const countDelayed = ({ queued, scheduled, retry_wait, waiting }: Counts,
   count: Math.max(0, scheduled.count + retry_wait.count - (ready - queued.count)) + waiting.count,
   isMore: scheduled.isMore || retry_wait.isMore || waiting.isMore,
 })
+
+/** The list of the jobs that `countDelayed` counts. Each row says what its job waits for. */
+export const waitingJobsPath = (queue?: string): string =>
+  `/jobs?state=waiting,scheduled,retry_wait${queue === undefined ? '' : `&queue=${encodeURIComponent(queue)}`}`

@@ -95,6 +95,7 @@ export function toStoredJob(row: JobRow, withValues: boolean): StoredJob {
   const { definition, view } = row
   const { deduplication } = definition
   const isRunning = row.state === 'running'
+  const awaits = row.state === 'scheduled' ? view.steps?.awaits : null
   return {
     id: definition.id,
     type: definition.type,
@@ -120,6 +121,7 @@ export function toStoredJob(row: JobRow, withValues: boolean): StoredJob {
     ...(deduplication !== undefined && { deduplication: { kind: deduplication.kind, key: deduplication.key } }),
     ...(row.state === 'waiting' && view.followUpOf !== null && { followUpOf: view.followUpOf }),
     ...(definition.sequence !== undefined && { sequence: definition.sequence }),
+    ...(awaits != null && awaits.length > 0 && { awaits }),
     partition: row instanceof TopicRow ? row.partitionQueue.partition : null,
     ...(definition.keyHash !== undefined && { keyHash: definition.keyHash }),
     ...(row instanceof TopicRow && { position: row.position }),

@@ -18,7 +18,8 @@ lease_epoch, worker_id, started_at,
 @job_detail_columns, @value_as_text(progress) AS progress,
 lease_expires_at,
 NULL::bigint AS finished_at,
-NULL::text AS dlq_code
+NULL::text AS dlq_code,
+awaits
 
 -- fragment: archived_columns
 -- The same fields in the same order, for an archived job.
@@ -28,7 +29,8 @@ attempts, crashes, idempotency_key, concurrency_key, replay_of,
 lease_epoch, worker_id, started_at,
 @job_detail_columns, @value_as_text(progress) AS progress,
 NULL::bigint AS lease_expires_at,
-finished_at, dlq_code
+finished_at, dlq_code,
+NULL::text AS awaits
 
 -- fragment: job_detail_columns
 cancel_requested::integer, last_failure::text, partition_queue, position, key_hash, deduplication

@@ -70,7 +70,7 @@ const HISTORY_COLUMN = 9
 
 function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisReply[]): JobView {
   const [definition, runReply, waitingState, dueTime, lease, failure, terms, output, progress] = reply
-  const [history, laterAttemptCount, dependencies, followedReply, omitted] = reply.slice(HISTORY_COLUMN)
+  const [history, laterAttemptCount, dependencies, followedReply, omitted, awaitedReply] = reply.slice(HISTORY_COLUMN)
   const runText = optionalText(runReply)
   const run = runText === null ? null : parseRun(runText)
   const dueAt = optionalNumber(dueTime)
@@ -80,6 +80,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
   const retryTerms = readTerms(terms)
   const { options } = stored
   const followedId = optionalText(followedReply)
+  const awaitedNames = state === 'scheduled' ? optionalText(awaitedReply) : null
   // A blocked job has the due time NEVER, so use the definition's.
   const runAt = run?.runAt ?? (dueAt === NEVER ? null : dueAt) ?? stored.runAt
   const job: StoredJob = {
@@ -110,6 +111,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
     ...(options.deduplication !== undefined && { deduplication: options.deduplication }),
     ...(options.sequence !== undefined && { sequence: options.sequence }),
     ...(followedId !== null && { followUpOf: `${queue}/${followedId}` }),
+    ...(awaitedNames ? { awaits: parseAwaitedNames(awaitedNames) } : null),
     workerId: run?.workerId ?? null,
     leaseEpoch: run?.leaseEpoch ?? null,
     leaseExpiresAt: state === 'running' ? optionalNumber(lease) : null,
@@ -131,6 +133,13 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
     attempts: withCurrentAttempt(job, run, decodePastAttempts(textOf(history), numberOf(laterAttemptCount))),
   }
 }
+
+/** Each name is JSON, and follows a line feed. */
+const parseAwaitedNames = (lines: string): readonly string[] =>
+  lines
+    .split('\n')
+    .slice(1)
+    .map((line) => JSON.parse(line) as string)
 
 /** `laterAttemptCount` counts the attempts after the first ten. Older versions store attempts out of order. */
 function decodePastAttempts(history: string, laterAttemptCount: number): readonly AttemptRecord[] {

@@ -214,6 +214,14 @@ function readListed(row: JobRow): StoredJob {
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     const failure = writeObject({ code: 'STORE_CORRUPT', message })
-    return readJob({ ...row, payload: '', metadata: null, retry: null, progress: null, last_failure: failure })
+    return readJob({
+      ...row,
+      payload: '',
+      metadata: null,
+      retry: null,
+      awaits: null,
+      progress: null,
+      last_failure: failure,
+    })
   }
 }

@@ -86,6 +86,8 @@ export interface JobRow {
   readonly key_hash: number | null
   readonly deduplication: string | null
   readonly sequence: string | null
+  /** The signal names of the job's latest suspension, as JSON. They remain after the job has resumed. */
+  readonly awaits: string | null
 }
 
 export interface AttemptRow {
@@ -184,6 +186,7 @@ export function readLeased(row: ClaimRow): ClaimedJob {
 
 export function readJob(row: JobRow): StoredJob {
   const { id } = row
+  const awaits = row.state === 'scheduled' ? readObject<readonly string[]>(row.awaits, id, 'awaits') : null
   return {
     id,
     type: row.type,
@@ -211,6 +214,7 @@ export function readJob(row: JobRow): StoredJob {
     ...(row.key_hash !== null && { keyHash: row.key_hash, position: row.position ?? row.seq }),
     ...(row.deduplication !== null && readDeduplication(row)),
     ...(row.sequence !== null && { sequence: row.sequence }),
+    ...(awaits !== null && awaits.length > 0 && { awaits }),
     workerId: row.worker_id,
     leaseEpoch: row.lease_epoch === 0 ? null : row.lease_epoch,
     leaseExpiresAt: row.state === 'running' ? row.lease_expires_at : null,

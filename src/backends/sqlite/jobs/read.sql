@@ -192,10 +192,11 @@ WHERE job.namespace_id = :ns
   AND job.partition_queue IS NULL
 
 -- fragment: unfinished_columns
-@common_columns, @real_concurrency_key AS concurrency_key, lease_expires_at, NULL AS finished_at, NULL AS dlq_code
+@common_columns, @real_concurrency_key AS concurrency_key, lease_expires_at, NULL AS finished_at, NULL AS dlq_code,
+awaits
 
 -- fragment: archived_columns
-@common_columns, concurrency_key, NULL AS lease_expires_at, finished_at, dlq_code
+@common_columns, concurrency_key, NULL AS lease_expires_at, finished_at, dlq_code, NULL AS awaits
 
 -- fragment: common_columns
 seq, id, queue, state, type, priority, created_at, updated_at, run_at, @each_option({column}), attempts, crashes,

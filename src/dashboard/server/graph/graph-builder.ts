@@ -130,10 +130,21 @@ export class GraphBuilder {
     if (from !== to && !this.#edges.has(edgeKey)) this.#edges.set(edgeKey, { from, to, kind, label })
   }
 
-  #toNode({ id, type, state, startedAt, finishedAt, lastFailure }: LinkedJob): JobNode {
+  #toNode({ id, type, state, startedAt, finishedAt, lastFailure, waitingFor }: LinkedJob): JobNode {
     const isDead = state === 'dlq' && lastFailure !== null
     const failure = isDead ? formatFailure(redactFailure(lastFailure, type, this.#reader.redact)) : null
-    return { kind: 'job', key: id, id, type, status: state, startedAt, finishedAt, failure, hasMore: false }
+    return {
+      kind: 'job',
+      key: id,
+      id,
+      type,
+      status: state,
+      ...(waitingFor && { waitingFor }),
+      startedAt,
+      finishedAt,
+      failure,
+      hasMore: false,
+    }
   }
 
   #toPlaceholder(id: JobId, group: JobGroup): JobNode {

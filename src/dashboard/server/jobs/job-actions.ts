@@ -1,5 +1,6 @@
 /** The routes that act on one job. They are idempotent by `requestId`. */
 
+import { isApprovalSignal } from '../../../core/approvals.ts'
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
 import { parseFlag, refuseUnknown } from '../../../core/options/config.ts'
@@ -115,7 +116,10 @@ const retry: Action = async ({ source }, id) => {
 
 /** The signal key lets the store deduplicate the request across processes. */
 const signal: Action = async ({ source }, id, { requestId, name = '', value = null }) => ({
-  outcome: await source.signal(id, name, reviveEdited(value, undefined, undefined), { key: `request ${requestId}` }),
+  outcome: await source.signal(id, name, reviveEdited(value, undefined, undefined), {
+    // As in `answerApproval`, only the first answer to an approval is stored.
+    key: isApprovalSignal(String(name)) ? name : `request ${requestId}`,
+  }),
   id: null,
 })
 

@@ -5,6 +5,7 @@ import { JOB_STATES, type JobRecord, type JobState, parseJobState } from '../../
 import { parseInteger } from '../../../core/options/config.ts'
 import { parseDuration } from '../../../core/time/duration.ts'
 import type { ListOptions } from '../../../definitions/job-requests.ts'
+import { parseWaitKind } from '../../../explain/job-waits.ts'
 import { PARTITIONS_MAX } from '../../../partitions/partition.ts'
 import { causeOfJob } from '../../causes.ts'
 import type { JobFilter } from '../../job-api.ts'
@@ -20,11 +21,13 @@ export function parseJobFilter(query: URLSearchParams, nowMs: number): JobFilter
     name.startsWith(META_PREFIX) && text !== '' ? [[name.slice(META_PREFIX.length), text] as const] : [],
   )
   const partition = query.get('partition')
+  const waitingFor = query.get('waitingFor')
   const since = parseTimeParam(query, 'since', nowMs)
   const until = parseTimeParam(query, 'until', nowMs)
   return {
     ...(states.length > 0 && { states: states.map(parseState) }),
     ...Object.fromEntries(texts),
+    ...(waitingFor ? { waitingFor: parseWaitKind(waitingFor) } : null),
     ...(partition !== null && partition !== '' && { partition: parsePartition(partition) }),
     ...(meta.length > 0 && { meta: Object.fromEntries(meta) }),
     ...(since !== null && { since }),
@@ -65,22 +68,25 @@ const hasText =
   (job) => {
     const text = expected.toLowerCase()
     const keys = [job.idempotencyKey, job.concurrencyKey, job.deduplication?.key, job.sequence]
+    const signals = job.waitingFor?.flatMap(({ names = [] }) => names) ?? []
     return (
-      [job.id, job.type, ...keys, job.lastFailure?.message].some((value) => contains(value, text)) ||
-      Object.values(job.metadata ?? {}).some((value) => contains(stringify(value), text))
+      [job.id, job.type, job.label, ...keys, ...signals, job.lastFailure?.message].some((value) =>
+        contains(value, text),
+      ) || Object.values(job.metadata ?? {}).some((value) => contains(stringify(value), text))
     )
   }
 
-const stringify = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
+export const stringify = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
 
 /**
  * Returns a predicate for the filter. `text` is matched against the redacted job, so that a search cannot reveal hidden
  * data.
  */
 export function jobMatcher(filter: JobFilter, redactJob: (job: JobRecord) => JobRecord = (job) => job): Predicate {
-  const { states, queue, partition, type, key, sequence, worker, meta, since, until, cause, text } = filter
+  const { states, queue, partition, type, key, sequence, worker, meta, since, until, cause, text, waitingFor } = filter
   const tests: readonly (Predicate | false)[] = [
     states !== undefined && ((job) => states.includes(job.state)),
+    waitingFor !== undefined && ((job) => job.waitingFor?.some(({ kind }) => kind === waitingFor) === true),
     queue !== undefined && ((job) => job.queue === queue),
     partition !== undefined && ((job) => job.partition === partition),
     type !== undefined && ((job) => job.type === type),

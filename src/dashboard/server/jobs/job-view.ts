@@ -8,10 +8,16 @@ import type { Explanation } from '../../../explain/explain.ts'
 import { fatalReason } from '../../../explain/step-messages.ts'
 import type { JobRow } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
+import { stringify } from './job-filter.ts'
 
 type Redact = RouteContext['redact']
 
 const LINE_CHARS = 300
+/** A row has little space. The job's page shows the keys and the metadata in full. */
+const TAG_CHARS = 80
+const META_ENTRIES_MAX = 5
+/** The idempotency key that a step generates for an enqueue is a pair of hashes, which tells a reader nothing. */
+const GENERATED_KEY = /^[\w-]{43}:[\w-]{22}:\d+$/
 export const HIDDEN = '(hidden)'
 
 export function redactFailure(failure: Failure, type: string, redact: Redact): Failure {
@@ -23,8 +29,8 @@ export function redactFailure(failure: Failure, type: string, redact: Redact): F
   return { code: failure.code, message: typeof redacted === 'string' ? redacted : HIDDEN }
 }
 
-export function redactKey(key: string, type: string, redact: Redact): string {
-  const redacted = redact(key, { type, part: 'key' })
+export function redactKey(key: string, type: string, redact: Redact, part: 'key' | 'label' = 'key'): string {
+  const redacted = redact(key, { type, part })
   return typeof redacted === 'string' ? redacted : HIDDEN
 }
 
@@ -51,6 +57,7 @@ export function redactRecord<Job extends JobRecord>(job: Job, redact: Redact): J
   return {
     ...job,
     metadata: redactMetadata(job, redact),
+    ...(job.label !== undefined && { label: redactKey(job.label, type, redact, 'label') }),
     idempotencyKey: idempotencyKey === null ? null : redactKey(idempotencyKey, type, redact),
     concurrencyKey: concurrencyKey === null ? null : redactKey(concurrencyKey, type, redact),
     ...(deduplication !== undefined && {
@@ -74,10 +81,27 @@ export function toJobRow(job: JobRecord): JobRow {
   return {
     ...fields,
     ...times,
+    ...tagsOf(job),
+    ...(job.label !== undefined && { label: job.label }),
+    ...(job.waitingFor && { waitingFor: job.waitingFor }),
     ...(job.entity && { message: job.entity.message }),
     failure: lastFailure === null ? null : formatFailure(lastFailure),
     progress: normalizeProgress(progress),
   }
+}
+
+const shorten = (text: string, chars: number): string => (text.length > chars ? `${text.slice(0, chars - 1)}…` : text)
+
+function tagsOf(job: JobRecord): Pick<JobRow, 'keys' | 'meta'> {
+  const { entity, hookOf, idempotencyKey, deduplication, sequence, concurrencyKey, metadata } = job
+  // Holdfast derives the other keys of a message from its entity's key, and the unique key of a hook job from an ID.
+  const ownKeys = entity
+    ? [entity.key]
+    : [idempotencyKey?.replace(GENERATED_KEY, ''), hookOf ? null : deduplication?.key, sequence]
+  const keys = [...new Set([...ownKeys, concurrencyKey])].flatMap((key) => (key ? shorten(key, TAG_CHARS) : []))
+  const entries = Object.entries(metadata ?? {}).slice(0, META_ENTRIES_MAX)
+  const meta = entries.map(([name, value]) => shorten(`${name}=${stringify(value)}`, TAG_CHARS))
+  return { ...(keys.length > 0 && { keys }), ...(meta.length > 0 && { meta }) }
 }
 
 /** Formats a failure on one line: its code or error name, then its message. */
@@ -85,7 +109,7 @@ export function formatFailure({ code, name, message }: Failure): string {
   const kind = code === 'HANDLER_ERROR' ? (name ?? 'Error') : code
   const text = message.replace(/\s+/g, ' ').trim()
   const line = kind === 'Error' || text.startsWith(kind) ? text : `${kind}: ${text}`
-  return line.length > LINE_CHARS ? `${line.slice(0, LINE_CHARS - 1)}…` : line
+  return shorten(line, LINE_CHARS)
 }
 
 /** Normalizes progress, which can be a fraction, a percentage, a text, `{ done, total }` or `{ percent }`. */

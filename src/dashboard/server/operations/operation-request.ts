@@ -25,7 +25,7 @@ export interface OperationInput extends Omit<OperationRequest, 'requestId'> {
 }
 
 const BODY_FIELDS = new Set(['requestId', 'action', 'filter', 'ids', 'asOf', 'expect', 'overMs', 'children'])
-const FILTER_FIELDS = new Set(['states', ...TEXT_PARAMS, 'partition', 'meta', 'since', 'until'])
+const FILTER_FIELDS = new Set(['states', ...TEXT_PARAMS, 'waitingFor', 'partition', 'meta', 'since', 'until'])
 const IDS_MAX = 1_000
 const TIME_MAX = 8.64e15
 const OVER_MS_MAX = 7 * 86_400_000
@@ -74,17 +74,23 @@ export function parseRequest({ body, access, source }: RouteContext): OperationI
 
 /** Reads the input of an operation's job. Earlier releases have stored `lanes`, `filter.lane` and `partitionFilter`. */
 export function readInput(input: unknown): OperationInput {
-  const { partitionFilter, sequenceFilter, ...task } = withCurrentNames(input as StoredInput)
-  return { ...task, filter: withCurrentNames(sequenceFilter ?? partitionFilter ?? task.filter) }
+  const { partitionFilter, sequenceFilter, waitFilter, ...task } = withCurrentNames(input as StoredInput)
+  return { ...task, filter: withCurrentNames(waitFilter ?? sequenceFilter ?? partitionFilter ?? task.filter) }
 }
 
-type StoredInput = OperationInput & { readonly partitionFilter?: JobFilter; readonly sequenceFilter?: JobFilter }
+type StoredInput = OperationInput & {
+  readonly partitionFilter?: JobFilter
+  readonly sequenceFilter?: JobFilter
+  readonly waitFilter?: JobFilter
+}
 
 /**
  * Redis cannot lock out a dashboard of release 0.6.1, which would ignore `filter.sequence` and change the whole queue.
- * Such a filter is therefore stored in another field, and `filter` matches no job.
+ * Such a filter is therefore stored in another field, and `filter` matches no job. The same applies to 0.7.0 and
+ * `filter.waitingFor`.
  */
 export function toStoredInput(task: OperationInput): StoredInput {
+  if (task.filter.waitingFor !== undefined) return { ...task, filter: { until: 0 }, waitFilter: task.filter }
   return task.filter.sequence === undefined ? task : { ...task, filter: { until: 0 }, sequenceFilter: task.filter }
 }
 

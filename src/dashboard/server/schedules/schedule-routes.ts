@@ -12,6 +12,8 @@ import { canView, requireAbility } from '../jobs/job-access.ts'
 import { redactRecord, toJobRow } from '../jobs/job-view.ts'
 
 const UPCOMING_RUNS = 5
+/** The wait is loaded for at most this many head jobs. */
+const HEADS_MAX = 200
 /** The last run is loaded for at most this many schedules. */
 const LAST_RUN_LOOKUPS_MAX = 100
 const FAIL_HEAD_FIELDS = new Set(['requestId', 'partition', 'id', 'reason'])
@@ -77,8 +79,12 @@ async function showTopics(cache: DashboardCache, { source, access }: RouteContex
   // The overview refreshes topics rarely. Share this result, so that its findings agree with the topics screen.
   cache.topics.set(allTopics)
   const topics = allTopics.filter(({ topic }) => canView(access, topic))
+  const heads = topics.flatMap(({ partitions }) => partitions.flatMap(({ head }) => head ?? []))
+  const waitingIds = heads.filter(({ state }) => state === 'scheduled' || state === 'waiting').map(({ id }) => id)
+  const waitingJobs = await source.linkedJobs(waitingIds.slice(0, HEADS_MAX))
   return {
     nowMs: source.now(),
+    waits: Object.fromEntries([...waitingJobs].map(([id, job]) => [id, job.waitingFor])),
     topics: topics.map(({ topic, partitions }) => ({
       topic,
       partitions: partitions.map(({ partition, depth, head, owner, epoch }) => ({

@@ -100,8 +100,8 @@ function Search() {
         <Icon name="search" />
         <input
           type="search"
-          aria-label="Search jobs by ID, key, type or metadata"
-          placeholder="Search jobs: ID, key, type, metadata"
+          aria-label="Search jobs by ID, label, key, type or metadata"
+          placeholder="Search jobs: ID, label, key, metadata"
           autocomplete="off"
           onKeyDown={(event) => event.key === 'Escape' && event.currentTarget.blur()}
         />

@@ -1,7 +1,9 @@
 /** The nodes of the graph: a link for one job, and a button with counts for a folded group. */
+
 import type { GraphNode, GroupNode, JobNode } from '../../graph-api.ts'
 import { formatDuration, number } from '../parts/format.ts'
 import { shortId } from '../parts/job-link.tsx'
+import { waitLabel } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { Since } from '../parts/time.tsx'
 import { href, jobPath } from '../routes.ts'
@@ -49,7 +51,7 @@ export function JobCard({ node, caption, isCurrent }: JobCardProps) {
       </span>{' '}
       <span class="card-line">
         <StatusIcon status={status} />
-        <span class="label card-status">{statusLabel(status)}</span>{' '}
+        <span class="label card-status">{waitLabel(node.waitingFor) ?? statusLabel(status)}</span>{' '}
         {startedAt !== null && finishedAt !== null && formatDuration(Math.max(0, finishedAt - startedAt))}
         {startedAt !== null && status === 'running' && <Since at={startedAt} />}
       </span>{' '}

@@ -7,6 +7,8 @@ const LABELS: Readonly<Record<NodeStatus, string>> = {
   ...STATE_LABELS,
   // A sub-job also has this state while it waits for its turn.
   waiting: 'waiting',
+  // A card has no room for the full label and a count.
+  scheduled: 'awaits event or time',
   pending: 'not enqueued yet',
   removed: 'removed',
   hidden: 'no access',

@@ -9,10 +9,10 @@ import type { Counts, QueueDetail } from '../../api.ts'
 import { activeFilters, selectedStates, withParam } from '../../server/jobs/job-query.ts'
 import { useSummary } from '../frame/freshness.tsx'
 import { isStored, STATUS_ORDER } from '../graph/status.tsx'
-import { SignalSelect } from '../parts/form.tsx'
+import { Select, SignalSelect } from '../parts/form.tsx'
 import { count } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
-import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
+import { STATE_LABELS, StateIcon, WAIT_LABELS } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { useResource } from '../requests.ts'
 import { apiPath, navigate } from '../routes.ts'
@@ -21,7 +21,7 @@ const FIELDS = {
   type: { name: 'Type', hint: 'mail.send' },
   queue: { name: 'Queue', hint: 'mail' },
   partition: { name: 'Partition', hint: '3' },
-  text: { name: 'Text', hint: 'in ID, key, metadata or error' },
+  text: { name: 'Text', hint: 'in label, ID, key, metadata or error' },
   key: { name: 'Key', hint: 'order-4711' },
   sequence: { name: 'Sequence', hint: 'account-7' },
   meta: { name: 'Metadata', hint: 'tenant=42' },
@@ -33,8 +33,20 @@ const FIELDS = {
 type Field = keyof typeof FIELDS
 const FIELD_OPTIONS = Object.entries(FIELDS).map(([field, { name }]) => [field, name] as const)
 
+// An approval that a handler awaits with `ctx.waitFor` is a signal, which these two texts point out.
+const WAIT_OPTIONS = Object.entries({
+  '': 'Waiting for…',
+  ...WAIT_LABELS,
+  approval: 'waiting for tool approval',
+  signal: 'waiting for signal (waitFor)',
+})
+
 const setParam = (query: URLSearchParams, param: string, value: string | null): void =>
   navigate(`/jobs${withParam(query, param, value)}`)
+
+/** A wait implies a state, so each of these two filters replaces the other. */
+const without = (query: URLSearchParams, param: 'state' | 'waitingFor'): URLSearchParams =>
+  new URLSearchParams(withParam(query, param, null))
 
 export function Filters({ query }: { query: URLSearchParams }) {
   const filters = activeFilters(query)
@@ -49,18 +61,26 @@ export function Filters({ query }: { query: URLSearchParams }) {
         <QueueStates query={query} queue={queue} showCounts={showCounts} />
       )}
       <div class="chips">
-        {filters.map(({ param, value }) => (
-          <button
-            key={param}
-            type="button"
-            class="filter-chip is-on"
-            aria-label={`Remove filter ${filterLabel(param)} ${value}`}
-            onClick={() => setParam(query, param, null)}
-          >
-            <span class="muted">{filterLabel(param)}</span> <Text>{value}</Text>
-            <Icon name="close" size={12} />
-          </button>
-        ))}
+        <Select
+          label="Waiting for"
+          value={query.get('waitingFor') ?? ''}
+          options={WAIT_OPTIONS}
+          onChange={(kind) => setParam(without(query, 'state'), 'waitingFor', kind)}
+        />
+        {filters
+          .filter(({ param }) => param !== 'waitingFor')
+          .map(({ param, value }) => (
+            <button
+              key={param}
+              type="button"
+              class="filter-chip is-on"
+              aria-label={`Remove filter ${filterLabel(param)} ${value}`}
+              onClick={() => setParam(query, param, null)}
+            >
+              <span class="muted">{filterLabel(param)}</span> <Text>{value}</Text>
+              <Icon name="close" size={12} />
+            </button>
+          ))}
         <AddFilter query={query} />
       </div>
     </div>
@@ -86,7 +106,7 @@ function States({ query, counts, showCounts }: StatesProps & { counts: Counts | 
   const activeStates = new Set(selectedStates(query))
   const toggle = (state: JobState): void => {
     const next = JOB_STATES.filter((each) => (each === state ? !activeStates.has(each) : activeStates.has(each)))
-    setParam(query, 'state', next.join(','))
+    setParam(without(query, 'waitingFor'), 'state', next.join(','))
   }
   return (
     <fieldset class="chips">

@@ -4,6 +4,7 @@
  */
 
 import { signal } from '@preact/signals'
+import { isApprovalSignal } from '../../../core/approvals.ts'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import type { OpenWait } from '../../../explain/step-status.ts'
 import type { Job, JobActionRequest, JobActionResult, JobValues } from '../../job-api.ts'
@@ -18,6 +19,7 @@ import { Text } from '../parts/text.tsx'
 import { showError, showToast } from '../parts/toast.tsx'
 import { fetchOnce, isAllowed, mutate, session } from '../requests.ts'
 import { jobApiPath, jobPath, navigate } from '../routes.ts'
+import { ApprovalButtons } from './approval.tsx'
 
 export async function replay(
   id: JobId,
@@ -181,7 +183,8 @@ function StepActions({ job: { job, explanation, openCalls, hasTriggeredHook } }:
   // Neither a signal nor waking the job ends a wait for sub-jobs.
   const waits = explanation.steps?.waits.filter(({ name }) => !openCalls.includes(name)) ?? []
   const [firstWait] = waits
-  const awaitedSignal = waits.find((wait) => wait.signal !== null)?.signal ?? ''
+  const approval = waits.find((wait) => isApprovalSignal(wait.signal))
+  const awaitedSignal = waits.find((wait) => wait.signal !== null && !isApprovalSignal(wait.signal))?.signal ?? ''
   const isResumable =
     (state === 'dlq' || state === 'cancelled') && hasReusableResults(explanation) && isAllowed('replay')
   return (
@@ -192,6 +195,7 @@ function StepActions({ job: { job, explanation, openCalls, hasTriggeredHook } }:
       {isResumable && !hasTriggeredHook && (
         <ActionButton label="Replay remaining steps" kind="main" run={() => replay(id, { resume: true })} />
       )}
+      {approval && isAllowed('signal') && <ApprovalButtons id={id} wait={approval} />}
       {!isTerminal(state) && isAllowed('signal') && (
         <ActionButton
           label="Send signal…"

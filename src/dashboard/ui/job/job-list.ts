@@ -8,7 +8,7 @@ import type { JobRow, Jobs } from '../../job-api.ts'
 import { JOB_PAGE_SIZE } from '../../server/preload.ts'
 import { fetchOnce } from '../requests.ts'
 
-/** The maximum number of consecutive requests made to fill one page. */
+/** The maximum number of consecutive requests made to fill the first page, before the user asks for more. */
 const REQUESTS_MAX = 5
 
 export class JobList {
@@ -40,6 +40,9 @@ export class JobList {
     )
   })
 
+  /** Changes when a scan is stopped, so that its last response is ignored. */
+  #scanNumber = 0
+
   constructor(readonly search: string) {}
 
   /** Merges the latest response for the first page into the rows. */
@@ -61,32 +64,39 @@ export class JobList {
     this.cursor.value = response.cursor
     this.scanned.value = response.looked
     this.selected.value = new Set(response.jobs.map(({ id }) => id).filter((id) => this.selected.peek().has(id)))
-    if (response.jobs.length < JOB_PAGE_SIZE && response.cursor !== null) void this.loadMore().catch(() => null)
+    if (response.jobs.length < JOB_PAGE_SIZE && response.cursor !== null)
+      void this.loadMore(REQUESTS_MAX).catch(() => null)
   }
 
-  /** Loads older jobs until another page is full or `REQUESTS_MAX` is reached. */
-  async loadMore(): Promise<void> {
+  /** Loads older jobs until another page is full, `requestsMax` is reached or `stop()` is called. */
+  async loadMore(requestsMax = Infinity): Promise<void> {
     if (this.isLoading.peek()) return
     this.isLoading.value = true
+    const scanNumber = this.#scanNumber
     const targetLength = (Math.floor(this.rows.peek().length / JOB_PAGE_SIZE) + 1) * JOB_PAGE_SIZE
     try {
-      for (let request = 0; request < REQUESTS_MAX && this.rows.peek().length < targetLength; request += 1) {
+      for (let request = 0; request < requestsMax && this.rows.peek().length < targetLength; request += 1) {
         const cursor = this.cursor.peek()
         if (cursor === null) break
         const query = new URLSearchParams(this.search)
         query.set('limit', String(JOB_PAGE_SIZE))
         query.set('cursor', cursor)
         const response = await fetchOnce<Jobs>(`jobs?${query}`)
-        // The list was refreshed while this request was in flight.
-        if (this.cursor.peek() !== cursor) break
+        // The list was refreshed or stopped while this request was in flight.
+        if (this.cursor.peek() !== cursor || this.#scanNumber !== scanNumber) break
         const presentIds = new Set(this.rows.peek().map(({ id }) => id))
         this.rows.value = [...this.rows.peek(), ...response.jobs.filter(({ id }) => !presentIds.has(id))]
         this.scanned.value += response.looked
         this.cursor.value = response.cursor
       }
     } finally {
-      this.isLoading.value = false
+      if (this.#scanNumber === scanNumber) this.isLoading.value = false
     }
+  }
+
+  stop(): void {
+    this.#scanNumber += 1
+    this.isLoading.value = false
   }
 
   select(ids: readonly JobId[], isSelected: boolean): void {

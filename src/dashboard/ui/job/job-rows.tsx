@@ -1,13 +1,14 @@
 /** A live job list with its bulk actions and a footer that reports how many jobs were scanned. */
+
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect } from 'preact/hooks'
 import type { Jobs } from '../../job-api.ts'
 import { toApiParams } from '../../server/jobs/job-query.ts'
 import { JOB_PAGE_SIZE, jobsApiPath } from '../../server/preload.ts'
-import { ActionButton } from '../parts/action-button.tsx'
 import { ViewButton } from '../parts/button.tsx'
 import { number } from '../parts/format.ts'
 import { ErrorNotice, Loading } from '../parts/notice.tsx'
+import { showError } from '../parts/toast.tsx'
 import { useResource } from '../requests.ts'
 import { getJobList, type JobList } from './job-list.ts'
 import { JobTable } from './job-table.tsx'
@@ -28,6 +29,7 @@ export function useJobList(query: URLSearchParams) {
   useLayoutEffect(() => {
     if (resource.data !== null) list.merge(resource.data)
   }, [list, resource.data])
+  useEffect(() => () => list.stop(), [list])
   const rows = list.rows.value
   useEffect(() => {
     listedJobIds.value = rows.map(({ id }) => id)
@@ -69,12 +71,16 @@ function ScanStatus({ list }: { list: JobList }) {
   const hasMore = list.cursor.value !== null
   const countText = scanned > shown ? `${number(shown)} found, ${number(scanned)} scanned` : `${number(shown)} shown`
   const text = shown === 0 ? `No match in the newest ${number(scanned)} jobs.` : countText
+  const isScanning = list.isLoading.value
   const moreLabel = scanned > shown ? 'Search older jobs' : 'Show more'
   return (
     <p class="scan-status muted" role="status">
-      {text}
+      {isScanning ? `Scanning… ${countText}` : text}
       {hasMore ? (
-        <ActionButton label={list.isLoading.value ? 'Searching…' : moreLabel} run={() => list.loadMore()} />
+        <ViewButton
+          label={isScanning ? 'Stop' : moreLabel}
+          run={() => (isScanning ? list.stop() : void list.loadMore().catch(showError))}
+        />
       ) : (
         ' · end of list'
       )}

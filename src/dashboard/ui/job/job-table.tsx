@@ -1,4 +1,4 @@
-/** The table of jobs: state, type and queue, a short detail, last update, attempts and ID. */
+/** The table of jobs: state, type and queue, label and keys, a short detail, last update, attempts and ID. */
 
 import type { ComponentChildren } from 'preact'
 import type { JobRow } from '../../job-api.ts'
@@ -40,8 +40,10 @@ export function JobTable({ list }: { list: JobList }) {
   )
 }
 
-const StateCell = ({ job: { state, progress } }: { job: JobRow }) => (
-  <State state={state}>{state === 'running' && isFraction(progress) && ` ${Math.round(progress * 100)} %`}</State>
+const StateCell = ({ job: { state, progress, waitingFor } }: { job: JobRow }) => (
+  <State state={state} waits={waitingFor}>
+    {state === 'running' && isFraction(progress) && ` ${Math.round(progress * 100)} %`}
+  </State>
 )
 
 const COLUMNS: readonly Column<JobRow>[] = [
@@ -60,7 +62,7 @@ const COLUMNS: readonly Column<JobRow>[] = [
       </span>
     ),
   },
-  { head: 'Details', isWide: true, phone: 'above', cell: renderDetails },
+  { head: 'Details', isWide: true, phone: 'above', cell: (job) => <Details job={job} /> },
   { head: 'Updated', cell: ({ updatedAt }) => <Time at={updatedAt} /> },
   {
     head: 'Attempts',
@@ -70,8 +72,47 @@ const COLUMNS: readonly Column<JobRow>[] = [
   { head: 'ID', phone: 'none', cell: ({ id }) => <span class="id muted">{shortId(id)}</span> },
 ]
 
-function renderDetails(job: JobRow): ComponentChildren {
-  const { state, failure, workerId, startedAt, finishedAt, runAt, progress } = job
+/** The first line tells jobs of one type apart, and the second says how the job is doing. */
+function Details({ job }: { job: JobRow }) {
+  const { label, keys = [], meta = [] } = job
+  const tags = [...keys.map((key) => `key ${key}`), ...meta]
+  if (label === undefined && tags.length === 0) return <div class="job-line">{renderStatus(job)}</div>
+  return (
+    <>
+      <div class="job-line" title={[label ?? [], tags].flat().join('\n')}>
+        {label !== undefined && <Text as="b">{label}</Text>}
+        {tags.map((tag, index) => (
+          <Text key={index} as="span" class="job-tag">
+            {tag}
+          </Text>
+        ))}
+      </div>
+      <div class="job-line muted">{renderStatus(job)}</div>
+    </>
+  )
+}
+
+function renderWait({ waitingFor = [], updatedAt, runAt }: JobRow): ComponentChildren {
+  const kind = waitingFor[0]?.kind ?? 'start_time'
+  if (kind === 'start_time' || kind === 'sleep')
+    return (
+      <>
+        due <Time at={runAt} />
+      </>
+    )
+  const events = waitingFor.flatMap(
+    (wait) =>
+      wait.names?.map((name) => `${wait.kind} “${name}”`) ?? (wait.kind === 'approval' ? 'tool call' : 'sub-jobs'),
+  )
+  return (
+    <>
+      <Text>{events.join(', ')}</Text>, <Since at={updatedAt} /> so far
+    </>
+  )
+}
+
+function renderStatus(job: JobRow): ComponentChildren {
+  const { state, failure, workerId, startedAt, finishedAt, progress } = job
   if (state === 'running')
     return (
       <>
@@ -90,11 +131,6 @@ function renderDetails(job: JobRow): ComponentChildren {
     )
   if (state === 'completed')
     return startedAt !== null && finishedAt !== null && `took ${formatDuration(Math.max(0, finishedAt - startedAt))}`
-  if (state === 'scheduled')
-    return (
-      <>
-        due <Time at={runAt} />
-      </>
-    )
+  if (state === 'scheduled') return renderWait(job)
   return failure !== null && <Text>{failure}</Text>
 }

@@ -5,8 +5,11 @@ import type { Transition } from '../../job-api.ts'
 import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
 import { DIAGRAM, type DiagramState, POSITIONS, transitionLines, visitedStates } from './lifecycle-lines.ts'
 
-const stateLabel = (state: DiagramState | null): string =>
-  state === null || state === 'new' ? 'new' : STATE_LABELS[state]
+function stateLabel(state: DiagramState | null, transitions: readonly Transition[]): string {
+  if (state === null || state === 'new') return 'new'
+  if (state !== 'scheduled') return STATE_LABELS[state]
+  return transitions.some(({ from, to }) => from === 'running' && to === state) ? 'suspended' : state
+}
 
 export function Lifecycle({ transitions, state }: { transitions: readonly Transition[]; state: DiagramState }) {
   return (
@@ -15,7 +18,7 @@ export function Lifecycle({ transitions, state }: { transitions: readonly Transi
       <ol>
         {transitions.map(({ from, to, times }) => (
           <li key={`${from} ${to}`}>
-            {stateLabel(from)} → {stateLabel(to)}
+            {stateLabel(from, transitions)} → {stateLabel(to, transitions)}
             {times > 1 && `, ${times} times`}
           </li>
         ))}
@@ -46,13 +49,20 @@ function Diagram({ transitions, state }: { transitions: readonly Transition[]; s
         </g>
       ))}
       {(Object.keys(POSITIONS) as DiagramState[]).map((name) => (
-        <Box key={name} state={name} isVisited={visited.has(name)} isCurrent={name === state} />
+        <Box
+          key={name}
+          state={name}
+          label={stateLabel(name, transitions)}
+          isVisited={visited.has(name)}
+          isCurrent={name === state}
+        />
       ))}
     </svg>
   )
 }
 
-function Box({ state, isVisited, isCurrent }: { state: DiagramState; isVisited: boolean; isCurrent: boolean }) {
+function Box(props: { state: DiagramState; label: string; isVisited: boolean; isCurrent: boolean }) {
+  const { state, label, isVisited, isCurrent } = props
   const { x, y } = POSITIONS[state]
   if (state === 'new')
     return (
@@ -69,7 +79,7 @@ function Box({ state, isVisited, isCurrent }: { state: DiagramState; isVisited: 
         <StateIcon state={state} size={14} />
       </g>
       <text x="29" y="19">
-        {state === 'waiting' ? 'waiting' : STATE_LABELS[state]}
+        {state === 'waiting' ? state : label}
       </text>
     </g>
   )

@@ -58,7 +58,8 @@ const eligibleIds = (jobs: readonly { id: JobId; state: JobState }[], action: Ac
  */
 export function AllMatchingMenu({ list }: { list: JobList }) {
   const response = list.latest.value
-  const actions = actionsFor(response?.filter.states ?? [])
+  // A filter by wait offers only to cancel, like the state `waiting`. Running such jobs now would time out their waits.
+  const actions = actionsFor(response?.filter.states ?? (response?.filter.waitingFor ? ['waiting'] : []))
   if (response === null || actions.length === 0 || (response.jobs.length === 0 && response.cursor === null)) return null
   const { nowMs: asOf, total, filter } = response
   return (

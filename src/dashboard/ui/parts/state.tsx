@@ -1,10 +1,10 @@
 /** The icon, label and colour of each job state. Colour is never the only indicator. */
 import type { ComponentChildren } from 'preact'
-import type { JobState } from '../../../core/job.ts'
+import type { JobState, JobWait, WaitKind } from '../../../core/job.ts'
 
 export const STATE_LABELS: Readonly<Record<JobState, string>> = {
   waiting: 'waiting for parent',
-  scheduled: 'scheduled',
+  scheduled: 'waiting for event or time',
   queued: 'ready',
   running: 'running',
   retry_wait: 'retrying',
@@ -12,6 +12,22 @@ export const STATE_LABELS: Readonly<Record<JobState, string>> = {
   cancelled: 'cancelled',
   dlq: 'dead letter',
 }
+
+export const WAIT_LABELS: Readonly<Record<WaitKind, string>> = {
+  approval: 'waiting for approval',
+  signal: 'waiting for signal',
+  callback: 'waiting for callback',
+  sub_job: 'waiting for sub-job',
+  sleep: 'waiting to wake up',
+  start_time: 'waiting for start time',
+  parent: 'waiting for parent',
+  turn: 'waiting for its turn',
+}
+
+type Waits = readonly JobWait[] | undefined
+
+/** Names the first wait, which is the most likely to need a person. */
+export const waitLabel = (waits: Waits): string | undefined => waits?.[0] && WAIT_LABELS[waits[0].kind]
 
 const ICONS: Readonly<Record<JobState, ComponentChildren>> = {
   waiting: <path d="M8 2.5 13.5 8 8 13.5 2.5 8z" />,
@@ -49,12 +65,12 @@ export function StateIcon({ state, size = 16 }: { state: JobState; size?: number
 }
 
 /** The icon and label. `children` follows the label, such as `40 %`. */
-export function State({ state, children }: { state: JobState; children?: ComponentChildren }) {
+export function State({ state, waits, children }: { state: JobState; waits?: Waits; children?: ComponentChildren }) {
   return (
     <span class={`state is-${state}`}>
       <StateIcon state={state} />
       <span>
-        {STATE_LABELS[state]}
+        {waitLabel(waits) ?? STATE_LABELS[state]}
         {children}
       </span>
     </span>

@@ -41,7 +41,7 @@ const TIMER_COLUMNS: readonly Column<StoredTimer>[] = [
 const MESSAGE_COLUMNS: readonly Column<JobRow>[] = [
   { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
   { head: 'Message', phone: 'above', cell: ({ message, type }) => message ?? type },
-  { head: 'Status', phone: 'above', cell: ({ state }) => <State state={state} /> },
+  { head: 'Status', phone: 'above', cell: (job) => <State state={job.state} waits={job.waitingFor} /> },
   { head: 'Error', isWide: true, cell: ({ state, failure }) => (state !== 'completed' && failure) || <None /> },
   { head: 'Sent', isNumber: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
 ]

@@ -71,7 +71,8 @@ function Screen({ job: detail }: { job: Job }) {
         parent={{ name: 'Jobs', path: '/jobs' }}
         title={
           <>
-            <Text>{type}</Text> <State state={state} />
+            <Text>{job.label === undefined ? type : `${type}: ${job.label}`}</Text>{' '}
+            <State state={state} waits={job.waitingFor} />
           </>
         }
         subtitle={

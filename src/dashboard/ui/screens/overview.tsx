@@ -9,7 +9,7 @@ import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
-import { countDelayed } from '../queue-state.ts'
+import { countDelayed, waitingJobsPath } from '../queue-state.ts'
 import { useResource } from '../requests.ts'
 import { buildPath, href, type ScreenProps } from '../routes.ts'
 
@@ -86,7 +86,13 @@ function Tiles({ overview }: { overview: Overview }) {
             {counts.queued.isMore && '+'}
           </a>
         </dd>
-        <dd>{count(countDelayed(counts, ready))} delayed or waiting</dd>
+        <dd>
+          {countDelayed(counts, ready).count === 0 ? (
+            'no others waiting'
+          ) : (
+            <a href={href(waitingJobsPath())}>{count(countDelayed(counts, ready))} more waiting</a>
+          )}
+        </dd>
       </div>
       <div>
         <dt>Slots in use</dt>

@@ -167,7 +167,7 @@ function NewestJobs({ queue }: { queue: string }) {
             opens={({ id }) => jobPath(id)}
             columns={[
               { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
-              { head: 'State', isWide: true, cell: ({ state }) => <State state={state} /> },
+              { head: 'State', isWide: true, cell: (job) => <State state={job.state} waits={job.waitingFor} /> },
               { head: 'Enqueued', isNumber: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
             ]}
           />

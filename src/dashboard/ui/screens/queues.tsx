@@ -7,8 +7,15 @@ import { Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Spark } from '../parts/spark.tsx'
 import { type Column, None, RowLink, Table } from '../parts/table.tsx'
-import { countDelayed, type QueueState, queueState, queuesHeadline, timeToDrain } from '../queue-state.ts'
-import { buildPath } from '../routes.ts'
+import {
+  countDelayed,
+  type QueueState,
+  queueState,
+  queuesHeadline,
+  timeToDrain,
+  waitingJobsPath,
+} from '../queue-state.ts'
+import { buildPath, href } from '../routes.ts'
 
 const EVERY_MS = 2_000
 const SHOW_FILTER_ABOVE = 12
@@ -95,10 +102,13 @@ const COLUMNS: readonly Column<Row>[] = [
         : `${number(counts.running.count)} of ${number(policy.maxInFlight)}`,
   },
   {
-    head: 'Delayed',
+    head: 'Waiting',
     isNumber: true,
     phone: 'none',
-    cell: (row) => countCell(countDelayed(row.counts, row.ready.count)),
+    cell: (row) => {
+      const waiting = countDelayed(row.counts, row.ready.count)
+      return waiting.count === 0 ? <None /> : <a href={href(waitingJobsPath(row.queue))}>{countCell(waiting)}</a>
+    },
   },
   { head: 'Dead letters', isNumber: true, cell: ({ counts }) => countCell(counts.dlq) },
   {

@@ -110,7 +110,7 @@ const COLUMNS: readonly Column<Row>[] = [
         <None />
       ) : (
         <a class="quiet-link last-run" href={href(jobPath(last.id))}>
-          <State state={last.state} /> <Time at={last.finishedAt ?? last.updatedAt} />
+          <State state={last.state} waits={last.waitingFor} /> <Time at={last.finishedAt ?? last.updatedAt} />
         </a>
       ),
   },

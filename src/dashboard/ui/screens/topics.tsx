@@ -25,9 +25,9 @@ const EXAMPLE = `const hf = await connect(url, { topics: { orders: { partitions:
 await hf.enqueue(ship, order, { topic: 'orders', key: order.customer })`
 
 type Topic = Topics['topics'][number]
-type Row = Partition & { readonly topic: string }
+type Row = Partition & Pick<Topics, 'waits'> & { readonly topic: string }
 
-export const TopicsScreen = polledScreen('topics', EVERY_MS, ({ topics }: Topics) => (
+export const TopicsScreen = polledScreen('topics', EVERY_MS, ({ topics, waits }: Topics) => (
   <>
     <ScreenHeader title={topicsHeadline(topics)} subtitle={topics.length > 0 && plural(topics.length, 'topic')} />
     {topics.length === 0 && (
@@ -36,7 +36,7 @@ export const TopicsScreen = polledScreen('topics', EVERY_MS, ({ topics }: Topics
       </Empty>
     )}
     {topics.map((topic) => (
-      <TopicSection key={topic.topic} {...topic} />
+      <TopicSection key={topic.topic} {...topic} waits={waits} />
     ))}
   </>
 ))
@@ -51,10 +51,10 @@ const LEVELS = {
 } as const
 const levelOf = (partition: Partition) => LEVELS[partitionHealth(partition)]
 
-function TopicSection({ topic, partitions }: Topic) {
+function TopicSection({ topic, partitions, waits }: Topic & Pick<Topics, 'waits'>) {
   const rows = partitions
     .filter(({ depth }) => depth > 0)
-    .map((partition) => ({ ...partition, topic }))
+    .map((partition) => ({ ...partition, topic, waits }))
     .sort((a, b) => (b.head?.ageMs ?? 0) - (a.head?.ageMs ?? 0))
   return (
     <section class="part">
@@ -99,7 +99,11 @@ const COLUMNS: readonly Column<Row>[] = [
     ),
   },
   { head: 'Head job', phone: 'above', cell: ({ head }) => (head === null ? <None /> : <JobLink id={head.id} />) },
-  { head: 'State', phone: 'above', cell: ({ head }) => (head === null ? <None /> : <State state={head.state} />) },
+  {
+    head: 'State',
+    phone: 'above',
+    cell: ({ head, waits }) => (head === null ? <None /> : <State state={head.state} waits={waits[head.id]} />),
+  },
   {
     head: 'Age',
     isNumber: true,

@@ -1,6 +1,6 @@
 -- Reads jobs with all of their records.
 --
---! keys: meta definitions runs scheduled retrying leases failures retry_settings outputs progress history dedupe
+--! keys: meta definitions runs scheduled retrying leases failures retry_settings outputs progress history dedupe steps
 --! args:
 --!   detail     a `ReadDetail`: VALUES adds the payload and output, and HISTORY adds the attempts
 --!   bytes_max  a larger payload or output is omitted. Empty for no limit
@@ -8,6 +8,8 @@
 --!   id
 --! returns: per job that was read, nil if it does not exist, or the row that `read_job` builds
 --! flags: no-writes
+
+local checkpoint_headers = require('steps/checkpoint_headers')
 
 bytes_max = tonumber(bytes_max) or math.huge
 -- Redis serves no other client meanwhile, so the script stops after this much. The caller asks again for the rest.
@@ -44,6 +46,12 @@ local function read_waiting_state(id, definition)
   return StateCode.QUEUED, ''
 end
 
+-- Returns the signal names that wake a scheduled job. A deleted header belongs to an earlier job with the same id.
+local function read_awaited_names(id)
+  local header = checkpoint_headers.read(id)
+  return not header.is_deleted and header.awaited_names
+end
+
 -- A value that is missing or was not requested is false, which reaches the client as nil.
 local function read_job(id, queue_has_dependencies)
   local definition = redis.call('HGET', Key.definitions, id)
@@ -71,6 +79,7 @@ local function read_job(id, queue_has_dependencies)
     queue_has_dependencies,
     due_at == Time.NEVER and deduplication_key_owner(id), -- a job that waits for another job is due NEVER
     omits_payload or omits_output,
+    waiting_state == StateCode.SCHEDULED and read_awaited_names(id),
   }
 end
 
