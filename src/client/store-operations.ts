@@ -10,7 +10,7 @@ import { dueCount } from '../backends/shared/due-counts.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
 import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
-import { DEFAULTS, parseFlag, parseName, refuseUnknown } from '../core/options/config.ts'
+import { DEFAULTS, parseFlag, parseQueueName, refuseUnknown } from '../core/options/config.ts'
 import { bySeverity, type Finding } from '../findings/finding.ts'
 import { clockSkewFindings, readStoreFindings } from '../findings/store.ts'
 import type { Engine } from '../worker/engine.ts'
@@ -158,7 +158,7 @@ export function storeCalls(context: StoreOperationsContext & ReencryptContext) {
 }
 
 async function stats(context: StoreOperationsContext, queue?: string): Promise<Stats> {
-  const queues = queue === undefined ? null : [parseName(queue, 'queue')]
+  const queues = queue === undefined ? null : [parseQueueName(queue, 'queue')]
   const reply = await context.backend.ask('queue.stats', { queues })
   const counts = Object.fromEntries(
     JOB_STATES.map((state) => [state, reply.queues.reduce((sum, each) => sum + each.counts[state], 0)]),

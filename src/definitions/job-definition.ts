@@ -11,7 +11,7 @@ import {
   LIMITS,
   parseInteger,
   parseJobType,
-  parseName,
+  parseQueueName,
   parseShortText,
   refuseUnknown,
 } from '../core/options/config.ts'
@@ -242,7 +242,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     options.progressTimeout === undefined ? null : parseTimeout(options.progressTimeout, 'progressTimeout')
   return Object.freeze({
     type,
-    queue: options.queue === undefined ? (topic.topic ?? DEFAULTS.queue) : parseName(options.queue, 'queue'),
+    queue: options.queue === undefined ? (topic.topic ?? DEFAULTS.queue) : parseQueueName(options.queue, 'queue'),
     retry: options.retry === undefined ? null : parseRetryOption(options.retry, 'retry'),
     timeoutMs: options.timeout === undefined ? null : parseTimeout(options.timeout, 'timeout'),
     ...(progressTimeoutMs !== null && { progressTimeoutMs }),

@@ -1,7 +1,15 @@
 /** Flow control for single concurrency keys: overrides and listings. All values are validated here. */
 import { KEY_WAITING_MAX, type KeyChange, type KeyQuery, type KeyUsage } from '../backends/protocol/index.ts'
 import { invalidArgument } from '../core/errors.ts'
-import { DEFAULTS, LIMITS, parseInteger, parseName, parseText, refuseUnknown, show } from '../core/options/config.ts'
+import {
+  DEFAULTS,
+  LIMITS,
+  parseInteger,
+  parseQueueName,
+  parseText,
+  refuseUnknown,
+  show,
+} from '../core/options/config.ts'
 import { parseCount, parseKey, parseStartRate, type StartRate } from './queue-policy.ts'
 
 /** The settings of one key to change. Null removes a setting, and an omitted setting is unchanged. */
@@ -65,7 +73,7 @@ export function parseKeyPolicy(key: unknown, options: KeyPolicyOptions | null): 
 }
 
 export function parseKeyQuery(name: unknown, options: KeyListOptions): KeyQuery {
-  const queue = parseName(name, 'queue')
+  const queue = parseQueueName(name, 'queue')
   refuseUnknown(options, LIST_OPTIONS, 'options')
   const { keys, limit, cursor = null } = options
   if (keys === undefined) {

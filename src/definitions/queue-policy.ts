@@ -16,7 +16,7 @@ import {
   LIMITS,
   parseFlag,
   parseInteger,
-  parseName,
+  parseQueueName,
   parseShortText,
   parseText,
   refuseUnknown,
@@ -99,7 +99,7 @@ export function parsePolicy(queue: unknown, options: QueuePolicyOptions): Policy
   refuseUnknown(options, OPTIONS, 'policy')
   const { maxInFlight, rate, maxPerKey, ratePerKey, fair, enqueueRate } = options
   return {
-    queue: parseName(queue, 'queue'),
+    queue: parseQueueName(queue, 'queue'),
     ...(maxInFlight !== undefined && { maxInFlight: parseCount(maxInFlight, 'maxInFlight') }),
     ...(rate !== undefined && { rate: parseStartRate(rate, 'rate') }),
     ...(maxPerKey !== undefined && { maxPerKey: parseCount(maxPerKey, 'maxPerKey') }),
@@ -152,7 +152,7 @@ function checkOptions(options: PauseOptions | number, allowedOptions: ReadonlySe
 }
 
 const parseTarget = (queue: unknown, key: unknown): Omit<PauseRequest, 'change'> => ({
-  queue: parseName(queue, 'queue'),
+  queue: parseQueueName(queue, 'queue'),
   key: key === undefined ? undefined : parseKey(key),
 })
 

@@ -2,7 +2,7 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { withCurrentNames } from '../core/lane-aliases.ts'
-import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
+import { DEFAULTS, LIMITS, parseInteger, parseQueueName, refuseUnknown } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
@@ -128,7 +128,7 @@ export function parseRetention(settings: RetentionSettings): Retention {
   const byQueue = Object.entries(queues).map(([queue, options]): [string, QueueRetention] => {
     const field = `retention.queues.${queue}`
     refuseUnknown(options, STATES, field)
-    const name = parseName(queue, 'retention.queues')
+    const name = parseQueueName(queue, 'retention.queues')
     return [name, parseQueueRetention(forAllQueues, options, (state) => `${field}.${state}`)]
   })
   const overrides = new Map(byQueue)

@@ -1,9 +1,9 @@
 /** Imports BullMQ queues into a store. This is the entry point that `holdfast import bullmq` loads on demand. */
-import type { Redis } from 'ioredis'
 import type { Holdfast } from '../client/client.ts'
 import { clientInternals } from '../client/client-internals.ts'
 import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
+import { withoutBraces } from '../core/options/config.ts'
 import { parseTimeZone } from '../schedules/cron.ts'
 import { type BullmqPackage, loadBullmq } from './bullmq-package.ts'
 import { importJobs } from './import-jobs.ts'
@@ -43,7 +43,6 @@ export interface ImportResult {
 
 interface Source extends FoundQueues {
   readonly bullmq: BullmqPackage
-  readonly redis: Redis
 }
 
 /** The first four states are in the order in which BullMQ runs their jobs. The last two are only reported. */
@@ -52,25 +51,25 @@ const STATES: readonly SourceState[] = ['paused', 'wait', 'prioritized', 'delaye
 export async function importBullmq(options: ImportOptions): Promise<ImportResult> {
   parseTimeZone(options.timeZone, '--time-zone')
   const bullmq = await loadBullmq(options.folder)
-  const redis = await connectSource(options.from, bullmq)
+  const nodes = await connectSource(options.from, bullmq)
   try {
-    const found = await findQueues(redis, options.prefix, options.queues)
+    const found = await findQueues(nodes, options.prefix, options.queues)
     // All checks run before the first write, so that a rejected import leaves both systems unchanged.
     requireDistinctQueues(found.names)
     return await options.withStore((store) =>
-      importQueues({ bullmq, redis, ...found }, store, options).catch((cause: unknown) => {
+      importQueues({ bullmq, ...found }, store, options).catch((cause: unknown) => {
         if (isHoldfastError(cause)) throw cause
         const message = `the import from BullMQ stopped: ${toFailure(cause).message}. It is safe to run it again`
         throw new HoldfastError('STORE_UNAVAILABLE', message, { cause })
       }),
     )
   } finally {
-    redis.disconnect()
+    for (const node of nodes) node.disconnect()
   }
 }
 
 async function importQueues(
-  { bullmq, redis, names, ambiguousNames }: Source,
+  { bullmq, nodeOf, names, ambiguousNames }: Source,
   store: Holdfast,
   options: ImportOptions,
 ): Promise<ImportResult> {
@@ -80,7 +79,7 @@ async function importQueues(
   const states: readonly SourceState[] = options.includesFailed ? [...STATES, 'failed'] : STATES
   let total = 0
   let done = 0
-  for (const name of names) total += await new SourceQueue(redis, prefix, name).count(states)
+  for (const name of names) total += await new SourceQueue(nodeOf(name), prefix, name).count(states)
   const shared = { bullmq, store, internals: clientInternals(store), timeZone, jobIdAs, isDryRun }
   const queues: QueueReport[] = []
   const allFindings: Finding[] = []
@@ -88,7 +87,7 @@ async function importQueues(
     const counts = { imported: 0, deadLetters: 0, alreadyImported: 0, skipped: 0, removed: 0 }
     const report: QueueReport = { source: name, queue: toQueueName(name), ...counts, schedules: [] }
     const findings = new QueueFindings(report)
-    const source = new SourceQueue(redis, prefix, name)
+    const source = new SourceQueue(nodeOf(name), prefix, name)
     const onRead = (count: number): void => {
       done += count
       options.onProgress({ done, total: Math.max(done, total), note: name })
@@ -101,7 +100,7 @@ async function importQueues(
     allFindings.push(...findings.list())
   }
   for (const queue of ambiguousNames) {
-    const count = await new SourceQueue(redis, prefix, queue).count(states)
+    const count = await new SourceQueue(nodeOf(queue), prefix, queue).count(states)
     const message = SKIP_REASONS.ambiguousQueue
     if (count > 0) allFindings.push({ queue, reason: 'ambiguousQueue', message, name: null, count, ids: [] })
   }
@@ -116,7 +115,7 @@ async function importQueues(
 /** Runs before the first job is stored, so that no job of a paused queue can start. */
 async function importSettings({ source, store, report, findings }: QueueImport, options: ImportOptions): Promise<void> {
   const { paused, concurrency, max, duration } = await source.settings()
-  if (report.queue !== source.name) findings.add('renamed', { detail: `the queue is ${report.queue}` })
+  if (report.queue !== withoutBraces(source.name)) findings.add('renamed', { detail: `the queue is ${report.queue}` })
   // With the default burst, nearly twice BullMQ's limit could start in one period.
   const rateFlag = max === undefined ? '' : ` --rate ${max}/${duration}ms/1`
   const limitFlags = rateFlag + (concurrency === undefined ? '' : ` --max-in-flight ${concurrency}`)

@@ -6,6 +6,7 @@
 import { createHash, hash } from 'node:crypto'
 import { encodeValue, sizeOf } from '../backends/codec.ts'
 import type { JobId, Payload } from '../core/job.ts'
+import { withoutBraces } from '../core/options/config.ts'
 import { resolveDeduplication } from '../definitions/deduplication.ts'
 import { parseAfter } from '../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
@@ -65,7 +66,15 @@ function digestsOf(enqueue: StepEnqueue, payloadBytesMax: number): { digest: str
   const { job, input, handlerOptions: options = enqueue.options } = enqueue
   const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
   const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
-  const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]
+  const target = [
+    type,
+    withoutBraces(queue) ?? defaultQueue,
+    topic,
+    key,
+    concurrencyKey,
+    idempotencyKey,
+    parseAfter(options)?.parents,
+  ]
   const definition = typeof job === 'string' ? { type } : job
   const { unique, debounce } = resolveDeduplication(definition, input, options) ?? {}
   // These keys are appended only if they are set, so that the digests of other jobs stay the same across versions.

@@ -1,7 +1,7 @@
 /** Parses the `queues` option of a worker: which queues it claims from, and their retry policies. */
 
 import { invalidArgument } from '../core/errors.ts'
-import { parseName, refuseUnknown } from '../core/options/config.ts'
+import { parseQueueName, refuseUnknown } from '../core/options/config.ts'
 import type { HandlerTable } from '../definitions/handler-table.ts'
 import { parseRetryOption, type RetryOption } from '../definitions/retry-policy.ts'
 
@@ -36,8 +36,8 @@ export function parseQueues(
   if (lanes !== undefined && (!Array.isArray(lanes) || lanes.length === 0)) throw invalidArgument('lanes', EXPECTED)
   const entries = isList(queues) ? queues.map(parseQueueEntry) : Object.entries(queues)
   const queueRetry = new Map<string, RetryOption>()
-  for (const [queue, options] of entries) {
-    parseName(queue, 'queues')
+  for (const [name, options] of entries) {
+    const queue = parseQueueName(name, 'queues')
     refuseUnknown(options, QUEUE_OPTIONS, `queues.${queue}`)
     if (options.retry !== undefined) queueRetry.set(queue, parseRetryOption(options.retry, `queues.${queue}.retry`))
   }
@@ -45,12 +45,12 @@ export function parseQueues(
   const selected =
     isList(queues) && queues.length > 0
       ? entries.map(([name]) => name)
-      : lanes?.map((name, index) => parseName(name, `lanes[${index}]`))
+      : lanes?.map((name, index) => parseQueueName(name, `lanes[${index}]`))
   const names = selected ?? handlers.values().map(({ contract }) => contract.queue)
   return { queues: [...new Set(names)], queueRetry }
 }
 
 function parseQueueEntry(entry: QueueList[number], index: number): readonly [string, QueueOptions] {
   const { name, ...options } = typeof entry === 'object' && entry !== null ? entry : { name: entry }
-  return [parseName(name, `queues[${index}]`), options]
+  return [parseQueueName(name, `queues[${index}]`), options]
 }

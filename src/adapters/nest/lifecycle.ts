@@ -9,6 +9,7 @@
 import type { DynamicModule, ModuleMetadata } from '@nestjs/common'
 import type { ModulesContainer } from '@nestjs/core'
 import { clientInternals } from '../../client/client-internals.ts'
+import { withoutBraces } from '../../core/options/config.ts'
 import { parseResources, sizeOf } from '../../definitions/resources.ts'
 import type { Handler, Holdfast, Worker } from '../../index.ts'
 import { discoverMethods, type HandlerMethod, toHandler, toInlineHandler } from './discovery.ts'
@@ -102,7 +103,7 @@ export class Lifecycle {
 }
 
 const queueNamesOf = ({ queues = [] }: ModuleWorkerOptions): readonly string[] =>
-  queues.map((each) => (typeof each === 'string' ? each : each?.name))
+  queues.map((each) => withoutBraces(typeof each === 'string' ? each : each?.name))
 
 /**
  * Every worker gets all handlers, because a job can be enqueued in any queue. A worker need not have the resources for

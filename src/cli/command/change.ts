@@ -6,7 +6,7 @@ import {
   defined,
   durationFlag,
   instantFlag,
-  nameFlag,
+  queueFlag,
   statesFlag,
   textFlag,
   UsageError,
@@ -67,7 +67,7 @@ export const replayCommand: Command = {
     const [fromStep, resume] = [textFlag(flags, 'from-step'), flags.resume === true || undefined]
     if (fromStep !== undefined && resume) throw new UsageError('pass either --from-step or --resume, not both')
     const input = inputJson === undefined ? undefined : { value: await readJson(context, inputJson, '--input') }
-    const options = defined({ queue: nameFlag(flags, 'queue'), runAt: instantFlag(flags, 'run-at'), fromStep, resume })
+    const options = defined({ queue: queueFlag(flags), runAt: instantFlag(flags, 'run-at'), fromStep, resume })
     // The library warns about resuming after a hook. That warning must be shown whatever HOLDFAST_LOG is.
     const result = await withJob({ ...context, logger: lineLogger(context.warn) }, async (store, replayOf) => {
       const inputOverride = input && { input: await replacementInput(store, replayOf, input.value) }

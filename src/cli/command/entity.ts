@@ -3,7 +3,7 @@ import { entityAdmin } from '../../client/entities/entity-admin.ts'
 import type { EntityAdmin, EntityRecord, KindInfo, RecordPage, SentMessage } from '../../dashboard/entity-api.ts'
 import type { Holdfast, JobRecord } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
-import { defined, missingArgument, nameFlag, numberFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { defined, missingArgument, numberFlag, queueFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { readJson, requireUtf8Arguments } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
 import { didYouMean, unknownAction } from '../input/suggestions.ts'
@@ -75,7 +75,7 @@ async function listKeys(admin: EntityAdmin, kind: Kind, { state, ...options }: K
 }
 
 async function listKinds({ flags }: CommandContext, store: Holdfast): Promise<readonly KindInfo[]> {
-  const queue = nameFlag(flags, 'queue')
+  const queue = queueFlag(flags)
   return (await entityAdmin(store).kinds()).filter((kind) => queue === undefined || kind.queue === queue)
 }
 
@@ -87,7 +87,7 @@ async function findKind(context: CommandContext, store: Holdfast, name: string):
   if (queues[0] !== undefined) return { queue: queues[0], name }
   const problem = `the entity ${name} has no records and no live worker`
   const names = kinds.map((kind) => kind.name)
-  const queue = nameFlag(context.flags, 'queue')
+  const queue = queueFlag(context.flags)
   if (queue === undefined) throw new UsageError(`${problem}${didYouMean(name, names, '; if it is new, pass --queue')}`)
   context.warn(`${problem} in queue ${queue}${didYouMean(name, names)}`)
   return { queue, name }

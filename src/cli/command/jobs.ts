@@ -15,9 +15,9 @@ import {
   defined,
   durationFlag,
   type FlagValues,
-  nameFlag,
   numberFlag,
   pastInstantFlag,
+  queueFlag,
   statesFlag,
   textFlag,
   UsageError,
@@ -133,7 +133,7 @@ async function listJobs(context: CommandContext, state: readonly JobState[] | un
 
 const parseFilter = (flags: FlagValues): ListOptions =>
   defined({
-    queue: nameFlag(flags, 'queue'),
+    queue: queueFlag(flags),
     partition: numberFlag(flags, 'partition'),
     type: textFlag(flags, 'type'),
     key: textFlag(flags, 'key'),

@@ -3,6 +3,7 @@
  * a one-line `UsageError`. The library validates ranges and names, because it knows the limits.
  */
 import { type ParseArgsConfig, parseArgs } from 'node:util'
+import { withoutBraces } from '../../core/options/config.ts'
 import { nearest } from '../../core/options/nearest.ts'
 import { type JobState, parseDuration } from '../../index.ts'
 
@@ -161,6 +162,8 @@ export function textFlag(flags: FlagValues, name: string): string | undefined {
 
 /** Reads and trims a name, such as a queue or namespace, which cannot contain spaces. */
 export const nameFlag = (flags: FlagValues, name: string): string | undefined => textFlag(flags, name)?.trim()
+
+export const queueFlag = (flags: FlagValues): string | undefined => withoutBraces(nameFlag(flags, 'queue'))
 
 export function numberFlag(flags: FlagValues, name: string): number | undefined {
   const text = textFlag(flags, name)

@@ -1,5 +1,6 @@
 /** Checks a typed queue name for every command that takes one. It reports unknown queues and likely typos. */
 
+import { withoutBraces } from '../../core/options/config.ts'
 import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
@@ -33,7 +34,7 @@ export async function findQueue(
   input: string,
   { hasCreate = false } = {},
 ): Promise<string> {
-  const queue = input.trim()
+  const queue = withoutBraces(input.trim())
   const knownQueues = flags.create === true ? null : await knownQueuesIfNew(store, queue)
   if (knownQueues === null) return queue
   const variant = caseVariantOf(queue, knownQueues)

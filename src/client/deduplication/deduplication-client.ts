@@ -7,7 +7,7 @@ import type { JobEdit, StoredJob } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState, type Payload } from '../../core/job.ts'
-import { parseName, refuseUnknown } from '../../core/options/config.ts'
+import { parseQueueName, refuseUnknown } from '../../core/options/config.ts'
 import { originOf, withLabel, withOrigin } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
@@ -184,7 +184,7 @@ async function findByKey(
 ): Promise<readonly JobRecord[]> {
   refuseUnknown(options, FIND_OPTIONS, 'options')
   const target = toTarget(job)
-  const queue = options.queue === undefined ? target.queue : parseName(options.queue, 'queue')
+  const queue = options.queue === undefined ? target.queue : parseQueueName(options.queue, 'queue')
   const request = { queue, type: target.type, key: parseDeduplicationKey(key, 'key') }
   const { ids } = await backend.ask('job.keyHolders', request)
   if (ids.length === 0) return []

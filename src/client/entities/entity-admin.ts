@@ -17,7 +17,7 @@ import type {
 } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
-import { DEFAULTS, parseName, show } from '../../core/options/config.ts'
+import { DEFAULTS, parseName, parseQueueName, show } from '../../core/options/config.ts'
 import { isPlainObject } from '../../core/values/type-checks.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import type {
@@ -80,7 +80,7 @@ export function entityAdmin(
 }
 
 const parseKind = ({ queue, name }: EntityKind): EntityKind => ({
-  queue: parseName(queue, 'queue'),
+  queue: parseQueueName(queue, 'queue'),
   name: parseName(name, 'name'),
 })
 

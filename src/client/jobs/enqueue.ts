@@ -15,6 +15,7 @@ import {
   parseInteger,
   parseJobType,
   parseName,
+  parseQueueName,
   parseText,
   refuseUnknown,
 } from '../../core/options/config.ts'
@@ -325,7 +326,7 @@ function resolveDestination(target: TopicTarget, input: unknown, options: Enqueu
   if (topic === undefined) {
     if (key !== undefined)
       throw invalidArgument('key', 'requires the option topic. For a concurrency limit, use concurrencyKey')
-    return { queue: queue === undefined ? target.queue : parseName(queue, 'queue') }
+    return { queue: queue === undefined ? target.queue : parseQueueName(queue, 'queue') }
   }
   if (queue !== undefined) throw conflictsWithTopic('queue')
   if (priority !== undefined && priority !== 0) throw conflictsWithTopic('priority')

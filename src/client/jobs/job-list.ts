@@ -14,7 +14,7 @@ import {
   parseFlag,
   parseInteger,
   parseJobType,
-  parseName,
+  parseQueueName,
   parseText,
   refuseUnknown,
   show,
@@ -112,7 +112,7 @@ function parseList(options: ListOptions): ParsedList {
   if (times.since >= times.until) throw invalidArgument('until', 'expected a later time than since')
   return {
     query: {
-      queue: queue === undefined ? null : parseName(queue, 'queue'),
+      queue: queue === undefined ? null : parseQueueName(queue, 'queue'),
       states: statesToScan(options),
       type: type === undefined ? null : parseJobType(type),
       ...(isOldestFirst && { isOldestFirst }),

@@ -7,7 +7,7 @@ import type { RemoveOutcome, WithFinishedParents } from '../../backends/protocol
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
-import { parseName, refuseUnknown } from '../../core/options/config.ts'
+import { parseQueueName, refuseUnknown } from '../../core/options/config.ts'
 import { isPendingTimer } from '../../core/origin.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { needsRecord, type TriggerKind, triggerId } from '../../core/trigger.ts'
@@ -113,7 +113,7 @@ async function warnIfUnfinished(
 }
 
 export async function purgeJobs(context: Context, name: string, options: Partial<PurgeOptions> = {}): Promise<number> {
-  const queue = parseName(name, 'queue')
+  const queue = parseQueueName(name, 'queue')
   refuseUnknown(options, PURGE_OPTIONS, 'options')
   if (options.state === undefined)
     throw invalidState("state is missing: pass the states to delete, such as { state: ['completed', 'dlq'] }")

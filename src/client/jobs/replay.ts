@@ -9,7 +9,7 @@ import type { Clock } from '../../core/clock.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
-import { parseName } from '../../core/options/config.ts'
+import { parseQueueName } from '../../core/options/config.ts'
 import { originOf, replayMetadata, withLabel, withOrigin } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { parseRunAt } from '../../core/time/instant.ts'
@@ -44,7 +44,7 @@ export function replayed(
 ): JobDefinition {
   // A process without the codec would store the edited input of an encrypted job as plain text.
   if ('input' in options && lacksCodecFor(backend, source.payload)) requireReadable(source.payload)
-  const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
+  const queue = options.queue === undefined ? source.queue : parseQueueName(options.queue, 'queue')
   if (queue !== source.queue && originOf(source.metadata)?.entity !== undefined)
     throw invalidArgument(
       'queue',

@@ -7,7 +7,7 @@ import type { KeyChange, PolicyChange } from '../../backends/protocol/index.ts'
 import { NO_LIMITS } from '../../backends/shared/limits.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { withLane } from '../../core/lane-aliases.ts'
-import { parseName } from '../../core/options/config.ts'
+import { parseQueueName } from '../../core/options/config.ts'
 import {
   type KeyListOptions,
   type KeyPage,
@@ -70,8 +70,8 @@ export const flowControlCalls = (context: Context): FlowControlClient => ({
   resume: async (queue: string, options: ResumeOptions = {}) => setPaused(context, parseResume(queue, options)),
   setPolicy: async (queue, policy) => setPolicy(context, parsePolicy(queue, policy)),
   setKeyPolicy: async (queue, key, policy) =>
-    setKeyPolicy(context, parseName(queue, 'queue'), parseKeyPolicy(key, policy)),
-  policy: async (queue) => readPolicy(context, parseName(queue, 'queue')),
+    setKeyPolicy(context, parseQueueName(queue, 'queue'), parseKeyPolicy(key, policy)),
+  policy: async (queue) => readPolicy(context, parseQueueName(queue, 'queue')),
   policies: async () => (await context.backend.ask('queue.policy', { changes: [] })).policies.map(withLane),
   keys: async (queue, options = {}) => {
     const query = parseKeyQuery(queue, options)

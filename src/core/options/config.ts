@@ -111,6 +111,20 @@ export function parseName(value: unknown, field: string): string {
   )
 }
 
+const HASH_TAGGED = /^([\w.-]*)\{([\w.-]+)\}([\w.-]*)$/
+
+/**
+ * Turns `{mail}` into `mail`, and leaves any other value for the caller to validate. BullMQ needs such a hash tag on
+ * Redis Cluster. Holdfast tags its keys itself, and stored braces would break those tags.
+ */
+export function withoutBraces<Value>(queue: Value): Value | string {
+  if (typeof queue !== 'string' || queue.length > LIMITS.nameChars + '{}'.length || !queue.includes('{')) return queue
+  return queue.replace(HASH_TAGGED, '$1$2$3')
+}
+
+/** Returns the stored name of a queue. Throws INVALID_NAME. */
+export const parseQueueName = (value: unknown, field: string): string => parseName(withoutBraces(value), field)
+
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is refused here
 const UNSAFE_TEXT = /[\u0000-\u001f\u007f-\u009f\ud800-\udfff]/u
 

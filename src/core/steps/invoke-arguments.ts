@@ -1,6 +1,6 @@
 /** Validates the arguments of `ctx.invoke` and `ctx.invokeMany`, for inline handlers and for handlers in threads. */
 import { HoldfastError, invalidArgument, isHoldfastError } from '../errors.ts'
-import { DEFAULTS, parseFlag, parseInteger, parseJobType, parseName, show } from '../options/config.ts'
+import { DEFAULTS, parseFlag, parseInteger, parseJobType, parseName, parseQueueName, show } from '../options/config.ts'
 
 export type InvokeMethod = 'invoke' | 'invokeMany' | 'ask'
 
@@ -53,7 +53,7 @@ export function parseInvokeArguments(
   const { topic, queue = definition.queue } = enqueueOptions
   const settings: InvokeSettings = {
     type: parseJobType(definition.type),
-    queue: topic === undefined ? parseName(queue, 'queue') : parseName(topic, 'topic'),
+    queue: topic === undefined ? parseQueueName(queue, 'queue') : parseName(topic, 'topic'),
     ...(concurrency !== undefined && { concurrency: parseInteger(concurrency, 'concurrency', 1, INVOKE_INPUTS_MAX) }),
     ...(parseFlag(settle, 'settle') && { settle: true }),
     ...(parseFlag(detached, 'detached') && { detached: true }),

@@ -4,6 +4,7 @@
  * through a proxy.
  */
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { withoutBraces } from '../../core/options/config.ts'
 import { ABILITIES, type Ability } from '../api.ts'
 import type { Access } from './context.ts'
 import type { DashboardPerson, DashboardSettings } from './options.ts'
@@ -30,7 +31,7 @@ function toAccess(result: unknown, showInputs: boolean | null): Access {
     name,
     can: new Set(can === 'all' ? ABILITIES : can),
     inputs: showInputs !== false && inputs,
-    queues,
+    queues: queues?.map(withoutBraces) ?? null,
   }
 }
 

@@ -1,4 +1,6 @@
 /** Matches a method and path against a route table such as `{ 'GET jobs/:queue/:id': … }`. */
+
+import { withoutBraces } from '../../core/options/config.ts'
 import type { Route, Routes } from './context.ts'
 
 interface Entry {
@@ -37,11 +39,14 @@ export class Router {
     if (entry === undefined) return candidates.map((candidate) => candidate.method)
     const values = joinTail(parts, entry.parts.length)
     const params = entry.parts.flatMap((part, index) =>
-      part.startsWith(':') ? [[part.slice(1), values[index] ?? '']] : [],
+      part.startsWith(':') ? [[part.slice(1), toParam(part, values[index] ?? '')]] : [],
     )
     return { route: entry.route, params: Object.fromEntries(params) }
   }
 }
+
+/** Access rules and routes must see the same name for a queue. */
+const toParam = (part: string, value: string): string => (part === ':queue' ? withoutBraces(value) : value)
 
 /** Joins surplus segments into the last one, so that at most `length` segments remain. */
 const joinTail = (parts: readonly string[], length: number): readonly string[] =>

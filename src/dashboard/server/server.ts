@@ -5,6 +5,7 @@
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { currentName, withCurrentParams } from '../../core/lane-aliases.ts'
+import { withoutBraces } from '../../core/options/config.ts'
 import type { Logger } from '../../core/telemetry.ts'
 import { warnOnce } from '../../core/warnings.ts'
 import type { Session } from '../api.ts'
@@ -121,11 +122,13 @@ export class DashboardServer {
       return errorResponse(problem, match.length === 0 ? 404 : 405)
     }
     if (method !== 'GET') requireSameOrigin(request, settings.origin)
+    const query = withCurrentParams(new URL(request.url).searchParams)
+    if (query.has('queue')) query.set('queue', withoutBraces(query.get('queue') ?? ''))
     const ctx = {
       source: this.#source,
       access,
       params: match.params,
-      query: withCurrentParams(new URL(request.url).searchParams),
+      query,
       headers: request.headers,
       enqueueableJobs: settings.jobs,
       redact: this.#createRedactor(settings),

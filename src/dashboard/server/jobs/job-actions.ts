@@ -3,7 +3,7 @@
 import { isApprovalSignal } from '../../../core/approvals.ts'
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
-import { parseFlag, refuseUnknown } from '../../../core/options/config.ts'
+import { parseFlag, refuseUnknown, withoutBraces } from '../../../core/options/config.ts'
 import { EncryptedValue } from '../../../core/values/codec.ts'
 import { reviveEdited, toJson } from '../../../core/values/json-value.ts'
 import type { Ability } from '../../api.ts'
@@ -56,7 +56,7 @@ async function replay(
   { requestId, queue, runAt, ...request }: JobActionRequest,
 ): Promise<ActionResult> {
   const { source, access } = ctx
-  if (queue !== undefined && access.queues !== null && !access.queues.includes(queue))
+  if (queue !== undefined && access.queues !== null && !access.queues.includes(withoutBraces(queue)))
     throw invalidArgument('queue', 'expected a queue that you have permission to view')
   const options = {
     ...(queue !== undefined && { queue }),

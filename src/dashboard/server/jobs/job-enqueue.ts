@@ -1,6 +1,13 @@
 /** `POST jobs`: enqueues a job for a producer that cannot use the client, such as a service in another language. */
 import { HoldfastError, invalidArgument, isHoldfastError } from '../../../core/errors.ts'
-import { DEFAULTS, parseJobType, parseName, refuseUnknown, show } from '../../../core/options/config.ts'
+import {
+  DEFAULTS,
+  parseJobType,
+  parseQueueName,
+  refuseUnknown,
+  show,
+  withoutBraces,
+} from '../../../core/options/config.ts'
 import { isPlain } from '../../../core/values/json-value.ts'
 import { parseAfter } from '../../../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../../../definitions/job-definition.ts'
@@ -49,7 +56,8 @@ function findJob({ enqueueableJobs }: RouteContext, type: string, options: Enque
   if (enqueueableJobs === undefined) return type
   const jobs = enqueueableJobs.get(type) ?? []
   const queues = jobs.map((each) => (typeof each === 'string' ? null : each.queue))
-  const job = jobs[jobs.length === 1 ? 0 : queues.indexOf(options.topic ?? options.queue ?? DEFAULTS.queue)]
+  const job =
+    jobs[jobs.length === 1 ? 0 : queues.indexOf(options.topic ?? withoutBraces(options.queue) ?? DEFAULTS.queue)]
   if (job !== undefined) return job
   if (jobs.length > 0)
     throw invalidArgument('queue', `${show(type)} is defined in several queues; set options.queue to one of them`)
@@ -81,7 +89,7 @@ function requireDestination(access: Access, job: JobContract | string, options: 
   const definition = typeof job === 'string' ? null : job
   const topic = options.topic ?? definition?.topic
   const field = topic === undefined ? 'queue' : 'topic'
-  const queue = parseName(topic ?? options.queue ?? definition?.queue ?? DEFAULTS.queue, field)
+  const queue = parseQueueName(topic ?? options.queue ?? definition?.queue ?? DEFAULTS.queue, field)
   // A job in the operations queue would run a bulk operation without the permission for it.
   if (isInternalQueue(queue)) throw invalidArgument(field, `${queue} is reserved by Holdfast; use another queue`)
   if (canView(access, queue)) return

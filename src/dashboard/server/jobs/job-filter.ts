@@ -2,7 +2,7 @@
 
 import { invalidArgument } from '../../../core/errors.ts'
 import { JOB_STATES, type JobRecord, type JobState, parseJobState } from '../../../core/job.ts'
-import { parseInteger } from '../../../core/options/config.ts'
+import { parseInteger, withoutBraces } from '../../../core/options/config.ts'
 import { parseDuration } from '../../../core/time/duration.ts'
 import type { ListOptions } from '../../../definitions/job-requests.ts'
 import { parseWaitKind } from '../../../explain/job-waits.ts'
@@ -14,7 +14,7 @@ import { META_PREFIX, TEXT_PARAMS } from './job-query.ts'
 export function parseJobFilter(query: URLSearchParams, nowMs: number): JobFilter {
   const states = (query.get('state') ?? '').split(',').filter((word) => word !== '')
   const texts = TEXT_PARAMS.flatMap((name) => {
-    const text = query.get(name)
+    const text = name === 'queue' ? withoutBraces(query.get(name)) : query.get(name)
     return text === null || text === '' ? [] : [[name, text] as const]
   })
   const meta = [...query].flatMap(([name, text]) =>

@@ -49,6 +49,10 @@ DECLARE
   job_seq bigint;
 BEGIN
   -- Step 1: validate and convert the arguments. The number in each text check is the maximum length.
+  -- As in the client, the braces of a Redis hash tag are not part of a queue's name.
+  IF char_length(queue) <= 130 AND queue ~ '^[^{}]*[{][^{}]+[}][^{}]*$' THEN
+    queue := translate(queue, '{}', '');
+  END IF;
   PERFORM holdfast.enqueue_check_text('type', type, 128), holdfast.enqueue_check_name('queue', queue),
     holdfast.enqueue_check_name('namespace', namespace);
   -- The dashboard runs the jobs of this queue as bulk operations. The name is split, because the installer replaces the
