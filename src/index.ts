@@ -68,9 +68,11 @@ export type {
   JobId,
   JobRecord,
   JobRelative,
+  JobRetention,
   JobState,
   JobWait,
   ParentPolicy,
+  RetentionLimits,
   RetryPolicy,
   SnoozeScope,
   WaitKind,
@@ -140,6 +142,7 @@ export type {
   LogLine,
   ReplayOptions,
 } from './definitions/job-requests.ts'
+export type { JobRetentionOptions } from './definitions/job-retention.ts'
 export type { KeyInfo, KeyListOptions, KeyPage, KeyPolicyOptions } from './definitions/key-policy.ts'
 export type { EnqueuingJob, Middleware, RunningJob } from './definitions/middleware.ts'
 export type {

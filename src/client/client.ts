@@ -13,6 +13,7 @@ import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { closedError } from '../actors/kernel/store-call.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
+import { sweepBriefly } from '../actors/maintenance/type-retention.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
 import { CallOrder } from '../core/call-order.ts'
@@ -154,6 +155,11 @@ export interface Holdfast
   ): Promise<JobHandleFor<Output, Signals>>
   /** Returns a job with its input, output and progress, or null if the job does not exist. */
   get(id: JobId): Promise<JobDetail | null>
+  /**
+   * Like `get()`, for the job that was enqueued with this `idempotencyKey`. It does not scan the queue. All job types
+   * of a queue share their keys, so `queue` is the name of a queue or topic, such as `definition.queue`.
+   */
+  getByIdempotencyKey(queue: string, key: string): Promise<JobDetail | null>
   /** Returns one page of jobs, newest first. */
   list(options?: ListOptions): Promise<JobPage>
   /** Returns the attempts of a job, oldest first, including a running attempt. Empty if the job does not exist. */
@@ -430,6 +436,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     enqueueTx: (transaction: Transaction, job: JobContract | string, input: unknown, options: EnqueueOptions = {}) =>
       jobs.enqueueTx(transaction, { job, input, options }),
     get: (id: JobId) => jobs.get(id),
+    getByIdempotencyKey: (queue: string, key: string) => jobs.getByIdempotencyKey(queue, key),
     list: (options: ListOptions = {}) => listJobs(options, engine),
     attempts: (id: JobId) => jobs.attempts(id),
     explain: (id: JobId) => jobs.explain(id),
@@ -457,6 +464,9 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
       const becameIdle = await runtime.whenIdle()
       await worker.stop()
       if (!becameIdle) throw runtime.fatal ?? closedError()
+      await sweepBriefly(engine, runtime.published).catch(({ code }: HoldfastError) =>
+        engine.warn({ code }, 'could not apply the retention of job definitions; the next run will try again'),
+      )
       return runtime.startedCount
     },
     close: async (options: StopOptions = {}) => {

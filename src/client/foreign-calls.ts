@@ -15,7 +15,8 @@ const REPLAY = 'hf.replay(id), which creates a new job with a new id'
 const EQUIVALENTS = {
   ...{ add: ENQUEUE, addJob: ENQUEUE, send: ENQUEUE, push: ENQUEUE, insert: ENQUEUE, addBulk: ENQUEUE_MANY },
   ...{ process: WORKER, work: WORKER, consume: WORKER, every: SCHEDULE, upsertJobScheduler: SCHEDULE },
-  ...{ getJob: 'hf.get(id)', getJobs: 'hf.list({ state })', getJobCounts: 'hf.stats()' },
+  getJob: 'hf.get(id), or hf.getByIdempotencyKey(queue, key) for a custom jobId',
+  ...{ getJobs: 'hf.list({ state })', getJobCounts: 'hf.stats()' },
   ...{ drain: 'hf.purge(queue, { state })', clean: 'hf.purge(queue, { state, olderThan })' },
   obliterate: 'hf.purge(queue, { state }), which removes no running job, limit or schedule',
   ...{ updateData: 'hf.update(id, { input })', changePriority: 'hf.update(id, { priority })' },

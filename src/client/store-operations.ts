@@ -4,6 +4,7 @@ import type { DependencyResolver } from '../actors/dependencies/dependency-resol
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
 import { repairClock } from '../actors/maintenance/clock-repair.ts'
 import { type MaintainResult, maintainStore, reapExpired } from '../actors/maintenance/reaper.ts'
+import { sweepAllTypes } from '../actors/maintenance/type-retention.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
 import type { QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
@@ -18,6 +19,7 @@ import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/
 import type { WorkerHealth } from '../worker/worker-health.ts'
 import { listWorkers } from '../worker/worker-list.ts'
 import type { ReencryptContext, ReencryptOptions } from './codec/reencrypt.ts'
+import type { Publisher } from './hooks/worker-definitions.ts'
 
 /** The job counts of one queue. */
 export interface QueueStats extends StoredQueueStats, LaneAlias {}
@@ -130,6 +132,7 @@ export interface StoreOperationsContext
 interface LocalWorker {
   readonly fatal: HoldfastError | null
   readonly keeper: Keeper
+  readonly published: Publisher
   readonly unattended: Pick<UnattendedEvents, 'reaped' | 'deadLettered'>
   health(): WorkerHealth
 }
@@ -204,6 +207,10 @@ async function maintain(context: StoreOperationsContext): Promise<Maintained> {
       unattended.deadLettered(ids, DEADLINE_PASSED)
     },
   }
+  await sweepAllTypes(
+    context,
+    workers().map(({ published }) => published),
+  )
   const maintained = await maintainStore(maintenance)
   await Promise.all(hookTasks)
   const fired = await fireSchedules()

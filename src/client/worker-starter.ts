@@ -1,6 +1,7 @@
 /** Starts the workers of a client, checks that their ids are unique, and tracks each worker until it stops. */
 import { closedError } from '../actors/kernel/store-call.ts'
 import { invalidArgument } from '../core/errors.ts'
+import { requireDeadRetention } from '../definitions/job-retention.ts'
 import type { Engine } from '../worker/engine.ts'
 import { Runtime } from '../worker/runtime.ts'
 import { type AnyWorkerOptions, toSettings, Worker } from '../worker/worker.ts'
@@ -28,6 +29,11 @@ export const workerStarter =
     const settings = toSettings(options, engine.random, { topics: topics.named, isOneShot })
     if ([...runtimes].some(({ currentStatus }) => currentStatus.id === settings.id))
       throw invalidArgument('id', `another worker of this client has the id ${settings.id}; ids must be unique`)
+    for (const queue of settings.queues)
+      for (const type of settings.handlers.types) {
+        const own = settings.handlers.get({ queue, type })?.contract.retention
+        if (own !== undefined) requireDeadRetention(type, own, queue, engine.retention)
+      }
     const runtime = new Runtime(engine, settings)
     runtimes.add(runtime)
     try {

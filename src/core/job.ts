@@ -459,3 +459,19 @@ export interface JobRelative {
 /** Returns true if the job never ran because a parent failed or was cancelled. */
 export const isCancelledWithParent = ({ state, lastFailure }: Pick<JobRecord, 'state' | 'lastFailure'>): boolean =>
   state === 'cancelled' && lastFailure?.code === 'PARENT_FAILED'
+
+/** The validated `retention` option of a job definition. */
+export interface JobRetention {
+  /** The limits for completed jobs. */
+  readonly completed?: RetentionLimits
+  /** The limits for dead letters. */
+  readonly dead?: RetentionLimits
+}
+
+/** The retention of one job type in one final state. */
+export interface RetentionLimits {
+  /** Maximum age in milliseconds, or null for no limit. If it is absent, the age limit of the queue applies. */
+  readonly ageMs?: number | null
+  /** Maximum number of jobs in each queue. */
+  readonly count?: number
+}

@@ -5,7 +5,7 @@
 
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { invalidArgument } from '../core/errors.ts'
-import type { RetryPolicy } from '../core/job.ts'
+import type { JobRetention, RetryPolicy } from '../core/job.ts'
 import {
   DEFAULTS,
   LIMITS,
@@ -30,6 +30,7 @@ import {
 import type { AfterChoice } from './dependencies.ts'
 import { type HookContract, parseHookContract } from './failure-hooks.ts'
 import { type LabelContract, parseLabelContract } from './label.ts'
+import { type JobRetentionOptions, parseJobRetention } from './job-retention.ts'
 import { parseRetryOption, type RetryOption } from './retry-policy.ts'
 import { parseSequenceContract, type SequenceContract } from './sequence.ts'
 import { INTERNAL_SIGNAL_PREFIX, type SignalSchemas } from './signals.ts'
@@ -38,7 +39,7 @@ import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey
 
 /**
  * Options of a job definition, passed to `defineJob()`. `enqueue()` can override any of these options for a single job,
- * except the schemas, the hooks, `lease` and `progressTimeout`.
+ * except the schemas, the hooks, `lease`, `retention` and `progressTimeout`.
  */
 export interface ContractOptions<
   InputSchema extends StandardSchemaV1 = StandardSchemaV1,
@@ -84,6 +85,11 @@ export interface ContractOptions<
   /** How long the output of a job is retained. 0 stores no output. Default: as long as the job. */
   readonly keepResult?: Duration
   /**
+   * How long finished jobs of this type are retained, and how many. The worker's own copy of the definition sets the
+   * limits. Default: the retention of the queue.
+   */
+  readonly retention?: JobRetentionOptions
+  /**
    * Lease duration for this job type, minimum 100 ms. If the worker does not renew the lease in time, another worker
    * can claim the job. Default: the worker's `lease`. A job is always claimed with the worker's `lease`, and the worker
    * then renews it immediately with this duration. A worker whose own copy of the job definition omits this option
@@ -118,6 +124,8 @@ export interface JobContract<
   readonly maxCrashes: number
   /** How long the output is retained, in milliseconds. Null means that it is retained as long as the job. */
   readonly keepResultMs: number | null
+  /** The validated `retention` option, if any. */
+  readonly retention?: JobRetention
   /** Lease duration in milliseconds, or null to use the worker's `lease`. */
   readonly leaseMs: number | null
   /** The input schema, or null. */
@@ -169,6 +177,7 @@ const CONTRACT_OPTIONS = new Set([
     'progressTimeout',
     'maxCrashes',
     'keepResult',
+    'retention',
     'lease',
   ],
   ...['topic', 'key', 'concurrencyKey', 'sequence', 'holdSequence', 'unique', 'debounce', 'onDead', 'onCancelled'],
@@ -248,6 +257,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     ...(progressTimeoutMs !== null && { progressTimeoutMs }),
     maxCrashes: parseInteger(maxCrashes, 'maxCrashes', 1, LIMITS.attempts),
     keepResultMs: options.keepResult === undefined ? null : parseDuration(options.keepResult, 'keepResult'),
+    ...(options.retention !== undefined && { retention: parseJobRetention(options.retention) }),
     leaseMs: options.lease === undefined ? null : parseLease(options.lease, 'lease'),
     input: options.input === undefined ? null : parseSchema(options.input, 'input'),
     output: options.output === undefined ? null : parseSchema(options.output, 'output'),

@@ -1,6 +1,7 @@
 /** Retention of finished jobs: parses the client's options and resolves them for a queue or a job. */
 
 import { invalidArgument } from '../core/errors.ts'
+import type { JobRetention } from '../core/job.ts'
 import { withCurrentNames } from '../core/lane-aliases.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseQueueName, refuseUnknown } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
@@ -67,20 +68,28 @@ export function retentionIn(retention: Retention, queue: string): QueueRetention
 /**
  * Minimum retention of jobs from schedules. If a tick is fired twice, the first job must still exist to deduplicate it.
  */
-const SCHEDULED_JOB_MIN_MS = 600_000
+export const SCHEDULED_JOB_MIN_MS = 600_000
 const withScheduleMinimum = (ms: number | null): number | null =>
   ms === null ? null : Math.max(ms, SCHEDULED_JOB_MIN_MS)
 
-/** Returns the retention that applies to a job. */
+const withOwnAges = (base: QueueRetention, { completed, dead }: JobRetention): QueueRetention => ({
+  ...base,
+  ...(completed?.ageMs !== undefined && { completedMs: completed.ageMs }),
+  ...(dead?.ageMs !== undefined && { deadMs: dead.ageMs }),
+})
+
+/** Returns the retention that applies to a job. `own` is the retention of its definition. */
 export function retentionOf(
   retention: Retention,
   { queue, metadata }: { readonly queue: string; readonly metadata: Readonly<Record<string, unknown>> | null },
+  own?: JobRetention,
 ): QueueRetention {
-  const queueRetention = retentionIn(retention, queue)
-  if (metadata === null || originOf(metadata)?.schedule === undefined) return queueRetention
-  const { completedMs, cancelledMs, deadMs } = queueRetention
+  const inQueue = retentionIn(retention, queue)
+  const resolved = own === undefined ? inQueue : withOwnAges(inQueue, own)
+  if (metadata === null || originOf(metadata)?.schedule === undefined) return resolved
+  const { completedMs, cancelledMs, deadMs } = resolved
   return {
-    ...queueRetention,
+    ...resolved,
     completedMs: withScheduleMinimum(completedMs),
     cancelledMs: withScheduleMinimum(cancelledMs),
     deadMs: withScheduleMinimum(deadMs),

@@ -14,6 +14,8 @@ export const SCRIPT_NAMES = [
   'job_edit',
   'job_enqueue',
   'job_inherit',
+  'job_expire',
+  'job_idempotency_owner',
   'job_key_holders',
   'job_list',
   'job_live_output',

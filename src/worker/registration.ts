@@ -68,16 +68,17 @@ function limitCharts(definitions: readonly PublishedDefinition[], warn?: Warn): 
  * because the next worker that claims the job applies it.
  */
 function toPublished(handler: Handler<unknown>): PublishedDefinition | null {
-  const { type, hooks, maxCrashes, retry } = handler.contract
+  const { type, hooks, maxCrashes, retry, retention } = handler.contract
   const entity = toPublishedEntity(handler)
   const allowsMoreCrashes = maxCrashes > DEFAULTS.maxCrashes
-  if (hooks === undefined && !allowsMoreCrashes && entity === null) return null
+  if (hooks === undefined && retention === undefined && !allowsMoreCrashes && entity === null) return null
   const attempts = typeof retry === 'object' && retry !== null && { attempts: retry.attempts }
   return {
     type,
     ...(hooks && { hooks: hookTargets(hooks) }),
     ...(allowsMoreCrashes && { maxCrashes, ...attempts }),
     ...(entity && { entity }),
+    ...(retention && { retention }),
   }
 }
 

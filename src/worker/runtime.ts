@@ -31,6 +31,7 @@ import { type Keeper, makeKeepers } from '../actors/lease/lease-keepers.ts'
 import { ClockWatch } from '../actors/maintenance/clock-watch.ts'
 import type { HeartbeatOptions, HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
 import { type Reaped, Reaper } from '../actors/maintenance/reaper.ts'
+import { TypeRetention } from '../actors/maintenance/type-retention.ts'
 import { DevicePool } from '../actors/pool/device-pool.ts'
 import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
 import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
@@ -181,6 +182,7 @@ export class Runtime {
     const reaper = new Reaper({
       ...{ backend, clock, leaseMs, timers, random, warn, retention, unknownTypeMs },
       reapMs: settings.reapMs,
+      typeRetention: new TypeRetention(engine, settings.id, this.published),
       checkSpace: engine.checkSpace,
       afterGap: () => this.keeper.afterGap(),
       beforeExpiry: (leases) => engine.lateHooks.beforeExpiry(leases),

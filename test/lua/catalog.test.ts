@@ -43,6 +43,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   job_cancel: 'finishes jobs',
   job_claim: 'workers must reach the jobs that fill the memory',
   job_update: 'a handler waits for it, and progress, logs, checkpoints and live output are bounded per running job',
+  job_expire: 'lets maintenance remove jobs',
   job_promote: 'lets jobs run and finish',
   job_remove: 'removes jobs',
   job_ack_and_claim: 'finishes jobs, and workers must reach the jobs that fill the memory',

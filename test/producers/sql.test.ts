@@ -180,6 +180,13 @@ test('a finished job keeps its idempotency key, and a job that was deleted manua
   expect(await hf.get(await enqueue({ idempotency_key: 'k' }))).toMatchObject({ state: 'queued' })
 })
 
+test('drops the braces of a hash tag from the queue', async () => {
+  const { hf, enqueue } = await setUp()
+  expect(await hf.get(await enqueue({ queue: '{app}-mail' }))).toMatchObject({ queue: 'app-mail' })
+  for (const queue of ['{}', '{{a}}', '{a:b}', '{holdfast}.operations'])
+    await expect(enqueue({ queue })).rejects.toMatchObject({ column: 'queue' })
+})
+
 test('names the invalid argument and stores nothing', async () => {
   const { hf, enqueue } = await setUp({ topics: { orders: { partitions: 2 } } })
   await hf.setPolicy('limited', { enqueueRate: { limit: 1, per: '1h' } })

@@ -36,7 +36,7 @@ import type { SubJobService } from '../steps/sub-job-service.ts'
 import type { UnreadSignals } from '../steps/unread-signals.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { DeduplicationCheck } from './deduplication-check.ts'
-import { crashLimit } from './definition-defaults.ts'
+import { crashLimit, retentionFor } from './definition-defaults.ts'
 import type { LastProgressReader } from './last-progress.ts'
 import type { Inspect } from './lifecycle.ts'
 import type { RateLimitPauses } from './rate-limit-pauses.ts'
@@ -209,12 +209,12 @@ async function callPolicy(
 
 /** Builds the ack of a successful attempt. `output` is null if no output is stored. */
 export function ackSuccess(
-  { retention }: AttemptEnvironment,
+  env: AttemptEnvironment,
   job: ClaimedJob,
   { output, durationMs }: { readonly output: Payload | null; readonly durationMs: number },
 ): Ack {
   const { id, token, keepResultMs } = job
-  const retentionMs = retentionOf(retention, job).completedMs
+  const retentionMs = retentionFor(env, job).completedMs
   return { kind: 'complete', id, token, durationMs, retentionMs, output, outputRetentionMs: keepResultMs }
 }
 
@@ -314,7 +314,7 @@ export async function ackFailure(
   const maxCrashes = expectedCrashes(env, job)
   const counts: AttemptCounts = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes }
   const decision = decideFailure(failure, counts, policy, env.random)
-  const { cancelledMs, deadMs } = retentionOf(env.retention, job)
+  const { cancelledMs, deadMs } = retentionFor(env, job)
   const failed = { id, token, durationMs, failure }
   switch (decision.next) {
     case 'cancel':

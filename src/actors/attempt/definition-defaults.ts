@@ -7,7 +7,9 @@ import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { type Override, originOf } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
+import type { HandlerTable } from '../../definitions/handler-table.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
+import { type QueueRetention, type Retention, retentionOf } from '../../definitions/retention.ts'
 
 /** True if the enqueue explicitly set the option to its default, which the stored value alone cannot show. */
 const overrides = ({ metadata }: Pick<ClaimedJob, 'metadata'>, option: Override): boolean =>
@@ -27,6 +29,12 @@ export function withDefaults(job: ClaimedJob, contract: JobContract | undefined)
  */
 export const crashLimit = (job: Pick<ClaimedJob, 'maxCrashes' | 'metadata'>, ofDefinition = job.maxCrashes): number =>
   job.maxCrashes === DEFAULTS.maxCrashes && !overrides(job, 'maxCrashes') ? ofDefinition : job.maxCrashes
+
+/** Returns the retention of a job that this worker finishes. */
+export const retentionFor = (
+  { retention, handlers }: { readonly retention: Retention; readonly handlers: HandlerTable },
+  job: ClaimedJob,
+): QueueRetention => retentionOf(retention, job, handlers.get(job)?.contract.retention)
 
 /** The store applies these keys before it leases the job, so a worker can only report that a key is missing. */
 export function warnIfKeyMissing(job: ClaimedJob, { concurrencyKey, sequence }: JobContract, warn: Warn): void {

@@ -55,7 +55,9 @@ const unstorableOutput = (error: unknown): StoredOutput => ({
 
 /** True if the output stays in the store after the job completes. Child jobs receive it either way. */
 export const isOutputRetained = ({ env, job }: AttemptOwner): boolean =>
-  retentionIn(env.retention, job.queue).completedMs !== 0 && job.keepResultMs !== 0
+  (retentionIn(env.retention, job.queue).completedMs !== 0 ||
+    env.handlers.get(job)?.contract.retention?.completed?.ageMs !== undefined) &&
+  job.keepResultMs !== 0
 
 /**
  * Adds a warning to the job's log and to the worker's log. The worker's log gets at most one such warning per second.

@@ -1,6 +1,7 @@
 /**
- * The reaper runs two periodic tasks. `reap` recovers jobs whose lease has expired. `maintain` promotes due jobs,
- * dead-letters jobs that are past their deadline, and applies retention.
+ * The reaper runs periodic tasks. `reap` recovers jobs whose lease has expired. `maintain` promotes due jobs,
+ * dead-letters jobs that are past their deadline, and applies retention. `expire` applies the retention limits of job
+ * definitions.
  *
  * Any number of reapers can run at once. Each recovery is guarded by the lease token that the reaper read, so only one
  * of them takes effect.
@@ -27,6 +28,7 @@ import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { loadCrashDetector } from './crash-detector.ts'
 import { deadRetentionOf, retentionCountsOf } from './retention-request.ts'
+import type { TypeRetention } from './type-retention.ts'
 import { findWaiting } from './waiting-leases.ts'
 
 export interface Reaped {
@@ -37,6 +39,7 @@ export interface Reaped {
 export interface ReaperOptions extends ActorServices {
   readonly random: Random
   readonly retention: Retention
+  readonly typeRetention?: TypeRetention
   /** How long jobs wait for a worker with a handler for their type. Null means no limit. */
   readonly unknownTypeMs: number | null
   /** This worker's lease duration. It is also assumed for workers that do not report theirs. */
@@ -58,7 +61,7 @@ export interface ReaperOptions extends ActorServices {
   readonly onOverdue: (ids: readonly JobId[]) => void
 }
 
-type ReaperMessage = { readonly type: 'reap' } | { readonly type: 'maintain' }
+type ReaperMessage = { readonly type: 'reap' | 'maintain' | 'expire' }
 
 const REAP_BATCH_SIZE = 100
 const MAINTAIN_BATCH_SIZE = 500
@@ -78,6 +81,7 @@ export class Reaper extends Actor<ReaperMessage> {
     // @guard reaper-runs-periodically
     this.arm('reap')
     this.arm('maintain')
+    if (this.options.typeRetention?.hasRules) this.arm('expire')
   }
 
   protected override onStop(): void {
@@ -120,6 +124,8 @@ export class Reaper extends Actor<ReaperMessage> {
       // @guard reaper-waits-after-pause
       await this.options.afterGap()
       await reapExpired(this.options)
+    } else if (type === 'expire') {
+      await this.options.typeRetention?.run(() => this.state === 'active')
     } else {
       // A sweep can take long, and must not delay the next maintenance.
       void this.options.backend.blobs?.sweep()

@@ -38,7 +38,7 @@ import type { ClaimContext, LimitedClaim, Limiter } from './limits/limiter.ts'
 import { changePolicy, policyOf, restrictionsOf, usageOf } from './limits/policy.ts'
 import { readOutputPage } from './live-output/chunks.ts'
 import { ClockMark, repairJobs } from './maintenance/clock.ts'
-import { deferredTypesIn, maintain, purge } from './maintenance/maintenance.ts'
+import { deferredTypesIn, expire, maintain, purge } from './maintenance/maintenance.ts'
 import { StoredValues } from './maintenance/values.ts'
 import { Series, Workers } from './maintenance/workers.ts'
 import { Schedules } from './schedules/schedules.ts'
@@ -120,6 +120,10 @@ export class MemoryStore {
     'job.signal': (request) => signal(this.context, request, this.clock.now()),
     'job.states': (request) => view.readStates(this.jobs, request),
     'job.edit': (request) => edit(this.context, request, this.clock.now()),
+    'job.expire': (request) => expire(this.context, request, this.clock.now()),
+    'job.idempotencyOwner': ({ queue, key }) => ({
+      id: this.jobsByIdempotencyKey.get(scopedKey(queue, key))?.definition.id ?? null,
+    }),
     'job.keyHolders': (request) => ({ ids: this.jobKeys.idsOf(request, this.clock.now()) }),
     'job.get': ({ ids, childrenAfter, valueBytesMax }) => ({
       jobs: ids
@@ -478,4 +482,6 @@ export class MemoryStore {
 }
 
 const scopedIdempotencyKey = ({ queue, idempotencyKey }: JobDefinition): string | null =>
-  idempotencyKey === null ? null : `${queue}\n${idempotencyKey}`
+  idempotencyKey === null ? null : scopedKey(queue, idempotencyKey)
+
+const scopedKey = (queue: string, key: string): string => `${queue}\n${key}`

@@ -425,6 +425,19 @@ export interface JobProtocol {
     request: { readonly ids: readonly JobId[]; readonly states?: readonly JobState[] }
     reply: WithFinishedParents & { readonly outcomes: readonly RemoveOutcome[] }
   }
+  /**
+   * Ends the retention period of the jobs that are in `state`, unless they hold a sequence. `store.maintain` then
+   * deletes them like any expired job, so a pinned job remains for as long as it is needed. Locked jobs may be skipped.
+   */
+  'job.expire': {
+    request: { readonly ids: readonly JobId[]; readonly state: 'completed' | 'dlq' }
+    reply: Record<string, never>
+  }
+  /** Returns the job that owns an idempotency key, without a scan. The job may have been deleted by hand. */
+  'job.idempotencyOwner': {
+    request: { readonly queue: string; readonly key: string }
+    reply: { readonly id: JobId | null }
+  }
   /** Makes scheduled and retrying jobs due now. */
   'job.promote': {
     request: { readonly ids: readonly JobId[] }

@@ -3,6 +3,7 @@
  * running. Operators and `explain` read this data, and the reaper uses it to decide whether a lease holder has died.
  */
 import type { HookTargets } from '../../core/hooks.ts'
+import type { JobRetention } from '../../core/job.ts'
 import type { SeriesNumbers } from '../../core/series.ts'
 import type { WorkerUsage } from '../../core/worker-usage.ts'
 
@@ -29,6 +30,7 @@ export interface PublishedDefinition {
   /** The attempt limit of the retry policy. Set only together with `maxCrashes`. */
   readonly attempts?: number
   readonly entity?: PublishedEntity
+  readonly retention?: JobRetention
 }
 
 /** The status that a worker reports. */

@@ -6,11 +6,11 @@ import type { BackendHandlers } from '../protocol/index.ts'
 import { jobHintsOf, outputsWritten } from '../shared/finish-listeners.ts'
 import { queuesLeftBy, queuesToHandOver } from '../shared/freed-queues.ts'
 import { edit } from './deduplication/edit.ts'
-import { keyHolders } from './deduplication/keys.ts'
+import { idempotencyOwner, keyHolders } from './deduplication/keys.ts'
 import { createDependencies, getJobs, notifyChildren } from './dependencies/dependencies.ts'
 import { dependenciesDue } from './dependencies/due-dependencies.ts'
 import { AckAndClaimCall, type ClaimListener } from './jobs/ack-and-claim.ts'
-import { cancel, health, maintain, promote, purge, remove } from './jobs/control.ts'
+import { cancel, expire, health, maintain, promote, purge, remove } from './jobs/control.ts'
 import { enqueue } from './jobs/enqueue.ts'
 import { reap, renew } from './jobs/lease.ts'
 import { listJobs } from './jobs/list.ts'
@@ -135,6 +135,8 @@ export class RedisStore {
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
     'job.edit': (request) => edit(this.session, request, this.onReady),
+    'job.expire': (request) => expire(this.session, request),
+    'job.idempotencyOwner': (request) => idempotencyOwner(this.session, request),
     'job.keyHolders': (request) => keyHolders(this.session, request),
     'job.get': (request) => getJobs(this.session, request),
     'job.position': (request) => readPositions(this.session, request),

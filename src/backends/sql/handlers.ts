@@ -14,8 +14,8 @@ import { cancel, promote } from './jobs/control.ts'
 import { enqueue } from './jobs/enqueue.ts'
 import { reap, renew } from './jobs/lease.ts'
 import { list } from './jobs/list.ts'
-import { get, history, positions, states } from './jobs/read.ts'
-import { purge, remove } from './jobs/remove.ts'
+import { get, history, idempotencyOwner, positions, states } from './jobs/read.ts'
+import { expire, purge, remove } from './jobs/remove.ts'
 import { stats } from './jobs/stats.ts'
 import { logs, updateJobs } from './jobs/update.ts'
 import { changeKeys } from './limits/keys/key-change.ts'
@@ -74,6 +74,8 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.remove': remove,
     'job.promote': promote,
     'job.edit': edit,
+    'job.expire': expire,
+    'job.idempotencyOwner': idempotencyOwner,
     'job.keyHolders': keyHolders,
     'job.get': get,
     'job.position': positions,
@@ -120,6 +122,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.steps',
   'job.states',
   'job.get',
+  'job.idempotencyOwner',
   'job.keyHolders',
   'job.position',
   'job.list',

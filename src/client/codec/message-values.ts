@@ -231,6 +231,8 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'effects.deliver': NO_VALUES,
   'entity.kinds': NO_VALUES,
   'entity.list': NO_VALUES,
+  'job.expire': NO_VALUES,
+  'job.idempotencyOwner': NO_VALUES,
   'job.keyHolders': NO_VALUES,
   'job.position': NO_VALUES,
   'job.promote': NO_VALUES,

@@ -8,7 +8,7 @@ import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../../core/job.ts'
-import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
+import { LIMITS, parseFlag, parseQueueName, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
@@ -148,6 +148,14 @@ export class JobOperations {
     if (backend.blobs)
       for (const field of ['payload', 'output', 'progress'] as const) job = await loadField(backend, job, field)
     return job === null ? null : { ...toDetail(job), ...(await relativesOf(job, backend)) }
+  }
+
+  async getByIdempotencyKey(queue: string, key: string): Promise<JobDetail | null> {
+    const { id } = await this.#context.backend.ask('job.idempotencyOwner', {
+      queue: parseQueueName(queue, 'queue'),
+      key: parseText(key, 'key', LIMITS.idempotencyKeyChars),
+    })
+    return id === null ? null : this.get(id)
   }
 
   async #findJob(id: unknown): Promise<StoredJob | null> {

@@ -50,7 +50,7 @@ const outputMissing = (job: StoredJob): HoldfastError =>
 
 export function resultLost(jobId: JobId): HoldfastError {
   const problem =
-    'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect() to retain finished jobs.'
+    'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect(), or retention in the job definition, to retain finished jobs.'
   return new HoldfastError('RESULT_NOT_KEPT', problem, { details: { jobId } })
 }
 

@@ -166,11 +166,11 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
   [['weight', 'fairnessWeight'], 'set the weight of a concurrency key with hf.setKeyPolicy(queue, key, { weight })'],
   [
     ['removeOnComplete'],
-    'set retention in connect(url, { keepCompleted }). A number is milliseconds; to keep a number of jobs, pass { count }',
+    'use defineJob(name, { retention: { completed } }), or connect(url, { keepCompleted }) for all jobs. Write true as 0; to keep a number of jobs, pass { count }',
   ],
   [
     ['removeOnFail'],
-    'set retention in connect(url, { keepDead }). A number is milliseconds; to keep a number of jobs, pass { count }',
+    'use defineJob(name, { retention: { dead } }), or connect(url, { keepDead }) for all jobs. Write true as 0; to keep a number of jobs, pass { count }',
   ],
   [
     ['onDead', 'onCancelled', 'onFailure', 'onCancel', 'deadLetter', 'deadLetterQueue'],

@@ -75,6 +75,16 @@ function prune(
   return { pruned, outputsDropped }
 }
 
+export function expire(store: StoreAccess, { ids, state }: Request<'job.expire'>, now: number): Reply<'job.expire'> {
+  for (const id of ids) {
+    const row = store.jobs.get(id)
+    if (row?.state !== state || store.holdsSequence(row)) continue
+    row.run.keepUntil = now
+    store.expiring.add(row)
+  }
+  return {}
+}
+
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
 function deadLetterUnknown(

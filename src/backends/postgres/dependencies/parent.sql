@@ -216,6 +216,17 @@ FROM before_pin
 -- If another session pinned the record first, its retention times are already cleared and must not be copied.
 WHERE parent.state IS NULL
 
+-- name: parent_expire
+-- Ends the retention period of pinned parents, and makes their retention check due.
+--! rows: id text
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
+UPDATE holdfast.parent AS parent
+SET keep_until = clock.now, check_at = clock.now
+FROM clock, :input_rows
+WHERE parent.finished_at IS NOT NULL
+  AND (parent.keep_until IS NULL OR parent.keep_until > clock.now)
+  AND @parent_by_id(input)
+
 -- name: parent_expiring
 -- Lists the pinned parents that are due for a retention check.
 --! args: limit bigint

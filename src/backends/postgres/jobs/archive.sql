@@ -302,6 +302,26 @@ deleted AS (
 SELECT seq
 FROM deleted
 
+-- name: archive_lock
+-- Locks archived jobs and returns their states. Skips the jobs that another session has locked.
+--! rows: id text
+SELECT archive.id, archive.state
+FROM :input_rows
+JOIN holdfast.archive AS archive ON @archive_by_id(input)
+FOR UPDATE OF archive SKIP LOCKED
+
+-- name: archive_expire
+-- Ends the retention period of archived jobs that are not pinned.
+--! rows: id text
+UPDATE holdfast.archive AS archive
+SET
+  keep_until = archive.finished_at,
+  -- `archive_prune` does not read the daily partitions.
+  expiry_day = @no_expiry_day
+FROM :input_rows
+WHERE @archive_by_id(input)
+  AND @has_no_row(parent, state, parent.namespace_id = :ns AND parent.id = input.id)
+
 -- name: output_drop
 -- Clears the outputs whose retention (`output_until`) has expired. The archived jobs remain.
 --! args: limit bigint

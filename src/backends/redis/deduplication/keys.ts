@@ -36,3 +36,11 @@ export async function keyHolders(
   const ids = listOf(await session.runOnJobs('job_key_holders', queue, fields, (reply) => listOf(reply).length === 0))
   return { ids: ids.map((id) => `${queue}/${textOf(id)}`) }
 }
+
+export async function idempotencyOwner(
+  session: RedisSession,
+  { queue, key }: Request<'job.idempotencyOwner'>,
+): Promise<Reply<'job.idempotencyOwner'>> {
+  const id = textOf(await session.runOnJobs('job_idempotency_owner', queue, [key], (reply) => textOf(reply) === ''))
+  return { id: id === '' ? null : `${queue}/${id}` }
+}

@@ -87,6 +87,15 @@ export async function promote(
   return { outcomes }
 }
 
+export async function expire(
+  session: RedisSession,
+  { ids, state }: Request<'job.expire'>,
+): Promise<Reply<'job.expire'>> {
+  for (const { queue, idsInQueue } of moveBatches(ids))
+    await session.runOnJobs('job_expire', queue, [state, ...idsInQueue], (reply) => numberOf(reply) === 0)
+  return {}
+}
+
 export interface ControlContext {
   readonly session: RedisSession
   readonly registry: QueueRegistry

@@ -140,3 +140,11 @@ function buildHistory(
   }
   return [...pastAttempts, lastAttempt]
 }
+
+export function* idempotencyOwner({
+  queue,
+  key,
+}: Request<'job.idempotencyOwner'>): Plan<Reply<'job.idempotencyOwner'>> {
+  const [owner] = yield* read<{ id: string }>('idempotency_key_find', [{ queue, key }])
+  return { id: owner?.id ?? null }
+}

@@ -11,6 +11,7 @@ import { type FinishResult, finishJobs, releasedJobsEntry } from '../dependencie
 import { atomically, byId, change, type Plan, read, unwrittenItems, write } from '../plan.ts'
 import type { Hold } from '../sequences/holds.ts'
 import { releaseHolds } from '../sequences/sequences.ts'
+import { unlessLocked } from '../skip-locked.ts'
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
 import { FINISH_DEFAULTS } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
@@ -42,6 +43,23 @@ export function* remove({ ids, states }: Request<'job.remove'>): Plan<Reply<'job
     }),
     ...finishedParentsField(finishedParents),
   }
+}
+
+export function* expire({ ids, state }: Request<'job.expire'>): Plan<Reply<'job.expire'>> {
+  const holds = yield* read<Hold>('sequence_find_hold', byId(state === 'dlq' ? ids : []))
+  const unheld = ids.filter((id) => !holds.some((hold) => hold.id === id))
+  function* expireUnpinned(): Plan<readonly JobId[]> {
+    // The lock comes first, so that the next statement sees every pin that was committed before it.
+    const locked = yield* read<{ id: JobId; state: string }>('archive_lock', byId(unheld))
+    const matching = locked.filter((row) => row.state === state).map(({ id }) => id)
+    yield* change('archive_expire', byId(matching))
+    return matching
+  }
+  // Unpinning locks the parent row before the archived job, so the two must not share a transaction here.
+  yield* unlessLocked('expire jobs', function* () {
+    yield* change('parent_expire', byId(yield* atomically(expireUnpinned)))
+  })
+  return {}
 }
 
 type RemovableRow = Pick<FoundRow, 'id' | 'state' | 'token'>

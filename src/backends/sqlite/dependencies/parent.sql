@@ -168,6 +168,12 @@ UPDATE holdfast_archive
 SET keep_until = NULL, output_until = NULL
 WHERE namespace_id = :ns AND id = :id
 
+-- name: parent_expire
+-- Ends the retention period of pinned parents, and makes their retention check due.
+UPDATE holdfast_parent
+SET keep_until = :now, check_at = :now
+WHERE namespace_id = :ns AND id = :id AND finished_at IS NOT NULL AND (keep_until IS NULL OR keep_until > :now)
+
 -- name: parent_expiring
 -- Lists the pinned parents that are due for a retention check.
 SELECT id, checks, :now - finished_at AS finished_ago_ms

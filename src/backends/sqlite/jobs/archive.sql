@@ -214,6 +214,20 @@ DELETE FROM holdfast_archive
 WHERE seq IN (@surplus_jobs(:limit))
 RETURNING seq
 
+-- name: archive_lock
+-- Returns the state of an archived job. The transaction already has the only write lock.
+SELECT id, state
+FROM holdfast_archive
+WHERE namespace_id = :ns AND id = :id
+
+-- name: archive_expire
+-- Ends the retention period of archived jobs that are not pinned.
+UPDATE holdfast_archive
+SET keep_until = finished_at
+WHERE namespace_id = :ns
+  AND id = :id
+  AND NOT EXISTS (SELECT 1 FROM holdfast_parent WHERE namespace_id = :ns AND id = :id AND state IS NOT NULL)
+
 -- name: output_drop
 -- Clears the outputs whose retention (`output_until`) has expired. The archived jobs remain.
 UPDATE holdfast_archive
