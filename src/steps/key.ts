@@ -6,7 +6,7 @@
 import { createHash, hash } from 'node:crypto'
 import { encodeValue, sizeOf } from '../backends/codec.ts'
 import type { JobId, Payload } from '../core/job.ts'
-import { withoutBraces } from '../core/options/config.ts'
+import { withoutBraces } from '../core/options/hash-tag.ts'
 import { resolveDeduplication } from '../definitions/deduplication.ts'
 import { parseAfter } from '../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'

@@ -9,7 +9,7 @@
 import type { DynamicModule, ModuleMetadata } from '@nestjs/common'
 import type { ModulesContainer } from '@nestjs/core'
 import { clientInternals } from '../../client/client-internals.ts'
-import { withoutBraces } from '../../core/options/config.ts'
+import { withoutBraces } from '../../core/options/hash-tag.ts'
 import { parseResources, sizeOf } from '../../definitions/resources.ts'
 import type { Handler, Holdfast, Worker } from '../../index.ts'
 import { discoverMethods, type HandlerMethod, toHandler, toInlineHandler } from './discovery.ts'

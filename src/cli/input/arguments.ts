@@ -3,7 +3,7 @@
  * a one-line `UsageError`. The library validates ranges and names, because it knows the limits.
  */
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { withoutBraces } from '../../core/options/config.ts'
+import { withoutBraces } from '../../core/options/hash-tag.ts'
 import { nearest } from '../../core/options/nearest.ts'
 import { type JobState, parseDuration } from '../../index.ts'
 

@@ -1,6 +1,6 @@
 /** Checks a typed queue name for every command that takes one. It reports unknown queues and likely typos. */
 
-import { withoutBraces } from '../../core/options/config.ts'
+import { withoutBraces } from '../../core/options/hash-tag.ts'
 import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast } from '../../index.ts'
 import type { CommandContext } from '../command.ts'

@@ -5,6 +5,7 @@
 import { types } from 'node:util'
 import { HoldfastError, invalidArgument } from '../errors.ts'
 import { unknownOptionHint } from './foreign-names.ts'
+import { withoutBraces } from './hash-tag.ts'
 
 export const LIMITS = {
   /** The shortest poll interval. With 0, an idle worker would keep the store and the process busy. */
@@ -109,17 +110,6 @@ export function parseName(value: unknown, field: string): string {
     `${field}: expected text of 1 to ${LIMITS.nameChars} characters of A-Z a-z 0-9 _ . -; got ${show(value)}`,
     { details: { field, limit: LIMITS.nameChars } },
   )
-}
-
-const HASH_TAGGED = /^([\w.-]*)\{([\w.-]+)\}([\w.-]*)$/
-
-/**
- * Turns `{mail}` into `mail`, and leaves any other value for the caller to validate. BullMQ needs such a hash tag on
- * Redis Cluster. Holdfast tags its keys itself, and stored braces would break those tags.
- */
-export function withoutBraces<Value>(queue: Value): Value | string {
-  if (typeof queue !== 'string' || queue.length > LIMITS.nameChars + '{}'.length || !queue.includes('{')) return queue
-  return queue.replace(HASH_TAGGED, '$1$2$3')
 }
 
 /** Returns the stored name of a queue. Throws INVALID_NAME. */

@@ -4,7 +4,7 @@
  * through a proxy.
  */
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { withoutBraces } from '../../core/options/config.ts'
+import { withoutBraces } from '../../core/options/hash-tag.ts'
 import { ABILITIES, type Ability } from '../api.ts'
 import type { Access } from './context.ts'
 import type { DashboardPerson, DashboardSettings } from './options.ts'

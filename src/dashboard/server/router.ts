@@ -1,6 +1,6 @@
 /** Matches a method and path against a route table such as `{ 'GET jobs/:queue/:id': … }`. */
 
-import { withoutBraces } from '../../core/options/config.ts'
+import { withoutBraces } from '../../core/options/hash-tag.ts'
 import type { Route, Routes } from './context.ts'
 
 interface Entry {

@@ -5,7 +5,7 @@
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { currentName, withCurrentParams } from '../../core/lane-aliases.ts'
-import { withoutBraces } from '../../core/options/config.ts'
+import { withoutBraces } from '../../core/options/hash-tag.ts'
 import type { Logger } from '../../core/telemetry.ts'
 import { warnOnce } from '../../core/warnings.ts'
 import type { Session } from '../api.ts'

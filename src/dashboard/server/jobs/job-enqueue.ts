@@ -1,13 +1,7 @@
 /** `POST jobs`: enqueues a job for a producer that cannot use the client, such as a service in another language. */
 import { HoldfastError, invalidArgument, isHoldfastError } from '../../../core/errors.ts'
-import {
-  DEFAULTS,
-  parseJobType,
-  parseQueueName,
-  refuseUnknown,
-  show,
-  withoutBraces,
-} from '../../../core/options/config.ts'
+import { DEFAULTS, parseJobType, parseQueueName, refuseUnknown, show } from '../../../core/options/config.ts'
+import { withoutBraces } from '../../../core/options/hash-tag.ts'
 import { isPlain } from '../../../core/values/json-value.ts'
 import { parseAfter } from '../../../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../../../definitions/job-definition.ts'

@@ -2,7 +2,8 @@
 
 import { invalidArgument } from '../../../core/errors.ts'
 import { JOB_STATES, type JobRecord, type JobState, parseJobState } from '../../../core/job.ts'
-import { parseInteger, withoutBraces } from '../../../core/options/config.ts'
+import { parseInteger } from '../../../core/options/config.ts'
+import { withoutBraces } from '../../../core/options/hash-tag.ts'
 import { parseDuration } from '../../../core/time/duration.ts'
 import type { ListOptions } from '../../../definitions/job-requests.ts'
 import { parseWaitKind } from '../../../explain/job-waits.ts'

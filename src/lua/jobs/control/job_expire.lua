@@ -13,10 +13,11 @@ local clock = require('lib/clock')
 local hold_sequence = require('sequences/hold_sequence')
 
 local is_dead = state == 'dlq'
+local set = is_dead and Key.dlq or Key.completed
 local scored_ids = {}
 for index = args_read + 1, #ARGV do
   local id = ARGV[index]
-  local is_in_state = redis.call('ZSCORE', is_dead and Key.dlq or Key.completed, id)
+  local is_in_state = redis.call('ZSCORE', set, id)
   if is_in_state and not (is_dead and hold_sequence.is_holding(id)) then
     bulk.add_pair(scored_ids, clock.now_text, id)
   end
