@@ -22,11 +22,10 @@ export type {
 } from './client/deduplication/deduplication-client.ts'
 export type {
   EntityClient,
-  EntityListOptions,
-  EntityPage,
   EntityRef,
   MessageListOptions,
 } from './client/entities/entity-client.ts'
+export type { EntityListOptions, EntityPage } from './client/entities/entity-list.ts'
 export type { EntityDeleteOptions, SendOptions } from './client/entities/message-job.ts'
 export type { StateWatch } from './client/entities/state-watch.ts'
 export type { JobHandle, ResultOptions, TypedJobHandle } from './client/jobs/job-handle.ts'

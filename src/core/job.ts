@@ -426,6 +426,14 @@ export interface EntityMessage {
   readonly run?: { readonly startedAt: number; readonly durationMs: number }
   /** Set on an event that a running promise has sent: the job of that promise. */
   readonly sentByTask?: JobId
+  /** Set by `sendToAll`: the state, its entry, a token that identifies repeated sends, and the sender's version. */
+  readonly condition?: {
+    readonly state: string
+    readonly at: number
+    readonly step?: number
+    readonly token: string
+    readonly version: number
+  }
   /** Set by `ref.setTimer` and `ref.clearTimer`: the timer, and its new schedule and message type. */
   readonly timerChange?: {
     readonly name: string

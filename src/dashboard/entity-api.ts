@@ -4,6 +4,7 @@ import type { EntityAddress, EntityKind } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord } from '../core/job.ts'
 import type { EntityHeader } from '../entities/header.ts'
 import type { UnresolvedDeadLetter } from '../findings/dead-letters.ts'
+import type { StateFilter } from '../entities/state-visits.ts'
 import type { ApiResponse, Count, JobRow } from './job-api.ts'
 import type { MachineInstance, PublishedCharts } from './machine-api.ts'
 
@@ -20,6 +21,12 @@ export interface EntityRecord extends Pick<EntityHeader, 'version' | 'timers' | 
   readonly updatedAt: number
   /** The message that wrote the record. Its job may no longer be retained. */
   readonly writtenBy: JobId
+}
+
+export interface RecordQuery {
+  readonly prefix?: string
+  readonly cursor?: string | null
+  readonly limit?: number
 }
 
 export interface RecordPage {
@@ -59,13 +66,19 @@ export interface SentMessage {
 export interface EntityAdmin {
   /** Returns the kinds that have records or a live worker, ordered by name. */
   kinds(): Promise<readonly KindInfo[]>
-  list(kind: EntityKind, options: { prefix?: string; cursor?: string | null; limit?: number }): Promise<RecordPage>
   /** Selects the dead letters that a machine still waits for. */
   blockingMachines(deadLetters: readonly JobRecord[]): Promise<readonly UnresolvedDeadLetter[]>
+  list(kind: EntityKind, options: RecordQuery): Promise<RecordPage>
   charts(kind: EntityKind): Promise<PublishedCharts>
   /** `state` is not migrated. It is undefined if the entity has none. */
   get(address: EntityAddress): Promise<EntitySnapshot & { readonly state: unknown }>
   send(address: EntityAddress, message: MessageRequest): Promise<SentMessage>
+  /** Validates an event. The returned function sends it to the matching records like `sendToAll`, and counts them. */
+  bulkSender(
+    kind: EntityKind,
+    filter: StateFilter,
+    message: MessageRequest,
+  ): Promise<(records: readonly EntityRecord[]) => Promise<number>>
   delete(address: EntityAddress, options?: DeleteRequest): Promise<SentMessage>
 }
 
@@ -74,7 +87,7 @@ export interface EntityKinds extends ApiResponse {
   readonly kinds: readonly KindInfo[]
 }
 
-/** `GET entities/:queue/:name?prefix=…&state=…&status=…&limit=50&cursor=…` */
+/** `GET entities/:queue/:name?prefix=…&state=…&enteredBefore=…&status=…&limit=50&cursor=…` */
 export interface EntityKeys extends ApiResponse, RecordPage {
   /** True if the list is known to omit keys that `redact` changes. */
   readonly hasHiddenKeys: boolean
@@ -82,9 +95,16 @@ export interface EntityKeys extends ApiResponse, RecordPage {
   readonly searched: number
 }
 
+/** `POST entities/:queue/:name/send-all` */
+export interface BulkSendPage extends ApiResponse, Pick<EntityKeys, 'cursor' | 'searched' | 'hasHiddenKeys'> {
+  readonly sent: number
+}
+
 /** `GET entities/:queue/:name/entity?key=…` */
 export interface EntityDetail extends ApiResponse, EntitySnapshot<JobRow> {
   readonly hasState: boolean
+  /** The dead letter of a timer or of a promise's result that the machine still waits for, or null. */
+  readonly stuckOn: JobRow | null
   /** Null unless the entity is a started machine. */
   readonly machine: MachineInstance | null
 }

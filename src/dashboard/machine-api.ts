@@ -1,7 +1,7 @@
 /** The types with which the dashboard inspects durable machines. The conventions in `api.ts` apply. */
 import type { JobId } from '../core/job.ts'
 import type { AcceptedEvent, MachineChart } from '../entities/machine-chart.ts'
-import type { ActorStatus, MachineStep } from '../entities/machine-state.ts'
+import type { ActorStatus, MachineStep, StateVisit } from '../entities/machine-state.ts'
 import type { ApiResponse } from './job-api.ts'
 
 export interface PublishedChart {
@@ -49,6 +49,8 @@ export interface MachineInstance extends Pick<PublishedCharts, 'isChartTooLarge'
   readonly chart: PublishedChart | null
   /** The root machine, and the first of its `childCount` running descendants. */
   readonly actors: readonly [ActorView, ...ActorView[]]
+  /** One for each active state of the root machine. */
+  readonly visits: readonly StateVisit[]
   readonly childCount: number
   /** Null if no known chart has all active states. */
   readonly events: readonly AcceptedEvent[] | null

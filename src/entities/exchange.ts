@@ -1,10 +1,12 @@
 /** The plain data that passes between a worker and an entity's handler, which may run in another thread or process. */
+
 import type { EntityMessage, Failure, Payload } from '../core/job.ts'
 import { type AnyEntity, concurrencyKeyOf } from '../definitions/entity.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import type { JobContract } from '../definitions/job-definition.ts'
 import type { Middleware } from '../definitions/middleware.ts'
 import type { MachineSummary } from './machine-state.ts'
+import type { VisitCondition } from './state-visits.ts'
 import type { TimerSchedule } from './timers.ts'
 
 /** What a handler needs in addition to the message and the job's context. */
@@ -24,6 +26,10 @@ export interface Delivery {
   readonly task?: string
   /** The number of checkpoints in which failed attempts have stored the finished actions of a machine. */
   readonly actionCheckpoints?: number
+  /** The stored summary of a machine. */
+  readonly machine?: MachineSummary
+  /** Set on a bulk event. The stored summary meets it. */
+  readonly condition?: VisitCondition
 }
 
 /** A message that a handler has sent, or has set a timer for. */

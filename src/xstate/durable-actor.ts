@@ -109,10 +109,14 @@ export function durableActor<Machine extends MachineLike>(
   definition: MachineDefinition<Machine>,
   key: EntityKey,
 ): DurableActor<Machine> {
-  if (typeof hf?.entity !== 'function')
-    throw invalidArgument('hf', `expected the client from await connect(); got ${show(hf)}`)
+  requireClient(hf)
   const parsed = requireMachineDefinition(definition)
   return new ActorClient(parsed, hf.entity(parsed, key) as Ref) as unknown as DurableActor<Machine>
+}
+
+export function requireClient(hf: Holdfast): void {
+  if (typeof hf?.entity !== 'function')
+    throw invalidArgument('hf', `expected the client from await connect(); got ${show(hf)}`)
 }
 
 type Ref = EntityRef<unknown, Record<string, unknown>, Record<string, EventResult>>

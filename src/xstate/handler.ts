@@ -102,6 +102,7 @@ class MachineHandler {
       runner.resume(await fitState(definition, current))
       isHandled = deliver(runner, delivery, message) || current !== stored
       if (!isHandled) this.#warnIfUnknown(delivery.type, context)
+      else if (delivery.condition !== undefined) runner.visits.markHandled(delivery.condition)
     } else if (delivery.type === MACHINE_MESSAGES.start) runner.start(message)
     else if (delivery.type === MACHINE_MESSAGES.import)
       blameSnapshot(() => runner.resume(fitImported(definition, message, context.jobId, delivery.now)))
@@ -110,7 +111,8 @@ class MachineHandler {
     const pruned = pruneFinishedChildren(runner.toState(), runner.tree, delivery.payloadBytesMax)
     const state = withRecoveryPoint(stored, pruned, delivery)
     this.#warnOfLostClasses(runner.tree, context)
-    exchange.outcome = await toChanges(new EntityDraft(definition, exchange, state), stored, state)
+    const changes = await toChanges(new EntityDraft(definition, exchange, state), stored, state)
+    exchange.outcome = { ...changes, machine: runner.visits.summarize(state) }
     return { isHandled, value: state.snapshot.value, status: state.snapshot.status }
   }
 
@@ -160,9 +162,11 @@ class MachineHandler {
 }
 
 /** Returns false if the machine has ignored an event or a second start. */
-function deliver(runner: MachineRunner, { type }: Delivery, message: unknown): boolean {
+function deliver(runner: MachineRunner, { type, condition }: Delivery, message: unknown): boolean {
   runner.timers.beginMessage()
   if (LIFECYCLE_MESSAGES.has(type)) return false
+  // A migration may just have moved the instance.
+  if (condition !== undefined && !runner.visits.isContinuing(condition.state)) return false
   if (type === MACHINE_MESSAGES.timer) runner.timers.fire(message)
   else if (type === MACHINE_MESSAGES.result) runner.settle(message as TaskResult)
   else if (type === MACHINE_MESSAGES.relay) runner.relay(message as RelayedEvent)
@@ -193,6 +197,5 @@ async function toChanges(draft: EntityDraft, before: MachineState | null, after:
   for (const { name } of missingFrom(after.invocations, invocations)) draft.cancelTask(name)
   for (const { name, src, isJob } of missingFrom(invocations, after.invocations))
     draft.startTask({ name, stopsClock: !isJob }, MACHINE_MESSAGES.result, { src })
-  const machine = { status: after.snapshot.status, states: after.machines[0]?.states ?? [] }
-  return { ...(await draft.finish()), machine }
+  return draft.finish()
 }

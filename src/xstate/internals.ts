@@ -8,6 +8,7 @@ import type {
   AnyEventObject,
   AnyMachineSnapshot,
   AnyStateNode,
+  AnyTransitionDefinition,
   InspectionEvent,
 } from 'xstate'
 import type { MachineStep } from '../entities/machine-state.ts'
@@ -111,6 +112,10 @@ export function divertEvents(actor: AnyActorRef, replacement: Relay): () => void
     system._relay = original
   }
 }
+
+export const takenTransitionsOf = (
+  step: InspectionEvent & { type: '@xstate.microstep' },
+): readonly AnyTransitionDefinition[] => step._transitions
 
 export const transitionsOf = (step: InspectionEvent & { type: '@xstate.microstep' }): MachineStep['transitions'] =>
   step._transitions.map(({ eventType, source, target = [] }) => ({

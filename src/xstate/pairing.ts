@@ -40,12 +40,12 @@ const hasSameSubject: Rule = (stored, current) =>
   (isGeneratedName(stored.subject) && isGeneratedName(current.subject) && !isOtherInlineLogic(stored, current))
 
 /** Tells renamed states in different parallel regions apart. */
-const hasSimilarPath: Rule = (stored, current) => {
+export const hasSimilarPath = (stored: Pick<Declaration, 'state'>, current: Pick<Declaration, 'state'>): boolean => {
   const [before, after] = [stored.state.split('.'), current.state.split('.')]
   return before.length === after.length && before.filter((key, index) => key !== after[index]).length <= 1
 }
 
-const isWithin = (node: AnyStateNode | undefined, id: string): boolean =>
+export const isWithin = (node: AnyStateNode | undefined, id: string): boolean =>
   node !== undefined && (node.id === id || isWithin(node.parent, id))
 
 /** A new state that replaces a removed one looks like a rename, unless its `after` has another delay or target. */

@@ -34,6 +34,7 @@ import {
   setScheduler,
   settlePromise,
   takeAlwaysTransitions,
+  takenTransitionsOf,
   transitionsOf,
 } from './internals.ts'
 import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
@@ -43,11 +44,13 @@ import type { FittedState } from './migration.ts'
 import { SideEffects } from './side-effects.ts'
 import { aftersOf, kindOf, requireConsistentValue, resolveValue } from './structure.ts'
 import { MachineTimers, numberedName } from './timers.ts'
+import { VisitTracker } from './visit-tracker.ts'
 
 export class MachineRunner {
   readonly finishedActions: FinishedActions
   readonly tree: ActorTree
   readonly timers: MachineTimers
+  readonly visits: VisitTracker
   readonly #sideEffects = new SideEffects()
   #journal: Journal
   #stored: MachineState | null = null
@@ -61,7 +64,7 @@ export class MachineRunner {
 
   constructor(
     private readonly definition: MachineDefinition,
-    private readonly delivery: Pick<Delivery, 'key' | 'now' | 'sentAt' | 'lagMs'>,
+    private readonly delivery: Pick<Delivery, 'key' | 'now' | 'sentAt' | 'lagMs' | 'machine'>,
     private readonly context: JobContext<unknown>,
   ) {
     this.tree = new ActorTree(definition, delivery.key, {
@@ -70,6 +73,7 @@ export class MachineRunner {
     })
     this.finishedActions = new FinishedActions(this.tree, context)
     this.timers = new MachineTimers(this.tree, delivery.now)
+    this.visits = new VisitTracker(delivery.now)
     this.#journal = new Journal(delivery.now)
   }
 
@@ -87,6 +91,7 @@ export class MachineRunner {
     this.#stored = state
     this.#journal = new Journal(this.delivery.now, state)
     tree.restore(state)
+    this.visits.restore(tree.root.getSnapshot(), state, this.delivery.machine)
     if (state.version === this.definition.version) for (const removal of removals) this.#warnOfRemoval(removal)
     // A deployment may have removed the actor that set a timer.
     timers.pending = state.timers.filter(({ source }) => tree.find(source)?.getSnapshot().status === 'active')
@@ -191,6 +196,7 @@ export class MachineRunner {
     if (event.type !== '@xstate.microstep') return
     const transitions = transitionsOf(event)
     const { value } = event.snapshot as AnyMachineSnapshot
+    if (actor === this.tree.root) this.visits.onStep(takenTransitionsOf(event), event.snapshot as AnyMachineSnapshot)
     if (transitions.length > 0)
       this.#journal.addStep({ actor: this.tree.numberOf(actor), event: event.event.type, transitions, value })
   }

@@ -94,4 +94,10 @@ it('lists the instances of a machine that are in one state, in pages', async () 
   const list = (...flags: string[]) => json('entities', 'order', '--limit', '1', '--state', ...flags)
   expect(await list('cancelled')).toMatchObject({ entities: [{ key: 'b' }], cursor: 'b' })
   expect(await list('order.cancelled', '--cursor', 'b')).toMatchObject({ entities: [{ key: 'd' }], cursor: null })
+  expect((await list('unpaid', '--entered-before', '1h')).entities).toEqual([])
+  expect(await json('entities', 'order', '--state', 'unpaid', '--send', 'CANCEL', '--force', '--yes')).toMatchObject({
+    sent: 2,
+  })
+  await hf.runUntilEmpty({ handlers: [orderHandler] })
+  expect((await hf.entities(order, { state: 'cancelled' })).keys).toEqual(['a', 'b', 'c', 'd'])
 })

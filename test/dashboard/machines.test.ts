@@ -1,7 +1,15 @@
 /** Tests durable machines in the dashboard's data API and in Chromium. */
 
 import { createHash } from 'node:crypto'
-import { type ConnectOptions, connect, type DashboardOptions, type Handler, type Holdfast, inThread } from 'holdfast'
+import {
+  type ConnectOptions,
+  connect,
+  type DashboardOptions,
+  type Handler,
+  type Holdfast,
+  inThread,
+  retry,
+} from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { expect, onTestFinished, test, vi } from 'vitest'
@@ -66,6 +74,35 @@ test('counts and lists the instances of a machine that runs in a thread', async 
   expect((await api('order?status=gone')).error.code).toBe('INVALID_ARGUMENT')
   expect((await api('order/entity?key=b')).machine).toMatchObject({ status: 'done', events: [], timers: [] })
   expect((await apiOf(hf, { authorize: () => ({ queues: ['mail'] }) })('order/machine')).error.code).toBe('FORBIDDEN')
+})
+
+test('sends a bulk event only to matching keys that the user may list', async () => {
+  const hf = await open()
+  await work(hf, orderHandler)
+  for (const key of ['a', 'secret']) await start(hf, order, key)
+  const api = apiOf(hf, { redact: (value) => (value === 'secret' ? '***' : value) })
+  const [path, event] = ['order/send-all?state=order.unpaid', { type: 'CANCEL' }]
+  expect((await apiOf(hf, { authorize: () => 'read' })(path, event)).error.code).toBe('FORBIDDEN')
+  for (const invalid of ['order/send-all', `${path}&enteredBefor=1h`])
+    expect((await api(invalid, event)).error.code).toBe('INVALID_ARGUMENT')
+  expect(await api(`${path}&enteredBefore=1h`, event)).toMatchObject({ sent: 0 })
+  expect(await api(path, event)).toMatchObject({ sent: 1, cursor: null, hasHiddenKeys: true })
+  await durableActor(hf, order, 'a').waitFor(({ status }) => status === 'done')
+})
+
+test('names the dead letter of a timer for as long as the instance waits for it', async () => {
+  const hf = await open()
+  const actions = vi.fn().mockRejectedValueOnce(new Error('no mail server'))
+  const machine = createMachine({ initial: 'a', states: { a: { after: { 1: { target: 'b', actions } } }, b: {} } })
+  const failing = defineMachine('order', machine, { queue: 'shop', retry: retry.fixed(1, '1s') })
+  await work(hf, handleMachine(failing))
+  await start(hf, failing, 'a')
+  const stuckOn = async () => (await apiOf(hf)('order/entity?key=a')).stuckOn ?? undefined
+  const { id, failure } = await eventually(stuckOn, 'the dead letter')
+  expect(failure).toContain('no mail server')
+  await hf.replay(id)
+  await durableActor(hf, failing, 'a').waitFor(({ value }) => value === 'b')
+  expect(await stuckOn()).toBeUndefined()
 })
 
 test('offers and accepts the events of the active states, and shows child machines', async () => {
@@ -160,7 +197,7 @@ test('reads 100,000 instances in bounded steps that viewers share, and marks par
     )
     const entities = keys.map((key) => ({
       key: `${key}`,
-      machine: { status: 'active', states: key === 20_000 ? ['rare'] : [] },
+      machine: { status: 'active', states: key === 20_000 ? ['rare'] : [], visits: [{ at: 0 }] },
     }))
     return { entities, cursor: keys.includes(100_000) ? null : `${keys.at(-1)}` }
   }
@@ -221,4 +258,16 @@ test('goes from a state to an instance, sends an event and follows the chart on 
   await page.goto(`${url}/entities/shop/tangle/entity?key=a`)
   await page.getByRole('figure', { name: 'Statechart of private-reviewer' }).waitFor()
   expect([await page.getByText(MARKUP).count(), await page.locator('main img').count()]).toEqual([1, 0])
+
+  await page.setViewportSize({ width: 390, height: 800 })
+  await page.goto(`${url}/entities/shop/order?state=order.unpaid`)
+  const scrolls = () => page.getByRole('figure').evaluate((frame) => frame.scrollWidth > frame.clientWidth)
+  await expect.poll(scrolls).toBe(false)
+  await button('Zoom in').dblclick()
+  await expect.poll(scrolls).toBe(true)
+  await button('Send event to all…').click()
+  await page.getByText('Found 20 active instances.').waitFor()
+  await page.getByRole('dialog').getByRole('combobox').selectOption('CANCEL')
+  await button('Send to all').click()
+  await page.getByText('Event sent to 20 instances.').waitFor()
 }, 90_000)

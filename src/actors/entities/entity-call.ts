@@ -2,6 +2,7 @@
  * The handler call for a job of an entity. It reads the entity's record first, and attaches the changes to the ack. A
  * message is the head of its sequence, so nothing else can write the record while the job holds its lease.
  */
+
 import { decodeValue } from '../../backends/codec.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
@@ -32,6 +33,7 @@ import {
 } from '../../entities/header.ts'
 import { isIdleCheck, missingIdleTime } from '../../entities/idle.ts'
 import { NO_STATE, newerVersionError } from '../../entities/state.ts'
+import { meetsCondition, summaryOf } from '../../entities/state-visits.ts'
 import { messageIdOf } from '../../entities/timers.ts'
 import { postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
@@ -55,6 +57,8 @@ const isReplayedTick = ({ job, address: { timer, tickAt }, header }: LoadedMessa
 
 const mayRunOutsideSequence = ({ message, timer, task }: EntityMessage): boolean =>
   timer !== undefined || task !== undefined || message === CANCEL_TASKS
+
+const senderVersionOf = ({ condition, version }: EntityMessage): number => condition?.version ?? version
 
 export class EntityCall extends HandlerCall {
   readonly #entity: AnyEntity
@@ -176,9 +180,13 @@ export class EntityCall extends HandlerCall {
 
   #deliver(timer: StoredTimer | undefined): void {
     const { entity, address, header, state } = this.#loaded
-    const version = Math.max(address.version, header.version)
+    const version = Math.max(senderVersionOf(address), header.version)
     if (address.message === DELETE_MESSAGE) this.#commit(this.#builder.deletion(), '')
     else if (address.message === ERASE_MESSAGE) this.#erase()
+    else if (address.condition !== undefined && !meetsCondition(summaryOf(header), address.condition))
+      this.#skip(
+        `the instance has left the state '${address.condition.state}', or has already handled this event there`,
+      )
     else if (version > entity.version) this.#postpone(newerVersionError(entity, version))
     else if (timer?.name === IDLE_TIMER) this.#commit(this.#builder.afterIdleTimer(timer.dueAt), '')
     else if (isWrapped(state)) postponeIfUnreadable(this.owner, unreadableError(state))
@@ -238,6 +246,8 @@ export class EntityCall extends HandlerCall {
       sentAt: this.#time.sentAt,
       lagMs: this.#lagMs,
       ...(task !== undefined && { task }),
+      ...(header.machine && { machine: header.machine }),
+      ...(address.condition && { condition: address.condition }),
     }
   }
 
@@ -321,7 +331,7 @@ export class EntityCall extends HandlerCall {
 
   get #neededVersion(): number {
     const { entity, address, header } = this.#loaded
-    return Math.max(entity.version + 1, address.version, header.version)
+    return Math.max(entity.version + 1, senderVersionOf(address), header.version)
   }
 
   #snooze(retryAfterMs: number): void {

@@ -1,6 +1,8 @@
 /** Commands for entities. `entities` lists the kinds or their keys. `entity` shows, messages or deletes one entity. */
+
 import { entityAdmin } from '../../client/entities/entity-admin.ts'
-import type { EntityAdmin, EntityRecord, KindInfo, RecordPage, SentMessage } from '../../dashboard/entity-api.ts'
+import type { EntityRecord, KindInfo, RecordPage, SentMessage } from '../../dashboard/entity-api.ts'
+import { visitOf } from '../../entities/state-visits.ts'
 import type { Holdfast, JobRecord } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
 import { defined, missingArgument, numberFlag, queueFlag, textFlag, UsageError } from '../input/arguments.ts'
@@ -9,6 +11,7 @@ import { revive } from '../input/json.ts'
 import { didYouMean, unknownAction } from '../input/suggestions.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { shellWord, showNumber } from '../output/text.ts'
+import { findInstances, STATE_FLAGS, sendToInstances } from './instances.ts'
 import { showJobTable } from './jobs.ts'
 import { instantCell, valueCell } from './read.ts'
 
@@ -18,16 +21,16 @@ type Address = Kind & { readonly key: string }
 const QUEUE_FLAG = { type: 'string', meaning: 'the queue of the entity; default: the only queue that has it' } as const
 /** The history is found by scanning the jobs of the kind, so the search has a time limit. */
 const HISTORY = { state: ['completed', 'dlq', 'cancelled'], limit: 20, within: '2s' } as const
-const SCAN_PAGE_SIZE = 500
 
 export const entitiesCommand: Command = {
   name: 'entities',
-  usage: 'entities [NAME] [--queue NAME] [--prefix TEXT] [--state STATE] [--limit N] [--cursor CURSOR]',
-  summary: 'list the kinds of entities, or the keys of one kind',
+  usage:
+    'entities [NAME] [--queue NAME] [--prefix TEXT] [--state STATE [--entered-before 1h] [--send TYPE --yes]] [--limit N] [--cursor CURSOR]',
+  summary: 'list the kinds of entities, or the keys of one kind, or send an event to all machines in a state',
   options: {
     queue: QUEUE_FLAG,
     prefix: { type: 'string', meaning: 'only keys that start with this text' },
-    state: { type: 'string', meaning: 'only machines in this state: its id, or the end of its id such as paying' },
+    ...STATE_FLAGS,
     limit: { type: 'string', meaning: 'maximum number of keys; default 100' },
     cursor: { type: 'string', meaning: 'cursor from the previous page' },
   },
@@ -37,41 +40,24 @@ export const entitiesCommand: Command = {
     const [name] = words
     const options = defined({
       prefix: textFlag(flags, 'prefix'),
-      state: textFlag(flags, 'state'),
       limit: numberFlag(flags, 'limit'),
       cursor: textFlag(flags, 'cursor'),
     })
+    const stateFlags = Object.keys(STATE_FLAGS).filter((flag) => flag in flags)
     if (name === undefined) {
-      const [flag] = Object.keys(options)
+      const [flag] = [...Object.keys(options), ...stateFlags]
       if (flag !== undefined) throw new UsageError(`--${flag} applies to the keys of one kind: holdfast entities NAME`)
       const kinds = await withStore(context, (store) => listKinds(context, store))
       return output.result({ kinds }, () => showKinds(output, kinds))
     }
-    const page = await withStore(context, async (store) => {
-      const kind = await findKind(context, store, name)
-      return { ...kind, ...(await listKeys(entityAdmin(store), kind, options)) }
+    await withStore(context, async (store) => {
+      const [admin, kind] = [entityAdmin(store), await findKind(context, store, name)]
+      if ('send' in flags) return sendToInstances(context, admin, kind, options)
+      if (stateFlags.length > 0) return findInstances(context, admin, kind, options)
+      const page = await admin.list(kind, options)
+      output.result({ ...kind, ...page }, () => showKeys(output, page))
     })
-    output.result(page, () => showKeys(output, page))
   },
-}
-
-type KeyOptions = Parameters<EntityAdmin['list']>[1] & { readonly state?: string }
-
-/** States are not indexed, so the filter reads pages until it has enough keys. */
-async function listKeys(admin: EntityAdmin, kind: Kind, { state, ...options }: KeyOptions): Promise<RecordPage> {
-  let page = await admin.list(kind, options)
-  if (state === undefined) return page
-  if (page.entities.length > 0 && page.entities.every(({ machine }) => machine === undefined))
-    throw new UsageError(`--state only applies to machines, and ${kind.name} is a plain entity`)
-  const isInState = ({ machine }: EntityRecord): boolean =>
-    machine?.states.some((id) => `.${id}`.endsWith(`.${state}`)) === true
-  const limit = page.entities.length
-  const found = page.entities.filter(isInState)
-  while (page.cursor !== null && found.length <= limit) {
-    page = await admin.list(kind, { ...options, cursor: page.cursor, limit: SCAN_PAGE_SIZE })
-    found.push(...page.entities.filter(isInState))
-  }
-  return { entities: found.slice(0, limit), cursor: found.length > limit ? (found[limit - 1]?.key ?? null) : null }
 }
 
 async function listKinds({ flags }: CommandContext, store: Holdfast): Promise<readonly KindInfo[]> {
@@ -162,6 +148,9 @@ async function showEntity({ output }: CommandContext, store: Holdfast, address: 
       ['version', String(record?.version ?? '-')],
       ['updated', instantCell(record?.updatedAt ?? null)],
       ['state', state === undefined ? '-' : valueCell(state)],
+      ...(record?.machine?.states ?? []).map(
+        (id) => ['in', `${id} since ${instantCell(visitOf(record?.machine, id)?.at ?? null)}`] as const,
+      ),
       ...(record?.timers ?? []).map(
         (timer) =>
           [

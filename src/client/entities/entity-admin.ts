@@ -10,7 +10,6 @@ import { decodeForDisplay } from '../../backends/codec.ts'
 import type {
   EntityAddress,
   EntityKind,
-  ListedEntity,
   PublishedEntity,
   StoredJob,
   StoredWorker,
@@ -20,30 +19,25 @@ import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, parseName, parseQueueName, show } from '../../core/options/config.ts'
 import { isPlainObject } from '../../core/values/type-checks.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
-import type {
-  DeleteRequest,
-  EntityAdmin,
-  EntityRecord,
-  KindInfo,
-  MessageRequest,
-  SentMessage,
-} from '../../dashboard/entity-api.ts'
+import type { DeleteRequest, EntityAdmin, KindInfo, MessageRequest, SentMessage } from '../../dashboard/entity-api.ts'
 import type { PublishedCharts } from '../../dashboard/machine-api.ts'
 import type { ClientMethods } from '../../dashboard/server/data-source.ts'
 import { addressed, parseEntityKey, parseUnreservedName } from '../../definitions/entity.ts'
 import { defineJob } from '../../definitions/job-definition.ts'
-import { parseHeader, sequenceOf } from '../../entities/header.ts'
+import { sequenceOf } from '../../entities/header.ts'
 import { isSendable, isWildcard, matchesEvent } from '../../entities/machine-chart.ts'
 import { MACHINE_MESSAGES } from '../../entities/machine-state.ts'
 import { unpackChart } from '../../entities/packed-chart.ts'
 import { NO_STATE } from '../../entities/state.ts'
+import type { StateFilter, VisitCondition } from '../../entities/state-visits.ts'
 import { readMismatch } from '../../explain/entity-status.ts'
 import { readBlockingMachines } from '../../findings/dead-letters.ts'
 import { seenWorkers } from '../../worker/worker-list.ts'
 import { clientInternals } from '../client-internals.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 import { toRecord } from '../jobs/job-record.ts'
-import { listEntities } from './entity-client.ts'
+import { bulkToken, sendToMatches } from './bulk-event.ts'
+import { listRecords, toEntityRecord } from './entity-list.ts'
 import { readKeyConflict } from './key-conflict.ts'
 import { deletionType, parseSendOptions } from './message-job.ts'
 
@@ -67,14 +61,12 @@ export function entityAdmin(
 ): EntityAdmin {
   return {
     kinds: () => listKinds(backend),
-    async list(kind, options) {
-      const { entities, cursor } = await listEntities(backend, parseKind(kind), options)
-      return { entities: entities.map(toEntityRecord), cursor }
-    },
     blockingMachines: (deadLetters) => readBlockingMachines(deadLetters, backend),
+    list: async (kind, query) => listRecords(backend, parseKind(kind), query),
     charts: async (kind) => readCharts(backend, parseKind(kind)),
     get: async (address) => readEntity(backend, parseAddress(address)),
     send: async (address, message) => sendMessage({ client, backend }, parseAddress(address), message),
+    bulkSender: async (kind, filter, message) => bulkSender({ client, backend }, parseKind(kind), filter, message),
     delete: async (address, options = {}) => deleteEntity({ client, backend }, parseAddress(address), options),
   }
 }
@@ -94,11 +86,6 @@ const ofKind = <Item extends EntityKind>(items: readonly Item[], { queue, name }
 
 const messageTypesOf = (definitions: readonly LiveDefinition[]): readonly string[] =>
   [...new Set(definitions.flatMap(({ messageTypes }) => messageTypes))].sort()
-
-function toEntityRecord({ key, header, updatedAt, writtenBy }: ListedEntity): EntityRecord {
-  const { version, timers, tasks, machine } = parseHeader(header)
-  return { key, version, timers, updatedAt, writtenBy, ...(tasks && { tasks }), ...(machine && { machine }) }
-}
 
 const isLive = ({ heartbeatAgoMs, isStopping }: StoredWorker): boolean =>
   heartbeatAgoMs <= DEFAULTS.workerLiveMs && !isStopping
@@ -191,6 +178,32 @@ async function sendMessage(
   return enqueueMessage(context, address, message, definitions)
 }
 
+async function bulkSender(
+  { client, backend }: AdminContext,
+  kind: EntityKind,
+  filter: StateFilter,
+  message: MessageRequest,
+): ReturnType<EntityAdmin['bulkSender']> {
+  const type = parseUnreservedName(message.type, 'type')
+  const token = bulkToken(type, message.idempotencyKey)
+  requireEvent(type, message.input)
+  const definitions = ofKind(await liveDefinitions(backend), kind)
+  if (message.force !== true) requireHandler(kind, type, definitions)
+  const [job, version] = [defineJob(kind.name, { queue: kind.queue }), versionFor(type, definitions)]
+  const mayHaveKey = definitions.length === 0 || definitions.some(({ hasConcurrencyKey }) => hasConcurrencyKey)
+  const send = async (key: string, condition: VisitCondition): Promise<unknown> => {
+    const concurrencyKey = mayHaveKey ? await earlierConcurrencyKey(backend, { ...kind, key }) : null
+    return client.enqueue(addressed(job, { key, message: type, version, condition }), message.input, { concurrencyKey })
+  }
+  return (records) => sendToMatches(records, { filter, token, version, send })
+}
+
+/** During a deployment, a worker that is too old for this type postpones the message instead of failing it. */
+function versionFor(type: string, definitions: readonly LiveDefinition[]): number {
+  const versions = definitions.filter((each) => handles(each, type)).map(({ version }) => version)
+  return versions.length === 0 ? 1 : Math.min(...versions)
+}
+
 const isMachine = ({ chart }: LiveDefinition): boolean => chart !== undefined
 
 const handles = (definition: LiveDefinition, type: string): boolean =>
@@ -243,9 +256,7 @@ async function enqueueMessage(
   definitions: readonly LiveDefinition[],
 ): Promise<SentMessage> {
   const { queue, name, key } = address
-  // During a deployment, a worker that is too old for this type postpones the message instead of failing it.
-  const versions = definitions.filter((each) => handles(each, type)).map(({ version }) => version)
-  const version = versions.length === 0 ? 1 : Math.min(...versions)
+  const version = versionFor(type, definitions)
   const concurrencyKey = await earlierConcurrencyKey(backend, address)
   const { id, deduplicated } = await client.enqueue(
     addressed(defineJob(name, { queue }), { key, message: type, version }),

@@ -2,9 +2,8 @@
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
-import type { EntityKind, ListedEntity } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
-import { DEFAULTS, LIMITS, parseInteger, parseShortText, refuseUnknown } from '../../core/options/config.ts'
+import { refuseUnknown } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { Duration } from '../../core/time/duration.ts'
 import {
@@ -27,6 +26,7 @@ import { type EnqueueTxRequest, throughTransaction } from '../jobs/enqueue-tx.ts
 import type { JobHandle } from '../jobs/job-handle.ts'
 import { listJobs } from '../jobs/job-list.ts'
 import type { JobOperations } from '../jobs/job-operations.ts'
+import { type EntityListOptions, type EntityPage, listKeys } from './entity-list.ts'
 import { checkKeyConflict } from './key-conflict.ts'
 import {
   deletionType,
@@ -86,24 +86,6 @@ export type MessageListOptions = Pick<
   'state' | 'order' | 'since' | 'until' | 'limit' | 'cursor' | 'within'
 >
 
-/** Options of `hf.entities()`. */
-export interface EntityListOptions {
-  /** Only keys that start with this text. Default: all keys. */
-  readonly prefix?: string
-  /** Page size, 1 to 500. Default 100. */
-  readonly limit?: number
-  /** The `cursor` of the previous page. */
-  readonly cursor?: string | null
-}
-
-/** One page of `hf.entities()`. */
-export interface EntityPage {
-  /** The keys, ordered by their UTF-8 bytes. */
-  readonly keys: readonly string[]
-  /** Pass this to `entities()` to get the next page. Null on the last page. */
-  readonly cursor: string | null
-}
-
 /** The entity methods of the client. */
 export interface EntityClient {
   /** Returns a reference to the entity with this key, without calling the store. */
@@ -111,7 +93,7 @@ export interface EntityClient {
     entity: EntityDefinition<State, Messages, Replies, unknown>,
     key: EntityKey,
   ): EntityRef<State, Messages, Replies>
-  /** Returns one page of the keys that have a state or a timer. */
+  /** Returns one page of the keys that have a state or a timer, or of a machine's instances in one state. */
   entities(entity: EntityDefinition<unknown, unknown>, options?: EntityListOptions): Promise<EntityPage>
 }
 
@@ -124,7 +106,6 @@ interface EntityServices {
 }
 
 const MESSAGE_LIST_OPTIONS = new Set(['state', 'order', 'since', 'until', 'limit', 'cursor', 'within'])
-const ENTITY_LIST_OPTIONS = new Set(['prefix', 'limit', 'cursor'])
 
 function createRef(
   { backend, clock, warn, jobs, stateWatches }: EntityServices,
@@ -206,32 +187,7 @@ export const failInTransaction = (backend: BackendActor, transaction: unknown, e
     writeAsync: () => Promise.reject(error),
   })
 
-async function listKeys(backend: BackendActor, entity: unknown, options: EntityListOptions = {}): Promise<EntityPage> {
-  const { type: name, queue } = requireEntity(entity).job
-  const { entities, cursor } = await listEntities(backend, { queue, name }, options)
-  return { keys: entities.map(({ key }) => key), cursor }
-}
-
-export async function listEntities(
-  backend: BackendActor,
-  { queue, name }: EntityKind,
-  options: EntityListOptions,
-): Promise<{ readonly entities: readonly ListedEntity[]; readonly cursor: string | null }> {
-  refuseUnknown(options, ENTITY_LIST_OPTIONS, 'options')
-  const { prefix = '', limit = DEFAULTS.listLimit, cursor = null } = options
-  const { entities } = await backend.ask('entity.list', {
-    queue,
-    name,
-    prefix: prefix === '' ? '' : parseShortText(prefix, 'prefix', LIMITS.concurrencyKeyBytes),
-    after: cursor === null ? null : parseShortText(cursor, 'cursor', LIMITS.concurrencyKeyBytes),
-    // One extra key shows whether there is a next page.
-    limit: parseInteger(limit, 'limit', 1, LIMITS.listLimit) + 1,
-  })
-  const page = entities.slice(0, limit)
-  return { entities: page, cursor: entities.length > limit ? (page.at(-1)?.key ?? null) : null }
-}
-
 export const entityCalls = (services: EntityServices): EntityClient => ({
   entity: (entity, key) => createRef(services, requireEntity(entity), parseEntityKey(key)) as never,
-  entities: (entity, options) => listKeys(services.backend, entity, options),
+  entities: (entity, options) => listKeys(services, entity, options),
 })

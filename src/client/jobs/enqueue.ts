@@ -212,8 +212,8 @@ function toDefinition(
 const storedAddress = (address: EntityMessage, { runAt, delayMs }: JobDefinition): EntityMessage => ({
   ...address,
   ...((runAt !== null || delayMs > 0) && { isDelayed: true }),
-  // An older release cannot erase. The version makes its workers postpone the message.
-  ...(address.message === ERASE_MESSAGE && { version: Number.MAX_SAFE_INTEGER }),
+  // An older release cannot erase, or check a condition. The version makes its workers postpone the message.
+  ...((address.message === ERASE_MESSAGE || address.condition !== undefined) && { version: Number.MAX_SAFE_INTEGER }),
 })
 
 function withSequence(job: JobDefinition, sequence: string, target: EnqueueTarget): JobDefinition {

@@ -49,7 +49,8 @@ export interface LayoutOptions {
 /** These sizes match `machine.css`. */
 const NAME = { fontPx: 13, height: 34, padding: 26, markWidth: 22, widthMin: 96 }
 const LINE = { fontPx: 11, height: 16, padding: 20 }
-const TEXT_WIDTH_MAX = 190
+/** About 130 characters. Only a text that is wider than a whole frame is truncated. */
+const TEXT_WIDTH_MAX = 900
 const PADDING = 14
 const DOT_SIZE = 8
 

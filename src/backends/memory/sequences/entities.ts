@@ -4,10 +4,24 @@ import type { EntityKind, EntityWrite, Reply, Request, StoredEntity } from '../.
 
 interface KindRecords extends EntityKind {
   readonly byKey: Map<string, StoredEntity>
+  /** The keys as bytes, in order. Absent until the kind is first listed. */
+  sorted?: string[]
 }
 
 const kindId = ({ queue, name }: EntityKind): string => `${queue}\n${name}`
-const compareBytes = (left: string, right: string): number => Buffer.compare(Buffer.from(left), Buffer.from(right))
+/** Returns a string with one character per UTF-8 byte, so that such strings compare by their bytes. */
+const toBytes = (key: string): string => Buffer.from(key).toString('latin1')
+
+/** Returns the index of the first item that is not below `bound`. */
+function lowerBound(sorted: readonly string[], bound: string): number {
+  let [low, high] = [0, sorted.length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if ((sorted[middle] as string) < bound) low = middle + 1
+    else high = middle
+  }
+  return low
+}
 
 export class Entities {
   readonly recordsByKind = new Map<string, KindRecords>()
@@ -15,7 +29,10 @@ export class Entities {
   /** Stores the state that a completed job wrote. A null `content` deletes the entity. */
   write({ id, queue }: JobDefinition, { name, key, content }: EntityWrite, now: number): void {
     const kind = kindId({ queue, name })
-    const records = this.recordsByKind.get(kind) ?? { queue, name, byKey: new Map() }
+    const records: KindRecords = this.recordsByKind.get(kind) ?? { queue, name, byKey: new Map() }
+    const { sorted, byKey } = records
+    if (content === null && byKey.has(key)) sorted?.splice(lowerBound(sorted, toBytes(key)), 1)
+    if (content !== null && !byKey.has(key)) sorted?.splice(lowerBound(sorted, toBytes(key)), 0, toBytes(key))
     if (content === null) records.byKey.delete(key)
     else records.byKey.set(key, { key, ...content, writtenBy: id, updatedAt: now })
     if (records.byKey.size === 0) this.recordsByKind.delete(kind)
@@ -32,10 +49,18 @@ export class Entities {
   }
 
   list({ prefix, after, limit, ...kind }: Request<'entity.list'>): Reply<'entity.list'> {
-    const entities = [...(this.recordsByKind.get(kindId(kind))?.byKey.values() ?? [])]
-      .filter(({ key }) => key.startsWith(prefix) && (after === null || compareBytes(key, after) > 0))
-      .sort((left, right) => compareBytes(left.key, right.key))
-      .slice(0, limit)
+    const records = this.recordsByKind.get(kindId(kind))
+    if (records === undefined) return { entities: [] }
+    records.sorted ??= [...records.byKey.keys()].map(toBytes).sort()
+    const { sorted, byKey } = records
+    const start = Math.max(
+      lowerBound(sorted, toBytes(prefix)),
+      after === null ? 0 : lowerBound(sorted, `${toBytes(after)}\0`),
+    )
+    const entities = sorted
+      .slice(start, start + limit)
+      .flatMap((bytes) => byKey.get(Buffer.from(bytes, 'latin1').toString()) ?? [])
+      .filter(({ key }) => key.startsWith(prefix))
     return { entities: entities.map(({ state: _state, ...listed }) => listed) }
   }
 

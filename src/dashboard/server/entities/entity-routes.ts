@@ -3,9 +3,20 @@
 import type { EntityAddress, EntityKind } from '../../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import { LIMITS, parseFlag, refuseUnknown, show } from '../../../core/options/config.ts'
+import { parseDuration } from '../../../core/time/duration.ts'
+import { parseInstant } from '../../../core/time/instant.ts'
 import { reviveEdited } from '../../../core/values/json-value.ts'
 import { parseEntityKey, parseUnreservedName } from '../../../definitions/entity.ts'
-import type { EntityDetail, EntityKeys, EntityKinds, EntityRecord, SentMessage } from '../../entity-api.ts'
+import { findVisit, type StateFilter } from '../../../entities/state-visits.ts'
+import type {
+  BulkSendPage,
+  EntityDetail,
+  EntityKeys,
+  EntityKinds,
+  EntityRecord,
+  MessageRequest,
+  SentMessage,
+} from '../../entity-api.ts'
 import type { StepValue } from '../../job-api.ts'
 import type { Route, RouteContext, Routes } from '../context.ts'
 import { parseRequestId, type RequestDeduplicator } from '../idempotent-requests.ts'
@@ -13,7 +24,7 @@ import { canView, intParam, isInternalQueue, requireAbility } from '../jobs/job-
 import { requireInputs, valueReply } from '../jobs/job-detail.ts'
 import { redactFailure, redactKey, redactRecord, toJobRow } from '../jobs/job-view.ts'
 import { sharedPage } from '../shared-pages.ts'
-import { machineInstance, machineOverview } from './machine-view.ts'
+import { findStuckWork, machineInstance, machineOverview } from './machine-view.ts'
 
 const PAGE_SIZE = { min: 1, max: 200, fallback: 50 }
 /** Limits the reads of a request that finds only redacted keys. */
@@ -23,6 +34,8 @@ const SEARCH_KEYS_MAX = 10_000
 const SEARCH_READS_MAX = 40
 const STATUSES = ['active', 'done', 'error', 'stopped']
 const SEND_FIELDS = new Set(['requestId', 'key', 'type', 'input', 'force'])
+const SEND_ALL_FIELDS = new Set(['requestId', 'type', 'input', 'force', 'idempotencyKey'])
+const SEND_ALL_PARAMS = new Set(['state', 'enteredBefore', 'status', 'prefix', 'limit', 'cursor'])
 const DELETE_FIELDS = new Set(['requestId', 'key', 'erase'])
 
 type Write = (ctx: RouteContext, address: EntityAddress, idempotencyKey: string) => Promise<SentMessage>
@@ -34,6 +47,7 @@ export const entityRoutes = (requests: RequestDeduplicator): Routes => ({
   'GET entities/:queue/:name/entity': showEntity,
   'GET entities/:queue/:name/state': showState,
   'POST entities/:queue/:name/send': writeRoute(requests, 'send', sendMessage),
+  'POST entities/:queue/:name/send-all': (ctx) => sendToPage(ctx, requests),
   'POST entities/:queue/:name/delete': writeRoute(requests, 'delete-entity', deleteEntity),
 })
 
@@ -53,14 +67,24 @@ async function listKinds({ source, access }: RouteContext): Promise<EntityKinds>
   return { nowMs: source.now(), kinds: kinds.filter(({ queue }) => canView(access, queue)) }
 }
 
+/** `enteredBefore` is an ISO time, epoch milliseconds, or a duration before now such as `1h`. */
+function parseStateFilter({ query, source }: RouteContext): StateFilter | null {
+  const [state, before] = [query.get('state'), query.get('enteredBefore')]
+  if (!state && before) throw invalidArgument('state', 'is required with enteredBefore. Pass the id of a state')
+  if (!state) return null
+  const matches = (id: string): boolean => id === state
+  if (!before) return { matches, enteredBefore: Number.POSITIVE_INFINITY }
+  if (/[a-y]$/.test(before)) return { matches, enteredBefore: source.now() - parseDuration(before, 'enteredBefore') }
+  return { matches, enteredBefore: parseInstant(/^\d+$/.test(before) ? Number(before) : before, 'enteredBefore') }
+}
+
 /** Returns null if the request has no filter. */
-function parseMachineFilter(query: URLSearchParams): ((record: EntityRecord) => boolean) | null {
-  const [state, status] = [query.get('state'), query.get('status')]
+function parseMachineFilter(ctx: RouteContext): ((record: EntityRecord) => boolean) | null {
+  const [state, status] = [parseStateFilter(ctx), ctx.query.get('status')]
   if (status && !STATUSES.includes(status))
     throw invalidArgument('status', `expected one of ${STATUSES.join(', ')}; got ${show(status)}`)
   if (!state && !status) return null
-  return ({ machine }) =>
-    (!state || machine?.states.includes(state) === true) && (!status || machine?.status === status)
+  return ({ machine }) => (!state || findVisit(machine, state) !== undefined) && (!status || machine?.status === status)
 }
 
 /** Omits redacted keys. If they were only masked, prefixes and cursors would reveal them one character at a time. */
@@ -72,7 +96,7 @@ async function listKeys(ctx: RouteContext): Promise<EntityKeys> {
   let cursor = query.get('cursor') || null
   const isSearch = prefix !== '' || cursor !== null
   const visible: EntityRecord[] = []
-  const filter = parseMachineFilter(query)
+  const filter = parseMachineFilter(ctx)
   let matching: readonly EntityRecord[] = []
   let scanned = 0
   for (let reads = 0; reads < (filter ? SEARCH_READS_MAX : READS_MAX) && matching.length <= limit; reads += 1) {
@@ -100,6 +124,28 @@ async function listKeys(ctx: RouteContext): Promise<EntityKeys> {
   }
 }
 
+/** Sends an event to one page of `listKeys`, so a request is short and reaches only the keys that the user can list. */
+async function sendToPage(ctx: RouteContext, requests: RequestDeduplicator): Promise<BulkSendPage> {
+  const { source, body, query } = ctx
+  requireAbility(ctx, 'send')
+  const [kind, filter] = [requireVisibleKind(ctx), parseStateFilter(ctx)]
+  refuseUnknown(body, SEND_ALL_FIELDS, 'body')
+  // A mistyped filter must not widen the set of receivers.
+  refuseUnknown(Object.fromEntries(query), SEND_ALL_PARAMS, 'query')
+  if (filter === null) throw invalidArgument('state', 'is required. Pass the id of a state in the query')
+  const subject = `${kind.queue}/${kind.name}`
+  return requests.once(ctx, ['send-all', subject, String(query)], async () => {
+    const send = await source.entityAdmin.bulkSender(kind, filter, {
+      ...parseMessage(body),
+      ...(body?.idempotencyKey !== undefined && { idempotencyKey: body.idempotencyKey as string }),
+    })
+    const { entities, ...page } = await listKeys(ctx)
+    const sent = await send(entities)
+    if (sent > 0) ctx.audit({ action: 'send-all', subject, count: sent })
+    return { ...page, sent }
+  })
+}
+
 async function showEntity(ctx: RouteContext): Promise<EntityDetail> {
   const { source, redact } = ctx
   const address = requireAddress(ctx)
@@ -108,6 +154,7 @@ async function showEntity(ctx: RouteContext): Promise<EntityDetail> {
     ...entity,
     pending: pending.map((job) => toJobRow(redactRecord(job, redact))),
     mismatch: mismatch && redactFailure({ code: 'ENTITY_MISMATCH', message: mismatch }, address.name, redact).message,
+    stuckOn: await findStuckWork(ctx, address, entity),
     hasState: state !== undefined,
     machine: await machineInstance(ctx, address, entity.record, state),
     nowMs: source.now(),
@@ -136,14 +183,15 @@ function writeRoute(requests: RequestDeduplicator, action: string, write: Write)
   }
 }
 
+const parseMessage = (body: RouteContext['body']): MessageRequest => ({
+  type: parseUnreservedName(body?.type, 'type'),
+  input: reviveEdited(body?.input ?? null, undefined, undefined),
+  force: parseFlag(body?.force, 'force'),
+})
+
 const sendMessage: Write = ({ source, body }, address, idempotencyKey) => {
   refuseUnknown(body, SEND_FIELDS, 'body')
-  return source.entityAdmin.send(address, {
-    type: parseUnreservedName(body?.type, 'type'),
-    input: reviveEdited(body?.input ?? null, undefined, undefined),
-    force: parseFlag(body?.force, 'force'),
-    idempotencyKey,
-  })
+  return source.entityAdmin.send(address, { ...parseMessage(body), idempotencyKey })
 }
 
 const deleteEntity: Write = (ctx, address, idempotencyKey) => {

@@ -1,4 +1,5 @@
 /** Builds the views of a machine and of one instance. They contain names and times, but no context or event fields. */
+
 import type { EntityKind } from '../../../backends/protocol/index.ts'
 import { acceptedEvents, allStates, type MachineChart } from '../../../entities/machine-chart.ts'
 import {
@@ -7,11 +8,12 @@ import {
   ROOT_ACTOR,
   type StoredSnapshot,
 } from '../../../entities/machine-state.ts'
-import type { EntityRecord } from '../../entity-api.ts'
+import type { EntityRecord, EntitySnapshot } from '../../entity-api.ts'
+import type { JobRow } from '../../job-api.ts'
 import type { ActorView, MachineInstance, MachineOverview, PublishedChart, PublishedCharts } from '../../machine-api.ts'
 import type { RouteContext } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
-import { redactFailure, redactKey } from '../jobs/job-view.ts'
+import { redactFailure, redactKey, redactRecord, toJobRow } from '../jobs/job-view.ts'
 import { sharedPage } from '../shared-pages.ts'
 import { countInstances } from './instance-counts.ts'
 
@@ -39,7 +41,7 @@ export async function machineInstance(
   stored: unknown,
 ): Promise<MachineInstance | null> {
   if (record?.machine === undefined) return null
-  const { status, states } = record.machine
+  const { status, states, visits = [] } = record.machine
   const state = Array.isArray(Object(stored).machines) ? (stored as MachineState) : null
   const { charts, isChartTooLarge } = await chartsOf(source, kind)
   const fitting = charts.filter((each) => hasStates(each, states))
@@ -55,6 +57,7 @@ export async function machineInstance(
     typeof message === 'string' ? redactFailure({ code: 'MACHINE_FAILED', message }, kind.name, redact) : null
   return {
     status,
+    visits,
     chart,
     isChartTooLarge,
     actors: [{ number: ROOT_ACTOR, name: kind.name, machine: chart && 0, states }, ...shown],
@@ -64,6 +67,20 @@ export async function machineInstance(
     ...pendingWork(record, state),
     error: failure?.message.slice(0, ERROR_CHARS_MAX) ?? null,
   }
+}
+
+/** A timer or task stays in the header until its message completes, so a successful replay ends the match. */
+export async function findStuckWork(
+  { source, redact }: RouteContext,
+  { queue, name }: EntityKind,
+  { record, sequence }: Pick<EntitySnapshot, 'record' | 'sequence'>,
+): Promise<JobRow | null> {
+  if (record?.machine?.status !== 'active') return null
+  const awaited = [...record.timers.filter(({ dueAt }) => dueAt <= source.now()), ...(record.tasks ?? [])]
+  if (awaited.length === 0) return null
+  const { jobs } = await source.list({ queue, type: name, sequence, state: 'dlq', within: '200ms' })
+  const dead = jobs.find(({ entity }) => awaited.some(({ id }) => id === (entity?.timer ?? entity?.task)?.id))
+  return dead === undefined ? null : toJobRow(redactRecord(dead, redact))
 }
 
 function hasStates({ machines: [machine] }: PublishedChart, ids: readonly string[]): boolean {

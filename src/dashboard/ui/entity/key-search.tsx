@@ -5,7 +5,9 @@ import type { EntityKeys } from '../../entity-api.ts'
 import { ViewButton } from '../parts/button.tsx'
 import { entityPath, kindPath, navigate } from '../routes.ts'
 
-export type KeyQuery = Readonly<Partial<Record<'prefix' | 'state' | 'status' | 'cursor' | 'limit', string>>>
+export type KeyQuery = Readonly<
+  Partial<Record<'prefix' | 'state' | 'enteredBefore' | 'status' | 'cursor' | 'limit', string>>
+>
 
 export interface KeyListProps {
   readonly kind: EntityKind

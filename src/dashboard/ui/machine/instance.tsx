@@ -12,7 +12,7 @@ import { Text } from '../parts/text.tsx'
 import { Since, Time } from '../parts/time.tsx'
 import { isAllowed } from '../requests.ts'
 import { href, jobPath } from '../routes.ts'
-import { NoChart, Panel, Status, stateNamer } from './machine-parts.tsx'
+import { NoChart, Panel, Status, stateNamer, TimeInState } from './machine-parts.tsx'
 import { Statechart } from './statechart.tsx'
 
 interface InstanceProps {
@@ -27,6 +27,8 @@ const rootOf = ({ chart }: MachineInstance, actor: ActorView | undefined): Chart
 export function Instance({ address, instance }: InstanceProps & { address: EntityAddress }) {
   const { status, error, childCount } = instance
   const [actor, ...children] = instance.actors
+  const namesOf = stateNamer(rootOf(instance, actor))
+  const innermost = namesOf(actor.states)
   return (
     <>
       {status === 'error' && (
@@ -51,11 +53,19 @@ export function Instance({ address, instance }: InstanceProps & { address: Entit
             }
           >
             <ul aria-label="Active states">
-              {stateNamer(rootOf(instance, actor))(actor.states).map((name) => (
-                <li key={name}>
-                  <Text as="code">{name}</Text>
-                </li>
-              ))}
+              {actor.states.map((id, index) => {
+                const [name = id] = namesOf([id])
+                const visit = instance.visits[index]
+                // States are in document order, so a parent is listed only if it is older than its first active child.
+                return (
+                  (innermost.includes(name) || visit?.at !== instance.visits[index + 1]?.at) && (
+                    <li key={id}>
+                      <Text as="code">{name}</Text>
+                      <TimeInState visit={visit} />
+                    </li>
+                  )
+                )
+              })}
             </ul>
           </Panel>
           <Events address={address} instance={instance} />

@@ -1,11 +1,13 @@
 /** The parts that the overview of a machine and the page of an instance share. */
+
 import type { ComponentChildren } from 'preact'
 import type { JobState } from '../../../core/job.ts'
 import type { ChartState } from '../../../entities/machine-chart.ts'
-import type { ActorStatus } from '../../../entities/machine-state.ts'
+import type { ActorStatus, StateVisit } from '../../../entities/machine-state.ts'
 import { pathsOf } from '../../statechart/edges.ts'
 import { Banner } from '../parts/notice.tsx'
 import { StateIcon } from '../parts/state.tsx'
+import { Since } from '../parts/time.tsx'
 
 const STATUS_ICONS: Readonly<Record<ActorStatus, JobState>> = {
   active: 'running',
@@ -18,6 +20,17 @@ export const Status = ({ status }: { status: ActorStatus }) => (
   <span class={`state is-${STATUS_ICONS[status]}`}>
     <StateIcon state={STATUS_ICONS[status]} />
     {status}
+  </span>
+)
+
+export const TimeInState = ({ visit }: { visit: StateVisit | undefined }) => (
+  <span class="muted">
+    {visit && (
+      <>
+        for {visit.step === undefined && 'at least '}
+        <Since at={visit.at} />
+      </>
+    )}
   </span>
 )
 

@@ -1,8 +1,6 @@
-/** Draws a statechart. States and labels are HTML, so that long names are truncated and links work as usual. */
+/** Draws a statechart. States and labels are HTML, so that links and text selection work as usual. */
 
-import { useSignal } from '@preact/signals'
-import type { RefObject } from 'preact'
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import type { ChartState } from '../../../entities/machine-chart.ts'
 import { type Arrow, type Box, layOutChart } from '../../statechart/layout.ts'
 import type { Point, Rect } from '../../statechart/rows.ts'
@@ -10,6 +8,7 @@ import { splitInvisible } from '../job/invisible-characters.ts'
 import { number } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
 import { href } from '../routes.ts'
+import { ChartFrame } from './chart-frame.tsx'
 
 export interface StatechartProps {
   readonly name: string
@@ -24,8 +23,6 @@ export interface StatechartProps {
   readonly linkOf?: (state: string) => string
 }
 
-/** A chart that would have to be smaller than this scrolls instead. */
-const ZOOM_MIN = 0.7
 const CORNER_RADIUS = 7
 
 const RING = 'M8 2a6 6 0 1 1 0 12A6 6 0 0 1 8 2'
@@ -65,25 +62,6 @@ const position = ({ x, y, width, height }: Rect) => ({
   height: `${height}px`,
 })
 
-/** Returns the zoom at which the chart fits its frame. If it still scrolls, an active state starts in view. */
-function useFit(frame: RefObject<HTMLElement | null>, width: number): number {
-  const zoom = useSignal(1)
-  useLayoutEffect(() => {
-    const element = frame.current as HTMLElement
-    const observer = new ResizeObserver(([entry]) => {
-      zoom.value = Math.max(ZOOM_MIN, Math.min(1, (entry?.contentRect.width ?? width) / (width + 1)))
-    })
-    observer.observe(element)
-    return () => observer.disconnect()
-  }, [width])
-  useLayoutEffect(() => {
-    const element = frame.current as HTMLElement
-    const box = element.querySelector('.is-leaf[aria-current]')?.getBoundingClientRect()
-    if (box) element.scrollLeft += box.x - element.getBoundingClientRect().x - (element.clientWidth - box.width) / 2
-  }, [zoom.value])
-  return zoom.value
-}
-
 export function Statechart(props: StatechartProps) {
   const { name, root, chartId, counts, taken } = props
   const badgeWidth = counts === undefined ? 0 : 20 + 8 * number(Math.max(10, ...counts.values())).length
@@ -91,26 +69,21 @@ export function Statechart(props: StatechartProps) {
     () => layOutChart(root, { measure: textMeasurer(), badgeWidth }),
     [chartId, badgeWidth],
   )
-  const frame = useRef<HTMLElement>(null)
-  const zoom = useFit(frame, width)
   const isTaken = ({ key }: Arrow): boolean => taken?.has(key) === true
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll the chart
-    <figure ref={frame} class="statechart" aria-label={`Statechart of ${name}`} tabIndex={0}>
-      <div style={{ width: `${width}px`, height: `${height}px`, zoom: `${zoom}` }}>
-        {boxes.map((box) => (
-          <StateBox key={box.state.id} box={box} {...props} />
+    <ChartFrame name={name} width={width} height={height}>
+      {boxes.map((box) => (
+        <StateBox key={box.state.id} box={box} {...props} />
+      ))}
+      <svg width={width} height={height} aria-hidden="true">
+        {[...arrows.filter((arrow) => !isTaken(arrow)), ...arrows.filter(isTaken)].map((arrow) => (
+          <path key={arrow.key} class={isTaken(arrow) ? 'is-taken' : ''} d={arrowPath(arrow.points)} />
         ))}
-        <svg width={width} height={height} aria-hidden="true">
-          {[...arrows.filter((arrow) => !isTaken(arrow)), ...arrows.filter(isTaken)].map((arrow) => (
-            <path key={arrow.key} class={isTaken(arrow) ? 'is-taken' : ''} d={arrowPath(arrow.points)} />
-          ))}
-        </svg>
-        {arrows.map((arrow) => (
-          <ArrowLabel key={arrow.key} arrow={arrow} isTaken={isTaken(arrow)} />
-        ))}
-      </div>
-    </figure>
+      </svg>
+      {arrows.map((arrow) => (
+        <ArrowLabel key={arrow.key} arrow={arrow} isTaken={isTaken(arrow)} />
+      ))}
+    </ChartFrame>
   )
 }
 

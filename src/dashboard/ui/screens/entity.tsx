@@ -5,6 +5,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { EntityAddress } from '../../../backends/protocol/index.ts'
 import type { StoredTimer } from '../../../entities/header.ts'
+import { MACHINE_MESSAGES } from '../../../entities/machine-state.ts'
 import type { EntityDetail } from '../../entity-api.ts'
 import type { JobRow, Jobs, StepValue } from '../../job-api.ts'
 import { DeleteButton, SendButton } from '../entity/entity-actions.tsx'
@@ -23,7 +24,7 @@ import { session, useResource } from '../requests.ts'
 import { entityPath, href, jobPath, kindPath, type ScreenProps } from '../routes.ts'
 
 const EVERY_MS = 2_000
-/** The history is found by scanning jobs, so it is polled less often. */
+/** The history is also fetched whenever the entity changes, so it is polled less often. */
 const HISTORY_EVERY_MS = 20_000
 
 interface EntityProps {
@@ -54,7 +55,7 @@ export function EntityScreen({ params: { queue = '', name = '' }, query: { key =
 }
 
 function Entity({ address, entity }: EntityProps) {
-  const { record, pending, pendingCount, machine, mismatch } = entity
+  const { record, pending, pendingCount, machine, mismatch, stuckOn } = entity
   return (
     <>
       <ScreenHeader
@@ -74,6 +75,14 @@ function Entity({ address, entity }: EntityProps) {
       {mismatch !== null && (
         <Banner class="bar is-bad" role="alert">
           <Text>{`Blocked by ENTITY_MISMATCH: ${mismatch}. Its messages wait, and nothing is lost.`}</Text>
+        </Banner>
+      )}
+      {stuckOn !== null && (
+        <Banner class="bar is-bad id" role="alert">
+          <span>
+            <Text>{`This instance is stuck, because handling ${stuckOn.message === MACHINE_MESSAGES.timer ? 'a timer' : 'the result of a promise'} failed: ${stuckOn.failure}.`}</Text>{' '}
+            Fix the cause, then <a href={href(jobPath(stuckOn.id))}>replay the dead letter</a>.
+          </span>
         </Banner>
       )}
       {machine && <Instance address={address} instance={machine} />}

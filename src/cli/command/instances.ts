@@ -1,0 +1,113 @@
+/** `holdfast entities NAME --state STATE`: lists the instances of a machine in one state, or sends them an event. */
+import type { EntityKind } from '../../backends/protocol/index.ts'
+import { recordPages, searchRecords } from '../../client/entities/entity-list.ts'
+import { parseInstant } from '../../core/time/instant.ts'
+import type { EntityAdmin, RecordQuery } from '../../dashboard/entity-api.ts'
+import { allStates } from '../../entities/machine-chart.ts'
+import { findVisit, type StateFilter, stateMatcher } from '../../entities/state-visits.ts'
+import type { CommandContext } from '../command.ts'
+import { defined, pastInstantFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { readJson, requireUtf8Arguments } from '../input/job-input.ts'
+import { revive } from '../input/json.ts'
+import { didYouMean } from '../input/suggestions.ts'
+import { shellWord, showNumber } from '../output/text.ts'
+import { instantCell } from './read.ts'
+
+const SEND_FLAGS = {
+  send: {
+    type: 'string',
+    meaning: 'send an event of this type to all matches that are still in the state when it runs',
+  },
+  input: { type: 'string', meaning: 'the fields of that event, as a JSON object' },
+  'idempotency-key': { type: 'string', meaning: 'a new key lets instances handle the same event type again' },
+  force: { type: 'boolean', meaning: 'send the event even if no live worker is known to handle its type' },
+  yes: { type: 'boolean', meaning: 'confirm sending to all matches' },
+} as const
+
+export const STATE_FLAGS = {
+  state: { type: 'string', meaning: 'only machines in this state: its id, or the end of its id such as paying' },
+  'entered-before': {
+    type: 'string',
+    meaning: 'only if they entered it before this time: a timestamp, or 1h for an hour ago',
+  },
+  ...SEND_FLAGS,
+} as const
+
+const PROGRESS_EVERY = 20_000
+
+async function readFilter({ flags, warn }: CommandContext, admin: EntityAdmin, kind: EntityKind): Promise<StateFilter> {
+  const [state, before] = [textFlag(flags, 'state'), pastInstantFlag(flags, 'entered-before')]
+  if (state === undefined) throw new UsageError('--entered-before and --send need a state; pass --state STATE')
+  const { entities } = await admin.list(kind, {})
+  if (entities.length > 0 && entities.every(({ machine }) => machine === undefined))
+    throw new UsageError(`--state only applies to machines, and ${kind.name} is a plain entity`)
+  const roots = (await admin.charts(kind)).charts.flatMap(({ machines }) => machines[0]?.root ?? [])
+  const [matches, known] = [stateMatcher(state, roots), roots.flatMap(allStates)]
+  const names = known.map(({ key }) => key)
+  if (known.length > 0 && !known.some(({ id }) => matches(id)))
+    warn(`the deployed machine has no state ${state}${didYouMean(state, names)}`)
+  return {
+    matches,
+    enteredBefore: before === undefined ? Number.POSITIVE_INFINITY : parseInstant(before, '--entered-before'),
+  }
+}
+
+function reportProgress({ warn }: CommandContext, looked: number): void {
+  if (looked > 0 && looked % PROGRESS_EVERY === 0)
+    warn(`scanning: ${showNumber(looked)} instances checked; press Ctrl+C to stop`)
+}
+
+export async function findInstances(
+  context: CommandContext,
+  admin: EntityAdmin,
+  kind: EntityKind,
+  query: RecordQuery,
+): Promise<void> {
+  const { flags, output } = context
+  const sendFlag = Object.keys(SEND_FLAGS).find((flag) => flag in flags)
+  if (sendFlag !== undefined) throw new UsageError(`--${sendFlag} only applies with --send TYPE`)
+  const filter = await readFilter(context, admin, kind)
+  const page = await searchRecords(
+    (each) => admin.list(kind, each),
+    query,
+    filter,
+    (looked) => {
+      reportProgress(context, looked)
+      return true
+    },
+  )
+  output.result({ ...kind, ...page }, () => {
+    const rows = page.entities.map(({ key, machine, version, timers, updatedAt }) => {
+      const entered = instantCell(findVisit(machine, filter)?.at ?? null)
+      return [key, String(version), showNumber(timers.length), instantCell(updatedAt), entered]
+    })
+    if (rows.length === 0) output.line('No keys.')
+    else output.table(['KEY', 'VERSION', 'TIMERS', 'UPDATED', 'ENTERED'], rows)
+    if (page.cursor !== null) output.line({ text: `More: --cursor=${shellWord(page.cursor)}`, style: 'dim' })
+  })
+}
+
+export async function sendToInstances(
+  context: CommandContext,
+  admin: EntityAdmin,
+  kind: EntityKind,
+  query: RecordQuery,
+): Promise<void> {
+  const { flags, output } = context
+  requireUtf8Arguments(context)
+  if (query.limit !== undefined)
+    throw new UsageError('--send reaches all matches; narrow them with --prefix instead of --limit')
+  const type = textFlag(flags, 'send') ?? ''
+  const input = revive(await readJson(context, textFlag(flags, 'input') ?? '{}', '--input'))
+  const options = defined({ force: flags.force === true, idempotencyKey: textFlag(flags, 'idempotency-key') })
+  const send = await admin.bulkSender(kind, await readFilter(context, admin, kind), { type, input, ...options })
+  if (flags.yes !== true)
+    throw new UsageError('this sends the event to all matches; list them without --send, or pass --yes to confirm')
+  let [sent, looked] = [0, 0]
+  for await (const { entities } of recordPages((each) => admin.list(kind, each), query)) {
+    sent += await send(entities)
+    looked += entities.length
+    reportProgress(context, looked)
+  }
+  output.result({ ...kind, sent, looked }, `Sent ${type} to ${showNumber(sent)} of ${showNumber(looked)} instances.`)
+}

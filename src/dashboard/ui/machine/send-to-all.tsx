@@ -1,0 +1,121 @@
+/** The button and the dialog that send one event to all instances that match the list's filter. */
+import { signal } from '@preact/signals'
+import { useEffect } from 'preact/hooks'
+import { allStates, type ChartState, eventTypesOf, isWildcard } from '../../../entities/machine-chart.ts'
+import type { BulkSendPage, EntityKeys } from '../../entity-api.ts'
+import { pathsOf } from '../../statechart/edges.ts'
+import { type KeyListProps, keysPath } from '../entity/key-search.tsx'
+import { ViewButton } from '../parts/button.tsx'
+import { openDialog } from '../parts/dialog.tsx'
+import { SelectField, TextField } from '../parts/form.tsx'
+import { plural } from '../parts/format.ts'
+import { JsonField, parseJson } from '../parts/json-field.tsx'
+import { Text } from '../parts/text.tsx'
+import { showToast } from '../parts/toast.tsx'
+import { fetchOnce, isAllowed, mutate } from '../requests.ts'
+import { stateNamer } from './machine-parts.tsx'
+
+type Props = KeyListProps & { readonly root: ChartState | undefined }
+type Phase = 'counting' | 'sending' | 'closed'
+
+export const SendToAllButton = (props: Props) =>
+  isAllowed('send') && <ViewButton label="Send event to all…" run={() => promptBulkEvent(props)} />
+
+/** Returns the events of the state and its descendants, and then those of its ancestors. */
+function eventsIn(root: ChartState | undefined, id: string): readonly string[] {
+  const [state, ...ancestors] = (root && pathsOf(root).get(id)?.toReversed()) ?? []
+  return state === undefined ? [] : eventTypesOf([...allStates(state), ...ancestors])
+}
+
+/** The browser requests one page after another, so closing the dialog stops the scan. */
+class BulkSend {
+  readonly status = signal('Scanning…')
+  phase: Phase = 'counting'
+
+  constructor(private readonly list: KeyListProps) {}
+
+  #path(cursor: string): string {
+    return keysPath(this.list.kind, {
+      ...this.list.query,
+      status: this.list.query.status || 'active',
+      limit: '200',
+      cursor,
+    }).slice(1)
+  }
+
+  async count(): Promise<void> {
+    let matches = 0
+    for (let cursor: string | null = ''; cursor !== null; ) {
+      const page: EntityKeys = await fetchOnce(this.#path(cursor))
+      if (this.phase !== 'counting') return
+      matches += page.entities.length
+      cursor = page.cursor
+      this.status.value = `Found ${plural(matches, 'active instance')}${cursor === null ? '.' : ' so far. Scanning…'}`
+    }
+  }
+
+  async send(event: object): Promise<void> {
+    this.phase = 'sending'
+    let [sent, hasHiddenKeys] = [0, false]
+    let cursor: string | null = ''
+    while (cursor !== null && this.phase === 'sending') {
+      const page: BulkSendPage = await mutate(this.#path(cursor).replace('?', '/send-all?'), event)
+      sent += page.sent
+      hasHiddenKeys ||= page.hasHiddenKeys
+      cursor = page.cursor
+      this.status.value = `Sent to ${plural(sent, 'instance')} so far. Go back to stop.`
+    }
+    const outcome = `${cursor === null ? '' : 'Stopped. '}Event sent to ${plural(sent, 'instance')}.`
+    showToast(hasHiddenKeys ? `${outcome} Redacted keys were left out.` : outcome)
+  }
+}
+
+function Progress({ bulk }: { bulk: BulkSend }) {
+  useEffect(() => {
+    bulk.count().catch((error: Error) => (bulk.status.value = `Could not count the instances: ${error.message}`))
+    return () => {
+      bulk.phase = 'closed'
+    }
+  }, [bulk])
+  return (
+    <p role="status">
+      <b>{bulk.status.value}</b>
+    </p>
+  )
+}
+
+function promptBulkEvent({ kind, query, root }: Props): void {
+  const types = eventsIn(root, query.state ?? '')
+  const [type, json, key] = [signal(types[0] ?? ''), signal(''), signal('')]
+  const bulk = new BulkSend({ kind, query })
+  openDialog({
+    title: 'Send an event to all matches',
+    body: (
+      <>
+        <Progress bulk={bulk} />
+        <p>
+          An instance skips the event if it leaves{' '}
+          <Text as="code" class="id">
+            {stateNamer(root)([query.state ?? '']).join()}
+          </Text>{' '}
+          first, or has already handled it there.
+        </p>
+        {types.length === 0 || types.some(isWildcard) ? (
+          <TextField label="Event" text={type} autocomplete="off" />
+        ) : (
+          <SelectField label="Event" choice={type} options={types.map((each) => [each, each])} />
+        )}
+        <JsonField label="Payload (a JSON object; optional)" rows={3} text={json} />
+        <TextField label="Idempotency key (optional; a new key repeats the event)" text={key} autocomplete="off" />
+      </>
+    ),
+    label: 'Send to all',
+    isDestructive: true,
+    run: () =>
+      bulk.send({
+        type: type.value,
+        input: parseJson(json.value.trim() || '{}'),
+        idempotencyKey: key.value || undefined,
+      }),
+  })
+}
