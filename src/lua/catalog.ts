@@ -67,6 +67,7 @@ export const SCRIPT_NAMES = [
   'schedule_confirm',
   'schedule_left',
   'schedule_list',
+  'sequence_index',
   'sequence_maintain',
   'sequence_read',
   'series_add',

@@ -288,6 +288,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     entity_read: [1000, 'cart\nk', ''],
     outbox_read: ['far', 10, 1000],
     outbox_trim: ['far', 1],
+    sequence_index: ['1', 'indexed', `${'0'.repeat(34)}q2`],
     sequence_maintain: [10, 1000],
     sequence_read: ['key', 10, 'q2'],
     feed_relay: [QUEUE, '1', 'completed\nmail/a', 'j{}', '2', 'dlq\nmail/b', 'j{}'],
@@ -310,7 +311,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_idempotency_owner: ['key'],
     job_inherit: ['n9', 2, 1, '', '{}\nj1', 3, '', '{}\nu', 'key', '"go"', 'j1'],
     job_key_holders: ['u\ntype\nkey', 't\ntype\nkey'],
-    job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type', 'newest', ''],
+    job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type', 'newest', '', ''],
     job_live_output: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_logs: everyId,
     job_update: [

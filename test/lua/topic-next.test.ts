@@ -28,6 +28,7 @@ const UNUSED = [
   'entity_index',
   'outbox',
   'sequences',
+  'sequence_history',
   'sequence_positions',
   'key_expiry',
   'key_order',

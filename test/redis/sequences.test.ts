@@ -247,6 +247,23 @@ describe('the relay', () => {
 })
 
 describe('maintenance', () => {
+  it('lists the jobs that an older release has enqueued, before and after it indexes them', async () => {
+    const jobs = Array.from({ length: BATCH.sequences + 5 }, (_, index) => definition({ sequence: `é${index % 2}` }))
+    await healthy.call('job.enqueue', { jobs })
+    await healthy.call('job.cancel', { ids: idsOf(jobs.slice(0, 9)), force: false, retentionMs: null })
+    await server.command('DEL', keyOf('sequence_history'))
+    await server.command('HSET', keyOf('meta'), 'has_sequences', 1)
+    const query = { queue: 'default', states: null, type: null, limit: 500, cursor: null, sequenceHint: 'é0' }
+    const list = async () => idsOf((await healthy.call('job.list', { ...query, isOldestFirst: true })).jobs)
+    for (let step = 0; step < 3; step += 1) {
+      expect(await list()).toEqual(idsOf(jobs))
+      await maintain(healthy)
+    }
+    expect(await list()).toEqual(idsOf(jobs.filter(({ sequence }) => sequence === 'é0')))
+    await healthy.call('job.remove', { ids: idsOf(jobs) })
+    expect(await server.command('EXISTS', keyOf('sequence_history'), keyOf('sequence_positions'))).toBe(0)
+  })
+
   it('repairs, page by page, the sequences whose jobs an older release has finished', async () => {
     const round = () => Array.from({ length: BATCH.sequences + 5 }, (_, key) => definition({ sequence: `${key}` }))
     const [heads, middles, lasts] = [round(), round(), round()]

@@ -133,7 +133,10 @@ export class MemoryStore {
     'job.position': ({ ids, limit }) => ({
       positions: ids.map((id) => view.queuePositionOf(this.jobs.get(id), this.queues, limit)),
     }),
-    'job.list': (request) => view.listJobs(this.queues, request),
+    'job.list': (request) =>
+      request.queue === null || request.sequenceHint === undefined
+        ? view.listJobs(this.queues, request)
+        : view.listRows(this.sequences.history(request.queue, request.sequenceHint), request),
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => view.attemptsOf(this.jobs.get(id))) }),
     'sequence.get': (query) => this.sequences.get(query),
     'entity.get': (request) => this.entities.get(request, this.clock.now()),
@@ -308,6 +311,7 @@ export class MemoryStore {
   private forget(row: JobRow): void {
     const { id, queue, sequence } = row.definition
     if (sequence !== undefined && row.state === 'dlq') this.sequences.leave(row, sequence, this.clock.now())
+    if (sequence !== undefined) this.sequences.onRemoved(row, sequence)
     this.jobs.delete(id)
     this.queue(queue).index.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)

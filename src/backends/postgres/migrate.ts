@@ -23,7 +23,7 @@ import type { Database, PostgresDatabase } from './connection/database.ts'
 import { sqlStateOf } from './connection/errors.ts'
 import type { PostgresLocation } from './connection/location.ts'
 import { earlierSessions } from './earlier-sessions.ts'
-import { completeArchiveKey, listUnkeyedPartitions } from './maintenance/archive-key.ts'
+import { completeArchiveKey, hasDeferredIndexes } from './maintenance/archive-key.ts'
 import { lockTimeout, SchemaChange, type SchemaChangeOptions, TABLE_LOCK_MS } from './maintenance/schema-change.ts'
 import { NO_TRANSACTION_TIMEOUT, unprepared } from './maintenance/statements.ts'
 import { HISTORY } from './migration/history.ts'
@@ -114,8 +114,7 @@ async function checkEarlierProcesses(db: PostgresDatabase, target: Target, optio
 
 /** Builds the indexes that migrations leave out on a large store. This can take minutes, so `connect()` skips it. */
 export async function buildDeferredIndexes(db: PostgresDatabase, options: MigrateOptions): Promise<void> {
-  const partitions = await listUnkeyedPartitions(db, options.location.schema)
-  if (partitions.length > 0) await withLongTimeouts(options, 2, completeArchiveKey)
+  if (await hasDeferredIndexes(db, options.location.schema)) await withLongTimeouts(options, 2, completeArchiveKey)
 }
 
 /** Runs `work` on separate connections. Their timeouts override those of a pooler, the role or the database. */

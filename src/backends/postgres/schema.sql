@@ -212,6 +212,7 @@ CREATE TABLE holdfast.archive (
 ) PARTITION BY RANGE (expiry_day);
 CREATE INDEX archive_by_queue ON holdfast.archive (namespace_id, queue, seq);
 CREATE INDEX archive_unsuccessful ON holdfast.archive (namespace_id, state, seq) WHERE state <> 'completed';
+CREATE INDEX archive_sequence ON holdfast.archive (sequence, seq) WHERE sequence IS NOT NULL;
 CREATE INDEX archive_output ON holdfast.archive (namespace_id, output_until) WHERE output_until IS NOT NULL;
 
 -- Jobs whose day has no partition. Retention deletes them row by row.

@@ -350,6 +350,8 @@ export interface ListQuery {
   readonly timeLimitMs?: number
   /** The store may skip jobs whose metadata, as JSON, lacks this text. Requires `queue` and `type`. */
   readonly metadataHint?: string
+  /** The store skips the jobs outside this sequence, unless it is still building its index. Requires `queue`. */
+  readonly sequenceHint?: string
 }
 
 export interface JobProtocol {

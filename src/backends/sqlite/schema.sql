@@ -166,6 +166,7 @@ CREATE UNIQUE INDEX holdfast_archive_key ON holdfast_archive (namespace_id, queu
   WHERE idempotency_key IS NOT NULL;
 CREATE INDEX holdfast_archive_by_queue ON holdfast_archive (namespace_id, queue, state);
 CREATE INDEX holdfast_archive_unsuccessful ON holdfast_archive (namespace_id, state) WHERE state <> 'completed';
+CREATE INDEX holdfast_archive_sequence ON holdfast_archive (namespace_id, queue, sequence) WHERE sequence IS NOT NULL;
 CREATE INDEX holdfast_archive_keep ON holdfast_archive (namespace_id, keep_until) WHERE keep_until IS NOT NULL;
 CREATE INDEX holdfast_archive_output ON holdfast_archive (namespace_id, output_until) WHERE output_until IS NOT NULL;
 

@@ -116,6 +116,8 @@ function parseList(options: ListOptions): ParsedList {
       states: statesToScan(options),
       type: type === undefined ? null : parseJobType(type),
       ...(isOldestFirst && { isOldestFirst }),
+      ...(queue !== undefined &&
+        options.sequence !== undefined && { sequenceHint: parseDeduplicationKey(options.sequence, 'sequence') }),
     },
     limit: parseInteger(limit, 'limit', 1, LIMITS.listLimit),
     cursor: cursor === null ? null : parseCursor(cursor, isOldestFirst),

@@ -62,6 +62,7 @@ export const Key = {
 
   // Sequences and entities.
   sequences: 'sequences', // sorted set: a `SequenceMember` per unfinished job that has a sequence key
+  sequence_history: 'sequence_history', // sorted set: the same for all stored jobs (see sequence_history.lua)
   sequence_positions: 'sequence_positions', // hash: id to `SequenceMember.position`. A `SequenceHold` may follow
   receipts: 'receipts', // hash: `Sender` to the number of its last job that was created
   receipt_times: 'receipt_times', // sorted set: the senders whose receipts expire, by last change
@@ -106,7 +107,8 @@ export const Key = {
 /** The keys that can hold a part of a job. A script that finishes or deletes jobs declares them as `JOB_KEYS`. */
 export const JOB_KEYS = `meta definitions runs fifo ready scheduled retrying waiting_index leases deadlines
   idempotency_owners idempotency_keys dedupe failures retry_settings history outputs progress logs steps step_index
-  completed cancelled dlq job_expiry output_expiry concurrency_keys parked sequences sequence_positions`
+  completed cancelled dlq job_expiry output_expiry concurrency_keys parked sequences sequence_positions
+  sequence_history`
 
 /** The fields of a queue's `Key.meta`. */
 export const Meta = {
@@ -119,7 +121,8 @@ export const Meta = {
   UNHANDLED_TYPES: 'unknown', // a line `<since> <last reported> <type>` per type that no live worker handles
   HAS_DEPENDENCIES: 'linked', // present while jobs have dependencies, and while the feed is enabled
   HAS_FEED: 'feed',
-  HAS_SEQUENCES: 'has_sequences', // present while the queue may have sequences, or receipts that expire
+  HAS_SEQUENCES: 'has_sequences', // a `SequenceHistory` status, while the queue has sequences, entities or receipts
+  HISTORY_CURSOR: 'history_checked_until', // the last member of `sequence_history` that maintenance has checked
   REPAIR_CURSOR: 'repaired_until', // the digest of the last sequence that maintenance has checked
   OUTBOX_NUMBER: 'outbox_number', // the number of the last job that was saved in `outbox`
   LIMITS: 'limits', // `Limits`

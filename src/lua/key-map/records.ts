@@ -456,7 +456,15 @@ export const SequenceMember = {
   moved_number: call('string.format', '-%013.0f'),
   after_position: slice(35),
   id: slice(35),
+  number: slice(21, 34),
   position: slice(1, 34),
+}
+
+/** Whether `Key.sequence_history` has every job. During a rebuild, the status is `<next job number> <rebuild id>`. */
+export const SequenceHistory = {
+  INCOMPLETE: '1',
+  COMPLETE: 'indexed',
+  FIELD_PREFIX: '/', // with a job's id, the field of `Key.sequence_positions` that has its position in the history
 }
 
 /** Follows a job's position: the job will hold its sequence if it is dead-lettered as the head, or it does so now. */

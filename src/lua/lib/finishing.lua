@@ -37,6 +37,7 @@ local function open_queue()
   check_optional_keys(queue, 'ZCARD', OPTIONAL_SETS)
   if queue.has_sequences then
     AssertType.hash(Key.sequence_positions)
+    AssertType.sorted_set(Key.sequence_history)
     -- Releasing the next job of a sequence needs these two commands. Sending them now checks both the key's type and
     -- the ACL permissions, so their results are not used.
     redis.call('ZRANGEBYLEX', Key.sequences, '-', '-')

@@ -1,6 +1,7 @@
 -- Deletes the remaining keys of an idle queue, unless the queue still has settings, job data, entities or events.
 --
 --! keys: meta definitions parents blocked_children dedupe throttles step_index feed sequences receipts entities outbox
+--!   sequence_history sequence_positions
 --! returns: 1 if the keys were deleted, else 0
 --! flags: allow-oom
 
@@ -21,5 +22,5 @@ if has_job_data then return 0 end
 local has_undelivered_events = redis.call('EXISTS', Key.feed) == 1 and redis.call('XLEN', Key.feed) > 0
 if has_undelivered_events then return 0 end
 
-redis.call('DEL', Key.meta, Key.dedupe, Key.feed)
+redis.call('DEL', Key.meta, Key.dedupe, Key.feed, Key.sequence_history, Key.sequence_positions)
 return 1

@@ -6,15 +6,17 @@
 -- - `Key.sequence_positions` maps a job's id to its position, `<digest><number>`.
 
 local bulk = require('lib/bulk')
+local sequence_history = require('sequences/sequence_history')
 
 -- Redis does not roll back a script that fails, so call this before the first write.
 local function check_keys()
   AssertType.sorted_set(Key.sequences)
+  AssertType.sorted_set(Key.sequence_history)
   AssertType.hash(Key.sequence_positions)
 end
 
 -- The last `SequenceMember` of each sequence that this call has appended to, and the arguments for `save`.
-local last_member_by_key, new_members, new_positions = {}, {}, {}
+local last_member_by_key, new_members, new_positions, history_members = {}, {}, {}, {}
 
 -- Gives a replay the position of its source, if that dead letter holds the sequence. Returns whether it does.
 local function replace_holder(id, digest, hold_flag, source)
@@ -35,6 +37,7 @@ local function join(id, key, number, hold_argument)
   local predecessor = last_member_by_key[key]
   -- A member starts with the digest, so a known member saves hashing the key again.
   local digest = SequenceMember.digest(predecessor or redis.sha1hex(key))
+  history_members[#history_members + 1] = digest .. number .. id
   local hold_flag, source = '', ''
   if hold_argument ~= '' then
     hold_flag, source = SequenceHold.argument_fields(hold_argument)
@@ -52,6 +55,7 @@ local function join(id, key, number, hold_argument)
 end
 
 local function save()
+  sequence_history.add(history_members)
   bulk.write('ZADD', Key.sequences, new_members)
   bulk.write('HSET', Key.sequence_positions, new_positions)
 end

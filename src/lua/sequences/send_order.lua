@@ -37,7 +37,14 @@ end
 
 local function save(order)
   if not order.last_created then return end
-  redis.call('HSET', Key.meta, Meta.HAS_SEQUENCES, 1) -- also makes maintenance delete old receipts
+  -- The field also makes maintenance delete old receipts. Without it, only a finished job can have a sequence key.
+  if redis.call('HEXISTS', Key.meta, Meta.HAS_SEQUENCES) == 0 then
+    local status = SequenceHistory.COMPLETE
+    if not Variant.TOPIC then
+      if redis.call('EXISTS', Key.completed, Key.cancelled, Key.dlq) > 0 then status = SequenceHistory.INCOMPLETE end
+    end
+    redis.call('HSET', Key.meta, Meta.HAS_SEQUENCES, status)
+  end
   if order.sender == '' then return end
   redis.call('HSET', Key.receipts, order.sender, order.numbers[order.last_created])
   -- An outbox can be relayed again at any later time, so its receipt never expires.

@@ -1,22 +1,25 @@
--- Does two kinds of maintenance for a queue:
+-- Does three kinds of maintenance for a queue:
 -- - It repairs one page of sequences, which are jobs that share a key and run one at a time. A sequence is stuck if its
 --   first job is lost: deleted by hand, or finished by an older version that does not know sequences.
+-- - It removes deleted jobs from one page of the index in sequence_history.lua.
 -- - It deletes old receipts. A receipt has the number of a client's last enqueued job, by which resends are recognised.
 --
 --! keys: meta definitions runs ready scheduled waiting_index leases sequences sequence_positions receipts receipt_times
---!   feed
+--!   feed sequence_history entities
 --! args:
 --!   limit         the most sequences to check, and the most receipts to delete
 --!   retention_ms  how long to retain a receipt
 --! returns:
 --!   has_released  1 if a repair has unblocked a job
 --!   has_more      1 if another call is likely to find more work
+--!   status        the `SequenceHistory` status, or nil
 --! flags: allow-oom
 
 local bulk = require('lib/bulk')
 local clock = require('lib/clock')
 local permissions = require('lib/permissions')
 local advance_sequences = require('sequences/advance_sequences')
+local sequence_history = require('sequences/sequence_history')
 local feed_moves = require('streams/feed_moves')
 
 local page_size = tonumber(limit)
@@ -56,6 +59,7 @@ end
 for _, hash in ipairs({ Key.definitions, Key.runs, Key.sequence_positions, Key.receipts }) do
   AssertType.hash(hash)
 end
+AssertType.sorted_set(Key.sequence_history)
 permissions.check(Key.meta, permissions.MOVE_COMMANDS)
 local queue = { move_feed = feed_moves.recorder }
 
@@ -64,6 +68,10 @@ local has_more_receipts = expire_receipts()
 local has_released, lost_count = advance_sequences.advance(queue, digests)
 -- At this limit, `advance_sequences` may have left lost jobs behind, so the next call repeats the page.
 if lost_count < advance_sequences.LOST_JOBS_MAX then move_cursor_past(digests) end
-if redis.call('EXISTS', Key.sequences, Key.receipt_times) == 0 then redis.call('HDEL', Key.meta, Meta.HAS_SEQUENCES) end
+local has_swept = sequence_history.sweep(page_size)
+if redis.call('EXISTS', Key.sequences, Key.receipt_times, Key.sequence_history, Key.entities) == 0 then
+  redis.call('HDEL', Key.meta, Meta.HAS_SEQUENCES)
+end
 feed_moves.write() -- the job events of the unblocked jobs
-return { has_released and 1 or 0, (has_more_receipts or lost_count > 0) and 1 or 0 }
+local has_more = has_more_receipts or has_swept or lost_count > 0
+return { has_released and 1 or 0, has_more and 1 or 0, redis.call('HGET', Key.meta, Meta.HAS_SEQUENCES) }

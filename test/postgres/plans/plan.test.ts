@@ -105,6 +105,8 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['archive_list_state', () => ({ before: 9e15, floor: -JOBS, limit: 1, state: 'dlq' }), undefined],
   ['job_list_seqs', () => ({}), { states: '["queued", "scheduled", "waiting"]', first: 'b', last: 'd', limit: BATCH }],
   ['job_list_by_seq', () => ({}), { seqs: JSON.stringify(numbers.map((index) => JOBS / 2 + index)), limit: BATCH }],
+  ['job_list_sequence', () => ({}), { queue: 'a', key: 's1', before: 9e15, floor: -JOBS, limit: BATCH }],
+  ['archive_list_sequence', () => ({}), { queue: 'c', key: 's1', before: 9e15, floor: -JOBS, limit: BATCH }],
   ['partition_queue_list', () => ({}), { queue: 'o' }],
   ['job_list_scan_count', () => ({}), { live: 1, every: 1, states: '[]', before: BATCH, floor: -BATCH }],
   ['job_position', (index) => ({ id: `a/${JOBS / 2 + index}`, limit: 1 }), undefined],

@@ -4,14 +4,18 @@ import { entriesOf, NEVER } from './recount-deduplication.ts'
 
 export const SEQUENCE_TYPES = {
   ...{ sequences: 'zset', sequence_positions: 'hash', receipts: 'hash', receipt_times: 'zset' },
-  ...{ entities: 'hash', entity_index: 'zset', outbox: 'zset' },
+  ...{ entities: 'hash', entity_index: 'zset', outbox: 'zset', sequence_history: 'zset' },
 } as const
-export const SEQUENCE_META_FIELDS = ['has_sequences', 'repaired_until', 'outbox_number']
+export const SEQUENCE_META_FIELDS = ['has_sequences', 'repaired_until', 'outbox_number', 'history_checked_until']
 
 export function sequenceFaults(columns: ReadonlyMap<string, Column>): readonly string[] {
   const entries = (role: string) => [...entriesOf(columns, role)]
   const names = (role: string) => [...entriesOf(columns, role).keys()].sort()
-  const [runs, positions] = [entriesOf(columns, 'run'), entriesOf(columns, 'sequence_positions')]
+  const runs = entriesOf(columns, 'run')
+  const positions = new Map(entries('sequence_positions').filter(([field]) => !field.startsWith('/')))
+  const history = entries('sequence_positions').flatMap(([field, at]) =>
+    field.startsWith('/') ? at + field.slice(1) : [],
+  )
   const unfinished = entries('defs').flatMap(([id, text]) => {
     const options = text.split('\n', 3)[2] ?? ''
     const hasSequence = options.includes('"sequence"') && JSON.parse(options).sequence !== undefined
@@ -27,6 +31,7 @@ export function sequenceFaults(columns: ReadonlyMap<string, Column>): readonly s
     'jobs in sequences': [[...positions.keys()], unfinished],
     'members of sequences': [members, [...positions].map(([id, position]) => position.slice(0, 34) + id)],
     'blocked jobs of sequences': [blocked.filter((id) => positions.has(id)), behindHead.map((each) => each.slice(34))],
+    'members of the history': [names('sequence_history'), history],
     'fields of entities': [names('entities'), names('entity_index')],
   }
   return Object.entries(comparisons).flatMap(([what, [found, expected]]) =>

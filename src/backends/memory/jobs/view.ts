@@ -210,7 +210,20 @@ export function listJobs(queues: ReadonlyMap<string, Queue>, query: Request<'job
     (queue) => (isOldestFirst ? queue?.index.oldest(filter, after) : queue?.index.newest(filter)) ?? [],
   )
   // One extra row shows whether there is a next page.
-  const rows = firstOf(lists, query.limit + 1, isOldestFirst ? 1 : -1)
+  return toPage(firstOf(lists, query.limit + 1, isOldestFirst ? 1 : -1), query)
+}
+
+/** Like `listJobs`, for the given rows, which are ordered oldest first. */
+export function listRows(rows: readonly JobRow[], query: Request<'job.list'>): Reply<'job.list'> {
+  const { states, type, cursor, isOldestFirst } = query
+  const bound = sequenceBefore(cursor)
+  const matches = rows
+    .filter(({ sequence }) => cursor === null || (isOldestFirst ? sequence > bound : sequence < bound))
+    .filter(({ state, definition }) => states?.includes(state) !== false && (type === null || definition.type === type))
+  return toPage(isOldestFirst ? matches : matches.reverse(), query)
+}
+
+function toPage(rows: readonly JobRow[], query: Request<'job.list'>): Reply<'job.list'> {
   const page = rows.slice(0, query.limit)
   const last = page.at(-1)
   return {

@@ -23,6 +23,8 @@ const inQueue = (queue: string, name: string): string => `${queue}\n${name}`
 
 export class Sequences {
   private readonly sequences = new Map<string, Sequence>()
+  /** The unfinished and retained jobs of each sequence, oldest first. */
+  private readonly histories = new Map<string, Set<JobRow>>()
   private readonly receipts = new Map<string, { readonly number: number; readonly updatedAt: number }>()
 
   constructor(private readonly store: Pick<StoreAccess, 'jobs' | 'queue' | 'onReleased'>) {}
@@ -30,6 +32,7 @@ export class Sequences {
   /** Appends a new row. Call it before the row is added to its queue, because the row may become `waiting`. */
   join(row: JobRow, key: string): void {
     const name = inQueue(row.definition.queue, key)
+    this.histories.set(name, (this.histories.get(name) ?? new Set<JobRow>()).add(row))
     const sequence = this.sequences.get(name)
     if (sequence === undefined) {
       const waiting = new Set<JobRow>()
@@ -42,6 +45,16 @@ export class Sequences {
     }
     row.state = 'waiting'
     sequence.waiting.add(row)
+  }
+
+  onRemoved(row: JobRow, key: string): void {
+    const name = inQueue(row.definition.queue, key)
+    const history = this.histories.get(name)
+    if (history?.delete(row) && history.size === 0) this.histories.delete(name)
+  }
+
+  history(queue: string, key: string): readonly JobRow[] {
+    return [...(this.histories.get(inQueue(queue, key)) ?? [])]
   }
 
   /** A finished row is the head only while it holds its sequence. */

@@ -1,5 +1,5 @@
 /**
- * Completes the primary key of a large archive, whose existing partitions the migration `replica-identity` did not
+ * Completes the primary key and the sequence index of a large archive, whose existing partitions the migrations did not
  * index. The indexes are built concurrently, so workers keep running. An interrupted run can be repeated.
  */
 import type { Database } from '../connection/database.ts'
@@ -19,6 +19,15 @@ WHERE part.inhparent = to_regclass('holdfast.archive')
   AND pg_has_role(child.relowner, 'USAGE')
 ORDER BY child.relname = 'archive_rest', child.relname`
 
+/** The partitions that lack their part of `archive_sequence`, in the same order. */
+const UNINDEXED = `SELECT relname AS name FROM pg_catalog.pg_class
+WHERE oid IN (SELECT inhrelid FROM pg_catalog.pg_inherits WHERE inhparent = to_regclass('holdfast.archive'))
+  AND to_regclass('holdfast.archive_sequence') IS NOT NULL
+  AND oid NOT IN (SELECT indrelid FROM pg_catalog.pg_index JOIN pg_catalog.pg_inherits ON inhrelid = indexrelid
+    WHERE inhparent = to_regclass('holdfast.archive_sequence'))
+  AND pg_has_role(relowner, 'USAGE')
+ORDER BY relname = 'archive_rest', relname`
+
 /** The transaction that holds this lock is idle while the indexes are built. */
 const TRY_LOCK = `SELECT pg_try_advisory_xact_lock('holdfast.archive'::regclass::oid::integer, 0) AS "isLocked",
   set_config('idle_in_transaction_session_timeout', '0', true)`
@@ -35,8 +44,11 @@ export async function archiveKeyStatus(db: Database, schema: string): Promise<'c
   return rows.length > 0 ? 'complete' : 'incomplete'
 }
 
-export async function listUnkeyedPartitions(db: Database, schema: string): Promise<readonly string[]> {
-  const { rows } = await db.query(unprepared(UNKEYED, schema), [])
+export const hasDeferredIndexes = async (db: Database, schema: string): Promise<boolean> =>
+  (await listPartitions(db, schema, UNKEYED)).length + (await listPartitions(db, schema, UNINDEXED)).length > 0
+
+async function listPartitions(db: Database, schema: string, sql: string): Promise<readonly string[]> {
+  const { rows } = await db.query(unprepared(sql, schema), [])
   return (rows as readonly { readonly name: string }[]).map(({ name }) => name)
 }
 
@@ -52,8 +64,9 @@ export async function completeArchiveKey(options: SchemaChangeOptions): Promise<
     if (lock?.isLocked !== true) return
     // A concurrent build cannot run in a transaction. A transaction pooler would pass the settings on to other clients.
     if (!db.facts.isPooled) await db.query(unprepared(NO_SESSION_TIMEOUTS), [])
-    const partitions = await listUnkeyedPartitions(db, schema)
+    const partitions = await listPartitions(db, schema, UNKEYED)
     for (const name of partitions) await addKey(options, name, name === partitions.at(-1))
+    for (const name of await listPartitions(db, schema, UNINDEXED)) await addSequenceIndex(options, name)
   }
   await db.transaction(work, { isRepeated: false })
 }
@@ -69,9 +82,23 @@ async function addKey(options: SchemaChangeOptions, partition: string, isLast: b
     `ALTER INDEX holdfast.archive_pkey ATTACH PARTITION holdfast.${index}`,
     ...(isLast ? ['DROP INDEX IF EXISTS holdfast.archive_by_id'] : []),
   ]
+  await changeArchive(options, statements)
+}
+
+async function addSequenceIndex(options: SchemaChangeOptions, partition: string): Promise<void> {
+  const index = quoted(`${partition}_sequence_seq_idx`)
+  for (const sql of [
+    `DROP INDEX CONCURRENTLY IF EXISTS holdfast.${index}`,
+    `CREATE INDEX CONCURRENTLY ${index} ON holdfast.${quoted(partition)} (sequence, seq) WHERE sequence IS NOT NULL`,
+  ])
+    await options.db.query(unprepared(sql, options.schema), [])
+  await changeArchive(options, [`ALTER INDEX holdfast.archive_sequence ATTACH PARTITION holdfast.${index}`])
+}
+
+async function changeArchive(options: SchemaChangeOptions, statements: readonly string[]): Promise<void> {
   const change = new SchemaChange(options)
   await change.run(async (query) => {
     await change.lock(query, ['archive'])
-    await query(unprepared(statements.join('; '), schema), [])
+    await query(unprepared(statements.join('; '), options.schema), [])
   })
 }

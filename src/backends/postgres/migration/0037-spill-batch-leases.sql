@@ -41,3 +41,17 @@ BEGIN
   END LOOP;
 END
 $spill$;
+
+-- Lists the finished jobs of one sequence. Indexing a large archive here would block workers for too long, so
+-- `holdfast migrate` indexes its existing partitions concurrently (see `maintenance/archive-key.ts`).
+DO $index$
+BEGIN
+  IF (
+    SELECT sum(pg_relation_size(inhrelid)) FROM pg_catalog.pg_inherits WHERE inhparent = 'holdfast.archive'::regclass
+  ) <= 32 * 1024 * 1024 THEN
+    CREATE INDEX archive_sequence ON holdfast.archive (sequence, seq) WHERE sequence IS NOT NULL;
+  ELSE
+    CREATE INDEX archive_sequence ON ONLY holdfast.archive (sequence, seq) WHERE sequence IS NOT NULL;
+  END IF;
+END
+$index$;

@@ -138,6 +138,47 @@ SELECT
     WHERE namespace_id = :ns AND id = :id AND queue = :queue AND sequence = :key AND @unindexed(state) = 'waiting'
   ) AS waiting_ahead
 
+-- name: job_list_sequence
+-- Lists one page of a sequence's unfinished jobs, newest first: its waiting jobs and its head.
+--! reversible
+--! args: queue text, key text, type text, states text, hint text, before bigint, floor bigint, limit bigint
+SELECT @unfinished_columns, E'\\x' AS payload, NULL::text AS output
+FROM holdfast.job AS job
+WHERE seq = ANY (ARRAY(
+    SELECT seq
+    FROM (
+      SELECT seq FROM holdfast.job WHERE @is_waiting_for_key
+      UNION ALL
+      SELECT head_seq FROM holdfast.sequence WHERE namespace_id = :ns AND queue = :queue AND key = :key
+      -- Keeps the bounds of the page from selecting the primary key.
+      OFFSET 0
+    ) AS member
+    WHERE @is_in_page
+  ))
+  AND @matches_filters
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: archive_list_sequence
+-- Lists one page of a sequence's archived jobs, newest first.
+-- The queue and the namespace are hidden from the planner, so that it cannot choose to scan the queue's index.
+--! reversible
+--! args: queue text, key text, type text, states text, before bigint, floor bigint, limit bigint
+SELECT @archived_columns, E'\\x' AS payload, NULL::text AS output
+FROM holdfast.archive AS archive
+WHERE sequence = :key
+  AND namespace_id + 0 = :ns
+  AND @unindexed(queue) = :queue
+  AND @is_in_page
+  AND (:type IS NULL OR type = :type)
+  AND (:states IS NULL OR state IN (SELECT json_array_elements_text(:states::json)))
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: archive_sequence_index
+-- Returns a row if the whole archive is indexed by sequence. A large archive needs `holdfast migrate` for that.
+SELECT 1 AS is_valid FROM pg_catalog.pg_index WHERE indexrelid = to_regclass('holdfast.archive_sequence') AND indisvalid
+
 -- name: enqueue_receipt_lock
 -- Locks and returns a sender's receipts, so that a resend waits for the outcome of the first send. A missing receipt
 -- is inserted with -1, which is below the number of any job.

@@ -39,13 +39,15 @@ export interface Filter {
   readonly type: string
   /** Text that a job's definition must contain. It may be empty. */
   readonly hint: string
+  /** Empty means every job. */
+  readonly sequenceKey: string
   readonly order: 'newest' | 'oldest'
 }
 
 /** Returns whether the filter can reject jobs from its sources. */
 export const isFiltering = ({ waitingStates, type }: Filter): boolean => waitingStates !== '' || type !== ''
 
-export function buildFilter({ states, type, isOldestFirst, metadataHint }: Request<'job.list'>): Filter {
+export function buildFilter({ states, type, isOldestFirst, metadataHint, sequenceHint }: Request<'job.list'>): Filter {
   const selectedStates = states ?? (Object.keys(SOURCES) as JobState[])
   const waitingStates = selectedStates.flatMap((state) => WAITING_STATE_LETTERS[state] ?? [])
   return {
@@ -53,6 +55,7 @@ export function buildFilter({ states, type, isOldestFirst, metadataHint }: Reque
     waitingStates: waitingStates.length === Object.keys(WAITING_STATE_LETTERS).length ? '' : waitingStates.join(''),
     type: type ?? '',
     hint: metadataHint ?? '',
+    sequenceKey: sequenceHint ?? '',
     order: isOldestFirst ? 'oldest' : 'newest',
   }
 }
@@ -135,7 +138,7 @@ export async function continueScan(session: RedisSession, scan: QueueScan, reque
   const { queue, before } = scan
   const { count, since, sources, waitingStates, type, order, hint } = request
   const scanMax = request.isRare ? SCAN_MAX : Math.min(count, SCAN_MAX)
-  const args = [before, since, count, scanMax, sources, waitingStates, type, order, hint]
+  const args = [before, since, count, scanMax, sources, waitingStates, type, order, hint, request.sequenceKey]
   const isQueueEmpty = (reply: RedisReply): boolean => {
     const [next, , scanned] = listOf(reply).slice(LIST_COLUMNS).map(numberOf)
     return next === 0 && scanned === 0

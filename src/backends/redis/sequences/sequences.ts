@@ -2,12 +2,14 @@
  * Reads and maintains sequences, which run the jobs with one key one at a time, in order. `advance_sequences.lua`
  * explains how they are stored.
  */
+
 import type { JobDefinition } from '../../../core/job.ts'
 import { holdsSequence } from '../../../core/origin.ts'
-import { SequenceHold } from '../../../lua/key-map/records.ts'
+import { SequenceHistory, SequenceHold } from '../../../lua/key-map/records.ts'
 import { RECEIPT_RETENTION_MS, type SequenceQuery, type StoredSequence } from '../../protocol/index.ts'
-import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
+import { listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
 import { BATCH, type RedisSession, splitJobId } from '../session.ts'
+import { rebuildHistory } from './history.ts'
 
 /** Encodes `SequenceHold.argument_fields`. The argument is empty if both fields are. */
 export function holdArgument({ queue, metadata, replayOf }: JobDefinition): string {
@@ -38,7 +40,9 @@ export async function maintainSequences(
   onReady: (queue: string) => void,
 ): Promise<boolean> {
   const reply = await session.run('sequence_maintain', queue, [BATCH.sequences, RECEIPT_RETENTION_MS])
-  const [hasReleased, hasMore] = listOf(reply)
+  const [hasReleased, hasMore, statusReply] = listOf(reply)
   if (hasReleased === 1) onReady(queue)
-  return hasMore === 1
+  const status = optionalText(statusReply) ?? SequenceHistory.COMPLETE
+  const isRebuilding = status !== SequenceHistory.COMPLETE && (await rebuildHistory(session, queue, status))
+  return hasMore === 1 || isRebuilding
 }

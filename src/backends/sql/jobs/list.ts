@@ -28,7 +28,14 @@ const positionOf = ({ isOldestFirst }: ListQuery, { seq }: JobRow): number => (i
 const toSequences = ({ isOldestFirst }: ListQuery, { before, floor }: Range): Range =>
   isOldestFirst ? { before: MIRROR - floor + 1, floor: MIRROR - before + 1 } : { before, floor }
 
-type ListStatement = 'job_list' | 'job_list_by_seq' | 'archive_list' | 'archive_list_queue' | 'archive_list_state'
+type ListStatement =
+  | 'job_list_sequence'
+  | 'archive_list_sequence'
+  | 'job_list'
+  | 'job_list_by_seq'
+  | 'archive_list'
+  | 'archive_list_queue'
+  | 'archive_list_state'
 
 const readInOrder = (
   { isOldestFirst }: ListQuery,
@@ -39,11 +46,16 @@ const readInOrder = (
 export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'>): Plan<Reply<'job.list'>> {
   const before = sequenceBefore(query.cursor)
   if (!Number.isSafeInteger(before)) return { jobs: [], cursor: null }
+  if (query.sequenceHint !== undefined && (yield* read('archive_sequence_index', [{}])).length > 0)
+    return toPage(query, yield* sequenceRows(query, { before, floor: 0, limit: query.limit + 1 }))
   const filter = yield* buildFilter(query)
   if (query.timeLimitMs !== undefined && isSlow(filter))
     return yield* listWithinBudget(filter, { before, endsAt: clock.monotonic() + query.timeLimitMs, clock })
-  // The extra row shows whether there is a next page.
-  const rows = yield* matchingRows(filter, { before, floor: 0, limit: query.limit + 1 })
+  return toPage(query, yield* matchingRows(filter, { before, floor: 0, limit: query.limit + 1 }))
+}
+
+/** A row beyond the limit shows that there is a next page. */
+function toPage(query: ListQuery, rows: readonly JobRow[]): Reply<'job.list'> {
   const page = rows.slice(0, query.limit)
   const cursorRow = rows.length > query.limit ? page.at(-1) : undefined
   return { jobs: page.map(readListed), cursor: cursorRow === undefined ? null : String(positionOf(query, cursorRow)) }
@@ -164,8 +176,28 @@ interface Bounds extends Range {
 function* matchingRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const live = yield* liveRows(filter, bounds)
   const archived = yield* archivedRows(filter, bounds)
-  const rows = [...new Map([...live, ...archived].map((row) => [row.seq, row])).values()]
-  return rows.sort((a, b) => positionOf(filter.query, b) - positionOf(filter.query, a)).slice(0, bounds.limit)
+  return mergeRows(filter.query, [...live, ...archived], bounds)
+}
+
+/** Like `matchingRows`, through the indexes of one sequence. */
+function* sequenceRows(query: ListQuery, bounds: Bounds): Plan<readonly JobRow[]> {
+  const { queue, type, states, sequenceHint: key = '' } = query
+  const row = {
+    ...bounds,
+    ...toSequences(query, bounds),
+    queue,
+    key,
+    type,
+    hint: null,
+    states: states && JSON.stringify(states),
+  }
+  const live = states?.every(isTerminal) ? [] : yield* readInOrder(query, 'job_list_sequence', [row])
+  return mergeRows(query, [...live, ...(yield* readInOrder(query, 'archive_list_sequence', [row]))], bounds)
+}
+
+function mergeRows(query: ListQuery, rows: readonly JobRow[], { limit }: Bounds): readonly JobRow[] {
+  const distinct = [...new Map(rows.map((row) => [row.seq, row])).values()]
+  return distinct.sort((a, b) => positionOf(query, b) - positionOf(query, a)).slice(0, limit)
 }
 
 function* liveRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {

@@ -10,3 +10,6 @@ CREATE TABLE holdfast_sequence_hold (
   PRIMARY KEY (namespace_id, queue, key)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX holdfast_sequence_held_by ON holdfast_sequence_hold (namespace_id, held_by);
+
+-- Lists the finished jobs of one sequence.
+CREATE INDEX holdfast_archive_sequence ON holdfast_archive (namespace_id, queue, sequence) WHERE sequence IS NOT NULL;

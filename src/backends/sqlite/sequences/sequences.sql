@@ -126,6 +126,32 @@ SELECT
     WHERE namespace_id = :ns AND id = :id AND queue = :queue AND sequence = :key AND state = 'waiting'
   ) AS waiting_ahead
 
+-- name: job_list_sequence
+-- Lists one page of a sequence's unfinished jobs, newest first: its waiting jobs and its head.
+--! reversible
+SELECT @unfinished_columns, '' AS payload, NULL AS output
+FROM holdfast_job INDEXED BY holdfast_job_sequence
+WHERE @is_waiting_in(:ns, :queue, :key) AND @is_in_page AND @matches_filters
+UNION ALL
+SELECT @unfinished_columns, '' AS payload, NULL AS output
+FROM holdfast_job INDEXED BY holdfast_job_sequence_head
+WHERE @is_head_of(:ns, :queue, :key) AND @is_in_page AND @matches_filters
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: archive_list_sequence
+-- Lists one page of a sequence's archived jobs, newest first.
+--! reversible
+SELECT @archived_columns, '' AS payload, NULL AS output
+FROM holdfast_archive INDEXED BY holdfast_archive_sequence
+WHERE namespace_id = :ns AND queue = :queue AND sequence = :key AND @is_in_page AND @matches_filters
+ORDER BY seq DESC
+LIMIT :limit
+
+-- name: archive_sequence_index
+-- Returns a row if the whole archive is indexed by sequence. On SQLite, the migration builds that index.
+SELECT 1 AS is_valid
+
 -- name: enqueue_receipt_lock
 -- Returns a sender's receipt. It needs no lock, because SQLite has a single writer.
 SELECT queue, number

@@ -42,6 +42,7 @@ end
 local function delete(queue, ids)
   if Variant.TOPIC then partition_queue.delete_placements(ids) end
   free_keys.free(queue, ids)
+  if queue.has_sequences then require('sequences/sequence_history').remove(ids) end
   bulk.write('HDEL', Key.definitions, ids)
   bulk.write('HDEL', Key.runs, ids)
 

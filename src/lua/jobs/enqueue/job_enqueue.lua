@@ -9,7 +9,7 @@
 --! keys: meta definitions fifo ready scheduled waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys parked key_order feed wake?
 --! deduplication_keys: runs retrying dedupe throttles
---! ordered_keys: sequences sequence_positions receipts receipt_times
+--! ordered_keys: sequences sequence_positions sequence_history receipts receipt_times completed cancelled dlq
 --! args per job:
 --!   id
 --!   spec        its priority, timing and keys, or empty for all defaults (see enqueue_batch.lua)

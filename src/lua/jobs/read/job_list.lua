@@ -3,7 +3,8 @@
 -- `merge_sources` merges their newest jobs by sequence, and `fill_page` reads the definitions and applies the filters.
 -- To list oldest first, sequences and times are mirrored (counted from the other end), and the code stays the same.
 --
---! keys: definitions runs fifo ready scheduled retrying waiting_index parked leases completed cancelled dlq
+--! keys: definitions runs fifo ready scheduled retrying waiting_index parked leases completed cancelled dlq meta
+--!   sequence_history
 --! args:
 --!   before    start below this sequence
 --!   since     stop at a job that was created before this time
@@ -14,6 +15,7 @@
 --!   type      the job type to match. Empty means all
 --!   order     `newest`, or `oldest` to mirror all sequences and times (see newest_first.lua)
 --!   hint      text that the definition must contain. It may be empty
+--!   key       a sequence key, or empty. If its index is complete, it replaces `sources` and `states`
 --! returns:
 --!   ids              the matching jobs. Three lists in the same order follow: sequences, creation times and sizes
 --!   continue_before  the `before` of the next page, or 0 at the end
@@ -115,6 +117,12 @@ local function merge_sources()
   return merged
 end
 
+-- Returns the newest `scan_max` jobs with the sequence key, or nil if the sources must be scanned.
+local function read_history()
+  if key == '' or redis.call('HGET', Key.meta, Meta.HAS_SEQUENCES) ~= SequenceHistory.COMPLETE then return nil end
+  return newest_first.history_before(Key.sequence_history, Digest.short(redis.sha1hex(key)), before, scan_max)
+end
+
 local function matches_filters(job, definition)
   if type ~= '' and Definition.job_type(definition) ~= type then return false end
   if hint ~= '' and not string.find(definition, hint, 1, true) then return false end
@@ -162,5 +170,5 @@ end
 
 newest_first.set_order(order)
 local page = { ids = {}, sequences = {}, times = {}, sizes = {}, scanned = 0, bytes = 0, last_created_at = 0 }
-local continue_before = fill_page(page, merge_sources())
+local continue_before = fill_page(page, read_history() or merge_sources())
 return { page.ids, page.sequences, page.times, page.sizes, continue_before, page.last_created_at, page.scanned }

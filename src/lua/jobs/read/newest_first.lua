@@ -95,7 +95,24 @@ local function indexed_before(set, before, limit)
   return jobs
 end
 
+-- Lists the jobs of a sorted set of `SequenceMember`s that start with `digest`.
+local function history_before(set, digest, before, limit)
+  local bound = '(' .. digest .. Format.sequence(mirror_sequence(math.min(before, is_mirrored and 1e14 or 1e14 - 1)))
+  local jobs, members = {}, nil
+  if is_mirrored then
+    -- No id starts with the highest byte, so this skips the job at the bound.
+    members = redis.call('ZRANGEBYLEX', set, bound .. '\255', '(' .. digest .. SortsAfter.DIGITS, 'LIMIT', 0, limit)
+  else
+    members = redis.call('ZRANGE', set, bound, '[' .. digest, 'BYLEX', 'REV', 'LIMIT', 0, limit)
+  end
+  for index, member in ipairs(members) do
+    jobs[index] = { id = SequenceMember.id(member), sequence = mirror_sequence(tonumber(SequenceMember.number(member))) }
+  end
+  return jobs
+end
+
 return {
+  history_before = history_before,
   set_order = set_order,
   mirror_sequence = mirror_sequence,
   mirror_time = mirror_time,
