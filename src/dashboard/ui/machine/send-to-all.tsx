@@ -86,7 +86,7 @@ function Progress({ bulk }: { bulk: BulkSend }) {
 
 function promptBulkEvent({ kind, query, root }: Props): void {
   const types = eventsIn(root, query.state ?? '')
-  const [type, json, key] = [signal(types[0] ?? ''), signal(''), signal('')]
+  const [type, json, key] = [signal(''), signal(''), signal('')]
   const bulk = new BulkSend({ kind, query })
   openDialog({
     title: 'Send an event to all matches',
@@ -103,7 +103,7 @@ function promptBulkEvent({ kind, query, root }: Props): void {
         {types.length === 0 || types.some(isWildcard) ? (
           <TextField label="Event" text={type} autocomplete="off" />
         ) : (
-          <SelectField label="Event" choice={type} options={types.map((each) => [each, each])} />
+          <SelectField label="Event" choice={type} options={['', ...types].map((each) => [each, each || 'Choose…'])} />
         )}
         <JsonField label="Payload (a JSON object; optional)" rows={3} text={json} />
         <TextField label="Idempotency key (optional; a new key repeats the event)" text={key} autocomplete="off" />
