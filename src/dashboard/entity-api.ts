@@ -3,8 +3,8 @@
 import type { EntityAddress, EntityKind } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord } from '../core/job.ts'
 import type { EntityHeader } from '../entities/header.ts'
-import type { UnresolvedDeadLetter } from '../findings/dead-letters.ts'
 import type { StateFilter } from '../entities/state-visits.ts'
+import type { UnresolvedDeadLetter } from '../findings/dead-letters.ts'
 import type { ApiResponse, Count, JobRow } from './job-api.ts'
 import type { MachineInstance, PublishedCharts } from './machine-api.ts'
 
@@ -62,6 +62,18 @@ export interface SentMessage {
   readonly warning: string | null
 }
 
+/** The instances of a machine that are in one state. */
+export interface StateSelection {
+  readonly filter: StateFilter
+  /** The names of the deployed machine's states if none of them matches, and otherwise empty. */
+  readonly alternatives: readonly string[]
+  enteredAt(record: EntityRecord): number | null
+  /** Scans until the page is full, or until `mayContinue` returns false. */
+  search(query: RecordQuery, mayContinue: (looked: number) => boolean): Promise<RecordPage>
+  /** Yields all records, whether or not they match. */
+  pages(query: RecordQuery): AsyncIterable<RecordPage>
+}
+
 /** Reads entities and sends messages without the application's definitions. Every method validates its arguments. */
 export interface EntityAdmin {
   /** Returns the kinds that have records or a live worker, ordered by name. */
@@ -69,6 +81,7 @@ export interface EntityAdmin {
   /** Selects the dead letters that a machine still waits for. */
   blockingMachines(deadLetters: readonly JobRecord[]): Promise<readonly UnresolvedDeadLetter[]>
   list(kind: EntityKind, options: RecordQuery): Promise<RecordPage>
+  select(kind: EntityKind, state: string, enteredBefore: unknown): Promise<StateSelection>
   charts(kind: EntityKind): Promise<PublishedCharts>
   /** `state` is not migrated. It is undefined if the entity has none. */
   get(address: EntityAddress): Promise<EntitySnapshot & { readonly state: unknown }>

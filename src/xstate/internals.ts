@@ -113,7 +113,7 @@ export function divertEvents(actor: AnyActorRef, replacement: Relay): () => void
   }
 }
 
-export const takenTransitionsOf = (
+export const selectedTransitionsOf = (
   step: InspectionEvent & { type: '@xstate.microstep' },
 ): readonly AnyTransitionDefinition[] => step._transitions
 

@@ -31,10 +31,10 @@ import {
   logicOf,
   onActionResult,
   relay,
+  selectedTransitionsOf,
   setScheduler,
   settlePromise,
   takeAlwaysTransitions,
-  takenTransitionsOf,
   transitionsOf,
 } from './internals.ts'
 import type { PromiseOutcome, RelayedEvent } from './invocation.ts'
@@ -196,7 +196,7 @@ export class MachineRunner {
     if (event.type !== '@xstate.microstep') return
     const transitions = transitionsOf(event)
     const { value } = event.snapshot as AnyMachineSnapshot
-    if (actor === this.tree.root) this.visits.onStep(takenTransitionsOf(event), event.snapshot as AnyMachineSnapshot)
+    if (actor === this.tree.root) this.visits.onStep(selectedTransitionsOf(event), event.snapshot as AnyMachineSnapshot)
     if (transitions.length > 0)
       this.#journal.addStep({ actor: this.tree.numberOf(actor), event: event.event.type, transitions, value })
   }

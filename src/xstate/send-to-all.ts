@@ -2,7 +2,12 @@
 import type { Holdfast } from '../client/client.ts'
 import { clientInternals } from '../client/client-internals.ts'
 import { bulkToken, sendToMatches } from '../client/entities/bulk-event.ts'
-import { type EntityListOptions, listRecords, parseStateFilter, recordPages } from '../client/entities/entity-list.ts'
+import {
+  type EntityListOptions,
+  parseStateFilter,
+  recordPages,
+  yieldingReader,
+} from '../client/entities/entity-list.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import { messageJob, parseMessageType } from '../definitions/entity.ts'
@@ -49,10 +54,10 @@ export async function sendToAll<Machine extends MachineLike>(
     version: entity.version,
     send: (key: string, condition: VisitCondition) => hf.enqueue(messageJob(entity, key, type, { condition }), input),
   }
-  const { backend } = clientInternals(hf).engine
+  const { backend, timers } = clientInternals(hf).engine
   const kind = { queue: entity.job.queue, name: entity.name }
   let sent = 0
-  for await (const { entities } of recordPages((query) => listRecords(backend, kind, query), options)) {
+  for await (const { entities } of recordPages(yieldingReader(backend, kind, timers), options)) {
     signal?.throwIfAborted()
     sent += await sendToMatches(entities, bulk)
   }

@@ -30,6 +30,7 @@ export class VisitTracker {
   /** The id under which each restored state was stored. It differs after a rename. */
   readonly #storedIds = new Map<AnyStateNode, string>()
   #history: History = {}
+  #active: readonly AnyStateNode[] = []
 
   constructor(private readonly now: number) {}
 
@@ -37,6 +38,7 @@ export class VisitTracker {
   restore(snapshot: AnyMachineSnapshot, state: MachineState, summary: MachineSummary | undefined): void {
     if (summary === undefined) return
     this.#history = snapshot.historyValue
+    this.#active = activeNodesOf(snapshot)
     const nodes = statesOf(snapshot.machine)
     const removed = summary.states.filter((id) => !nodes.has(id))
     for (const node of activeNodesOf(snapshot).filter(({ parent }) => parent !== undefined)) {
@@ -54,8 +56,8 @@ export class VisitTracker {
   }
 
   onStep(transitions: readonly Transition[], snapshot: AnyMachineSnapshot): void {
-    for (const node of this.#continuing.keys())
-      if (transitions.some((transition) => isInDomain(node, transition, this.#history))) this.#continuing.delete(node)
+    for (const node of exitedNodes(transitions, this.#active, this.#history)) this.#continuing.delete(node)
+    this.#active = activeNodesOf(snapshot)
     this.#history = snapshot.historyValue
   }
 
@@ -83,6 +85,23 @@ function formerId(node: AnyStateNode, removed: readonly string[], { machines }: 
   const similar = removed.filter((state) => hasSimilarPath({ state }, { state: node.id }))
   const sameKey = removed.filter((id) => id.endsWith(`.${node.key}`))
   return similar.find((id) => sameKey.includes(id)) ?? sameKey[0] ?? similar[0] ?? removed.at(-1)
+}
+
+/** XState also reports preempted transitions. Of two that exit the same state, the deeper or else the first one wins. */
+function exitedNodes(
+  transitions: readonly Transition[],
+  active: readonly AnyStateNode[],
+  history: History,
+): readonly AnyStateNode[] {
+  let taken: { readonly source: AnyStateNode; readonly exits: readonly AnyStateNode[] }[] = []
+  for (const transition of transitions) {
+    const { source } = transition
+    const exits = active.filter((node) => isInDomain(node, transition, history))
+    const conflicts = taken.filter((other) => other.exits.some((node) => exits.includes(node)))
+    if (conflicts.every((other) => isWithin(source.parent, other.source.id)))
+      taken = [...taken.filter((other) => !conflicts.includes(other)), { source, exits }]
+  }
+  return taken.flatMap(({ exits }) => exits)
 }
 
 /** A history state stands for the states that it remembers, or else for its default. */

@@ -2,7 +2,6 @@
 
 import { entityAdmin } from '../../client/entities/entity-admin.ts'
 import type { EntityRecord, KindInfo, RecordPage, SentMessage } from '../../dashboard/entity-api.ts'
-import { visitOf } from '../../entities/state-visits.ts'
 import type { Holdfast, JobRecord } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
 import { defined, missingArgument, numberFlag, queueFlag, textFlag, UsageError } from '../input/arguments.ts'
@@ -149,7 +148,7 @@ async function showEntity({ output }: CommandContext, store: Holdfast, address: 
       ['updated', instantCell(record?.updatedAt ?? null)],
       ['state', state === undefined ? '-' : valueCell(state)],
       ...(record?.machine?.states ?? []).map(
-        (id) => ['in', `${id} since ${instantCell(visitOf(record?.machine, id)?.at ?? null)}`] as const,
+        (id, index) => ['in', `${id} since ${instantCell(record?.machine?.visits?.[index]?.at ?? null)}`] as const,
       ),
       ...(record?.timers ?? []).map(
         (timer) =>

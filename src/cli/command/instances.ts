@@ -1,10 +1,5 @@
 /** `holdfast entities NAME --state STATE`: lists the instances of a machine in one state, or sends them an event. */
-import type { EntityKind } from '../../backends/protocol/index.ts'
-import { recordPages, searchRecords } from '../../client/entities/entity-list.ts'
-import { parseInstant } from '../../core/time/instant.ts'
-import type { EntityAdmin, RecordQuery } from '../../dashboard/entity-api.ts'
-import { allStates } from '../../entities/machine-chart.ts'
-import { findVisit, type StateFilter, stateMatcher } from '../../entities/state-visits.ts'
+import type { EntityAdmin, KindInfo, RecordQuery, StateSelection } from '../../dashboard/entity-api.ts'
 import type { CommandContext } from '../command.ts'
 import { defined, pastInstantFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { readJson, requireUtf8Arguments } from '../input/job-input.ts'
@@ -12,6 +7,8 @@ import { revive } from '../input/json.ts'
 import { didYouMean } from '../input/suggestions.ts'
 import { shellWord, showNumber } from '../output/text.ts'
 import { instantCell } from './read.ts'
+
+type EntityKind = Pick<KindInfo, 'queue' | 'name'>
 
 const SEND_FLAGS = {
   send: {
@@ -35,21 +32,16 @@ export const STATE_FLAGS = {
 
 const PROGRESS_EVERY = 20_000
 
-async function readFilter({ flags, warn }: CommandContext, admin: EntityAdmin, kind: EntityKind): Promise<StateFilter> {
+async function select({ flags, warn }: CommandContext, admin: EntityAdmin, kind: EntityKind): Promise<StateSelection> {
   const [state, before] = [textFlag(flags, 'state'), pastInstantFlag(flags, 'entered-before')]
   if (state === undefined) throw new UsageError('--entered-before and --send need a state; pass --state STATE')
   const { entities } = await admin.list(kind, {})
   if (entities.length > 0 && entities.every(({ machine }) => machine === undefined))
     throw new UsageError(`--state only applies to machines, and ${kind.name} is a plain entity`)
-  const roots = (await admin.charts(kind)).charts.flatMap(({ machines }) => machines[0]?.root ?? [])
-  const [matches, known] = [stateMatcher(state, roots), roots.flatMap(allStates)]
-  const names = known.map(({ key }) => key)
-  if (known.length > 0 && !known.some(({ id }) => matches(id)))
-    warn(`the deployed machine has no state ${state}${didYouMean(state, names)}`)
-  return {
-    matches,
-    enteredBefore: before === undefined ? Number.POSITIVE_INFINITY : parseInstant(before, '--entered-before'),
-  }
+  const selection = await admin.select(kind, state, before)
+  const { alternatives } = selection
+  if (alternatives.length > 0) warn(`the deployed machine has no state ${state}${didYouMean(state, alternatives)}`)
+  return selection
 }
 
 function reportProgress({ warn }: CommandContext, looked: number): void {
@@ -66,19 +58,15 @@ export async function findInstances(
   const { flags, output } = context
   const sendFlag = Object.keys(SEND_FLAGS).find((flag) => flag in flags)
   if (sendFlag !== undefined) throw new UsageError(`--${sendFlag} only applies with --send TYPE`)
-  const filter = await readFilter(context, admin, kind)
-  const page = await searchRecords(
-    (each) => admin.list(kind, each),
-    query,
-    filter,
-    (looked) => {
-      reportProgress(context, looked)
-      return true
-    },
-  )
+  const selection = await select(context, admin, kind)
+  const page = await selection.search(query, (looked) => {
+    reportProgress(context, looked)
+    return true
+  })
   output.result({ ...kind, ...page }, () => {
-    const rows = page.entities.map(({ key, machine, version, timers, updatedAt }) => {
-      const entered = instantCell(findVisit(machine, filter)?.at ?? null)
+    const rows = page.entities.map((record) => {
+      const { key, version, timers, updatedAt } = record
+      const entered = instantCell(selection.enteredAt(record))
       return [key, String(version), showNumber(timers.length), instantCell(updatedAt), entered]
     })
     if (rows.length === 0) output.line('No keys.')
@@ -100,11 +88,12 @@ export async function sendToInstances(
   const type = textFlag(flags, 'send') ?? ''
   const input = revive(await readJson(context, textFlag(flags, 'input') ?? '{}', '--input'))
   const options = defined({ force: flags.force === true, idempotencyKey: textFlag(flags, 'idempotency-key') })
-  const send = await admin.bulkSender(kind, await readFilter(context, admin, kind), { type, input, ...options })
+  const selection = await select(context, admin, kind)
+  const send = await admin.bulkSender(kind, selection.filter, { type, input, ...options })
   if (flags.yes !== true)
     throw new UsageError('this sends the event to all matches; list them without --send, or pass --yes to confirm')
   let [sent, looked] = [0, 0]
-  for await (const { entities } of recordPages((each) => admin.list(kind, each), query)) {
+  for await (const { entities } of selection.pages(query)) {
     sent += await send(entities)
     looked += entities.length
     reportProgress(context, looked)

@@ -19,17 +19,26 @@ import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, parseName, parseQueueName, show } from '../../core/options/config.ts'
 import { isPlainObject } from '../../core/values/type-checks.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
-import type { DeleteRequest, EntityAdmin, KindInfo, MessageRequest, SentMessage } from '../../dashboard/entity-api.ts'
+import type {
+  DeleteRequest,
+  EntityAdmin,
+  KindInfo,
+  MessageRequest,
+  RecordPage,
+  RecordQuery,
+  SentMessage,
+  StateSelection,
+} from '../../dashboard/entity-api.ts'
 import type { PublishedCharts } from '../../dashboard/machine-api.ts'
 import type { ClientMethods } from '../../dashboard/server/data-source.ts'
 import { addressed, parseEntityKey, parseUnreservedName } from '../../definitions/entity.ts'
 import { defineJob } from '../../definitions/job-definition.ts'
 import { sequenceOf } from '../../entities/header.ts'
-import { isSendable, isWildcard, matchesEvent } from '../../entities/machine-chart.ts'
+import { allStates, isSendable, isWildcard, matchesEvent } from '../../entities/machine-chart.ts'
 import { MACHINE_MESSAGES } from '../../entities/machine-state.ts'
 import { unpackChart } from '../../entities/packed-chart.ts'
 import { NO_STATE } from '../../entities/state.ts'
-import type { StateFilter, VisitCondition } from '../../entities/state-visits.ts'
+import { findVisit, type StateFilter, stateMatcher, type VisitCondition } from '../../entities/state-visits.ts'
 import { readMismatch } from '../../explain/entity-status.ts'
 import { readBlockingMachines } from '../../findings/dead-letters.ts'
 import { seenWorkers } from '../../worker/worker-list.ts'
@@ -37,7 +46,7 @@ import { clientInternals } from '../client-internals.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 import { toRecord } from '../jobs/job-record.ts'
 import { bulkToken, sendToMatches } from './bulk-event.ts'
-import { listRecords, toEntityRecord } from './entity-list.ts'
+import { listRecords, parseEnteredBefore, recordPages, searchRecords, toEntityRecord } from './entity-list.ts'
 import { readKeyConflict } from './key-conflict.ts'
 import { deletionType, parseSendOptions } from './message-job.ts'
 
@@ -63,6 +72,7 @@ export function entityAdmin(
     kinds: () => listKinds(backend),
     blockingMachines: (deadLetters) => readBlockingMachines(deadLetters, backend),
     list: async (kind, query) => listRecords(backend, parseKind(kind), query),
+    select: async (kind, state, before) => selectState(backend, parseKind(kind), state, parseEnteredBefore(before)),
     charts: async (kind) => readCharts(backend, parseKind(kind)),
     get: async (address) => readEntity(backend, parseAddress(address)),
     send: async (address, message) => sendMessage({ client, backend }, parseAddress(address), message),
@@ -113,6 +123,25 @@ async function readCharts(backend: BackendActor, kind: EntityKind): Promise<Publ
   return {
     charts: charts.sort((a, b) => b.version - a.version),
     isChartTooLarge: definitions.some(({ chart }) => chart === null),
+  }
+}
+
+async function selectState(
+  backend: BackendActor,
+  kind: EntityKind,
+  state: string,
+  enteredBefore: number,
+): Promise<StateSelection> {
+  const roots = (await readCharts(backend, kind)).charts.flatMap(({ machines }) => machines[0]?.root ?? [])
+  const filter = { matches: stateMatcher(state, roots), enteredBefore }
+  const known = roots.flatMap(allStates)
+  const read = (query: RecordQuery): Promise<RecordPage> => listRecords(backend, kind, query)
+  return {
+    filter,
+    alternatives: known.some(({ id }) => filter.matches(id)) ? [] : known.map(({ key }) => key),
+    enteredAt: ({ machine }) => findVisit(machine, filter)?.at ?? null,
+    search: (query, mayContinue) => searchRecords(read, query, filter, mayContinue),
+    pages: (query) => recordPages(read, query),
   }
 }
 

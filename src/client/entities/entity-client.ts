@@ -2,7 +2,7 @@
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
-import type { Clock } from '../../core/clock.ts'
+import type { Clock, Timers } from '../../core/clock.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { Duration } from '../../core/time/duration.ts'
@@ -100,6 +100,7 @@ export interface EntityClient {
 interface EntityServices {
   readonly backend: BackendActor
   readonly clock: Clock
+  readonly timers: Timers
   readonly warn: Warn
   readonly jobs: JobOperations
   readonly stateWatches: StateWatches

@@ -1,8 +1,7 @@
 /** `hf.entities()`. States have no index, which every transition would have to update, so a filter scans the headers. */
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EntityKind, ListedEntity } from '../../backends/protocol/index.ts'
-import type { Clock } from '../../core/clock.ts'
+import type { Clock, Timers } from '../../core/clock.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import {
   DEFAULTS,
@@ -55,7 +54,7 @@ const STATE_CHARS_MAX = 2_000
 const SUGGESTED_STATES_MAX = 20
 
 export async function listKeys(
-  { backend, clock }: { readonly backend: BackendActor; readonly clock: Clock },
+  { backend, clock, timers }: { readonly backend: BackendActor; readonly clock: Clock; readonly timers: Timers },
   definition: unknown,
   options: EntityListOptions = {},
 ): Promise<EntityPage> {
@@ -65,11 +64,15 @@ export async function listKeys(
   const { state, enteredBefore, within } = options
   const deadline =
     clock.monotonic() + (within === undefined ? Number.POSITIVE_INFINITY : parseDuration(within, 'within'))
-  const read = (query: RecordQuery): Promise<RecordPage> => listRecords(backend, kind, query)
   const { entities, ...page } =
     state === undefined && enteredBefore === undefined
-      ? await read(options)
-      : await searchRecords(read, options, parseStateFilter(entity, options), () => clock.monotonic() < deadline)
+      ? await listRecords(backend, kind, options)
+      : await searchRecords(
+          yieldingReader(backend, kind, timers),
+          options,
+          parseStateFilter(entity, options),
+          () => clock.monotonic() < deadline,
+        )
   return { keys: entities.map(({ key }) => key), ...page }
 }
 
@@ -89,12 +92,11 @@ export function parseStateFilter(
       'state',
       `the machine '${entity.name}' has no state ${show(state)}. Its states include ${ids.slice(0, SUGGESTED_STATES_MAX).join(', ')}`,
     )
-  return {
-    matches,
-    enteredBefore:
-      enteredBefore === undefined ? Number.POSITIVE_INFINITY : parseInstant(enteredBefore, 'enteredBefore'),
-  }
+  return { matches, enteredBefore: parseEnteredBefore(enteredBefore) }
 }
+
+export const parseEnteredBefore = (value: unknown): number =>
+  value === undefined ? Number.POSITIVE_INFINITY : parseInstant(value, 'enteredBefore')
 
 export function toEntityRecord({ key, header: text, updatedAt, writtenBy }: ListedEntity): EntityRecord {
   const header = parseHeader(text)
@@ -120,6 +122,14 @@ export async function listRecords(
   return { entities: page, cursor: entities.length > limit ? (page.at(-1)?.key ?? null) : null }
 }
 
+/** The memory store resolves without yielding, so a long scan would block the event loop. */
+export const yieldingReader =
+  (backend: BackendActor, kind: EntityKind, timers: Timers) =>
+  async (query: RecordQuery): Promise<RecordPage> => {
+    await new Promise<void>((resolve) => timers.defer(resolve))
+    return listRecords(backend, kind, query)
+  }
+
 export async function* recordPages(
   read: (query: RecordQuery) => Promise<RecordPage>,
   { prefix = '', cursor = null }: RecordQuery,
@@ -128,8 +138,6 @@ export async function* recordPages(
     const page = await read({ prefix, cursor, limit: LIMITS.listLimit })
     yield page
     cursor = page.cursor
-    // The memory store resolves without yielding.
-    await yieldToEventLoop()
   } while (cursor !== null)
 }
 

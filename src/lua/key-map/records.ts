@@ -460,7 +460,7 @@ export const SequenceMember = {
   position: slice(1, 34),
 }
 
-/** Whether `Key.sequence_history` has every job. During a rebuild, the status is `<next job number> <rebuild id>`. */
+/** Whether `Key.sequence_history` has every job. During a rebuild, the status is `<next job number> <start time>`. */
 export const SequenceHistory = {
   INCOMPLETE: '1',
   COMPLETE: 'indexed',

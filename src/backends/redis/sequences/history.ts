@@ -1,10 +1,10 @@
 /** Rebuilds the index that lists the jobs of a sequence. `sequence_history.lua` explains when that is needed. */
-import { createHash, randomUUID } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import { isHoldfastError } from '../../../core/errors.ts'
 import { SequenceHistory } from '../../../lua/key-map/records.ts'
 import { buildFilter, type Candidate, continueScan, type QueueScan } from '../jobs/list-queue.ts'
 import { readJobs } from '../jobs/read.ts'
-import { BATCH, type RedisSession } from '../session.ts'
+import { BATCH, type RedisSession, serverTimeMs } from '../session.ts'
 
 const [DIGEST_CHARS, NUMBER_DIGITS] = [20, 14]
 
@@ -24,14 +24,14 @@ async function takeStep(session: RedisSession, queue: string, status: string): P
     (await session.run('sequence_index', queue, [status, next, members.join('\n')])) === 1
   if (status === SequenceHistory.INCOMPLETE) {
     // The scan waits for the next round, because a 0.7.0 process that is still running would keep restarting it.
-    await store(`${Number.MAX_SAFE_INTEGER} ${randomUUID()}`, [])
+    await store(`${Number.MAX_SAFE_INTEGER} ${await serverTimeMs(session)}`, [])
     return false
   }
-  const [before, rebuildId] = status.split(' ')
+  const [before, startedAt] = status.split(' ')
   const scan: QueueScan = { queue, matches: [], before: Number(before), createdBy: Number.POSITIVE_INFINITY }
   const filter = buildFilter({ queue, states: null, type: null, limit: BATCH.sequences, cursor: null })
   await continueScan(session, scan, { ...filter, hint: '"sequence":', count: BATCH.sequences, since: 0, isRare: true })
-  const next = scan.before === 0 ? SequenceHistory.COMPLETE : `${scan.before} ${rebuildId}`
+  const next = scan.before === 0 ? SequenceHistory.COMPLETE : `${scan.before} ${startedAt}`
   return (await store(next, await readMembers(session, scan.matches))) && scan.before > 0
 }
 
