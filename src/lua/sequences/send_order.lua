@@ -39,10 +39,8 @@ local function save(order)
   if not order.last_created then return end
   -- The field also makes maintenance delete old receipts. Without it, only a finished job can have a sequence key.
   if redis.call('HEXISTS', Key.meta, Meta.HAS_SEQUENCES) == 0 then
-    local status = SequenceHistory.COMPLETE
-    if not Variant.TOPIC then
-      if redis.call('EXISTS', Key.completed, Key.cancelled, Key.dlq) > 0 then status = SequenceHistory.INCOMPLETE end
-    end
+    local has_finished_jobs = redis.call('EXISTS', Key.completed, Key.cancelled, Key.dlq) > 0
+    local status = has_finished_jobs and SequenceHistory.INCOMPLETE or SequenceHistory.COMPLETE
     redis.call('HSET', Key.meta, Meta.HAS_SEQUENCES, status)
   end
   if order.sender == '' then return end

@@ -1,7 +1,7 @@
 -- The index that lists the unfinished and retained jobs of one sequence. A sequence is the jobs that share a key.
 -- `Key.sequence_history` has a member `<digest of the key><job number><id>` from a job's enqueue until its deletion.
 --
--- Release 0.7.0 does not know the index. Its enqueues set `Meta.HAS_SEQUENCES` to `SequenceHistory.INCOMPLETE`, so lists
+-- Release 0.7.0 lacks the index. Its enqueues set `Meta.HAS_SEQUENCES` to `SequenceHistory.INCOMPLETE`, so lists
 -- scan the queue until maintenance has rebuilt the index. Its deletions leave members behind, which `sweep` removes.
 
 local bulk = require('lib/bulk')

@@ -18,7 +18,8 @@ if redis.call('HGET', Key.meta, Meta.HAS_SEQUENCES) ~= expected_status then retu
 
 local stored_members = {}
 for member in string.gmatch(members, '[^\n]+') do
-  if redis.call('HEXISTS', Key.definitions, SequenceMember.id(member)) == 1 then table.insert(stored_members, member) end
+  local id = SequenceMember.id(member)
+  if redis.call('HEXISTS', Key.definitions, id) == 1 then table.insert(stored_members, member) end
 end
 sequence_history.add(stored_members)
 redis.call('HSET', Key.meta, Meta.HAS_SEQUENCES, next_status)

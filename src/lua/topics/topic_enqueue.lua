@@ -7,7 +7,7 @@
 --! keys: meta definitions runs scheduled retrying waiting_index deadlines idempotency_owners idempotency_keys
 --!   concurrency_keys partition_queues heads placements feed
 --! deduplication_keys: dedupe throttles
---! ordered_keys: receipts receipt_times
+--! ordered_keys: receipts receipt_times completed cancelled dlq
 --! args per job:
 --!   id
 --!   spec             its timing and keys (see enqueue_batch.lua)

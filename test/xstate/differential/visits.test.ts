@@ -35,12 +35,10 @@ test('a visit continues unless XState has entered its state', () => {
       inspection.unsubscribe()
       if (actor.getSnapshot().status !== 'active') break
       const active = idsOf(actor.getSnapshot())
-      expect
-        .soft(
-          active.filter((id) => !tracker.isContinuing(id)),
-          `seed ${seed}`,
-        )
-        .toEqual(active.filter((id) => entered.has(id)))
+      expect(
+        active.filter((id) => !tracker.isContinuing(id)),
+        `seed ${seed}`,
+      ).toEqual(active.filter((id) => entered.has(id)))
     }
   }
 })

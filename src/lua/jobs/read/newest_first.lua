@@ -106,7 +106,8 @@ local function history_before(set, digest, before, limit)
     members = redis.call('ZRANGE', set, bound, '[' .. digest, 'BYLEX', 'REV', 'LIMIT', 0, limit)
   end
   for index, member in ipairs(members) do
-    jobs[index] = { id = SequenceMember.id(member), sequence = mirror_sequence(tonumber(SequenceMember.number(member))) }
+    local sequence = tonumber(SequenceMember.number(member))
+    jobs[index] = { id = SequenceMember.id(member), sequence = mirror_sequence(sequence) }
   end
   return jobs
 end
