@@ -105,8 +105,8 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['archive_list_state', () => ({ before: 9e15, floor: -JOBS, limit: 1, state: 'dlq' }), undefined],
   ['job_list_seqs', () => ({}), { states: '["queued", "scheduled", "waiting"]', first: 'b', last: 'd', limit: BATCH }],
   ['job_list_by_seq', () => ({}), { seqs: JSON.stringify(numbers.map((index) => JOBS / 2 + index)), limit: BATCH }],
-  ['job_list_sequence', () => ({}), { queue: 'a', key: 's1', before: 9e15, floor: -JOBS, limit: BATCH }],
-  ['archive_list_sequence', () => ({}), { queue: 'c', key: 's1', before: 9e15, floor: -JOBS, limit: BATCH }],
+  ['job_list_sequence', () => ({}), { queue: 's', key: 'k7', before: 9e15, floor: -JOBS, limit: BATCH }],
+  ['archive_list_sequence', () => ({}), { queue: 'c', key: 'k7', before: 9e15, floor: -JOBS, limit: BATCH }],
   ['partition_queue_list', () => ({}), { queue: 'o' }],
   ['job_list_scan_count', () => ({}), { live: 1, every: 1, states: '[]', before: BATCH, floor: -BATCH }],
   ['job_position', (index) => ({ id: `a/${JOBS / 2 + index}`, limit: 1 }), undefined],
@@ -309,6 +309,7 @@ const fillSequences = () =>
       INSERT INTO holdfast.job (created_at, updated_at, run_at, namespace_id, priority, max_attempts, max_crashes, max_attempts_fixed, id, queue, state, type, sequence)
       SELECT 1, 1, 1, 1, 0, 7, 3, false, 's/' || i, 's', 'waiting', 't', 'k' || i % ${BATCH} FROM generate_series(1, ${2 * BATCH * BATCH}) AS i RETURNING id
     ),
+    archived AS (UPDATE holdfast.archive SET sequence = 'k' || abs(seq) / 10 WHERE abs(seq) < 3000),
     sequences AS (INSERT INTO holdfast.sequence SELECT 1, 1, 's', id FROM added),
     deferred AS (INSERT INTO holdfast.sequence_deferred (namespace_id, queue, key) SELECT 1, 's', id FROM added),
     receipts AS (INSERT INTO holdfast.enqueue_receipt SELECT 1, 1, 1, 's', id FROM added)
