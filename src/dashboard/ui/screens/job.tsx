@@ -57,13 +57,8 @@ function JobLoader({ id }: { id: JobId }) {
 function Screen({ job: detail }: { job: Job }) {
   const { job } = detail
   const { id, type, state, createdAt, deduplication, followUpOf, invokedBy, hookOf } = job
-  const history = (
-    <div key="history" class="history">
-      <Lifecycle transitions={detail.way} state={state} />
-      <Attempts job={detail} />
-    </div>
-  )
-  const details = <Details key="details" job={detail} />
+  const lifecycle = <Lifecycle transitions={detail.way} state={state} />
+  const showsErrorsFirst = job.lastFailure !== null && state !== 'completed'
   const failure = state === 'dlq' || state === 'retry_wait' ? job.lastFailure : null
   return (
     <div class="job">
@@ -105,7 +100,12 @@ function Screen({ job: detail }: { job: Job }) {
       {detail.hasLiveOutput && <LiveOutput job={detail} />}
       {detail.hasRelatives && <RelatedJobs job={detail} />}
       {detail.explanation.steps !== undefined && <Steps job={detail} />}
-      {job.lastFailure === null || state === 'completed' ? [history, details] : [details, history]}
+      <div class="history">
+        {!showsErrorsFirst && lifecycle}
+        <Attempts job={detail} />
+      </div>
+      <Details job={detail} />
+      {showsErrorsFirst && lifecycle}
     </div>
   )
 }
