@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
 import { toNodeHandler } from '../dist/src/adapters/node.js'
@@ -18,7 +19,7 @@ const BYTES_MAX = 75_000
 const WINDOW = { viewport: { width: 1120, height: 580 }, deviceScaleFactor: 1.5, reducedMotion: 'reduce' }
 const SCENES = {
   demo: openDemo,
-  dashboard: async () => ({ ...(await openShop()), path: '/', readySelector: '.chart canvas' }),
+  dashboard: openOverview,
   machine: openOrder,
 }
 
@@ -44,6 +45,15 @@ async function openDemo() {
     dashboard: hf.dashboard({ authorize: () => 'act' }),
     close: () => hf.close().finally(() => rmSync(folder, { recursive: true })),
   }
+}
+
+/** The shop fills faster than the dashboard scans its dead letters, so this waits until both counts agree. */
+async function openOverview() {
+  const shop = await openShop()
+  const get = async (path) => (await shop.dashboard(new Request(`http://localhost/api/${path}`))).json()
+  while ((await get('causes')).looked < (await get('overview')).counts.dlq.count) await setTimeout(500)
+  const window = { viewport: { width: 1200, height: 680 }, deviceScaleFactor: 1.25 }
+  return { ...shop, path: '/', readySelector: '.chart canvas', window }
 }
 
 /** Returns the page of an order of the example. No worker renders its invoice, so the order stays in that state. */
