@@ -177,7 +177,9 @@ LIMIT :limit
 
 -- name: archive_sequence_index
 -- Returns a row if the whole archive is indexed by sequence. A large archive needs `holdfast migrate` for that.
-SELECT 1 AS is_valid FROM pg_catalog.pg_index WHERE indexrelid = to_regclass('holdfast.archive_sequence') AND indisvalid
+SELECT :ns AS namespace_id
+FROM pg_catalog.pg_index
+WHERE indexrelid = to_regclass('holdfast.archive_sequence') AND indisvalid
 
 -- name: enqueue_receipt_lock
 -- Locks and returns a sender's receipts, so that a resend waits for the outcome of the first send. A missing receipt

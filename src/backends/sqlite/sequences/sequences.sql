@@ -150,7 +150,7 @@ LIMIT :limit
 
 -- name: archive_sequence_index
 -- Returns a row if the whole archive is indexed by sequence. On SQLite, the migration builds that index.
-SELECT 1 AS is_valid
+SELECT :ns AS namespace_id
 
 -- name: enqueue_receipt_lock
 -- Returns a sender's receipt. It needs no lock, because SQLite has a single writer.
