@@ -81,7 +81,7 @@ describe('values', () => {
     const body = Buffer.concat([Buffer.from('type\n\nb'), bytes])
     await queue.run('job_enqueue', ['a', '', body, 'b', '', body])
     const reply = list(await queue.ackAndClaim({}, 2))
-    const definition = (await queue.redis.hgetBuffer(queue.key('definitions'), 'a'))?.toString('latin1') ?? ''
+    const definition = (await queue.redis.hgetBuffer(queue.key('defs'), 'a'))?.toString('latin1') ?? ''
     // The client reads a large definition itself.
     expect(list(reply[5])[0]).toBe(bytes.length >= 128 * 1024 ? definition.length : definition)
     expect(Buffer.from(definition.slice(definition.indexOf('\n') + 1), 'latin1').equals(body)).toBe(true)

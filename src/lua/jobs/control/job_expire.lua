@@ -1,6 +1,6 @@
 -- Ends the retention period of finished jobs. queue_maintain.lua then deletes them, or pins those that are needed.
 --
---! keys: completed dlq job_expiry sequences sequence_positions
+--! keys: completed dlq job_expiry sequence_positions
 --! args:
 --!   state  `completed` or `dlq`. Jobs in another state are skipped
 --! args per job:
