@@ -41,8 +41,9 @@ function restorePlaceholder(value: object): unknown {
   if (placeholder === null) return null
   const [tag, content] = placeholder
   if (String(tag) === 'url') return new URL(content as string)
-  const { buffer, byteOffset, byteLength } = content as Uint8Array
-  return Buffer.from(buffer, byteOffset, byteLength)
+  const bytes = content as Uint8Array
+  // Bytes from another process are an unaligned view of the whole message.
+  return Buffer.from((bytes.length === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes)).buffer)
 }
 
 /** Restores the Buffers and URLs in a received value. */

@@ -69,6 +69,16 @@ export function payloadSuite({ harness }: SuiteContext): void {
       },
     )
 
+    it('gives a validated Buffer its own memory in a process', async () => {
+      const hf = await harness().connect()
+      const input = { '~standard': { version: 1, vendor: 'test', validate: (value: unknown) => ({ value }) } } as const
+      const validated = defineJob('validated', { input, retry: retry.fixed(2, 0) })
+      const handlers = [inThread(validated, REVERSES_MODULE, { isolation: 'process' })]
+      await harness().worker(hf, { handlers, concurrency: 1 })
+      const job = await hf.enqueue(validated, { bytes: randomBytes(4_096) })
+      expect(await job.result()).toMatchObject({ ownsMemory: true })
+    })
+
     it('stores long, short and missing inputs of one batch unchanged', async () => {
       const hf = await harness().connect()
       const inputs = [`${SCRIPTS.join()}"\\{}`.repeat(500), undefined, null, 'NULL', randomBytes(3_000), '\\x00']
