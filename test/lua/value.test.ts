@@ -92,10 +92,10 @@ describe('values', () => {
     const failed = other('retry', 'b', b, { extra: 0 })
     failed[7] = bytes
     await queue.ackAndClaim({
-      kept: ['', '', 1, 'a', a, 1, bytes],
+      kept: ['', '', 1, 'a', a, 1, reported],
       others: [failed],
     })
-    expect((await queue.redis.hgetBuffer(queue.key('outputs'), 'a'))?.equals(bytes)).toBe(true)
+    expect((await queue.redis.hgetBuffer(queue.key('outputs'), 'a'))?.equals(reported)).toBe(true)
     expect((await queue.redis.hgetBuffer(queue.key('failures'), 'b'))?.equals(bytes)).toBe(true)
   })
 
