@@ -95,7 +95,7 @@ test('a failed row is reported, keeps its previous result, and can be rerun', { 
   const out = mkdtempSync(join(tmpdir(), 'holdfast-bench-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
   const bench = (...args: string[]) => {
-    const { status, stdout } = runBench('--all', '--tiny', '--rows', 'sqlite', '--out', out, ...args)
+    const { status, stdout } = runBench('--all', '--tiny', '--rows', 'sqlite/everyday', '--out', out, ...args)
     return { status, ...JSON.parse(stdout) }
   }
   const failed = ['sqlite/everyday/backlog']
