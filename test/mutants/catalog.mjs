@@ -819,7 +819,7 @@ export const MUTANTS = [
     change: 'false',
     file: 'test/conformance/entities/entities.test.ts',
     store: 'memory',
-    test: 'comes before a message that was sent after its due time',
+    test: 'comes before a message that was sent after its due time, also with zero retention and a codec',
   },
   {
     guard: 'sql-enqueue-stores-receipt',

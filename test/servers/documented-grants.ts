@@ -31,6 +31,8 @@ export const grantsIn = (guide: string): string => find(`guides/${guide}.md`, /^
 export function transactionGrants(role: string, operation: string): string {
   const [header = '', , ...rows] = find('guides/transactions.md', /^\| Operation \| `INSERT`.*(?:\n\|.*)+/gm)
     .join('')
+    // The target of a link may mention another operation.
+    .replace(/\]\([^)]*\)/g, ']')
     .split('\n')
   const cellsOf = (row = ''): string[][] =>
     row

@@ -7,6 +7,7 @@ import { SeededRandom } from '../../simulation/random.ts'
 import { HOUR } from '../../support/deduplication.ts'
 import { Disturbances } from '../../support/disturbances.ts'
 import { timerJobs } from '../../support/entities.ts'
+import { within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { seeds } from '../../support/seeds.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -113,7 +114,8 @@ export function entityTimersSuite({ harness }: SuiteContext): void {
       const late = await hf.get((await ref.send('note', { text: 'late', clear: 'close' })).id)
       await harness().advance(HOUR)
       const times = new Map<string, number>()
-      await hf.runUntilEmpty({ handlers: createHandlers((text, sentAt) => times.set(text, sentAt)), concurrency: 1 })
+      const recording = createHandlers((text, sentAt) => times.set(text, sentAt))
+      await within(hf.runUntilEmpty({ handlers: recording, concurrency: 1 }), 'the timer and the messages')
       expect(await ref.state()).toEqual(['open', 'early', 'close', 'late'])
       expect([times.get('close'), times.get('late')]).toEqual([at, late?.createdAt])
     })
