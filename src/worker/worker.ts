@@ -89,7 +89,8 @@ export interface WorkerOptions<Context = AppContext> {
    * job that does not start within 50 ms.
    * 0 disables prefetching. Default 200, or 1,000 on PostgreSQL, or 0 if a retry policy of the worker, its
    * queues or its job definitions has fewer than three attempts. By default, a job's last attempt is never prefetched.
-   * If you set a value above 0, last attempts are prefetched too, and a crash dead-letters those jobs.
+   * If you set a value above 0, last attempts are prefetched too, and a crash dead-letters those jobs. The range of
+   * 25 ms then does not apply.
    */
   readonly prefetch?: number
   /**

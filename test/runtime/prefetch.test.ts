@@ -52,6 +52,12 @@ describe('the prefetch buffer', () => {
     return prefetch
   }
 
+  it('is empty for compute jobs if it could get their last attempts', () => {
+    const prefetch = new Prefetch(200, 'lastAttempts')
+    prefetch.recordDuration(10, true)
+    expect(prefetch.targetSize(2)).toBe(0)
+  })
+
   it('is empty without measurements, with slow handlers, or when disabled', () => {
     expect(prefetchAfter([]).targetSize(10)).toBe(0)
     expect(prefetchAfter([80]).targetSize(10)).toBe(0)

@@ -81,7 +81,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   constructor(private readonly options: DispatcherOptions) {
     super('dispatcher')
     this.concurrency = options.size.concurrency
-    this.prefetch = new Prefetch(options.prefetch)
+    this.prefetch = new Prefetch(options.prefetch, options.prefetchMode)
     this.claims = new ClaimRequests(options)
     this.claimHealth = new ClaimHealth(() => options.env.clock.monotonic())
     this.slice = new TimeSlice(options.env, () => this.tell({ type: 'wake' }))

@@ -6,6 +6,7 @@
  * fast and more jobs are ready. A job that waits longer than `MAX_WAIT_MS` is released without using an
  * attempt, so that an idle worker can run it.
  */
+import type { PrefetchMode } from '../../backends/prefetch-rules.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 
@@ -40,7 +41,10 @@ export class Prefetch {
   private callDelayThreshold = 0
 
   /** A `limit` of 0 disables prefetching. */
-  constructor(private readonly limit: number) {}
+  constructor(
+    private readonly limit: number,
+    private readonly mode: PrefetchMode = 'safe',
+  ) {}
 
   get size(): number {
     return this.buffer.length - this.head
@@ -66,7 +70,9 @@ export class Prefetch {
 
   /** Returns the target number of jobs beyond the free slots, including the jobs already buffered. */
   targetSize(slots: number): number {
-    if (this.averageMs === null || this.averageMs > (this.wasLastInPool ? SLOW_IN_POOL_MS : SLOW_MS)) return 0
+    // Prefetching last attempts is a choice for very short jobs. It must not put compute jobs at risk.
+    const slowMs = this.wasLastInPool && this.mode === 'safe' ? SLOW_IN_POOL_MS : SLOW_MS
+    if (this.averageMs === null || this.averageMs > slowMs) return 0
     if (this.averageMs > SLOW_MS) return Math.min(this.limit, slots)
     const requested = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, DURATION_MIN_MS))
     return Math.min(this.limit, requested)
