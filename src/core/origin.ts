@@ -89,6 +89,16 @@ export function withLabel(metadata: Metadata | null, label: string | null): Meta
   return withOrigin(ownMetadata(metadata), origin)
 }
 
+/** Returns the metadata after an update. The origin survives, and `stored` itself is returned if nothing changes. */
+export function editedMetadata(
+  stored: Metadata | null,
+  { metadata = stored, label }: { readonly metadata?: Metadata | null; readonly label?: string | null },
+): Metadata | null {
+  const origin = originOf(stored)
+  const edited = metadata === stored || origin === null ? metadata : withOrigin(metadata, origin)
+  return label === undefined ? edited : withLabel(edited, label)
+}
+
 /** True for an entity's jobs that are not messages: timers, tasks and the cancellations of tasks. */
 export const isAuxiliaryJob = (job: { readonly metadata: Metadata | null; readonly sequence?: string }): boolean =>
   job.sequence === undefined && originOf(job.metadata)?.entity !== undefined

@@ -180,7 +180,7 @@ describe('invalid arguments', () => {
     ['delay', ['', '', '-']],
   ])('an edit whose %s is only a minus sign is rejected', async (_what, numbers) => {
     await fillAndWait()
-    expect(await refused('job_edit', ['f1', '', ...numbers, ''])).toContain('HOLDFAST_ARGUMENTS job_edit')
+    expect(await refused('job_edit', ['f1', '', ...numbers, '', ''])).toContain('HOLDFAST_ARGUMENTS job_edit')
   })
 
   test.each(['5 x   ', 'x    ', '5   - ', '0 -   ', '5', 'a b c d e'])(

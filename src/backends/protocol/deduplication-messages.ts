@@ -31,6 +31,8 @@ export const DEBOUNCE_SENDERS_MAX = 32
 export interface JobEdit extends Partial<Pick<JobDefinition, 'payload' | 'priority' | 'metadata' | 'delayMs'>> {
   readonly id: JobId
   readonly runAt?: number
+  /** Null removes the label. It shares a stored field with `metadata`, so stores apply both with `editedMetadata`. */
+  readonly label?: string | null
 }
 
 /**

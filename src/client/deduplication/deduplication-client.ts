@@ -8,7 +8,6 @@ import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState, type Payload } from '../../core/job.ts'
 import { parseQueueName, refuseUnknown } from '../../core/options/config.ts'
-import { originOf, withLabel, withOrigin } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseRunAt } from '../../core/time/instant.ts'
@@ -104,24 +103,15 @@ async function update(id: JobId, changes: UpdateOptions, context: Context): Prom
     if (priority !== 0) throw conflictsWithTopic('priority')
     edit = withoutPriority
   }
-  // The job's parents, schedule and trace are stored in its metadata, and must survive the change.
-  const origin = originOf(job.metadata)
-  if (edit.metadata !== undefined && origin !== null) edit = { ...edit, metadata: withOrigin(edit.metadata, origin) }
-  const result = await backend.ask('job.edit', withCurrentLabel(edit, job, target))
+  // A label must not describe an input that was replaced.
+  if (edit.payload !== undefined)
+    edit = { ...edit, label: target?.label === undefined ? null : resolveLabel(target, decodeValue(edit.payload)) }
+  const result = await backend.ask('job.edit', edit)
   if (result.outcome === 'not_found') throw notFound(id, namespace)
   if (result.outcome === 'started') throw alreadyStarted(id, result.state)
   if (edit.payload !== undefined) warnIfInputSkipsHooks(id, definition.middleware, context.warn)
   if (edit.payload !== undefined && target?.sequence === undefined) warnIfSequenceIsKept(job, context.warn)
   if (changes.metadata !== undefined) warnOfRemovedMetadata(toRecord(job), changes.metadata ?? {}, context)
-}
-
-/** A label must not describe an input that was replaced. */
-function withCurrentLabel(edit: JobEdit, job: StoredJob, target: JobContract | null): JobEdit {
-  if (edit.payload === undefined) return edit
-  const label = target?.label === undefined ? null : resolveLabel(target, decodeValue(edit.payload))
-  const before = edit.metadata === undefined ? job.metadata : edit.metadata
-  const metadata = withLabel(before, label)
-  return metadata === before ? edit : { ...edit, metadata }
 }
 
 /**

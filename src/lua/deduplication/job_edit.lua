@@ -10,7 +10,9 @@
 --!   run_at    the new run time
 --!   delay_ms  the new run time, counted from now
 --!   metadata  the new metadata, as JSON
---! returns: an `EditCode`, followed by the job's `StateCode` unless the job is missing or corrupt
+--!   expected  the stored metadata that the new metadata was computed from
+--! returns: an `EditCode`, followed by the job's `StateCode` unless the job is missing or corrupt. `OTHER_METADATA`
+--!   means that nothing changed, and is followed by the stored metadata.
 
 local clock = require('lib/clock')
 local job_record = require('lib/job_record')
@@ -43,18 +45,19 @@ local function object_end(json, start)
   end
 end
 
--- Returns the options line of a definition with other metadata, or nil if the line is corrupt. All user text before
--- the metadata is escaped, so a plain search finds the right field.
-local function replace_metadata(options, json)
+-- Splits the options line of a definition into the metadata and the texts before and after it. Returns
+-- nil if the line is corrupt. All user text before the metadata is escaped, so a plain search finds the right field.
+local function split_at_metadata(options)
   local _, colon = string.find(options, '"metadata":', 1, true)
   if not colon then
-    -- Append the metadata as the last field.
+    -- New metadata becomes the last field.
     local other_options = #options > Definition.EMPTY_OPTIONS_LENGTH and string.sub(options, 1, -2) .. ',' or '{'
-    return other_options .. '"metadata":' .. json .. '}'
+    return other_options .. '"metadata":', 'null', '}'
   end
-  -- The old value is null or an object. `()` captures the position after the match.
+  -- The value is null or an object. `()` captures the position after the match.
   local value_end = string.match(options, '^null()', colon + 1) or object_end(options, colon + 1)
-  return value_end and string.sub(options, 1, colon) .. json .. string.sub(options, value_end)
+  if not value_end then return nil end
+  return string.sub(options, 1, colon), string.sub(options, colon + 1, value_end - 1), string.sub(options, value_end)
 end
 
 -- Returns whether the job's handler has ever run. A claim alone does not count, because a worker can hand a job back
@@ -154,9 +157,11 @@ local definition, run_record = redis.call('HGET', Key.definitions, id), redis.ca
 if not definition then return EditCode.NOT_FOUND end
 local job = parse_job(definition, run_record)
 if not job then return EditCode.CORRUPT end
-if metadata ~= '' then job.options = replace_metadata(job.options, metadata) end
-if not job.options then return EditCode.CORRUPT end
+local before_metadata, stored_metadata, after_metadata = split_at_metadata(job.options)
+if not stored_metadata then return EditCode.CORRUPT end
 if has_started(job.run) then return EditCode.ALREADY_STARTED .. read_states.read({ id })[1] end
+if expected ~= '' and expected ~= stored_metadata then return EditCode.OTHER_METADATA .. stored_metadata end
+if metadata ~= '' then job.options = before_metadata .. metadata .. after_metadata end
 
 local is_moved = has_new_time or (priority ~= '' and priority ~= job.header.priority)
 if is_moved then move_job(queue, job) end

@@ -106,7 +106,14 @@ export const RenewCode = { RENEWED: 'r', CANCEL_REQUESTED: 'c', LEASE_LOST: 'l',
 export const CancelCode = { CANCELLED: 'c', REQUESTED: 'r', ALREADY_FINISHED: 't', NOT_FOUND, CORRUPT } as const
 export const PromoteCode = { PROMOTED: 'p', INVALID_STATE: 'i', NOT_FOUND, CORRUPT } as const
 export const RemoveCode = { REMOVED: 'm', RUNNING: 'r', TRIGGER_PENDING: 'p', NOT_FOUND } as const
-export const EditCode = { EDITED: 'e', MOVED: 'm', ALREADY_STARTED: 't', NOT_FOUND, CORRUPT } as const
+export const EditCode = {
+  EDITED: 'e',
+  MOVED: 'm',
+  ALREADY_STARTED: 't',
+  OTHER_METADATA: 'o',
+  NOT_FOUND,
+  CORRUPT,
+} as const
 export const SignalCode = { WOKE_JOB: 'd', STORED: 's', TOO_MANY: 'f', JOB_FINISHED: 't', NOT_FOUND, CORRUPT } as const
 export const NotifyCode = { STILL_BLOCKED: 'w', RELEASED: 'r', CANCELLED: 'c', DEAD: 'd', GONE } as const
 export const GroupCode = { DONE: 'd', LEASED_BY_OTHER: 'h', LEASE_LOST: 'l', OUT_OF_RANGE: 'b' } as const

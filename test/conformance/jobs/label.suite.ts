@@ -53,6 +53,16 @@ export function labelSuite({ harness }: SuiteContext): void {
     expect(await labels(hf, { metadata: { tenant: 1 } })).toEqual(['File c', 'File c', 'File c', undefined])
   })
 
+  it('keeps both of two concurrent updates of the label and the metadata', async () => {
+    const hf = await harness().connect()
+    const updates = [{ metadata: { tenant: 'Ü }' } }, { job: convert, input: 'new' }]
+    for (const changes of [updates, [...updates].reverse()]) {
+      const { id } = await hf.enqueue(convert, 'old', { metadata: { tenant: 'old' } })
+      await Promise.all(changes.map((change) => hf.update(id, change)))
+      expect(await hf.get(id)).toMatchObject({ input: 'new', label: 'File new', metadata: { tenant: 'Ü }' } })
+    }
+  })
+
   it('shortens and cleans any text, and rejects a label that is not text', async () => {
     const hf = await harness().connect()
     await hf.enqueue(convert, 'a\0\n\ud800b')

@@ -1,18 +1,22 @@
 /** Changes a job of the memory store that has not started. `job.edit` and debouncing both use it. */
+
 import { isTerminal, type JobDefinition } from '../../../core/job.ts'
+import { editedMetadata } from '../../../core/origin.ts'
 import type { EditResult, JobEdit } from '../../protocol/index.ts'
 import type { StoreAccess } from '../jobs/control.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 
-export function edit(store: StoreAccess, { id, runAt, delayMs, ...fields }: JobEdit, now: number): EditResult {
+export function edit(store: StoreAccess, request: JobEdit, now: number): EditResult {
+  const { id, runAt, delayMs, label: _label, ...fields } = request
   const row = store.jobs.get(id)
   if (row === undefined) return { outcome: 'not_found' }
   // @guard memory-edit-skips-started-job
   if (hasStarted(row)) return { outcome: 'started', state: row.state }
   const changesRunTime = runAt !== undefined || delayMs !== undefined
   const timing = changesRunTime && { runAt: runAt ?? null, delayMs: delayMs ?? 0 }
-  const definition = { ...row.definition, ...fields, ...timing }
+  const metadata = editedMetadata(row.definition.metadata, request)
+  const definition = { ...row.definition, ...fields, ...timing, metadata }
   const startAt = changesRunTime ? (runAt ?? now + definition.delayMs) : row.runAt
   redefine(row, store.queue(definition.queue), { definition, runAt: startAt, now })
   return { outcome: 'edited', state: row.state }

@@ -1,14 +1,15 @@
 /** Changes a job that has not started. The job is locked first, so a concurrent claim gets all changes or none. */
+import { editedMetadata } from '../../../core/origin.ts'
 import type { EditResult, JobEdit } from '../../protocol/index.ts'
 import { type ChildRow, parseWaits } from '../dependencies/release.ts'
-import { type FoundRow, readState, writeObject } from '../jobs/row.ts'
+import { type FoundRow, readObject, readState, writeObject } from '../jobs/row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
 import type { LockedRow } from '../steps/checkpoints.ts'
 
 export const edit = (request: JobEdit): Plan<EditResult> =>
   atomically(function* (): Plan<EditResult> {
-    const { id, payload = null, priority = null, metadata, runAt = null, delayMs = null } = request
-    const [job] = yield* read<LockedRow>('job_lock', [{ id }])
+    const { id, payload = null, priority = null, runAt = null, delayMs = null } = request
+    const [job] = yield* read<LockedRow & { readonly metadata: string | null }>('job_lock', [{ id }])
     if (job === undefined) {
       const [finished] = yield* read<FoundRow>('job_find', [{ id }])
       if (finished === undefined) return { outcome: 'not_found' }
@@ -16,8 +17,10 @@ export const edit = (request: JobEdit): Plan<EditResult> =>
     }
     if (yield* hasStarted(job)) return { outcome: 'started', state: readState(job.state, id) }
     if (job.state === 'waiting' && (runAt ?? delayMs) !== null) yield* setDelayAfterParents(id, delayMs)
-    const fields = { payload, priority, run_at: runAt, delay_ms: delayMs, metadata: writeObject(metadata ?? null) }
-    const row = { ...fields, seq: job.seq, sets_metadata: metadata === undefined ? 0 : 1 }
+    const stored = readObject<Record<string, unknown>>(job.metadata, id, 'metadata')
+    const metadata = editedMetadata(stored, request)
+    const fields = { payload, priority, run_at: runAt, delay_ms: delayMs, metadata: writeObject(metadata) }
+    const row = { ...fields, seq: job.seq, sets_metadata: metadata === stored ? 0 : 1 }
     const [edited = job] = yield* read<{ state: string }>('job_edit', [row])
     return { outcome: 'edited', state: readState(edited.state, id) }
   })
