@@ -356,3 +356,9 @@ test('appends live output as text, and updates the graph when the job finishes',
   await page.evaluate(AXE)
   expect(await violations('{}')).toEqual([])
 })
+
+test('keeps all filters of a link with an unencoded question mark', async () => {
+  await page.goto(`${base}/jobs?text=why?not&queue=mail`)
+  await page.getByRole('button', { name: 'Remove filter text why?not' }).waitFor()
+  expect(await page.getByRole('button', { name: 'Remove filter queue mail' }).count()).toBe(1)
+})

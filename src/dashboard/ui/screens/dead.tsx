@@ -27,7 +27,7 @@ const causePath = ({ id }: CauseInfo): string => buildPath('dead', id)
 
 export function DeadScreen() {
   const { url } = useLocation()
-  const query = new URLSearchParams(url.split('?')[1] ?? '')
+  const query = new URL(url, location.origin).searchParams
   const filter = causeFilter(query)
   const resource = useResource<Causes>(causesApiPath(query), { everyMs: causesPollInterval })
   const filterText = [...filter.values()].join(', ')

@@ -10,7 +10,7 @@ import { href } from '../routes.ts'
 
 export function JobsScreen() {
   const { url } = useLocation()
-  const query = new URLSearchParams(url.split('?')[1] ?? '')
+  const query = new URL(url, location.origin).searchParams
   const isFiltered = toApiParams(query).size > 0
   const jobList = useJobList(query)
   return (
