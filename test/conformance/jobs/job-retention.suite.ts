@@ -60,6 +60,18 @@ export function jobRetentionSuite({ harness }: SuiteContext): void {
       },
     )
 
+    it('retains the jobs that finished last, even if they were enqueued first', async () => {
+      const hf = await harness().connect()
+      const job = defineJob('few', { retention: { completed: { count: 2 } } })
+      const late = await hf.enqueue(job, 0, { delay: '1h' })
+      await hf.enqueueMany([1, 2, 3].map((input) => ({ job, input })))
+      for (const ms of [HOUR, 2 * MINUTE, 0]) {
+        await hf.runUntilEmpty({ handlers: [handle(job, echo)] })
+        await maintainAfter(hf, ms)
+      }
+      expect(await idsOf(hf, 'few')).toEqual([late.id, expect.any(String)])
+    })
+
     it('expires a dead letter that never ran, but not one that holds its sequence', async () => {
       const hf = await harness().connect()
       const job = defineJob('step', { retention: { dead: 0 }, sequence: String, holdSequence: true })
