@@ -130,11 +130,23 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
 /** Adds the property `input`. Listeners that do not read it pay nothing for a large input. */
 export function withInput<Fields extends object>(fields: Fields, payload: Payload): Fields & EventInput {
   let decoded: { readonly value: unknown } | null = null
-  const get = (): unknown => {
+  const read = (): unknown => {
     decoded ??= { value: decodeIfIntact(payload) }
     return decoded.value
   }
-  return Object.defineProperty(fields, 'input', { get })
+  return Object.defineProperty(Object.defineProperty(fields, READ_INPUT, { value: read }), 'input', INPUT_ACCESSOR)
+}
+
+const READ_INPUT = Symbol('readInput')
+
+/**
+ * All events share one getter. V8 allocates accessors in the old generation, so a getter per event would retain each
+ * payload until the next full collection.
+ */
+const INPUT_ACCESSOR: PropertyDescriptor = {
+  get(this: { readonly [READ_INPUT]: () => unknown }): unknown {
+    return this[READ_INPUT]()
+  },
 }
 
 /** A listener must still receive the events of a job that failed because its input is damaged. */
