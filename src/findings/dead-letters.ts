@@ -1,4 +1,4 @@
-/** Finds the recent dead letters that nobody has replayed, and the machines that a dead letter has left stuck. */
+/** Finds the recent dead letters that were not replayed, and the machines that a dead letter has left stuck. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { readStates } from '../actors/kernel/store-reads.ts'
 import { isTerminal, type JobId, type JobRecord } from '../core/job.ts'

@@ -87,7 +87,10 @@ function formerId(node: AnyStateNode, removed: readonly string[], { machines }: 
   return similar.find((id) => sameKey.includes(id)) ?? sameKey[0] ?? similar[0] ?? removed.at(-1)
 }
 
-/** XState also reports preempted transitions. Of two that exit the same state, the deeper or else the first one wins. */
+/**
+ * XState also reports preempted transitions. If two transitions exit the same state, the more deeply nested one is
+ * taken, or else the first.
+ */
 function exitedNodes(
   transitions: readonly Transition[],
   active: readonly AnyStateNode[],
