@@ -11,6 +11,7 @@ import type { Random } from '../../../core/random.ts'
 import { EarlierProcessCheck } from '../../sql/earlier-processes.ts'
 import { migrate, needsBreakingUpgrade, storeLabel } from '../migrate.ts'
 import { Statements } from '../statement.ts'
+import { CHECKPOINT_PAGES, CheckpointSize } from './checkpoint-size.ts'
 import { checkSqliteVersion, loadDriver } from './driver.ts'
 import { isBusy, storeError } from './errors.ts'
 import { checkPath } from './open-checks.ts'
@@ -50,13 +51,6 @@ const BUSY_TIMEOUT_MS = 0
 /** The upper bound of the random pause between two tries doubles from the minimum to the maximum. */
 const PAUSE_MS_MIN = 1
 const PAUSE_MS_MAX = 10
-/**
- * The WAL size, in pages, that triggers a checkpoint. While the WAL file is still growing, each commit also waits for
- * the file system's journal: 350 µs instead of 200 µs per insert. Measured with 1,000 and 4,000 pages
- * (medians of two rounds): awaited enqueues 2.7 k/s and 1.6 k/s, processing with 100 slots 40 k/s and 32 k/s,
- * processing with history 18 k/s and 15 k/s.
- */
-const CHECKPOINT_PAGES = 1_000
 /** The WAL is truncated to this size once no reader needs the rest. */
 const LOG_BYTES_MAX = 48 * 1024 * 1024
 
@@ -66,6 +60,7 @@ export class Connection {
   readonly isReadonly: boolean
   readonly database: Database.Database
   readonly sql: Statements
+  readonly checkpointSize: CheckpointSize
   readonly versions: { readonly sqlite: string; readonly schema: number }
   /** The device and inode of the file, or null in memory. It detects that the path now refers to a different file. */
   private readonly identity: string | null
@@ -103,6 +98,7 @@ export class Connection {
         this.database = this.retryWhileBusy('open', open)
       }
       this.retryWhileBusy('open', () => this.configure())
+      this.checkpointSize = new CheckpointSize(this.database)
       this.sql = new Statements(this.database)
       this.begin = { read: this.database.prepare('BEGIN'), write: this.database.prepare('BEGIN IMMEDIATE') }
       this.end = { commit: this.database.prepare('COMMIT'), rollback: this.database.prepare('ROLLBACK') }

@@ -44,6 +44,12 @@ export class StoreHost {
       if ('reply' in result) this.post({ kind: 'reply', id, reply: result.reply })
       else this.post({ kind: 'error', id, error: toWire(result.error) })
     })
+    const claims = results.flatMap((result, index) =>
+      calls[index]?.type === 'job.ackAndClaim' && 'reply' in result
+        ? (result.reply as Reply<'job.ackAndClaim'>).claimResults
+        : [],
+    )
+    if (claims.length > 0) store.connection.checkpointSize.adaptTo(claims.flatMap(({ jobs }) => jobs))
     const hasUnknownOutcome = results.some((result) => 'error' in result && result.error.details.outcome === 'unknown')
     const mustReopen = hasUnknownOutcome || !store.connection.isUsable
     if (mustReopen && this.options.path !== MEMORY_PATH) this.discard(store)
