@@ -3,7 +3,7 @@
 
 const HANDLER_MICROSECONDS = 10_000
 const SAMPLE_ITERATIONS = 2_000_000
-const SAMPLES = 15
+const SAMPLES = 100
 
 function scramble(seed, iterations) {
   let state = seed | 0
@@ -19,7 +19,8 @@ export function calibrate() {
     const { user, system } = process.cpuUsage(before)
     return user + system
   })
-  const median = times.sort((a, b) => a - b)[SAMPLES >> 1]
+  // The first samples include the compiler's threads and the unoptimized loop.
+  const median = times.slice(SAMPLES / 2).sort((a, b) => a - b)[SAMPLES / 4]
   return Math.round((SAMPLE_ITERATIONS * HANDLER_MICROSECONDS) / median)
 }
 
