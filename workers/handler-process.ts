@@ -15,7 +15,7 @@ import type { MemberData } from './member-protocol.ts'
 import { ModuleLoader } from './module-loader.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capOutput } from './output-cap.ts'
-import { endGroup } from './process-group.ts'
+import { endDetachedPrograms, endGroup, type RunningAttempt } from './process-group.ts'
 import { StartedPrograms } from './started-programs.ts'
 
 /** How long a crashing process tries to report its error before it exits. */
@@ -72,6 +72,7 @@ const port: MainPort = {
 const channel = new MainChannel(port, consumedLines)
 /** Null until the first message has arrived. */
 let member: ReturnType<typeof createMember> | null = null
+let attempt: RunningAttempt | null = null
 
 function createMember(data: MemberData): { loader: ModuleLoader; programs: StartedPrograms; runner: ModuleRunner } {
   const loader = new ModuleLoader(data)
@@ -101,6 +102,8 @@ function receive(message: ProcessMessage): void {
   switch (message.type) {
     case 'start':
       member = createMember(message)
+      attempt = { memberId: message.id, task: new Float64Array(new SharedArrayBuffer(Float64Array.BYTES_PER_ELEMENT)) }
+      parentWatch.postMessage(attempt)
       return
     case 'load':
     case 'teardown':
@@ -122,7 +125,11 @@ function receive(message: ProcessMessage): void {
 
 async function run(request: RunRequest): Promise<void> {
   beginOutput()
-  if (member !== null) reply(request.task, await member.runner.run(request))
+  if (member === null || attempt === null) return
+  attempt.task[0] = request.task
+  const outcome = await member.runner.run(request)
+  attempt.task[0] = 0
+  reply(request.task, outcome)
 }
 
 /**
@@ -131,6 +138,7 @@ async function run(request: RunRequest): Promise<void> {
  * parent.
  */
 function exitWithGroup(): void {
+  endDetachedPrograms(attempt)
   process.on('exit', endGroup)
   try {
     exit()
@@ -165,12 +173,11 @@ process.on('uncaughtException', (error) => {
 process.on('exit', () => {
   if (process.ppid !== parent) endGroup()
 })
-new Worker(process.argv[1] ?? '', {
+const parentWatch = new Worker(process.argv[1] ?? '', {
   argv: ['parent-watch' satisfies WorkerRole],
   workerData: { parent },
   execArgv: [],
   stdin: false,
   resourceLimits: { maxOldGenerationSizeMb: 16 },
 })
-  .on('error', () => exit(1))
-  .unref()
+parentWatch.on('error', () => exit(1)).unref()

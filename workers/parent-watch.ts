@@ -3,13 +3,19 @@
  * notice that while a handler is in an endless loop or a native call. Where process groups exist, the programs that
  * handlers started are killed too. `handler-process.ts` starts it.
  */
-import { workerData } from 'node:worker_threads'
-import { endGroup } from './process-group.ts'
+import { parentPort, workerData } from 'node:worker_threads'
+import { endDetachedPrograms, endGroup, type RunningAttempt } from './process-group.ts'
 
 const POLL_MS = 500
 
 const { parent } = workerData as { readonly parent: number }
+let attempt: RunningAttempt | null = null
+parentPort?.once('message', (message: RunningAttempt) => {
+  attempt = message
+})
 
 setInterval(() => {
-  if (process.ppid !== parent && !endGroup()) process.kill(process.pid, 'SIGKILL')
+  if (process.ppid === parent) return
+  endDetachedPrograms(attempt)
+  if (!endGroup()) process.kill(process.pid, 'SIGKILL')
 }, POLL_MS)

@@ -1,7 +1,9 @@
 /**
- * Kills a handler process together with the programs that its handlers have started, which all belong to its process
- * group. `handler-process.ts` and `parent-watch.ts` use it.
+ * Kills a handler process together with the programs that its handlers have started, which belong to its process
+ * group unless they are detached. `handler-process.ts` and `parent-watch.ts` use it.
  */
+import { killPrograms, markerOf } from '../src/core/programs/kill-programs.ts'
+import { readProcess } from '../src/core/programs/process-table.ts'
 
 // Captured before any handler module loads, because a module may replace `process.kill`.
 const kill = process.kill.bind(process)
@@ -17,4 +19,17 @@ export function endGroup(): boolean {
   } catch {
     return false
   }
+}
+
+/** Both threads of the process share `task`, which holds the number of the running attempt, or 0. */
+export interface RunningAttempt {
+  readonly memberId: string
+  readonly task: Float64Array
+}
+
+/** The worker may have died before it read the reports of these programs, so its watcher may not know them. */
+export function endDetachedPrograms(attempt: RunningAttempt | null): void {
+  const task = attempt?.task[0] ?? 0
+  if (attempt === null || task === 0) return
+  killPrograms({ pids: [], markers: [markerOf(attempt.memberId, true, task)], since: readProcess(pid)?.startedAt ?? 0 })
 }

@@ -129,8 +129,13 @@ describe.each(['thread', 'process'] as const)('the programs of a %s', (isolation
 })
 
 // Guarantees: F18.
-it.each(['attached', 'detached'])('the %s program of a thread ends with a worker that was blocked', async (kind) => {
-  const worker = new Child('killed-while-blocked.mjs', [kind])
+it.each([
+  ['attached', 'thread', 'awaits'],
+  ['detached', 'thread', 'awaits'],
+  ['detached', 'process', 'awaits'],
+  ['detached', 'process', 'blocks'],
+])('the %s program of a %s that %s ends with a worker that was blocked', async (...args) => {
+  const worker = new Child('killed-while-blocked.mjs', args)
   await worker.exited
   expect(worker.wasKilled, worker.errors).toBe(true)
   await untilGone(await pidOf('program'))
