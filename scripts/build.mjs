@@ -1,48 +1,50 @@
-// Builds dist/. Compiles src/ and workers/, generates modules for the SQL and Lua files, the dashboard page and the
-// version, links modules that load together, writes the CommonJS copy, and selects the files to publish.
-// The unlinked modules stay in .compiled/ for the next build and for mutation tests.
-import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+// Builds dist/. Compiles src/ and workers/ into .compiled/, adds modules for the SQL and Lua files, the dashboard page
+// and the version, and bundles them with rolldown.config.mjs. The next build and the mutation tests reuse .compiled/.
+import { execFileSync } from 'node:child_process'
+import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { writeCommonJs } from './common-js.mjs'
 import { writeCommonJsTypes } from './common-js-types.mjs'
-import { compile } from './compile.mjs'
-import { reduceDeclarations } from './declarations.mjs'
-import { link } from './link.mjs'
 import { ignoreUnreachableFiles } from './package-files.mjs'
-import { writePage } from './page.mjs'
-import { reduceSourceMaps } from './source-maps.mjs'
 import { writeStatementNames } from './statement-names.mjs'
 import { writeTexts } from './texts.mjs'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
-const dist = `${root}dist`
-const compiled = `${root}.compiled`
-const compiler = `${root}node_modules/typescript/bin/tsc`
-const isPrepare = process.env.npm_lifecycle_event === 'prepare'
-// npm runs this after every install in this repository, including installs without dev dependencies.
-if (isPrepare && !existsSync(compiler)) {
-  console.error('dist/ is left as it is: typescript is not installed')
-  process.exit(0)
+const root = dirname(import.meta.dirname)
+const dist = join(root, 'dist')
+const compiled = join(root, '.compiled')
+const compiler = join(root, 'node_modules/typescript/bin/tsc')
+const { version, exports, bin } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+
+if (process.env.npm_lifecycle_event === 'prepare') {
+  // npm runs this after every install in this repository, including installs without dev dependencies.
+  if (!existsSync(compiler)) {
+    console.error('dist/ is left as it is: typescript is not installed')
+    process.exit(0)
+  }
+  // A package that is about to be published reuses nothing from an earlier build.
+  rmSync(compiled, { recursive: true, force: true })
 }
-// A package that is about to be published reuses nothing from an earlier build.
-for (const folder of isPrepare ? [dist, compiled] : [dist]) rmSync(folder, { recursive: true, force: true })
+// These need the dev dependencies.
+const { build } = await import('rolldown')
+const { writePage } = await import('./page.mjs')
+
+rmSync(dist, { recursive: true, force: true })
 writeStatementNames(root)
-compile(compiler, root, compiled)
+const incremental = ['--incremental', '--tsBuildInfoFile', join(compiled, 'tsconfig.tsbuildinfo')]
+execFileSync(process.execPath, [compiler, '-p', root, ...incremental], { stdio: 'inherit' })
+// The compiler does not delete the output of a source file that was deleted or renamed.
+for (const path of readdirSync(compiled, { recursive: true, encoding: 'utf8' })) {
+  const source = path.replace(/\.(js|js\.map|d\.ts)$/, '.ts')
+  if (source !== path && !existsSync(join(root, source))) rmSync(join(compiled, path))
+  else if (path.endsWith('.d.ts')) cpSync(join(compiled, path), join(dist, path))
+}
 writeTexts(root, compiled)
-const { version, exports, bin } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))
-writeFileSync(`${compiled}/src/manifest.js`, `export const VERSION = ${JSON.stringify(version)}\n`)
+writeFileSync(join(compiled, 'src/manifest.js'), `export const VERSION = ${JSON.stringify(version)}\n`)
 await writePage(root, compiled)
-cpSync(compiled, dist, { recursive: true, filter: (path) => !/\.(js|map|br|tsbuildinfo)$/.test(path) })
-const entries = Object.values(exports).map((entry) => (entry.default ?? entry).replace('./dist/', ''))
-const required = Object.values(exports).filter((entry) => entry.require !== undefined)
-const commonJsInput = Object.fromEntries(
-  required.map((entry) => [basename(entry.require.default, '.cjs'), entry.default.replace('./dist', compiled)]),
-)
-await Promise.all([link(compiled, dist, entries), writeCommonJs(root, commonJsInput, `${dist}/cjs`)])
-for (const entry of required)
+
+// The configuration reads .compiled/ while it loads.
+const { default: bundles } = await import('../rolldown.config.mjs')
+await Promise.all(bundles.map((options) => build(options)))
+for (const entry of Object.values(exports).filter((each) => each.require !== undefined))
   await writeCommonJsTypes(join(root, dirname(entry.default)), basename(entry.default, '.js'))
-chmodSync(`${dist}/src/cli/main.js`, 0o755)
-reduceSourceMaps(dist)
-reduceDeclarations(dist)
+chmodSync(join(root, bin.holdfast), 0o755)
 ignoreUnreachableFiles(root, { exports, bin })

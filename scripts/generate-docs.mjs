@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { ERROR_CODES } from '../dist/src/core/errors.js'
 import { FAILURE_CLASSES, JOB_STATES } from '../dist/src/core/job.js'
 import { TRANSITIONS } from '../dist/src/core/job-machine.js'
-import { WARNINGS } from '../dist/src/core/warning-codes.js'
+import { WARNING_ACTIONS, WARNINGS } from '../dist/src/core/warning-codes.js'
 import { BUCKETS_S, JOB_DURATION_BUCKETS_S, JOB_DURATION_QUEUES_MAX, METRICS } from '../dist/src/observe/metric-list.js'
 import { apiPages } from './api-reference/pages.mjs'
 import { clockChangesTable } from './clock-changes.mjs'
@@ -148,9 +148,13 @@ for several jobs, because the error does not say which job caused it. The origin
 }
 
 function warnings() {
-  const rows = Object.entries(WARNINGS).map(([code, { meaning, advice, repeat }]) => {
+  const rowOf = ([code, { meaning, advice, repeat }]) => {
     const period = repeat.forMs === undefined ? '' : ` in ${repeat.forMs / 60_000} minutes`
     return `| \`${code}\` | ${meaning} | ${advice} | ${repeat.text}${period} |`
+  }
+  const sections = Object.entries(WARNING_ACTIONS).map(([name, title]) => {
+    const rows = Object.entries(WARNINGS).filter(([, { action }]) => action === name)
+    return [`## ${title}`, '', '| Code | Meaning | Fix | Logged |', '|---|---|---|---|', ...rows.map(rowOf)].join('\n')
   })
   return `# Warnings
 
@@ -162,9 +166,9 @@ can change. A warning about a failed background call has the [code of the error]
 A client logs a rate-limited code at most once per second. The \`left_out\` field of the next warning counts the skipped
 ones. That limit also covers most of the codes that are logged once.
 
-| Code | Meaning | Fix | Logged |
-|---|---|---|---|
-${rows.join('\n')}
+The warnings are grouped by what you must do, most urgent first.
+
+${sections.join('\n\n')}
 `
 }
 

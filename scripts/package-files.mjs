@@ -3,12 +3,11 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
-/** Matches imports, `require` calls and `new URL('./thread.js', import.meta.url)`. */
+/** Matches imports, `require` calls and `new URL('./thread.js', MODULE_URL)`. */
 const RELATIVE_PATH = /(?<=['"`])\.\.?\/[\w./-]+\.c?[jt]s(?=['"`])/g
 
 function referencesOf(file) {
-  // The minifier wraps long lines, also in the middle of a string.
-  const code = readFileSync(file, 'utf8').replaceAll('\\\n', '')
+  const code = readFileSync(file, 'utf8')
   const paths = (code.match(RELATIVE_PATH) ?? []).map((path) => join(dirname(file), path))
   return /\.d\.c?ts$/.test(file) ? paths.map((path) => path.replace(/\.[jt]s$/, '.d.ts')) : paths
 }

@@ -1,5 +1,7 @@
-// Bundles the dashboard's page and writes it into dist/ as one module of compressed texts, so that nothing is read from disk at run time.
+// Bundles the dashboard's page for the browser. Its files go into one module, gzipped as the server sends them, so that
+// nothing is read from disk at run time.
 import { writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 
@@ -8,9 +10,9 @@ const TYPES = { js: 'text/javascript', css: 'text/css', svg: 'image/svg+xml' }
 const FIRST_MAX = 70_000
 const ALL_MAX = 150_000
 
-export async function writePage(root, dist) {
+export async function writePage(root, compiled) {
   const { outputFiles, metafile } = await build({
-    entryPoints: { main: `${root}src/dashboard/ui/main.tsx`, icon: `${root}src/dashboard/ui/icon.svg` },
+    entryPoints: { main: './src/dashboard/ui/main.tsx', icon: './src/dashboard/ui/icon.svg' },
     loader: { '.svg': 'copy' },
     absWorkingDir: root,
     bundle: true,
@@ -22,21 +24,21 @@ export async function writePage(root, dist) {
     target: ['es2022', 'chrome110', 'firefox115', 'safari16'],
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    outdir: `${dist}/page`,
+    outdir: join(compiled, 'page'),
     entryNames: '[name]-[hash]',
     chunkNames: '[name]-[hash]',
     legalComments: 'none',
     logLevel: 'warning',
   })
   const files = outputFiles.map(({ path, contents }) => {
-    const name = path.slice(path.lastIndexOf('/') + 1)
+    const name = basename(path)
     const packed = gzipSync(contents, { level: 9 })
     return { name, type: TYPES[name.slice(name.lastIndexOf('.') + 1)], packed }
   })
   checkSizes(files, Object.values(metafile.outputs))
   const entries = files.map(({ name, type, packed }) => [name, { type, gzip: packed.toString('base64') }])
   const text = `export const ASSETS = ${JSON.stringify(Object.fromEntries(entries))}\n`
-  writeFileSync(`${dist}/src/dashboard/server/assets.js`, text)
+  writeFileSync(join(compiled, 'src/dashboard/server/assets.js'), text)
 }
 
 function checkSizes(files, outputs) {

@@ -1,22 +1,28 @@
-// Bundles the `.lua` and `.sql` files of a folder into one module, `texts.js`, which the loaders import. The texts are
-// encoded as JSON, because a backslash, a backtick or `${` would change them inside a template literal.
+// Bundles the `.lua` and `.sql` files of a folder into one module, `texts.js`, which the loaders import. A bundled
+// application therefore has no files to copy.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 
 const FOLDERS = ['src/backends/postgres', 'src/backends/sqlite', 'src/lua']
-const BEFORE = '// Made by scripts/texts.mjs: the files of this folder in src/.\nexport const TEXTS = '
 const ENDING = /\.(lua|sql)$/
 /** Markers for planted bugs (test/mutants/plant.mjs). They are removed so that they never reach a server. */
 const GUARD_MARKER = /^ *-- @guard \S+\n/gm
 
+/** Reads a file with LF line endings. Migration checksums and script hashes must not depend on the checkout. */
+export const readText = (path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n')
+
+/** A template literal keeps the lines of the text, so that it can be read and searched in the package. */
+const literalOf = (text) => `\`${text.replace(/[\\`]|\$\{/g, '\\$&')}\``
+
 /** Writes the modules into `dist` from the files under `root`. `overrides` replaces the text of files, by path. */
 export function writeTexts(root, dist, overrides = {}) {
-  const read = (file) => (overrides[file] ?? readFileSync(`${root}${file}`, 'utf8')).replace(GUARD_MARKER, '')
+  const read = (file) => (overrides[file] ?? readText(join(root, file))).replace(GUARD_MARKER, '')
   for (const folder of FOLDERS) {
-    const paths = readdirSync(`${root}${folder}`, { recursive: true, encoding: 'utf8' })
+    const entries = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .map((path) => path.replaceAll('\\', '/'))
       .filter((path) => ENDING.test(path))
       .sort()
-    const texts = Object.fromEntries(paths.map((path) => [path, read(`${folder}/${path}`)]))
-    writeFileSync(`${dist}/${folder}/texts.js`, `${BEFORE}${JSON.stringify(texts, null, 1)}\n`)
+      .map((path) => `${JSON.stringify(path)}: ${literalOf(read(join(folder, path)))},\n`)
+    writeFileSync(join(dist, folder, 'texts.js'), `export const TEXTS = {\n${entries.join('')}}\n`)
   }
 }

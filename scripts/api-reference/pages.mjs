@@ -157,6 +157,7 @@ ${PAGES.map(({ file, title, summary }) => `| [${title}](api/${file}) | ${summary
   \`holdfast/worker\` has no API. It exists for [bundlers](../operations/bundling.md).
 - \`hf\` is the client that \`connect()\` returns, and \`ctx\` is the second argument of a handler.
 - A field that ends in \`?\` is optional. Holdfast rejects an unknown option with an error that names it.
+- An option that is \`undefined\` [counts as omitted](../operations/installing.md#typescript).
 - Signatures omit the \`readonly\` modifier of fields. Treat returned objects as read-only.
 - A \`JobId\` is a string. [\`AppContext\`](api/jobs.md#interface-appcontext) is the type of \`ctx.context\`.
 - A \`Duration\` is a number of milliseconds, a string such as \`250ms\`, \`30s\`, \`5 minutes\`, \`1h30m\`, \`2 days\` or \`1w\`, or

@@ -24,6 +24,15 @@ const WIDTH = 110
 const MAX_CONSTANT_LENGTH = 400
 
 const typeOf = (node) => (node.id ?? node).typeAnnotation?.typeAnnotation
+const isUnset = (type) => type?.type === 'TSUndefinedKeyword' || type?.typeName?.name === 'Unset'
+/** Omits the `| Unset` or `| undefined` of an optional field, which the index explains once. */
+function fieldTypeOf(member) {
+  const type = typeOf(member)
+  if (!member.optional || !isUnset(type?.types?.at(-1))) return type
+  const last = type.types.at(-2)
+  if (type.types.length > 2) return { ...type, start: type.types[0].start, end: last.end }
+  return last.type === 'TSParenthesizedType' ? last.typeAnnotation : last
+}
 const functionOf = (node) => {
   if (typeOf(node)?.type === 'TSFunctionType') return typeOf(node)
   return [node, node.value].find((each) => each?.params !== undefined)
@@ -45,6 +54,8 @@ export function headingOf(declaration) {
 function sourceOf(module, start, end) {
   return module.text
     .slice(start, end)
+    .replaceAll(' | Unset', '')
+    .replaceAll('?: Unset', '?: never')
     .replace(/ *\/\*\* @deprecated.*\n.*\n/g, '')
     .replace(/ & (\w+)\b(?!<)|\b(\w+) & /g, (all, after, before) => (isEmpty(module.find(after ?? before)) ? '' : all))
     .replace(/import\("[^"]+"\)\.|\breadonly (?=\[?[\w$]+\??(:| in ))/g, '')
@@ -135,7 +146,8 @@ export function sectionOf(declaration, linkTo) {
   const { name, module, nodes } = declaration
   const [node] = nodes
   const kind = kindOf(declaration)
-  const referencesIn = (from, part) => from.referencesIn(part).filter((each) => each !== declaration && !isEmpty(each))
+  const referencesIn = (from, part) =>
+    from.referencesIn(part).filter((each) => each !== declaration && each.name !== 'Unset' && !isEmpty(each))
   const links = (found) => [...new Set(found)].map((each) => `[\`${each.name}\`](${linkTo(each)})`).join(', ')
   const specific = (found) => found.filter((each) => !CONVENTIONAL.has(each.name))
   const related = (found) =>
@@ -151,7 +163,7 @@ export function sectionOf(declaration, linkTo) {
 
   function rowsOf({ module: from, member }, prefix = '') {
     const path = `${prefix}${nameOf({ module: from, member })}`
-    const type = member.kind === 'get' ? (member.value ?? member).returnType.typeAnnotation : typeOf(member)
+    const type = member.kind === 'get' ? (member.value ?? member).returnType.typeAnnotation : fieldTypeOf(member)
     const row = (text, more = '') =>
       `| \`${path}${member.optional ? '?' : ''}\` | ${cell(text)} | ${cell(`${from.docOf(member)} ${more}`).trim()} |`
     if (type?.members?.some((each) => from.docOf(each) !== '')) {

@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -53,12 +53,34 @@ const packedPaths = (pattern: RegExp): string[] =>
   packed.files.map(({ path }) => path).filter((path) => pattern.test(path))
 
 it('omits the files that only maintainers use', () => {
-  expect(packedPaths(/^(src|test|bench|scripts|docs\/internals)\/|^dist\/src\/lua\/loader\.(js|d\.ts)$/)).toEqual([])
+  expect(packedPaths(/^(test|bench|scripts|docs\/internals)\/|^dist\/src\/lua\/loader\.(js|d\.ts)$/)).toEqual([])
 })
 
-it.each(['dist/cjs', 'dist/data'])('packs every module in %s', (directory) => {
+it('packs every module of the CommonJS copy', () => {
+  const directory = 'dist/cjs'
   const built = readdirSync(join(ROOT, directory)).filter((name) => name.endsWith('.cjs'))
   expect(packedPaths(new RegExp(`^${directory}/`)).sort()).toEqual(built.map((name) => `${directory}/${name}`).sort())
+})
+
+it('packs every source file that a source map names', () => {
+  const sources = packedPaths(/\.js\.map$/).flatMap((path) => {
+    const map = JSON.parse(readFileSync(join(ROOT, path), 'utf8')) as { readonly sources: readonly string[] }
+    return map.sources.map((source) => posix.join(path, '..', source))
+  })
+  const paths = new Set(packedPaths(/\.ts$/))
+  expect(sources).toContain('src/client/client.ts')
+  expect(sources.filter((source) => !paths.has(source))).toEqual([])
+})
+
+it.each([
+  ['JavaScript', 'src/definitions/job-definition.ts', 'parseJobType(type)'],
+  ['SQL', 'src/backends/postgres/jobs/claim/claim.sql', '\n-- name: job_claim'],
+  ['Lua', 'src/lua/jobs/enqueue/job_add.lua', "\nlocal time = redis.call('TIME')"],
+])('packs %s that can be searched, in the source and in both builds', (_, source, text) => {
+  const filesWithText = (paths: readonly string[]): string[] =>
+    paths.filter((path) => readFileSync(join(ROOT, path), 'utf8').includes(text))
+  for (const pattern of [new RegExp(`^${source}$`), /^dist\/.*\.js$/, /^dist\/.*\.cjs$/])
+    expect(filesWithText(packedPaths(pattern)), String(pattern)).not.toEqual([])
 })
 
 async function install(node: string, packages: readonly string[]): Promise<string> {
