@@ -82,6 +82,7 @@ export type {
 export { JOB_STATES } from './core/job.ts'
 export { jobMachine } from './core/job-machine.ts'
 export type { JobEvent, JobEventType, JobInspection, JobMachine } from './core/machine-shape.ts'
+export type { TypeSettings } from './core/options/unset.ts'
 export type { FailureHooks, HookSettings } from './core/origin.ts'
 export { RateLimited, Snooze } from './core/snooze.ts'
 export type { EventInput, JobEventFields } from './core/telemetry.ts'
@@ -156,6 +157,7 @@ export type {
   ReplayOptions,
 } from './definitions/job-requests.ts'
 export type { JobRetentionOptions } from './definitions/job-retention.ts'
+export type { InputOf, OutputOf } from './definitions/job-types.ts'
 export type { KeyInfo, KeyListOptions, KeyPage, KeyPolicyOptions } from './definitions/key-policy.ts'
 export type { EnqueuingJob, Middleware, RunningJob } from './definitions/middleware.ts'
 export {

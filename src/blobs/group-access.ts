@@ -15,7 +15,7 @@ export async function shareWithGroup(base: string, file: string): Promise<void> 
   const { mode, gid } = await stat(base)
   // A sticky folder, such as /tmp, is meant to keep its users apart.
   if ((mode & S_IWGRP) === 0 || (mode & STICKY) !== 0) return
-  // The group of a folder that anybody can write says nothing about its users.
+  // The group of a world-writable folder does not identify its users.
   const group = (mode & S_IWOTH) === 0 ? gid : null
   // Some volumes have fixed permissions. The blob is stored either way.
   for (let path = file; path.length > base.length; path = dirname(path)) await share(path, group).catch(() => undefined)

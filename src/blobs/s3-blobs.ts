@@ -2,6 +2,7 @@
 import type { S3Client } from '@aws-sdk/client-s3'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseText, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type BlobOptions, type BlobStore, parseBlobOptions } from '../core/values/blob-store.ts'
 import { isKey, parseKey } from './blob-key.ts'
 import { checksumHeaders, readBody } from './s3-body.ts'
@@ -13,7 +14,7 @@ export interface S3BlobOptions extends BlobOptions {
   /** The name of an existing bucket. */
   readonly bucket: string
   /** A folder in the bucket, such as `production/jobs`. Default: the root of the bucket. */
-  readonly prefix?: string
+  readonly prefix?: string | Unset
 }
 
 /**

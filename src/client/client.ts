@@ -15,13 +15,14 @@ import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { closedError } from '../actors/kernel/store-call.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import { sweepBriefly } from '../actors/maintenance/type-retention.ts'
-import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
+import { type Capabilities, type RequiredCapabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
 import { CallOrder } from '../core/call-order.ts'
 import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { EVENT_TYPE, EVENTS_QUEUE } from '../core/event-names.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { systemRandom } from '../core/random.ts'
 import { SlowLink } from '../core/time/slow-link.ts'
 import { raiseProcessLimits } from '../core/values/value-limits.ts'
@@ -36,6 +37,7 @@ import type {
   LogLine,
   ReplayOptions,
 } from '../definitions/job-requests.ts'
+import type { Argument, InputFor } from '../definitions/job-types.ts'
 import type { SignalSchemas } from '../definitions/signals.ts'
 import type { Explanation } from '../explain/explain.ts'
 import { warnOfFullStore } from '../findings/store.ts'
@@ -133,15 +135,21 @@ export interface Holdfast
   /** The features that the store supports. */
   readonly capabilities: Capabilities
   /** Checks that the store has the `required` capabilities. Throws CAPABILITY_MISSING with a list of the missing ones. */
-  require(required: Partial<Capabilities>): void
+  require(required: RequiredCapabilities): void
   /**
    * Validates and stores a job. Invalid input or options are rejected with VALIDATION_FAILED, INVALID_* or
    * PAYLOAD_TOO_LARGE before anything is written.
    */
   // A single signature, not overloads, so that the compiler reports a wrong input at the input argument.
-  enqueue<Input, Output, Signals extends SignalSchemas = SignalSchemas>(
-    job: Contract<Input, Output, Signals> | string,
-    input: Input,
+  enqueue<
+    Input,
+    Output,
+    Signals extends SignalSchemas = SignalSchemas,
+    Job = JobContract<Input, unknown>,
+    const Given = Input,
+  >(
+    job: Argument<Job, Contract<Input, Output, Signals> | string>,
+    input: InputFor<Job, Input, Given>,
     options?: EnqueueOptions,
   ): Promise<JobHandleFor<Output, Signals>>
   /** Enqueues several jobs. Validates all entries first, then writes them in as few batches as the store allows. */
@@ -157,10 +165,16 @@ export interface Holdfast
    * `capabilities.transactionalEnqueue` is false. In a synchronous transaction (better-sqlite3, node:sqlite), the job
    * is written before the call returns, and errors are thrown synchronously.
    */
-  enqueueTx<Input, Output, Signals extends SignalSchemas = SignalSchemas>(
+  enqueueTx<
+    Input,
+    Output,
+    Signals extends SignalSchemas = SignalSchemas,
+    Job = JobContract<Input, unknown>,
+    const Given = Input,
+  >(
     transaction: Transaction,
-    job: Contract<Input, Output, Signals> | string,
-    input: Input,
+    job: Argument<Job, Contract<Input, Output, Signals> | string>,
+    input: InputFor<Job, Input, Given>,
     options?: EnqueueOptions,
   ): Promise<JobHandleFor<Output, Signals>>
   /** Returns a job with its input, output and progress, or null if the job does not exist. */
@@ -173,7 +187,7 @@ export interface Holdfast
   getByIdempotencyKey(
     queue: string,
     key: string,
-    options?: { readonly followReplays?: boolean },
+    options?: { readonly followReplays?: boolean | Unset },
   ): Promise<JobDetail | null>
   /** Returns one page of jobs, newest first. */
   list(options?: ListOptions): Promise<JobPage>
@@ -195,7 +209,10 @@ export interface Holdfast
    * `ctx.signal`. With `force`, Holdfast also revokes the lease without waiting for the handler to stop, and
    * does the same to the job's attached sub-jobs. Rejects with JOB_NOT_FOUND if the job does not exist.
    */
-  cancel(id: JobId, options?: { readonly force?: boolean }): Promise<'cancelled' | 'requested' | 'already_terminal'>
+  cancel(
+    id: JobId,
+    options?: { readonly force?: boolean | Unset },
+  ): Promise<'cancelled' | 'requested' | 'already_terminal'>
   /**
    * Deletes a job with its input, output, attempts, logs and idempotency key. Rejects with JOB_NOT_FOUND if the job
    * does not exist, and with INVALID_STATE if it is running, is a pending timer of an entity, or a failure hook still
@@ -242,7 +259,7 @@ export interface Holdfast
    */
   maintain(): Promise<Maintained>
   /**
-   * Encrypts all values of this namespace that use the key `keyId` again, with the current key. It can run beside
+   * Encrypts all values of this namespace that use the key `keyId` again, with the current key. It can run alongside
    * workers, and can be interrupted and repeated. Make the new key current in every process first. The old key can be
    * removed once `remaining` is 0. Rejects with INVALID_ARGUMENT if the client's codec does not have the key.
    */
@@ -456,7 +473,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
   return finalizeClient(engine, {
     namespace,
     capabilities,
-    require: (required: Partial<Capabilities>) => requireCapabilities(capabilities, required),
+    require: (required: RequiredCapabilities) => requireCapabilities(capabilities, required),
     enqueue: (job: JobContract | string, input: unknown, options?: EnqueueOptions) => jobs.enqueue(job, input, options),
     enqueueMany: (requests: readonly EnqueueRequest[]) => jobs.enqueueMany(requests),
     enqueueTx: (transaction: Transaction, job: JobContract | string, input: unknown, options: EnqueueOptions = {}) =>

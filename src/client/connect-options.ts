@@ -9,6 +9,7 @@ import type { Clock } from '../core/clock.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { TimeAndRandom } from '../core/random.ts'
 import { createLogger, guardLogger, type Logger, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
@@ -48,83 +49,83 @@ export interface StorePool {
 /** Options of `connect`. */
 export interface ConnectOptions {
   /** Isolates the jobs of several applications that share one store. Default `default`. */
-  readonly namespace?: string
+  readonly namespace?: string | Unset
   /**
    * A pino logger. By default, Holdfast logs to standard error at the level set by the `HOLDFAST_LOG` environment
    * variable (default `warn`).
    */
-  readonly logger?: Logger
+  readonly logger?: Logger | Unset
   /**
    * Receives XState inspection events, for debugging. Each job in flight is reported as one XState actor. Pass a
    * function, or the `inspect` property of a `@statelyai/inspect` inspector.
    */
-  readonly inspect?: Inspect | { readonly next?: Inspect }
+  readonly inspect?: Inspect | { readonly next?: Inspect | Unset } | Unset
   /** A prom-client `Registry`. Holdfast adds its metrics to it and starts collecting them immediately. */
-  readonly metrics?: MetricsRegistry
+  readonly metrics?: MetricsRegistry | Unset
   /** Hooks for every job that this client enqueues, and around every attempt of its workers. The first is outermost. */
-  readonly middleware?: readonly Middleware[]
+  readonly middleware?: readonly Middleware[] | Unset
   /**
    * Transforms inputs, outputs, errors, progress, live output, step results, signals, stream events and schedule inputs
    * before they are stored. Pass `encryption()` from `holdfast/encryption` to encrypt them. Metadata, keys, error codes
    * and log lines below `warn` are not covered.
    */
-  readonly codec?: Codec
+  readonly codec?: Codec | Unset
   /**
    * Keeps large values outside of the store, and raises the default of `payloadBytesMax` to 256 MiB. Pass a blob store
    * from `holdfast/blobs`, and use the same one in every process.
    */
-  readonly blobs?: BlobStore
+  readonly blobs?: BlobStore | Unset
   /** Enables `ctx.callback`. Pass the same settings in the workers and in the process that mounts `callbackHandler`. */
-  readonly callbacks?: CallbackSettings
+  readonly callbacks?: CallbackSettings | Unset
   /**
    * Maximum size of an encoded value, such as an input or output, in bytes. Default 16 MiB, with at most 1,048,576
    * elements. If you set it, only the size is limited.
    */
-  readonly payloadBytesMax?: number
+  readonly payloadBytesMax?: number | Unset
   /**
    * Maximum size of a callback's body, and of an input that is enqueued over HTTP, in bytes. Default 1 MiB, or
    * `payloadBytesMax` if you set that.
    */
-  readonly bodyBytesMax?: number
+  readonly bodyBytesMax?: number | Unset
   /** How long completed jobs are retained. 0 deletes them immediately. Default 7 days. */
-  readonly keepCompleted?: Duration | 'forever'
+  readonly keepCompleted?: Duration | 'forever' | Unset
   /** How long cancelled jobs are retained. 0 deletes them immediately. Default 7 days. */
-  readonly keepCancelled?: Duration | 'forever'
+  readonly keepCancelled?: Duration | 'forever' | Unset
   /** How long dead letters are retained. Default `forever`. */
-  readonly keepDead?: Duration | 'forever'
+  readonly keepDead?: Duration | 'forever' | Unset
   /**
    * Retention with count limits and per-queue overrides, such as `{ completed: { age: '7d', count: 10_000 }, queues: {
    * mail: { completed: '1h' } } }`.
    */
-  readonly retention?: RetentionOptions
+  readonly retention?: RetentionOptions | Unset
   /**
    * How long a job waits for a worker that handles its type before it is dead-lettered with UNKNOWN_JOB_TYPE. Use the
    * same value in all processes that run workers. Default 1 day.
    */
-  readonly unknownTypeAfter?: Duration | 'never'
+  readonly unknownTypeAfter?: Duration | 'never' | Unset
   /**
    * Registers topics and their partition counts, such as `{ orders: { partitions: 8 } }`. A topic is a queue whose jobs
    * run in strict order by key. At least one process must register a topic before it is used.
    */
-  readonly topics?: Readonly<Record<string, TopicOptions>>
+  readonly topics?: Readonly<Record<string, TopicOptions>> | Unset
   /**
    * Enables the job event feed. Once `connect()` resolves, every process in the namespace writes an event to the
    * `$jobs` stream whenever it finishes a job. The event and the job's new state are stored atomically.
    * `{ changes: 'all' }` records every state change, and `false` disables the feed. If you omit this option, the
    * setting saved in the store applies. The feed is disabled in a new store.
    */
-  readonly feed?: boolean | FeedOptions
+  readonly feed?: boolean | FeedOptions | Unset
   /**
    * The version of your application, such as `v214` or a commit hash. It is shown in `workers()`. Default: the
    * `HOLDFAST_RELEASE` environment variable.
    */
-  readonly release?: string
+  readonly release?: string | Unset
   /** Timeout for a store call, including its retries. Default 10 s. */
-  readonly callDeadline?: Duration
+  readonly callDeadline?: Duration | Unset
   /** Settings for connecting with a pg pool. They match the query parameters of a `postgres://` URL. */
-  readonly pool?: PoolOptions
+  readonly pool?: PoolOptions | Unset
   /** Settings for connecting with an ioredis client. They match the query parameters of a `redis://` URL. */
-  readonly client?: ClientOptions
+  readonly client?: ClientOptions | Unset
 }
 
 export const CONNECT_OPTIONS: ReadonlySet<string> = new Set([

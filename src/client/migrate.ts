@@ -3,6 +3,7 @@ import { migrateStore, planStore } from '../backends/migrate.ts'
 import { systemClock } from '../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { DEFAULTS, parseFlag, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { systemRandom } from '../core/random.ts'
 import { createLogger, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
@@ -10,18 +11,18 @@ import { connect } from './client.ts'
 
 export interface MigrateOptions {
   /** Returns the SQL without changing the store. Default false. */
-  readonly dryRun?: boolean
+  readonly dryRun?: boolean | Unset
   /** The name of a PostgreSQL role. The migration grants this role exactly the privileges that it needs to run jobs. */
-  readonly role?: string
+  readonly role?: string | Unset
   /** The namespace, as in `connect()`. Default `default`. */
-  readonly namespace?: string
+  readonly namespace?: string | Unset
   /** Timeout for the migration after connecting, including any wait for another migrating process. Default 10 min. */
-  readonly deadline?: Duration
+  readonly deadline?: Duration | Unset
   /**
    * Applies a breaking migration even if processes of an earlier release may be connected. Their calls then fail.
    * Default false.
    */
-  readonly force?: boolean
+  readonly force?: boolean | Unset
 }
 
 /** The result of `migrate()`. */

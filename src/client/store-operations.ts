@@ -13,8 +13,9 @@ import type { HoldfastError } from '../core/errors.ts'
 import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
 import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
 import { DEFAULTS, parseFlag, parseQueueName, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { bySeverity, type Finding, finding } from '../findings/finding.ts'
-import { clockSkewFindings, readStoreFindings } from '../findings/store.ts'
+import { clockSkewFindings, INSPECTION_MS, readStoreFindings } from '../findings/store.ts'
 import type { Engine } from '../worker/engine.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/unattended-events.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
@@ -113,7 +114,7 @@ export interface HealthOptions {
    * `missingNotificationRights` those for notifications, and `missingBlobRights` those for deleting unused blobs.
    * Default false.
    */
-  readonly rights?: boolean
+  readonly rights?: boolean | Unset
 }
 
 const HEALTH_OPTIONS = new Set(['rights'])
@@ -248,7 +249,7 @@ async function readWarnings(
   { latencyMs, clockAheadMs }: Health['store'],
 ): Promise<readonly Finding[]> {
   if (latencyMs === null || clockAheadMs === null) return []
-  const findings = await readStoreFindings(backend, DEFAULTS.healthDeadlineMs - latencyMs)
+  const findings = await readStoreFindings(backend, Math.min(INSPECTION_MS, DEFAULTS.healthDeadlineMs - latencyMs))
   const aboutBlobs = (backend.blobs?.problems() ?? []).map((text) => finding('blob_error', 'bad', text))
   return [...findings, ...aboutBlobs, ...clockSkewFindings(clockAheadMs, latencyMs)].sort(bySeverity)
 }

@@ -3,6 +3,7 @@
  * Driver and platform errors reach the user only as the `cause` of a `HoldfastError`.
  */
 import { types } from 'node:util'
+import type { Unset } from './options/unset.ts'
 
 export type ErrorCategory = 'caller' | 'conflict' | 'lost' | 'unavailable' | 'handler' | 'internal'
 
@@ -114,6 +115,7 @@ export const ERROR_CODES = {
   ),
   BLOB_UNAVAILABLE: rule('unavailable', true, 'The blob store failed or is too slow. The call changed nothing.'),
   STORE_SCHEMA_TOO_NEW: rule('caller', false, 'A newer release migrated the store. Upgrade Holdfast to write to it.'),
+  STORE_MOVED: rule('caller', false, '`holdfast move` has closed the store to writes. Connect to the new store.'),
   STORE_DENIED: rule('caller', false, 'The store rejected the credentials, or denied access to a command or key.'),
   OVERLOADED: rule('unavailable', true, 'An internal buffer of this process is full. Retry later.'),
   CLOSED: rule('caller', false, 'The client or worker was closed.'),
@@ -126,7 +128,7 @@ const BRAND = 'holdfast.error/1'
 
 export interface HoldfastErrorOptions {
   /** The field, limit or id that the error concerns. */
-  readonly details?: Readonly<Record<string, unknown>>
+  readonly details?: Readonly<Record<string, unknown>> | Unset
   /** The underlying error. */
   readonly cause?: unknown
 }
@@ -170,7 +172,7 @@ export class PermanentError extends Error {
   /** Marks the error as not retryable. */
   readonly permanent = true
 
-  constructor(message: string, options: { readonly code?: string; readonly cause?: unknown } = {}) {
+  constructor(message: string, options: { readonly code?: string | Unset; readonly cause?: unknown } = {}) {
     super(message, causeOf(options))
     this.name = 'PermanentError'
     this.code = options.code ?? 'PERMANENT_ERROR'
@@ -189,7 +191,7 @@ export class RetryAfter extends Error {
 
   constructor(
     delay: number | string | Date | null | undefined,
-    options: { readonly message?: string; readonly cause?: unknown } = {},
+    options: { readonly message?: string | Unset; readonly cause?: unknown } = {},
   ) {
     const text = types.isDate(delay) ? dateText(delay) : (delay ?? '')
     super(options.message ?? (text === '' ? 'retry later' : `retry after ${String(text)}`), causeOf(options))

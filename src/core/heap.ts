@@ -17,8 +17,14 @@ function oldSpaceBytes(): number {
 /** The payloads of one bulk call and its bookkeeping together. The rest of the heap is left for the caller's own data. */
 export const BULK_CALL_BYTES_MAX = Math.floor(oldSpaceBytes() * 0.6)
 
-/** How much memory parsed JSON input may take: that of a command, or that of all HTTP requests together. */
+/** How much memory one parsed JSON input may take, such as that of a command. */
 export const JSON_INPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / HEAP_DIVISOR)
+
+/**
+ * How much memory the bodies of all HTTP requests may take, including their temporary copies. The fixed limit keeps a
+ * parsed array below the length at which V8 ends the process.
+ */
+export const REQUEST_BYTES_MAX = Math.min(Math.floor(oldSpaceBytes() * 0.75), 3 * 2 ** 30)
 
 /** How much memory the results of `ctx.parents()` may take, for all running jobs together. */
 export const PARENT_OUTPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / HEAP_DIVISOR)

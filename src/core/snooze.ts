@@ -4,6 +4,7 @@ import { systemClock } from './clock.ts'
 import { causeOf, invalidArgument } from './errors.ts'
 import type { SnoozeScope } from './job.ts'
 import { show } from './options/config.ts'
+import type { Unset } from './options/unset.ts'
 import { parseDuration } from './time/duration.ts'
 import { retryDelay } from './time/retry-delay.ts'
 
@@ -33,7 +34,10 @@ export class Snooze extends Error {
    */
   readonly snoozeScope: SnoozeScope = 'job'
 
-  constructor(delay: number | string | Date, options: { readonly message?: string; readonly cause?: unknown } = {}) {
+  constructor(
+    delay: number | string | Date,
+    options: { readonly message?: string | Unset; readonly cause?: unknown } = {},
+  ) {
     const parsedDelay = validDelay(delay) ?? parseDuration(delay, 'delay')
     super(options.message ?? `snoozed: ${parsedDelay}`, causeOf(options))
     this.name = 'Snooze'
@@ -60,7 +64,11 @@ export class RateLimited extends Error {
 
   constructor(
     retryAfter?: number | string | Date | null,
-    options: { readonly scope?: 'key' | 'queue'; readonly message?: string; readonly cause?: unknown } = {},
+    options: {
+      readonly scope?: 'key' | 'queue' | Unset
+      readonly message?: string | Unset
+      readonly cause?: unknown
+    } = {},
   ) {
     const { scope = 'key' } = options
     if (scope !== 'key' && scope !== 'queue')

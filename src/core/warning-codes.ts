@@ -29,284 +29,351 @@ const oncePer = (scope: string, options?: OnceOptions): Rule<'once'> & OnceOptio
 })
 const UNTIL_FIXED = oncePer('client, and again if the problem returns')
 
+/** What the user must do. These are the sections of the reference page, most urgent first. */
+export const WARNING_ACTIONS = {
+  checkWork: 'Check for lost or repeated work',
+  unblock: 'Unblock waiting jobs',
+  fixStore: 'Fix the store or the host',
+  configure: 'Change a setting',
+  fixCaller: 'Fix the calling code',
+  fixHandler: 'Fix a handler',
+  checkDeployment: 'Check the latest deployment',
+  review: 'Review a replay, update or purge',
+  watch: 'Act only if the warning persists',
+}
+
 /** `meaning` and `advice` are Markdown, with links relative to the reference page. */
 export const WARNINGS = {
   ASYNCHRONOUS_COMMIT: {
+    action: 'fixStore',
     meaning: 'A crash or power failure can lose the latest commits',
     advice:
       'Sync each commit on [PostgreSQL](../operations/postgres.md#durability-and-backups), or on [your SQLite connection](../guides/transactions.md#sqlite)',
     repeat: UNTIL_FIXED,
   },
   BLOB_FOLDER_SHARED: {
+    action: 'fixStore',
     meaning: 'Another copy of the database uses the same blobs, so none are deleted',
     advice: '[Give each copy its own blob store](../guides/large-values.md#copies-of-a-database)',
     repeat: checkedAt('Four times per `grace`'),
   },
   BODY_ALREADY_PARSED: {
+    action: 'configure',
     meaning: 'A body parser may have rounded the numbers or dropped the duplicate keys of an HTTP enqueue',
     advice: '[Mount the dashboard before the parser](../guides/other-languages.md)',
     repeat: oncePer('client'),
   },
   CALLBACK_REFUSED: {
+    action: 'fixCaller',
     meaning: 'A request to a correctly signed callback URL was not accepted',
     advice: 'Look up its [status](../guides/webhooks.md#statuses)',
     repeat: RATE_LIMITED,
   },
   CALLS_REFUSED: {
+    action: 'fixHandler',
     meaning: 'A handler had [too many `ctx` calls pending](limits.md), and further calls were rejected',
     advice: 'Await the calls, in groups if there are many',
     repeat: oncePer('attempt'),
   },
   CHART_TOO_LARGE: {
+    action: 'configure',
     meaning:
       "A worker's compressed statecharts exceed 64 KiB. The machine runs, but the dashboard only lists its states",
     advice: 'Spread the machines over several workers',
     repeat: RATE_LIMITED,
   },
   CLASS_NOT_RESTORED: {
+    action: 'fixHandler',
     meaning: 'An entity or machine stored an object that loses its class',
     advice: "List the class in the definition's `classes`, or an error class in a machine's `errors`",
     repeat: oncePer('handler and class', { by: 'message' }),
   },
   CLOCK_CORRECTED: {
+    action: 'fixStore',
     meaning: "The store's clock went back by more than a minute, and Holdfast repairs the times that it had stored",
     advice: 'Check the time synchronisation of the host, and `health().warnings` for jobs that still wait',
     repeat: RATE_LIMITED,
   },
   CONCURRENCY_KEY_MISSING: {
+    action: 'fixCaller',
     meaning: 'A job lacks the concurrency key of its definition',
     advice: 'Enqueue with the definition, or pass the key',
     repeat: RATE_LIMITED,
   },
   DASHBOARD_WITHOUT_AUTHORIZE: {
+    action: 'configure',
     meaning: 'In production, the dashboard gave full access to a request that looks local',
     advice: '[Set `authorize`](../guides/dashboard.md#authentication-and-permissions)',
     repeat: oncePer('client'),
   },
   DEBOUNCE_RESENT: {
+    action: 'checkWork',
     meaning: 'A debounced enqueue was resent, so in rare cases an older input runs last',
     advice: 'See [unique jobs](../guides/unique-jobs.md)',
     repeat: RATE_LIMITED,
   },
   DEDUPLICATED_AGAINST_SELF: {
+    action: 'fixHandler',
     meaning: 'A job enqueued a job with its own key, so nothing was created',
     advice: '[Use a follow-up](edge-cases.md#continuing-in-a-new-job)',
     repeat: RATE_LIMITED,
   },
   DEDUPLICATION_KEY_MISSING: {
+    action: 'fixCaller',
     meaning: 'A job bypassed the `unique` or `debounce` option of its definition',
     advice: 'Enqueue with the definition, or pass the option. Pass null to allow duplicates',
     repeat: oncePer('worker and job type', { by: 'type' }),
   },
   DUE_BACKLOG: {
+    action: 'watch',
     meaning:
       "The store needed more than 10 s to put a queue's due jobs in order. Priority and fairness are approximate until it catches up",
     advice: 'Spread the run times, or use a separate queue',
     repeat: oncePer('worker and backlog'),
   },
   ENQUEUE_MAY_REPEAT: {
+    action: 'checkWork',
     meaning:
       'An enqueue was resent after a lost reply. Its job runs again if it has already completed and been deleted',
     advice: '[Retain completed jobs](../guides/managing-jobs.md#retention) for at least a minute',
     repeat: RATE_LIMITED,
   },
   ENQUEUE_OUTSIDE_TRANSACTION: {
+    action: 'fixHandler',
     meaning: 'A handler called `ctx.enqueue` inside `ctx.transaction`',
     advice: '[Use `hf.enqueueTx`](../guides/transactions.md#limits)',
     repeat: RATE_LIMITED,
   },
   ENTITY_MISMATCH: {
+    action: 'unblock',
     meaning:
       'A worker postponed a message, because the entity has a newer version, or its state fails `migrate` or the schema. Later messages of that key wait',
     advice: 'Finish the deployment, or fix `migrate`. No attempt is used',
     repeat: oncePer('worker and cause', { by: 'message', forMs: 600_000, max: 100 }),
   },
   ENTITY_QUEUE_CHANGED: {
+    action: 'checkDeployment',
     meaning: 'An entity definition has states in another queue, so its keys start from the initial state',
     advice: 'Restore the `queue` of the definition',
     repeat: checkedAt('When a worker handles its first new key of the entity'),
   },
   EVENTS_MISSED: {
+    action: 'checkWork',
     meaning: '`readNext` skipped events that were deleted before the group read them',
     advice: '[Retain events for longer](../guides/streams.md#retention)',
     repeat: RATE_LIMITED,
   },
   EVICTION_POLICY: {
+    action: 'fixStore',
     meaning: 'Redis evicts keys when it is full, which can lose jobs',
     advice: '[Configure Redis](../operations/redis.md#required-settings)',
     repeat: checkedAt('At `connect()`, and when a later connection finds that the problem is new'),
   },
   HANDLER_MODULE_INVALID: {
+    action: 'unblock',
     meaning: 'A new thread or process could not load its module. The jobs wait without using attempts',
     advice: 'Fix the error in the message. If `setup` is slow, raise `setupTimeout`',
     repeat: RATE_LIMITED,
   },
   HISTORY_SHORTENED: {
+    action: 'fixStore',
     meaning: 'Redis passed 90% of `maxmemory`, so the oldest completed jobs were deleted before their retention ended',
     advice: 'Add memory, or set a [retention that fits](../operations/redis.md#a-nearly-full-server)',
     repeat: RATE_LIMITED,
   },
   HOOKS_MISSING: {
+    action: 'checkWork',
     meaning: 'A job that was enqueued without its hooks failed before it could get them',
     advice: '[Compensate manually](../guides/failure-hooks.md#limits)',
     repeat: RATE_LIMITED,
   },
   HOOK_JOBS_KEPT: {
+    action: 'review',
     meaning: 'A purge kept unfinished hook jobs',
     advice: 'Let them run, or cancel or remove them by id',
     repeat: RATE_LIMITED,
   },
   HOOK_MAY_OVERLAP: {
+    action: 'checkWork',
     meaning: 'A handler or step may still be running when a failure hook starts',
     advice: '[Check for effects that the hook has missed](../guides/failure-hooks.md#compensation-saga)',
     repeat: RATE_LIMITED,
   },
   HOOK_POSTPONED: {
+    action: 'watch',
     meaning: 'The queue of a failure hook exceeded its `enqueueRate`. Holdfast tries again later',
     advice: 'Raise the limit, or give the hook another queue',
     repeat: RATE_LIMITED,
   },
   INPUT_SKIPPED_MIDDLEWARE: {
+    action: 'review',
     meaning: 'An update or a replay replaced an input without running the `enqueue` hooks',
     advice: 'If a hook must see the input, enqueue a new job',
     repeat: RATE_LIMITED,
   },
   INPUT_TOO_HEAVY: {
+    action: 'configure',
     meaning: "The store takes so long to deliver a job's input that the lease may expire",
     advice: 'Use smaller inputs, or a longer `lease`',
     repeat: RATE_LIMITED,
   },
   ISOLATION: {
+    action: 'fixStore',
     meaning: 'The default isolation of PostgreSQL is not `read committed`, so each write needs an extra round trip',
     advice: 'Set `default_transaction_isolation` to `read committed` for the role',
     repeat: UNTIL_FIXED,
   },
   LAST_ATTEMPT_INTERRUPTED: {
+    action: 'checkWork',
     meaning: 'The shutdown deadline interrupted jobs on their last attempt. They will run again',
     advice:
       '[Raise the deadline](../operations/graceful-shutdown.md#set-the-grace-period), or make the handlers idempotent',
     repeat: RATE_LIMITED,
   },
   LEASE_KEEPER: {
+    action: 'fixStore',
     meaning: 'The thread that renews leases has exited or cannot start',
     advice:
       'Holdfast replaces a thread that exits. Check the cause in the warning, the memory of the process, and [your connection options](../guides/workers.md#limits)',
     repeat: RATE_LIMITED,
   },
   LISTEN: {
+    action: 'fixStore',
     meaning: 'PostgreSQL delivers no notifications, probably because of a transaction pooler, so idle workers poll',
     advice: '[Set `listen`](../operations/postgres.md#connection-poolers) to a direct URL or to `off`',
     repeat: UNTIL_FIXED,
   },
   LOG_LINES_DROPPED: {
+    action: 'configure',
     meaning: 'A job wrote more log lines than it retains',
     advice: 'Log less, or raise `keepLogs`',
     repeat: oncePer('worker and job type', { by: 'type' }),
   },
   LOG_PINNED: {
+    action: 'fixStore',
     meaning: 'The SQLite write-ahead log keeps growing',
     advice: '[End the long read](../operations/sqlite.md#the-write-ahead-log)',
     repeat: RATE_LIMITED,
   },
   MACHINE_CHANGED: {
+    action: 'checkDeployment',
     meaning: 'A worker cancelled an `after` or `invoke` that its machine lacks, although the `version` is the same',
     advice:
       'Raise `version` with each change. If the worker was outdated, send the instance any event to start it again',
     repeat: EVERY_TIME,
   },
   MACHINE_EVENT_LATE: {
+    action: 'fixHandler',
     meaning: 'An action sent an event after it had returned, and the event was dropped',
     advice: 'Await the work in the action, or use a delayed `raise`',
     repeat: EVERY_TIME,
   },
   MACHINE_EVENT_UNKNOWN: {
+    action: 'checkDeployment',
     meaning: 'A worker ignored an event that no state of its machine handles',
     advice: "Check the event's type. For a new event, raise `version` and replay the job",
     repeat: EVERY_TIME,
   },
   MACHINE_FAILED: {
+    action: 'unblock',
     meaning:
       'A promise of a [machine](../guides/machines.md#errors) rejected without an `onError`, so the instance has ended',
     advice: 'Add `onError`. Call `actor.resume()` to run the promise again',
     repeat: EVERY_TIME,
   },
   MESSAGE_KEY_REUSED: {
+    action: 'fixCaller',
     meaning: 'A message or event was dropped, because one of another type has its idempotency key',
     advice: 'Include the type in the key',
     repeat: RATE_LIMITED,
   },
   METADATA_REMOVED: {
+    action: 'review',
     meaning: 'An update removed metadata',
     advice: 'See [middleware](../guides/middleware.md)',
     repeat: RATE_LIMITED,
   },
   MIDDLEWARE_FAILED: {
+    action: 'fixHandler',
     meaning: 'A middleware threw an error after its attempt had ended',
     advice: 'Fix the error in the `err` field',
     repeat: RATE_LIMITED,
   },
   MIDDLEWARE_SKIPPED: {
+    action: 'configure',
     meaning: 'A stream consumer runs without middleware',
     advice: 'See [middleware](../guides/middleware.md)',
     repeat: RATE_LIMITED,
   },
   MODEL_NOT_CALLED: {
+    action: 'fixHandler',
     meaning: "An [agent's](../guides/agents.md) handler returned before its first model call",
     advice: 'Await `result.text`',
     repeat: EVERY_TIME,
   },
   NO_FSYNC: {
+    action: 'fixStore',
     meaning: 'PostgreSQL does not flush writes to disk, so a machine crash can corrupt the database',
     advice: 'Set `fsync = on`',
     repeat: UNTIL_FIXED,
   },
   NO_FULL_PAGE_WRITES: {
+    action: 'fixStore',
     meaning: 'A power failure can leave PostgreSQL with torn pages',
     advice: 'Set `full_page_writes = on`',
     repeat: UNTIL_FIXED,
   },
   NO_PERSISTENCE: {
+    action: 'fixStore',
     meaning: 'Redis does not sync its writes to disk, so a restart or crash can lose jobs',
     advice: '[Configure Redis](../operations/redis.md#required-settings)',
     repeat: checkedAt('At `connect()`, and when a later connection finds that the problem is new'),
   },
   OLD_DAY: {
+    action: 'fixStore',
     meaning: 'An expired PostgreSQL archive partition cannot be dropped',
     advice: '[End the blocking transaction](../operations/postgres.md#archive-partitions)',
     repeat: RATE_LIMITED,
   },
   OTHER_LANES: {
+    action: 'configure',
     meaning: 'A worker claims from none of the queues that its job definitions use',
     advice: "Check the worker's `queues` option",
     repeat: RATE_LIMITED,
   },
   OUTPUT_LEFT_OUT: {
+    action: 'fixHandler',
     meaning: "A handler's output is too large, or part of it cannot be serialized",
     advice: 'Return a reference or [plain data](limits.md#supported-values)',
     repeat: RATE_LIMITED,
   },
   OUTPUT_MAY_REPEAT: {
+    action: 'checkDeployment',
     meaning: 'The steps of a resumed job have changed, and its viewers may get values twice',
     advice: 'Emit the values inside a step',
     repeat: RATE_LIMITED,
   },
   OUTPUT_SKIPPED: {
+    action: 'checkDeployment',
     meaning:
       'Viewers of a resumed job miss values that were [added to code that had already run](../guides/live-output.md#deployments)',
     advice: 'Emit the values inside a step',
     repeat: RATE_LIMITED,
   },
   OUTSIDE_TRANSACTION: {
+    action: 'fixCaller',
     meaning: 'A job or event may have been committed without your transaction',
     advice: '[Await each call inside the transaction](../guides/transactions.md#behaviour-inside-the-transaction)',
     repeat: RATE_LIMITED,
   },
   PARENT_OUTPUT_MISSING: {
+    action: 'configure',
     meaning: '`ctx.parents()` found a parent whose output is not stored',
     advice: '[Retain the parents](../guides/dependencies.md#retention)',
     repeat: RATE_LIMITED,
   },
   PATCH_CONFLICT: {
+    action: 'checkWork',
     meaning:
       'Steps behind `ctx.patched` may have been skipped by old code or because of a parallel branch, or have run late',
     advice:
@@ -314,284 +381,342 @@ export const WARNINGS = {
     repeat: RATE_LIMITED,
   },
   PLAIN_INPUT: {
+    action: 'fixCaller',
     meaning: 'An input bypassed the codec, and is stored as plain JSON',
     advice: 'Enqueue through a client that has the codec',
     repeat: oncePer('client and job type', { by: 'type' }),
   },
   POOLER: {
+    action: 'fixStore',
     meaning: 'PostgreSQL is behind a pooler that the URL does not declare',
     advice: '[Declare the pooler](../operations/postgres.md#connection-poolers)',
     repeat: oncePer('client and cause', { by: 'message' }),
   },
   PROGRAMS_UNWATCHED: {
+    action: 'fixStore',
     meaning:
       'The watcher process could not start or has died, so [programs](../guides/threads-and-processes.md#programs-that-a-handler-starts) may survive a crash of the worker',
     advice: 'Fix the error in the message, such as a limit on the number of processes',
     repeat: RATE_LIMITED,
   },
   PROGRAM_LEFT_RUNNING: {
+    action: 'fixHandler',
     meaning:
       'A handler in a thread or process returned while a program that it started is still running. The program is killed when that thread or process ends',
     advice: 'Await the program, start it in `setup`, or start it with `detached`',
     repeat: EVERY_TIME,
   },
   PUBLISH_OUTSIDE_TRANSACTION: {
+    action: 'fixHandler',
     meaning: 'A handler called `ctx.publish` inside `ctx.transaction`',
     advice: '[Use `hf.publishTx`](../guides/transactions.md#limits)',
     repeat: RATE_LIMITED,
   },
   PURGE_INCOMPLETE: {
+    action: 'review',
     meaning: 'A purge kept jobs that a pending [failure hook](../guides/failure-hooks.md#when-hooks-run) needs',
     advice: 'Purge again later',
     repeat: RATE_LIMITED,
   },
   RECEIPTS_FULL: {
+    action: 'fixHandler',
     meaning: 'A step enqueued [too many jobs](edge-cases.md#enqueueing-jobs-in-a-step) to record them all',
     advice: 'Split the step',
     repeat: RATE_LIMITED,
   },
   RELAY_DELAYED: {
+    action: 'watch',
     meaning:
       'Redis has saved the sends or timers of an entity, but could not enqueue them in their queue yet. Holdfast retries, and keeps their order',
     advice: 'Fix the error in the message, such as an unavailable Cluster node',
     repeat: RATE_LIMITED,
   },
   REPLAY_BLOCKED: {
+    action: 'unblock',
     meaning: 'A topic job waits for the replay of a job whose unique key another job holds',
     advice: 'Replay again when the holder has finished. Cancel the holder if it cannot start',
     repeat: RATE_LIMITED,
   },
   REPLAY_CHILD_MISSING: {
+    action: 'review',
     meaning: 'A replay with `children` skipped a descendant that is no longer stored',
     advice: 'Enqueue it again, and raise `keepCancelled`',
     repeat: RATE_LIMITED,
   },
   REPLAY_LEAVES_CHILDREN: {
+    action: 'unblock',
     meaning: 'A replay may not release a child that waits for a failed parent',
     advice: '[Replay that parent](../guides/dependencies.md#limits)',
     repeat: RATE_LIMITED,
   },
   REPLAY_REPEATS_STEPS: {
+    action: 'review',
     meaning: 'A replay will repeat steps that the failed job had finished',
     advice: '[Pass `resume`](../guides/steps.md#resume-a-failed-job)',
     repeat: oncePer('call'),
   },
   RESUMED_AFTER_HOOK: {
+    action: 'review',
     meaning: 'A replay skips the completed steps of a job that triggered a failure hook',
     advice:
       'If the hook [undoes those steps](../guides/failure-hooks.md#compensation-saga), cancel the replay and replay all steps',
     repeat: RATE_LIMITED,
   },
   RESUMED_STALE_RESULTS: {
+    action: 'review',
     meaning:
       "A resume reuses steps that ran with the old input or an entity's earlier state, or after a failed step that now runs again",
     advice: 'If their results depend on that, cancel the replay and use `fromStep`',
     repeat: RATE_LIMITED,
   },
   ROW_LOCKED: {
+    action: 'unblock',
     meaning: 'On PostgreSQL, the logged `task` is postponed, because another session keeps a row locked',
     advice: 'End the transaction of that session. `holdfast explain` names it',
     repeat: RATE_LIMITED,
   },
   SCHEDULE_CRON_AMBIGUOUS: {
+    action: 'configure',
     meaning: 'Other schedulers read this cron expression differently',
     advice: 'Use an [unambiguous expression](cron.md)',
     repeat: EVERY_TIME,
   },
   SCHEDULE_HELD: {
+    action: 'configure',
     meaning: 'A queue rejected the job of a schedule, so the tick is postponed',
     advice: 'Check the `enqueueRate` of the queue, and whether it has become a topic',
     repeat: RATE_LIMITED,
   },
   SCHEDULE_MISSED: {
+    action: 'checkWork',
     meaning: 'A schedule was fired late, and some of its ticks got no job',
     advice: 'Keep a worker running, or set [`catchUp`](../guides/schedules.md#catch-up-on-missed-ticks)',
     repeat: RATE_LIMITED,
   },
   SCHEDULE_OVERLAP_UNCHECKED: {
+    action: 'checkWork',
     meaning: "A backlog may hide a schedule's earlier jobs from its new `overlap` rule",
     advice: 'If the schedule has such jobs, pause it until they have finished',
     repeat: RATE_LIMITED,
   },
   SCHEDULE_REPLAY_DELAYED: {
+    action: 'watch',
     meaning: 'A worker could not check whether a replay overlaps other jobs of its schedule. It checks again later',
     advice: 'Fix the error in the `err` field',
     repeat: RATE_LIMITED,
   },
   SCHEDULE_SYNC_ABANDONED: {
+    action: 'checkDeployment',
     meaning: 'A newer list has replaced the schedules of this process, and all processes with that list have stopped',
     advice: 'After a failed deployment, restart one process. Set `release` to restore the list automatically',
     repeat: RATE_LIMITED,
   },
   SCHEDULE_SYNC_DEFERRED: {
+    action: 'watch',
     meaning: '`syncSchedules()` changed nothing, because processes with a newer list may be running',
     advice: 'Expected during a deployment or rollback. For a list from your database, pass `force: true`',
     repeat: RATE_LIMITED,
   },
   SCHEDULE_UNREADABLE: {
+    action: 'checkDeployment',
     meaning: 'A process skipped a schedule that it cannot read',
     advice: 'Upgrade the process, or fix the error in the `err` field',
     repeat: RATE_LIMITED,
   },
   SEQUENCE_CYCLE: {
+    action: 'fixHandler',
     meaning: 'A detached sub-job is behind one of its callers in a sequence',
     advice: 'Use `ctx.enqueue`, or another key',
     repeat: RATE_LIMITED,
   },
   SEQUENCE_DEADLOCK: {
+    action: 'unblock',
     meaning: "A handler waits for a later job of its own sequence, or jobs wait for sub-jobs in each other's sequences",
     advice: 'Cancel the job. Enqueue the other job without waiting for it',
     repeat: RATE_LIMITED,
   },
   SEQUENCE_ENQUEUE_BLOCKED: {
+    action: 'unblock',
     meaning: "On PostgreSQL, a sequenced enqueue waits for a lock, and blocks the client's later ones in its sequence",
     advice: 'End any transaction that holds the idempotency or unique key',
     repeat: RATE_LIMITED,
   },
   SEQUENCE_ENQUEUE_RESENT: {
+    action: 'watch',
     meaning: 'A resent enqueue reports a completed job that may have been deduplicated instead',
     advice: 'Do not rely on its id. No job was lost or repeated',
     repeat: RATE_LIMITED,
   },
   SEQUENCE_KEY_KEPT: {
+    action: 'review',
     meaning: 'An update or a replay gave a job a new input, and kept its sequence key',
     advice: 'If the input belongs to another key, enqueue a new job',
     repeat: RATE_LIMITED,
   },
   SEQUENCE_KEY_MISSING: {
+    action: 'fixCaller',
     meaning: 'A job lacks the sequence key of its definition, so it runs in any order',
     advice: 'Enqueue with the definition, or pass `sequence`',
     repeat: RATE_LIMITED,
   },
   SIGNALS_UNREAD: {
+    action: 'fixHandler',
     meaning: 'A job completed with signals that it did not read',
     advice: 'Check the signal names, and [read the remaining signals](edge-cases.md#continuing-in-a-new-job)',
     repeat: RATE_LIMITED,
   },
   SIGNAL_INVALID: {
+    action: 'fixCaller',
     meaning: 'A job ignored a signal that does not match its definition',
     advice: 'Correct the [name or value](edge-cases.md#signal-validation), and send it again with a new `key`',
     repeat: EVERY_TIME,
   },
   SLOTS_WAITING: {
+    action: 'unblock',
     meaning: 'Every slot of a worker runs a handler that waits for another job',
     advice: '[Use `ctx.invoke`](../operations/troubleshooting.md#handlers-wait-for-other-jobs)',
     repeat: oncePer('worker'),
   },
   SNAPSHOT_SKIPPED: {
+    action: 'fixCaller',
     meaning: 'A machine left the awaited state between two polls, so `waitFor` still waits',
     advice: 'Wait for a lasting state, or use `emit`',
     repeat: RATE_LIMITED,
   },
   STATE_CHANGED_IN_STEP: {
+    action: 'fixHandler',
     meaning: "An entity's state changed while a step ran. A retry skips the step and loses a change that the step made",
     advice: 'Return a value from the step, and change the state after it',
     repeat: EVERY_TIME,
   },
   STEPS_LEFT: {
+    action: 'fixHandler',
     meaning: 'A handler finished while its steps were still running',
     advice: 'Await every step, for example with `Promise.allSettled`',
     repeat: RATE_LIMITED,
   },
   STEPS_NEAR_LIMIT: {
+    action: 'fixHandler',
     meaning: 'A job has used 80 % of its checkpoint limit',
     advice: '[Continue in a new job](edge-cases.md#continuing-in-a-new-job)',
     repeat: oncePer('attempt'),
   },
   STEPS_NOT_AWAITED: {
+    action: 'fixHandler',
     meaning: 'A job completed without awaiting steps or waits that failed or may be unfinished',
     advice: 'Await every step and wait',
     repeat: RATE_LIMITED,
   },
   STEPS_UNMATCHED: {
+    action: 'checkDeployment',
     meaning: 'A resumed job did not use some of its checkpoints, and ran steps with new names',
     advice:
       '[Keep step names stable](edge-cases.md#mistakes-that-cause-no-error). Ignore it if you removed those steps',
     repeat: RATE_LIMITED,
   },
   STEP_NAME_HAS_TIME: {
+    action: 'fixHandler',
     meaning: '`rehearse` found the current time in a step name, so the step may run again when the job resumes',
     advice: 'Read the time inside an earlier step',
     repeat: EVERY_TIME,
   },
   STORE_NEARLY_FULL: {
+    action: 'fixStore',
     meaning: 'Redis is close to `maxmemory`, or the disk of a SQLite store is nearly full',
     advice: 'Purge finished jobs and shorten their [retention](../performance.md#storage), or add space',
     repeat: checkedAt('About once a minute per worker'),
   },
   STREAM_RECREATED: {
+    action: 'checkWork',
     meaning: 'A publisher used the partition count of a deleted stream',
     advice: '[Stop publishers before a deletion](../guides/streams.md#delete-a-stream)',
     repeat: RATE_LIMITED,
   },
   SUB_JOB_DELETED: {
+    action: 'review',
     meaning: 'A replay repeats the work of sub-jobs that were deleted',
     advice: 'Keep the sub-jobs of a failed job until you have replayed it',
     repeat: RATE_LIMITED,
   },
   SUB_JOB_INPUTS_CHANGED: {
+    action: 'fixHandler',
     meaning: 'A handler passed other inputs to `ctx.invoke` or `ctx.invokeMany` than in an earlier run',
     advice: 'Compute the inputs in a step',
     repeat: RATE_LIMITED,
   },
   SUB_JOB_OPTIONS_CHANGED: {
+    action: 'checkDeployment',
     meaning: 'A deployment changed `settle` or `detached` of a call that had started. The call keeps the old setting',
     advice: 'Keep the option until such jobs have finished, or use a new job type',
     repeat: RATE_LIMITED,
   },
   TASK_RESULT_DEAD: {
-    meaning: "A machine failed to handle a promise's result, and still waits for it",
-    advice: 'Fix the error, and replay the dead letter',
+    action: 'unblock',
+    meaning:
+      "A machine failed to handle a promise's result, or a chat the decision of an approval, and still waits for it",
+    advice: 'Fix the error, and replay the dead letter. For a chat, use `resume`',
     repeat: RATE_LIMITED,
   },
   TEARDOWN_FAILED: {
+    action: 'fixHandler',
     meaning:
       "A module's `teardown` threw or took more than 5 s, and the programs of its `setup` were killed. Or a thread is stuck in a native call of `setup` or `teardown`",
     advice: "Fix the error, or make `teardown` faster. Use `isolation: 'process'` for native code",
     repeat: RATE_LIMITED,
   },
   TEMP_DIR_NOT_REMOVED: {
+    action: 'watch',
     meaning: 'A folder of `ctx.tempDir()` could not be removed. Holdfast tries again later',
     advice: 'End the programs that write to it before the handler returns, and check its permissions',
     repeat: RATE_LIMITED,
   },
   TIMER_JOBS_KEPT: {
+    action: 'review',
     meaning: 'A purge kept the jobs of pending entity timers',
     advice: 'To cancel a timer, cancel its job or delete its entity',
     repeat: RATE_LIMITED,
   },
   TOPIC_CYCLE: {
+    action: 'fixHandler',
     meaning: 'A sub-job may wait forever behind one of its callers',
     advice: '[Use another topic](../guides/sub-jobs.md#limits)',
     repeat: RATE_LIMITED,
   },
   TOPIC_DEADLOCK: {
+    action: 'unblock',
     meaning: "Jobs of several topics wait for sub-jobs in each other's partitions",
     advice: 'Cancel the job, and invoke between topics in one direction only',
     repeat: RATE_LIMITED,
   },
   TOPIC_NOT_EMPTY: {
+    action: 'watch',
     meaning: '`runUntilEmpty` returned while topic jobs wait for a job of another worker',
     advice: 'If that worker has stopped, run it again after the lease has expired',
     repeat: RATE_LIMITED,
   },
   UNFINISHED_JOB_DELETED: {
+    action: 'checkWork',
     meaning: 'An unfinished job was deleted, so its failure hooks do not run, and no hook waits for its sub-jobs',
     advice: 'Cancel such a job before you delete it',
     repeat: RATE_LIMITED,
   },
   WORKER_ID_SHARED: {
+    action: 'configure',
     meaning: 'Another process uses the same worker id',
     advice: "Omit the worker's `id` option, or make it unique",
     repeat: oncePer('worker'),
   },
   WRITES_MAY_BE_LOST: {
+    action: 'checkWork',
     meaning: 'The server restarted or failed over, and its settings do not protect the latest writes',
     advice:
       'Enqueue the missing jobs again. Configure [Redis](../operations/redis.md#outages-and-failover) or [PostgreSQL](../operations/postgres.md#hot-standbys)',
     repeat: RATE_LIMITED,
   },
-} satisfies Record<string, { meaning: string; advice: string; repeat: Rule<string> }>
+} satisfies Record<
+  string,
+  { action: keyof typeof WARNING_ACTIONS; meaning: string; advice: string; repeat: Rule<string> }
+>
 
 type Table = typeof WARNINGS
 type CodeWith<Kind> = { [Code in keyof Table]: Table[Code]['repeat'] extends Rule<Kind> ? Code : never }[keyof Table]

@@ -1,6 +1,7 @@
 /** Validates the batch options of `handleBatch()` and `inThread()`. */
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseFlag, parseInteger, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 
 /** How a worker groups jobs into batches. */
@@ -11,12 +12,12 @@ export interface BatchOptions {
    * How long the oldest job waits for a batch to fill, counted from when that job became ready. With the default of 0,
    * the worker does not wait and runs the jobs that are ready. Maximum 1 hour.
    */
-  readonly maxWait?: Duration
+  readonly maxWait?: Duration | Unset
   /**
    * Groups jobs by `concurrencyKey`, so that each batch contains jobs with only one key. Jobs without a key are batched
    * together. Default false.
    */
-  readonly byKey?: boolean
+  readonly byKey?: boolean | Unset
 }
 
 /** Validated batch options. */

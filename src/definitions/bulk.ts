@@ -2,10 +2,14 @@
 import { invalidArgument } from '../core/errors.ts'
 import { isTerminal, JOB_STATES, type JobId, type JobState } from '../core/job.ts'
 import { parseFlag, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { Duration } from '../core/time/duration.ts'
 import type { AfterHook, ListOptions } from './job-requests.ts'
 
-/** The filters of `list()`, without its options for paging. */
+/**
+ * The filters of `list()`, without its options for paging. A filter that is `undefined` is rejected, so that a missing
+ * value cannot select every job.
+ */
 export type BulkFilter = Omit<ListOptions, 'order' | 'inputs' | 'limit' | 'cursor' | 'within'>
 
 /** Why a bulk call could not change a job. */
@@ -37,25 +41,25 @@ export interface BulkResult {
 /** The options of `cancelMany()`, which `replayMany()` has too. */
 export interface BulkOptions {
   /** Only counts the jobs, and changes nothing. Default false. */
-  readonly dryRun?: boolean
+  readonly dryRun?: boolean | Unset
   /** Called at the start, and after each batch of up to 500 jobs. */
-  readonly onProgress?: (progress: BulkResult) => unknown
+  readonly onProgress?: ((progress: BulkResult) => unknown) | Unset
   /** Stops the call, which then rejects with the signal's reason. Repeat the call to continue. */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | Unset
 }
 
 /** The options of `replayMany()`. */
 export interface ReplayManyOptions extends BulkOptions {
   /** Reuses the results of finished steps and sub-jobs. With false, every step runs again. Default true. */
-  readonly resume?: boolean
+  readonly resume?: boolean | Unset
   /** How to resume a job whose failure hook may have undone its steps. Default `reject`: it counts as failed. */
-  readonly afterHook?: AfterHook
+  readonly afterHook?: AfterHook | Unset
   /** Gives the remaining steps the idempotency keys that they had in the original job. Default true with `resume`. */
-  readonly reuseKeys?: boolean
+  readonly reuseKeys?: boolean | Unset
   /** Spreads the starts of the replays evenly over this duration. Default 0. */
-  readonly over?: Duration
+  readonly over?: Duration | Unset
   /** Also replays the descendants that were cancelled because these jobs failed. Default false. */
-  readonly children?: boolean
+  readonly children?: boolean | Unset
 }
 
 export type BulkAction = 'replay' | 'cancel' | 'retry' | 'remove'

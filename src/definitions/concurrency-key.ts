@@ -1,6 +1,7 @@
 /** The `concurrencyKey` of a job, which comes from the enqueue options or from a function in the job definition. */
 import { invalidArgument } from '../core/errors.ts'
 import { show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { callKeyFunction } from './deduplication.ts'
 import { parseKey } from './queue-policy.ts'
 
@@ -10,14 +11,14 @@ export interface ConcurrencyKeyContract<Input> {
    * Returns the concurrency key for an input, such as its tenant id, or null for no key. It is called at enqueue,
    * before the input is validated.
    */
-  readonly concurrencyKey?: (input: Input) => string | null
+  readonly concurrencyKey?: ((input: Input) => string | null) | Unset
 }
 
 const FIELD = 'concurrencyKey'
 
-export function parseConcurrencyKeyContract({
-  concurrencyKey,
-}: ConcurrencyKeyContract<never>): ConcurrencyKeyContract<never> {
+export function parseConcurrencyKeyContract({ concurrencyKey }: ConcurrencyKeyContract<never>): {
+  readonly concurrencyKey?: (input: never) => string | null
+} {
   if (concurrencyKey === undefined) return {}
   if (typeof concurrencyKey === 'function') return { concurrencyKey }
   const problem = `expected a function of the input, such as (input) => input.tenantId; got ${show(concurrencyKey)}`

@@ -2,6 +2,7 @@
 import type { GroupStart } from '../backends/protocol/index.ts'
 import type { RetryPolicy } from '../core/job.ts'
 import { DEFAULTS, LIMITS, parseChoice, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { JobLogger } from './job-context.ts'
 import { DEFAULT_RETRY, parseErrorRetryPolicy } from './retry-policy.ts'
@@ -10,57 +11,57 @@ import type { StreamEvent } from './stream.ts'
 /** Options of `consume()`. */
 export interface ConsumeOptions {
   /** Maximum number of events per handler call, 1 to 1,000. All events of a batch are from one partition. Default 1. */
-  readonly batch?: number
+  readonly batch?: number | Unset
   /**
    * How long the oldest event of a batch may wait for the batch to fill. Default 0: the handler is called as soon as
    * there is an event.
    */
-  readonly maxWait?: Duration
+  readonly maxWait?: Duration | Unset
   /** Where a new consumer group starts reading. Ignored if the group exists. Default `start`. */
-  readonly from?: 'start' | 'end'
+  readonly from?: 'start' | 'end' | Unset
   /** Maximum number of partitions that are processed concurrently. Default 6. */
-  readonly concurrency?: number
+  readonly concurrency?: number | Unset
   /**
    * Retry policy for a failed batch. Default: 7 attempts, with exponential backoff from 2 s to 15 min and ± 20 %
    * jitter.
    */
-  readonly retry?: RetryPolicy
+  readonly retry?: RetryPolicy | Unset
   /**
    * Time limit for one call of the handler. When the time is up, `ctx.signal` aborts and the attempt fails with
    * TIMEOUT. The retry policy treats a timeout like any other failure. Default: none.
    */
-  readonly timeout?: Duration
+  readonly timeout?: Duration | Unset
   /**
    * How many times an event can crash the consumer's process before `onPoison` applies to that event. The default and
    * minimum is 3, because Holdfast needs the first two crashes to identify which event is responsible.
    */
-  readonly maxCrashes?: number
+  readonly maxCrashes?: number | Unset
   /**
    * What happens to events that fail their last attempt. `stop` stops their partition until you call `seek` or restart
    * the consumer. `skip` tries each event of the failed batch separately, dead-letters the events that still fail, and
    * continues. Default `stop`.
    */
-  readonly onPoison?: 'stop' | 'skip'
+  readonly onPoison?: 'stop' | 'skip' | Unset
   /**
    * Lease duration for a partition. If the consumer does not renew the lease in time, another consumer can take the
    * partition. Default 30 s, minimum 100 ms.
    */
-  readonly lease?: Duration
+  readonly lease?: Duration | Unset
   /**
    * How long the event loop may be blocked before other consumers can take the partitions. During that time, a
    * background thread renews the leases, but not for longer than `timeout` plus `killGrace`. Default 60 s. Set it to 0
    * to disable the thread.
    */
-  readonly maxBlocked?: Duration
+  readonly maxBlocked?: Duration | Unset
   /** Maximum polling interval when no notification arrives. Default 1 s. Values below 50 ms are raised to 50 ms. */
-  readonly poll?: Duration
+  readonly poll?: Duration | Unset
   /**
    * How long the consumer waits for a handler to finish after aborting its `ctx.signal` because of a timeout or
    * `stop()`. Default 2 s.
    */
-  readonly killGrace?: Duration
+  readonly killGrace?: Duration | Unset
   /** Consumer id, which must be unique within the group. Default: the host name, the process id and a random suffix. */
-  readonly id?: string
+  readonly id?: string | Unset
 }
 
 /** Options of `each()`. The inherited options have the same meaning as in `consume()`. */
@@ -70,7 +71,7 @@ export interface LoopOptions
    * Abort this signal to end the loop without an error. If the loop body is running, the current event is acknowledged
    * when the body finishes.
    */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | Unset
 }
 
 /** The second argument of a consumer's handler. */

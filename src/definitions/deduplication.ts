@@ -5,6 +5,7 @@
 import { type HoldfastError, invalidArgument, invalidJobOption } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { isText, LIMITS, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseDuration, parseSpan } from '../core/time/duration.ts'
 
 /** The key of a unique or debounced job. A number and its decimal string are the same key. */
@@ -18,7 +19,7 @@ export interface UniqueOptions<Key = DeduplicationKey> {
    * Drops duplicates for this long after a job was created, whether or not that job has finished. Use it to throttle a
    * key. Default: duplicates are dropped until the job has finished.
    */
-  readonly for?: Duration
+  readonly for?: Duration | Unset
 }
 
 /** The option `debounce`. */
@@ -31,18 +32,18 @@ export interface DebounceOptions<Key = DeduplicationKey> {
    */
   readonly wait: Duration
   /** Limits how long further enqueues can postpone the job, counted from the first enqueue. Default: no limit. */
-  readonly maxWait?: Duration
+  readonly maxWait?: Duration | Unset
 }
 
 /** The deduplication options of a job definition. Set at most one of them. */
 export interface DeduplicationContract<Input> {
   /** Allows one unfinished job per key, and drops duplicates. The function returns the key for an input. */
-  readonly unique?: ((input: Input) => DeduplicationKey) | UniqueOptions<(input: Input) => DeduplicationKey>
+  readonly unique?: ((input: Input) => DeduplicationKey) | UniqueOptions<(input: Input) => DeduplicationKey> | Unset
   /**
    * Merges repeated enqueues with the same key into one job, which uses the latest input. `key` returns the key for an
    * input.
    */
-  readonly debounce?: DebounceOptions<(input: Input) => DeduplicationKey>
+  readonly debounce?: DebounceOptions<(input: Input) => DeduplicationKey> | Unset
 }
 
 /** The deduplication options of a single job. Set at most one of them. */
@@ -51,13 +52,13 @@ export interface DeduplicationChoice {
    * Allows one unfinished job per key. A duplicate is dropped, and `enqueue` returns the existing job. Pass null to
    * disable the job definition's `unique` option for this job.
    */
-  readonly unique?: DeduplicationKey | UniqueOptions | null
+  readonly unique?: DeduplicationKey | UniqueOptions | null | Unset
   /**
    * If a job with the same key has not started yet, replaces its input and options, and postpones it unless it is
    * already due. If that job has already started, Holdfast creates one follow-up job that runs after it. Pass null to
    * disable the job definition's `debounce` option for this job.
    */
-  readonly debounce?: DebounceOptions | null
+  readonly debounce?: DebounceOptions | null | Unset
 }
 
 /** Validated options. Durations are in milliseconds. */

@@ -3,6 +3,7 @@
 import { invalidArgument } from '../core/errors.ts'
 import type { Failure, JobId, JobState, ParentPolicy } from '../core/job.ts'
 import { show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 
 /** A job id, or any object with an `id`, such as a job handle. */
 export type JobRef = JobId | { readonly id: JobId }
@@ -13,12 +14,12 @@ export interface AfterChoice {
    * The parents of this job: up to 1,000 job handles or ids. The job starts only after all parents have completed, and
    * any `delay` is measured from that time. In `enqueueMany`, a parent can also be the name (`as`) of another entry.
    */
-  readonly after?: JobRef | readonly JobRef[]
+  readonly after?: JobRef | readonly JobRef[] | Unset
   /**
    * What happens to this job if a parent is dead-lettered or cancelled. `cancel` cancels this job, `run` runs it
    * anyway, and `wait` keeps it waiting until a replay of that parent completes. Default `cancel`.
    */
-  readonly onParentFailure?: ParentPolicy
+  readonly onParentFailure?: ParentPolicy | Unset
 }
 
 /** A parent of the running job, as returned by `ctx.parents()`. */

@@ -13,6 +13,8 @@ import {
   refuseUnknown,
   show,
 } from '../core/options/config.ts'
+import type { Method } from '../core/options/method.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { PREPARE_ASK, type PreparedAsk } from '../core/steps/ask.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 import { type ClassesOption, type ListedClass, parseClasses } from '../core/values/classes.ts'
@@ -42,25 +44,25 @@ export interface EntityOptions<State = unknown>
   /** Returns the state of an entity that has none. It must return the same value every time. */
   readonly initial: (key: string) => State
   /** Schema of the state. It checks the state before and after each handler, and does not transform it. */
-  readonly state?: StandardSchemaV1<State, unknown>
+  readonly state?: StandardSchemaV1<State, unknown> | Unset
   /**
    * Lists every message type with its schema, or with null if it has no schema. A message is validated when it is sent,
    * and again before its handler runs. Default: any type and any value.
    */
-  readonly messages?: MessageSchemas
+  readonly messages?: MessageSchemas | Unset
   /** The classes whose instances keep their class in the state, in messages and in replies. Default: none. */
-  readonly classes?: ClassesOption
+  readonly classes?: ClassesOption | Unset
   /** Raise the version when the state or the messages change. Older workers then leave the entity alone. Default 1. */
-  readonly version?: number
+  readonly version?: number | Unset
   /**
    * Converts a state that an earlier version has stored. Annotate `state` with its earlier type. Without this option,
    * the messages of such an entity wait.
    */
-  migrate?(state: unknown, fromVersion: number): NoInfer<State> | Promise<NoInfer<State>>
+  migrate?: Method<(state: unknown, fromVersion: number) => NoInfer<State> | Promise<NoInfer<State>>> | Unset
   /** Deletes an entity that has no pending timer and has handled no message for this long. Default: never. */
-  readonly idle?: Duration
+  readonly idle?: Duration | Unset
   /** Returns the concurrency key of an entity's messages, such as its tenant id, or null for no key. */
-  readonly concurrencyKey?: (key: string) => string | null
+  readonly concurrencyKey?: ((key: string) => string | null) | Unset
 }
 
 type MessageSchemas = Readonly<Record<string, StandardSchemaV1 | null>>

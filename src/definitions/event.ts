@@ -5,6 +5,7 @@ import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { EVENT_TYPE, EVENTS_QUEUE, eventSignal } from '../core/event-names.ts'
 import type { JobId } from '../core/job.ts'
 import { LIMITS, parseText, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { Awaited, outcomeOf } from '../core/steps/awaited.ts'
 import { misuse, reportAsMisuse } from '../core/steps/misuse.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
@@ -14,9 +15,9 @@ import type { EnqueueOptions } from './job-definition.ts'
 /** Options of `defineEvent()`. */
 export interface EventOptions<Sent = unknown, Received = Sent> {
   /** Validates the value when it is sent, and again when a job receives it. Default: any value. */
-  readonly value?: StandardSchemaV1<Sent, Received>
+  readonly value?: StandardSchemaV1<Sent, Received> | Unset
   /** How long the event is retained for jobs that start to wait later. Default 7 days. */
-  readonly keep?: Duration
+  readonly keep?: Duration | Unset
 }
 
 /** An event from `defineEvent()`. */

@@ -3,6 +3,7 @@ import { invalidArgument, invalidJobOption } from '../core/errors.ts'
 import { HOOK_NAMES } from '../core/hooks.ts'
 import type { EntityMessage, Failure, HookName, JobId, RetryPolicy } from '../core/job.ts'
 import { show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { FailureHooks, HookSettings } from '../core/origin.ts'
 
 /** The input of a hook job. `Input` is the input type of the job that failed. */
@@ -34,9 +35,9 @@ export interface HookJob<Input = unknown> {
 /** The failure hooks of a job definition. Each hook is another job definition, whose input is a `HookInput`. */
 export interface HookContract<Input> {
   /** This job is enqueued exactly once when a job of this type is dead-lettered, for any reason. */
-  readonly onDead?: HookJob<Input>
+  readonly onDead?: HookJob<Input> | Unset
   /** This job is enqueued exactly once when a job of this type is cancelled, for any reason. */
-  readonly onCancelled?: HookJob<Input>
+  readonly onCancelled?: HookJob<Input> | Unset
 }
 
 /** A job definition, as far as this file reads it. */

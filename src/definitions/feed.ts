@@ -2,6 +2,7 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { parseInteger, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
 /**
@@ -13,14 +14,14 @@ export interface FeedOptions {
    * `'ends'` records an event when a job finishes. `'all'` records every state change. If omitted, the setting saved in
    * the store applies (`'ends'` for a new feed).
    */
-  readonly changes?: 'all' | 'ends'
+  readonly changes?: 'all' | 'ends' | Unset
   /** How long events are retained. If omitted, the setting saved in the store applies (1 day for a new feed). */
-  readonly keep?: Duration
+  readonly keep?: Duration | Unset
   /**
    * Approximate maximum number of retained events. If omitted, the setting saved in the store applies (1,000,000 for a
    * new feed).
    */
-  readonly max?: number
+  readonly max?: number | Unset
 }
 
 export interface ParsedFeed {

@@ -2,6 +2,7 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { AppContext } from './app-context.ts'
 import { type BatchOptions, type BatchSettings, parseBatch } from './batch-options.ts'
 import { type EntityDefinition, isEntityDefinition } from './entity.ts'
@@ -9,6 +10,7 @@ import type { DefinitionFor, HandlerModule, OptionsFor } from './handler-module.
 import { type Isolation, type IsolationOptions, parseIsolation, parseModule } from './isolation.ts'
 import type { ContextWithSignals, JobContext } from './job-context.ts'
 import type { JobContract } from './job-definition.ts'
+import type { Argument, ReturnFor } from './job-types.ts'
 import { HANDLER_OPTIONS, type HandlerOptions, parseHandlerOptions } from './resources.ts'
 import type { SignalSchemas } from './signals.ts'
 
@@ -50,7 +52,7 @@ export interface ThreadHandler extends HandlerOptions {
 /** Options of `inThread()`. */
 export interface ThreadOptions extends IsolationOptions, HandlerOptions {
   /** Runs the jobs in batches, like `handleBatch()`. The module's default export then takes `(jobs, ctx)`. */
-  readonly batch?: BatchOptions
+  readonly batch?: BatchOptions | Unset
 }
 
 export type Handler<Context = AppContext> = InlineHandler<Context> | ThreadHandler
@@ -66,9 +68,10 @@ export function handle<
   Context = AppContext,
   Returned = Output,
   Signals extends SignalSchemas = SignalSchemas,
+  Job = JobContract<Input, Parsed, Output, Returned>,
 >(
-  contract: JobContract<Input, Parsed, Output, Returned, Signals>,
-  handler: (input: Parsed, context: ContextWithSignals<Context, Signals>) => Returned | Promise<Returned>,
+  contract: Argument<Job, JobContract<Input, Parsed, Output, Returned, Signals>>,
+  handler: (input: Parsed, context: ContextWithSignals<Context, Signals>) => ReturnFor<Job, Returned>,
   options?: HandlerOptions,
 ): InlineHandler<Context>
 export function handle(contract: JobContract, handler: unknown, options?: unknown): InlineHandler {
@@ -90,7 +93,7 @@ export function parseInlineOptions(options: unknown, caller: string): HandlerOpt
   if (typeof options !== 'object' || options === null) return {}
   if (Reflect.get(options, 'holds') !== undefined)
     throw invalidArgument(`${caller}.holds`, 'only a thread or process can hold resources. Use inThread(), or needs')
-  if ('needs' in options) refuseUnknown(options, new Set(HANDLER_OPTIONS), caller)
+  if (Reflect.get(options, 'needs') !== undefined) refuseUnknown(options, new Set(HANDLER_OPTIONS), caller)
   return parseHandlerOptions(options, caller)
 }
 

@@ -7,6 +7,7 @@ import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseInteger, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { RUNTIME } from '../core/runtime.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 import { type Environment, type EnvironmentOption, parseEnvironmentOption } from './environment.ts'
@@ -19,43 +20,43 @@ export interface IsolationOptions {
    * call. `process` runs the handler in a child process, which can always be killed. A child process can crash or run
    * out of memory without affecting the worker. It is slower than a thread to start and to exchange messages with.
    */
-  readonly isolation?: 'thread' | 'process'
+  readonly isolation?: 'thread' | 'process' | Unset
   /** JavaScript heap limit in MiB, 8 to 1,048,576. Buffers do not count towards it. Default: the Node.js default. */
-  readonly maxHeapMb?: number
+  readonly maxHeapMb?: number | Unset
   /** Size of the heap's young generation in MiB, 1 to 1,024. Default: the Node.js default. */
-  readonly maxYoungHeapMb?: number
+  readonly maxYoungHeapMb?: number | Unset
   /**
    * Stack size in MiB: 1 to 64 for a thread, and 1 to 4 for a process. The maximum is lower for a process because
    * exceeding the operating system's stack limit would crash it. Default: the Node.js default.
    */
-  readonly stackMb?: number
+  readonly stackMb?: number | Unset
   /**
    * How long a thread or process can be idle before it is terminated, 1 ms to 24 days. By default, the worker keeps one
    * thread or process per CPU core, and terminates the others after 30 s. If you set this option, the worker terminates
    * every thread or process that is idle for this long.
    */
-  readonly idleTimeout?: Duration
+  readonly idleTimeout?: Duration | Unset
   /** Replaces a thread or process after it has run this many jobs. A batch counts as one. Default: no limit. */
-  readonly maxJobsPerThread?: number
+  readonly maxJobsPerThread?: number | Unset
   /**
    * Limit on the resident memory of a handler process and its programs in MiB, 32 to 16,777,216. It includes buffers
    * and native libraries. An attempt that exceeds it fails with OUT_OF_MEMORY. A process that stays above 80 % of it
    * after a job is replaced. Requires `isolation: 'process'`, on Linux or macOS. Default: no limit.
    */
-  readonly maxMemoryMb?: number
+  readonly maxMemoryMb?: number | Unset
   /**
    * Environment variables to add to those of the worker. A function is called for each new thread or process with the
    * resources that it holds, such as `({ gpu }) => ({ CUDA_VISIBLE_DEVICES: gpu })`. Native libraries see these
    * variables only in a process.
    */
-  readonly env?: EnvironmentOption
+  readonly env?: EnvironmentOption | Unset
   /** Time limit for importing the module and running its `setup()`, 1 ms to 24 days. Default 10 min. */
-  readonly setupTimeout?: Duration
+  readonly setupTimeout?: Duration | Unset
   /**
    * The share of the worker's `resources` that each thread or process holds from its start until it exits, such as
    * `{ memoryGb: 4 }` for a loaded model. The worker ends idle threads and processes to make room. Default: nothing.
    */
-  readonly holds?: Needs
+  readonly holds?: Needs | Unset
 }
 
 /** Validated isolation options. A null limit means the default. */

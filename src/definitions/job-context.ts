@@ -2,6 +2,7 @@
 
 import type { JobId } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { AppContext } from './app-context.ts'
 import type { Callback, CallbackOptions } from './callback.ts'
 import type { DeduplicationChoice } from './deduplication.ts'
@@ -9,6 +10,7 @@ import type { AfterChoice, ParentJob } from './dependencies.ts'
 import type { EntityDefinition, EntityKey, ReplyOf } from './entity.ts'
 import type { EventDefinition, EventKey, EventValue, SentEvent, WaitForEventOptions } from './event.ts'
 import type { EnqueueOptions, JobContract } from './job-definition.ts'
+import type { Argument, InputFor } from './job-types.ts'
 import type { LimitDefinition, LimitGrant, TakeOptions, TakePart } from './named-limit.ts'
 import type { Resources } from './resources.ts'
 import type { SignalSchemas, TypedWaits } from './signals.ts'
@@ -126,9 +128,12 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
    * Enqueues another job. The enqueue is not rolled back if this attempt fails. Inside a step, the job gets a default
    * `idempotencyKey`, so that repeating the step creates no duplicate. A unique or debounced job uses its own key instead.
    */
-  enqueue<Input>(
-    job: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | string,
-    input: Input,
+  enqueue<Input, Job = JobContract<Input, unknown>, const Given = Input>(
+    job: Argument<
+      Job,
+      JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | string
+    >,
+    input: InputFor<Job, Input, Given>,
     options?: EnqueueOptions,
   ): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
   /**
@@ -136,20 +141,26 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
    * `sleep`, and holds no worker slot. `name` is a step name. Rejects with INVOKE_FAILED if the sub-job is
    * dead-lettered, cancelled or removed.
    */
-  invoke<Input, Output, Settle extends boolean = false>(
+  invoke<Input, Output, Settle extends boolean = false, Job = JobContract<Input, unknown>, const Given = Input>(
     name: string,
-    job: JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string,
-    input: Input,
+    job: Argument<
+      Job,
+      JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string
+    >,
+    input: InputFor<Job, Input, Given>,
     options?: InvokeOptions<Settle>,
   ): Promise<Settle extends true ? SubJobResult<Output> : Output>
   /**
    * Runs one sub-job for each of up to 10,000 inputs, like `invoke`, and returns their outputs in input order. Rejects
    * with PAYLOAD_TOO_LARGE if the outputs total more than four times the maximum payload size (64 MiB by default).
    */
-  invokeMany<Input, Output, Settle extends boolean = false>(
+  invokeMany<Input, Output, Settle extends boolean = false, Job = JobContract<Input, unknown>, const Given = Input>(
     name: string,
-    job: JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string,
-    inputs: readonly Input[],
+    job: Argument<
+      Job,
+      JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string
+    >,
+    inputs: readonly InputFor<Job, Input, Given>[],
     options?: InvokeManyOptions<Settle>,
   ): Promise<(Settle extends true ? SubJobResult<Output> : Output)[]>
   /**
@@ -206,15 +217,15 @@ export interface InvokeOptions<Settle extends boolean = boolean>
   extends SubJobOptions<Settle>,
     Omit<EnqueueOptions, 'idempotencyKey' | keyof DeduplicationChoice | keyof AfterChoice> {
   /** Pass null to invoke a job whose definition sets `unique`. A sub-job is never deduplicated. */
-  readonly unique?: null
+  readonly unique?: null | Unset
   /** Pass null to invoke a job whose definition sets `debounce`. */
-  readonly debounce?: null
+  readonly debounce?: null | Unset
 }
 
 /** Options of `ctx.invokeMany`. They apply to every sub-job of the call. */
 export interface InvokeManyOptions<Settle extends boolean = boolean> extends InvokeOptions<Settle> {
   /** The maximum number of sub-jobs that have started and not finished. They start in input order. Default: no limit. */
-  readonly concurrency?: number
+  readonly concurrency?: number | Unset
 }
 
 export type ContextWithSignals<Context, Signals extends SignalSchemas> = string extends keyof Signals

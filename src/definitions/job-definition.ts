@@ -15,6 +15,7 @@ import {
   parseShortText,
   refuseUnknown,
 } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { FailureHooks } from '../core/origin.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
@@ -54,48 +55,48 @@ export interface ContractOptions<
    * Schema of the input: any Standard Schema v1 (https://standardschema.dev). The input is validated at enqueue, and
    * again before the handler runs.
    */
-  readonly input?: InputSchema
+  readonly input?: InputSchema | Unset
   /**
    * Schema of the handler's return value. If the value does not match or cannot be stored, the job fails with
    * BAD_OUTPUT and is not retried. Without this schema, a job never fails because of its return value.
    */
-  readonly output?: OutputSchema
+  readonly output?: OutputSchema | Unset
   /**
    * Lists every signal of the job with the schema of its value, or with null to allow any value. A signal is validated
    * when it is sent with the definition, and again before `ctx.waitFor` returns it. Default: any name and any value.
    */
-  readonly signals?: SignalSchemas
+  readonly signals?: SignalSchemas | Unset
   /** The queue for jobs of this type. Default `default`. */
-  readonly queue?: string
+  readonly queue?: string | Unset
   /**
    * Retry policy, or a function that chooses one. If omitted, the policy of the queue or the worker applies. If they
    * have none, the job gets 7 attempts, with exponential backoff from 2 s to 15 min and ± 20 % jitter.
    */
-  readonly retry?: RetryOption
+  readonly retry?: RetryOption | Unset
   /** Time limit for one attempt. Default 0, which means no limit. */
-  readonly timeout?: Duration
+  readonly timeout?: Duration | Unset
   /**
    * The attempt fails with TIMEOUT after this long without a call of `ctx.progress` or `ctx.emit`, and without a step
    * that starts or finishes. Time in which the handler waits for a sleep, a signal or the store does not count. The
    * worker's own copy of the definition sets the limit. Default 0, which means no limit.
    */
-  readonly progressTimeout?: Duration
+  readonly progressTimeout?: Duration | Unset
   /** Number of consecutive crashes after which a job is dead-lettered, even if it has attempts left. Default 3. */
-  readonly maxCrashes?: number
+  readonly maxCrashes?: number | Unset
   /** How long the output of a job is retained. 0 stores no output. Default: as long as the job. */
-  readonly keepResult?: Duration
+  readonly keepResult?: Duration | Unset
   /**
    * How long finished jobs of this type are retained, and how many. The worker's own copy of the definition sets the
    * limits. Default: the retention of the queue.
    */
-  readonly retention?: JobRetentionOptions
+  readonly retention?: JobRetentionOptions | Unset
   /**
    * Lease duration for this job type, minimum 100 ms. If the worker does not renew the lease in time, another worker
    * can claim the job. Default: the worker's `lease`. A job is always claimed with the worker's `lease`, and the worker
    * then renews it immediately with this duration. A worker whose own copy of the job definition omits this option
    * keeps using its `lease`.
    */
-  readonly lease?: Duration
+  readonly lease?: Duration | Unset
 }
 
 /**
@@ -205,7 +206,10 @@ export function defineJob<
   Signals extends SignalSchemas = SignalSchemas,
 >(
   type: string,
-  options: ContractOptions<InputSchema, OutputSchema> & { readonly input: InputSchema; readonly signals?: Signals },
+  options: ContractOptions<InputSchema, OutputSchema> & {
+    readonly input: InputSchema
+    readonly signals?: Signals | Unset
+  },
 ): JobContract<
   StandardSchemaV1.InferInput<InputSchema>,
   StandardSchemaV1.InferOutput<InputSchema>,
@@ -221,15 +225,15 @@ export function defineJob<Input, Output, Parsed = Input, Signals extends SignalS
   type: string,
   options: Untyped<Input> & {
     readonly input: StandardSchemaV1<Input, Parsed>
-    readonly output?: never
-    readonly signals?: Signals
+    readonly output?: Unset
+    readonly signals?: Signals | Unset
   },
 ): JobContract<Input, Parsed, Output, Output, Signals>
 export function defineJob<OutputSchema extends StandardSchemaV1, Signals extends SignalSchemas = SignalSchemas>(
   type: string,
   options: Omit<ContractOptions<StandardSchemaV1, OutputSchema>, 'input'> & {
     readonly output: OutputSchema
-    readonly signals?: Signals
+    readonly signals?: Signals | Unset
   },
 ): JobContract<
   unknown,
@@ -240,7 +244,7 @@ export function defineJob<OutputSchema extends StandardSchemaV1, Signals extends
 >
 export function defineJob<Input = unknown, Output = unknown, Signals extends SignalSchemas = SignalSchemas>(
   type: string,
-  options?: Untyped<Input, 'input'> & { readonly signals?: Signals },
+  options?: Untyped<Input, 'input'> & { readonly signals?: Signals | Unset },
 ): JobContract<Input, Input, Output, Output, Signals>
 export function defineJob(type: string, options: ContractOptions = {}): JobContract {
   parseJobType(type)
@@ -277,56 +281,56 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
  */
 export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationChoice {
   /** The queue for this job. Default: the queue of the job definition. */
-  readonly queue?: string
+  readonly queue?: string | Unset
   /** Jobs with a higher priority run first. Any 32-bit signed integer. Default 0. */
-  readonly priority?: number
+  readonly priority?: number | Unset
   /** Delays the job by this duration, measured on the store's clock. */
-  readonly delay?: Duration
+  readonly delay?: Duration | Unset
   /** The earliest time at which the job runs. A time in the past means now. */
-  readonly runAt?: Instant | LibraryInstant
+  readonly runAt?: Instant | LibraryInstant | Unset
   /**
    * After this time the job is not started, and a running attempt is aborted. The job is then dead-lettered with
    * DEADLINE_EXCEEDED.
    */
-  readonly deadline?: Instant | LibraryInstant
+  readonly deadline?: Instant | LibraryInstant | Unset
   /** Time limit for one attempt. 0 means no limit. Default: the value in the job definition. */
-  readonly timeout?: Duration
+  readonly timeout?: Duration | Unset
   /** Retry policy for this job. Policy functions are accepted only by job definitions and workers. */
-  readonly retry?: RetryPolicy
+  readonly retry?: RetryPolicy | Unset
   /** Maximum number of attempts, including the first. */
-  readonly maxAttempts?: number
+  readonly maxAttempts?: number | Unset
   /**
    * Number of consecutive crashes after which the job is dead-lettered, even if it has attempts left. Default: the
    * value in the job definition, or 3.
    */
-  readonly maxCrashes?: number
+  readonly maxCrashes?: number | Unset
   /**
    * Deduplicates jobs. While a job with this key is stored in the queue, `enqueue()` returns that job instead of
    * creating another.
    */
-  readonly idempotencyKey?: string | null
+  readonly idempotencyKey?: string | null | Unset
   /**
    * Groups jobs for fairness, limits and pauses, for example by tenant (see `setPolicy` and `setKeyPolicy`). At most 256
    * bytes. Default: the key from the job definition. Null means no key.
    */
-  readonly concurrencyKey?: string | null
+  readonly concurrencyKey?: string | null | Unset
   /**
    * Jobs with the same queue and sequence key run one at a time, in enqueue order. At most 512 characters. Default: the
    * key from the job definition. Null means no sequence.
    */
-  readonly sequence?: DeduplicationKey | null
+  readonly sequence?: DeduplicationKey | null | Unset
   /** Describes the job in job lists. Default: the label from the job definition. Null means no label. */
-  readonly label?: string | null
+  readonly label?: string | null | Unset
   /** A JSON object for your own use, included in job lists. At most 16 KiB. */
   // biome-ignore lint/suspicious/noExplicitAny: with `unknown`, class instances and interfaces would not be accepted
-  readonly metadata?: Readonly<Record<string, any>>
+  readonly metadata?: Readonly<Record<string, any>> | Unset
   /**
    * A trace id that appears in `ctx`, job records and log lines. Default: the `traceId` property of `metadata` or of
    * the input, if present.
    */
-  readonly traceId?: string
+  readonly traceId?: string | Unset
   /** How long the output is retained. 0 stores no output. Default: as long as the job. */
-  readonly keepResult?: Duration
+  readonly keepResult?: Duration | Unset
 }
 
 /**

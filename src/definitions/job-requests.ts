@@ -1,10 +1,12 @@
 /** The request and response types of `enqueueMany()`, `list()` and `replay()`. */
 
 import type { JobRecord, JobState, WaitKind } from '../core/job.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { Duration } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
 import type { DeduplicationKey } from './deduplication.ts'
 import type { EnqueueOptions, JobContract } from './job-definition.ts'
+import type { Declared } from './job-types.ts'
 
 /** One entry of `enqueueMany()`. The job definition determines the type of `input`. */
 export interface EnqueueRequest<Input = unknown> {
@@ -13,9 +15,9 @@ export interface EnqueueRequest<Input = unknown> {
   /** The input of the job. */
   readonly input: NoInfer<Input>
   /** The same options as in `enqueue()`. */
-  readonly options?: EnqueueOptions
+  readonly options?: EnqueueOptions | Unset
   /** A name that other entries of the same call can use in `after`. */
-  readonly as?: string
+  readonly as?: string | Unset
 }
 
 /** The entries of `enqueueMany()`. Each input is type-checked against the job definition of its entry. */
@@ -23,16 +25,13 @@ export type EnqueueRequests<Inputs extends readonly unknown[]> = {
   readonly [Index in keyof Inputs]: EnqueueRequest<Inputs[Index]>
 }
 
-/** The input type of a job definition. A job type name accepts any input. */
-type InputOf<Job> = Job extends { readonly types?: { readonly input: infer Input } } ? Input : unknown
-
 /** Pairs each job definition in a union of entries with its own input type. */
 type OwnInput<Entry> = Entry extends { readonly job: infer Job }
   ? {
       /** The job definition of the entry. */
       readonly job: Job
       /** An input of that definition. */
-      readonly input: InputOf<Job>
+      readonly input: Declared<Job, 'input'>
     }
   : unknown
 
@@ -58,47 +57,47 @@ export type CheckedRequests<Inputs extends readonly unknown[], Entry> = [Inputs]
 
 export interface ListOptions {
   /** Only jobs in this queue. Default: all queues. */
-  readonly queue?: string
+  readonly queue?: string | Unset
   /** @deprecated Use `queue`. */
-  readonly lane?: string
+  readonly lane?: string | Unset
   /**
    * Only jobs in these states. Also accepts the aliases `succeeded`, `canceled` and `failed` (for `dlq`, the dead
    * letters).
    */
-  readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
+  readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed' | Unset
   /** Only jobs that wait for this kind of event. It scans the `scheduled` or `waiting` jobs, so consider `within`. */
-  readonly waitingFor?: WaitKind
+  readonly waitingFor?: WaitKind | Unset
   /** Only jobs whose label contains this text, ignoring case. It scans the jobs, so consider `within`. */
-  readonly label?: string
+  readonly label?: string | Unset
   /** Only jobs of this type. Default: all types. */
-  readonly type?: string
+  readonly type?: string | Unset
   /** Only jobs whose `concurrencyKey`, `idempotencyKey`, `unique` key or `debounce` key has this value. */
-  readonly key?: DeduplicationKey
+  readonly key?: DeduplicationKey | Unset
   /** Only jobs with this sequence key. */
-  readonly sequence?: DeduplicationKey
+  readonly sequence?: DeduplicationKey | Unset
   /** Only jobs in this topic partition, counted from 0. Pass the name of the topic as `queue`. */
-  readonly partition?: number
+  readonly partition?: number | Unset
   /** Only jobs whose current or last attempt ran on the worker with this id. */
-  readonly worker?: string
+  readonly worker?: string | Unset
   /** Only jobs whose metadata contains these values, such as `{ tenant: 42 }`. Values are compared as text. */
-  readonly metadata?: Readonly<Record<string, string | number | boolean>>
+  readonly metadata?: Readonly<Record<string, string | number | boolean>> | Unset
   /** Only jobs that were enqueued at this time or later. */
-  readonly since?: Instant | LibraryInstant
+  readonly since?: Instant | LibraryInstant | Unset
   /** Only jobs that were enqueued before this time. */
-  readonly until?: Instant | LibraryInstant
+  readonly until?: Instant | LibraryInstant | Unset
   /** Whether the `newest` or the `oldest` jobs come first, by the time of their enqueue. Default `newest`. */
-  readonly order?: 'newest' | 'oldest'
+  readonly order?: 'newest' | 'oldest' | Unset
   /** Adds each job's `input`. A page then ends early, with a cursor, once its inputs reach 16 MiB. Default false. */
-  readonly inputs?: boolean
+  readonly inputs?: boolean | Unset
   /** Page size, 1 to 500. Default 100. */
-  readonly limit?: number
+  readonly limit?: number | Unset
   /** The `cursor` of the previous page. */
-  readonly cursor?: string | null
+  readonly cursor?: string | null | Unset
   /**
    * Time limit for the search. When the time is up, `list()` returns the jobs found so far (possibly none) and a cursor
    * to continue from. Default: the search continues until it finds jobs or reaches the end.
    */
-  readonly within?: Duration
+  readonly within?: Duration | Unset
 }
 
 /** A job in the result of `list()`. */
@@ -124,42 +123,42 @@ export type AfterHook = 'reject' | 'resume' | 'restart'
 
 export interface ReplayOptions {
   /** The queue for the replay. Default: the queue of the original job. */
-  readonly queue?: string
+  readonly queue?: string | Unset
   /** The earliest time at which the replay runs. Default: now. */
-  readonly runAt?: Instant | LibraryInstant
+  readonly runAt?: Instant | LibraryInstant | Unset
   /**
    * Allows the replay even if a parent of the job, or a parent's output, is no longer stored. By default, such a replay
    * is rejected with RESULT_NOT_KEPT.
    */
-  readonly allowMissingParents?: boolean
-  /** Replaces the input of the original job. */
+  readonly allowMissingParents?: boolean | Unset
+  /** Replaces the input of the original job. `undefined` is an input too, so omit the option to keep the original. */
   readonly input?: unknown
   /**
    * Also replays all descendants that were cancelled because this job failed. Their replays wait for this replay to
    * complete. A job with several failed parents is replayed once, and waits until each parent has been replayed.
    * Default false.
    */
-  readonly children?: boolean
+  readonly children?: boolean | Unset
   /**
    * Restarts from this step. The replay reuses the stored results of earlier steps, and runs this step and all later
    * steps again.
    */
-  readonly fromStep?: string
+  readonly fromStep?: string | Unset
   /** Reuses the checkpoints of all steps that succeeded, and runs only the other steps. Default false. */
-  readonly resume?: boolean
+  readonly resume?: boolean | Unset
   /** With `resume`, what to do after a failure hook. By default, the job resumes with the warning RESUMED_AFTER_HOOK. */
-  readonly afterHook?: AfterHook
+  readonly afterHook?: AfterHook | Unset
   /**
    * With `resume`, gives the remaining steps the idempotency keys that they had in the original job. A service then
    * recognizes a call that failed after it had taken effect. Default false.
    */
-  readonly reuseKeys?: boolean
+  readonly reuseKeys?: boolean | Unset
   /**
    * Makes the replay idempotent. If an earlier replay of this job is still stored, the call returns that replay with
    * `deduplicated` set to true. Only replays that were created with `once`, or by a bulk replay of dead letters, are
    * considered. Cannot be combined with `queue`. Default false.
    */
-  readonly once?: boolean
+  readonly once?: boolean | Unset
 }
 
 /** A stored line from `ctx.log`. */

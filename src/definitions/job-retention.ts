@@ -3,6 +3,7 @@
 import { invalidArgument } from '../core/errors.ts'
 import type { JobRetention, RetentionLimits } from '../core/job.ts'
 import { LIMITS, parseInteger, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Keep, parseAge, type Retention, retentionIn } from './retention.ts'
 
 /**
@@ -12,9 +13,9 @@ import { type Keep, parseAge, type Retention, retentionIn } from './retention.ts
  */
 export interface JobRetentionOptions {
   /** Retention of completed jobs. Default: that of the queue. */
-  readonly completed?: Keep
+  readonly completed?: Keep | Unset
   /** Retention of dead letters. The age must not exceed that of the queue. Default: that of the queue. */
-  readonly dead?: Keep
+  readonly dead?: Keep | Unset
 }
 
 /** Callers of `result()`, viewers of live output and resent enqueues need the record, and cannot pin it. */

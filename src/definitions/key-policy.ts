@@ -10,29 +10,30 @@ import {
   refuseUnknown,
   show,
 } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { parseCount, parseKey, parseStartRate, type StartRate } from './queue-policy.ts'
 
 /** The settings of one key to change. Null removes a setting, and an omitted setting is unchanged. */
 export interface KeyPolicyOptions {
   /** Maximum number of running jobs with this key, 1 to 1,000,000. It replaces the queue's `maxPerKey`. */
-  readonly maxInFlight?: number | null
+  readonly maxInFlight?: number | null | Unset
   /** Rate limit for starting jobs with this key. It replaces the queue's `ratePerKey`. */
-  readonly rate?: StartRate | null
+  readonly rate?: StartRate | null | Unset
   /**
    * How many jobs with this key start in each round when the queue has the `fair` (round robin) policy, 1 to 1,000.
    * Default 1.
    */
-  readonly weight?: number | null
+  readonly weight?: number | null | Unset
 }
 
 /** Selects the concurrency keys that `keys()` returns. */
 export interface KeyListOptions {
   /** Returns exactly these keys, in this order, even if they are idle. At most 500. */
-  readonly keys?: readonly string[]
+  readonly keys?: readonly string[] | Unset
   /** Maximum number of keys on the page, 1 to 500. Default 100. */
-  readonly limit?: number
+  readonly limit?: number | Unset
   /** The `cursor` of the previous page. */
-  readonly cursor?: string | null
+  readonly cursor?: string | null | Unset
 }
 
 /** The status of one concurrency key: its job counts, its settings, and any limit or pause that blocks its jobs. */

@@ -1,6 +1,7 @@
 /** The `label` of a job, which comes from the enqueue options or from a function in the job definition. */
 import { invalidArgument } from '../core/errors.ts'
 import { LIMITS, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { callKeyFunction } from './deduplication.ts'
 
 /** The `label` option of a job definition. */
@@ -9,10 +10,12 @@ export interface LabelContract<Input> {
    * Returns a searchable description of a job for job lists, such as a file name, or null for none. It is called at
    * enqueue, before the input is validated. A label is shortened to 200 characters, and is not encrypted.
    */
-  readonly label?: (input: Input) => string | null | undefined
+  readonly label?: ((input: Input) => string | null | undefined) | Unset
 }
 
-export function parseLabelContract({ label }: LabelContract<never>): LabelContract<never> {
+export function parseLabelContract({ label }: LabelContract<never>): {
+  readonly label?: (input: never) => string | null | undefined
+} {
   if (label === undefined) return {}
   if (typeof label === 'function') return { label }
   throw invalidArgument('label', `expected a function of the input, such as (input) => input.file; got ${show(label)}`)

@@ -2,8 +2,11 @@
  * Middleware: its public types, its validation and its `enqueue` hook. `actors/attempt/middleware-chain.ts` calls the
  * `run` hook. Handler threads load this file, so it must not import the rest of the engine.
  */
+
 import { invalidArgument } from '../core/errors.ts'
 import type { JobId } from '../core/job.ts'
+import type { Method } from '../core/options/method.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { Warn } from '../core/telemetry.ts'
 
 /** Code that runs for every job, when it is enqueued and around each attempt. Both hooks are optional. */
@@ -13,13 +16,13 @@ export interface Middleware {
    * Assigning another field throws INVALID_ARGUMENT. If the hook throws, the enqueue fails with that error and nothing
    * is stored.
    */
-  enqueue?(job: EnqueuingJob): void
+  enqueue?: Method<(job: EnqueuingJob) => void> | Unset
   /**
    * Wraps one attempt, and must call `next` once. `next()` resolves with the handler's output or rejects with its
    * error. If `run` throws, the attempt fails with that error. The return value is ignored, and an error that `run`
    * catches still fails the attempt.
    */
-  run?(job: RunningJob, next: () => Promise<unknown>): unknown
+  run?: Method<(job: RunningJob, next: () => Promise<unknown>) => unknown> | Unset
 }
 
 /** The job that the `enqueue` hook of a middleware receives. */

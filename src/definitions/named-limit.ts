@@ -3,6 +3,7 @@ import type { LimitChange, LimitWindow } from '../backends/protocol/index.ts'
 import { systemClock } from '../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseInteger, parseName, parseNumber, parseShortText, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { RateLimited } from '../core/snooze.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { retryDelay } from '../core/time/retry-delay.ts'
@@ -36,9 +37,9 @@ export interface LimitDefinition {
 /** Options of `ctx.take()`. */
 export interface TakeOptions {
   /** The number of units, rounded up. It must be positive, and must fit every window. Default 1. */
-  readonly cost?: number
+  readonly cost?: number | Unset
   /** Each key, such as a tenant, has the whole quota to itself. At most 256 bytes. Default: one shared quota. */
-  readonly key?: string
+  readonly key?: string | Unset
 }
 
 /** One of several limits that are taken together. */

@@ -21,6 +21,7 @@ import {
   parseText,
   refuseUnknown,
 } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 
 /** A rate limit of `limit` jobs per period `per`. The period is 1 ms to 30 days. */
@@ -36,30 +37,30 @@ export interface StartRate extends EnqueueRate {
    * How many jobs can start at once after an idle period. In any period of length `t`, at most
    * `burst + limit × t / per` jobs start. Default: the value of `limit`.
    */
-  readonly burst?: number
+  readonly burst?: number | Unset
 }
 
 /** The limits to change. Null removes a limit, and an omitted limit is unchanged. */
 export interface QueuePolicyOptions {
   /** Global concurrency limit: the maximum number of running jobs in the queue across all workers, 1 to 1,000,000. */
-  readonly maxInFlight?: number | null
+  readonly maxInFlight?: number | null | Unset
   /** Rate limit for starting jobs, across all workers. */
-  readonly rate?: StartRate | null
+  readonly rate?: StartRate | null | Unset
   /** Maximum number of running jobs in the queue with the same `concurrencyKey`. Jobs without a key are not counted. */
-  readonly maxPerKey?: number | null
+  readonly maxPerKey?: number | null | Unset
   /** Rate limit for starting jobs with the same `concurrencyKey`. Jobs without a key are not limited. */
-  readonly ratePerKey?: StartRate | null
+  readonly ratePerKey?: StartRate | null | Unset
   /**
    * Makes the concurrency keys take turns starting jobs (weighted round robin), across all workers. Priority then
    * orders only the jobs within a key. All jobs without a key are treated as one key. Pass false or null to disable
    * fairness.
    */
-  readonly fair?: boolean | null
+  readonly fair?: boolean | null | Unset
   /**
    * Rate limit for enqueueing. Jobs over the limit are rejected with ENQUEUE_RATE_EXCEEDED. Jobs from `enqueueTx` are
    * neither counted nor rejected.
    */
-  readonly enqueueRate?: EnqueueRate | null
+  readonly enqueueRate?: EnqueueRate | null | Unset
 }
 
 /**
@@ -70,11 +71,11 @@ export interface PauseOptions {
   /** Pauses only the jobs with this `concurrencyKey`. Omit it to pause the whole queue. Undefined is rejected. */
   readonly key?: string
   /** The pause ends after this time, at least 1 ms. By default, the pause lasts until you call `resume()`. */
-  readonly for?: Duration
+  readonly for?: Duration | Unset
   /** Why the queue is paused, such as `provider down`. At most 500 characters. */
-  readonly reason?: string
+  readonly reason?: string | Unset
   /** Who paused the queue. Default: not recorded. */
-  readonly by?: string
+  readonly by?: string | Unset
 }
 
 /** Options of `resume()`. */

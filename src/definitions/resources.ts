@@ -1,6 +1,7 @@
 /** Validates the resources of a worker, and the options with which a handler limits itself or asks for resources. */
 import { invalidArgument } from '../core/errors.ts'
 import { LIMITS, parseInteger, parseName, parseText, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 
 /**
  * Resources by name. A number is an amount, such as `cpu: 8`. An array lists named devices, such as `gpu: ['0', '1']`.
@@ -16,12 +17,12 @@ export interface HandlerOptions {
    * Maximum number of attempts of this handler that one worker runs at once. A batch counts as one. Default: only the
    * worker's `concurrency` applies.
    */
-  readonly concurrency?: number
+  readonly concurrency?: number | Unset
   /**
    * The share of the worker's `resources` that each attempt holds, such as `{ cpu: 4, gpu: 1 }`. An amount can have up
    * to three decimal places. A batch holds it once. Default: an attempt needs only a slot.
    */
-  readonly needs?: Needs
+  readonly needs?: Needs | Unset
 }
 
 export const HANDLER_OPTIONS = ['concurrency', 'needs'] as const

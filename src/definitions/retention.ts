@@ -4,6 +4,7 @@ import { invalidArgument } from '../core/errors.ts'
 import type { JobRetention } from '../core/job.ts'
 import { withCurrentNames } from '../core/lane-aliases.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseQueueName, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { originOf } from '../core/origin.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
@@ -11,7 +12,8 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
  * A maximum age, or a maximum age and count. A job is deleted when it exceeds either limit. If you set only `count`,
  * the default maximum age still applies.
  */
-export type Keep = Duration | 'forever' | { readonly age?: Duration | 'forever'; readonly count?: number }
+export type Keep =
+  Duration | 'forever' | { readonly age?: Duration | 'forever' | Unset; readonly count?: number | Unset }
 
 /**
  * How long finished jobs are retained, by final state. If a per-queue override omits a state, the setting for all
@@ -19,18 +21,18 @@ export type Keep = Duration | 'forever' | { readonly age?: Duration | 'forever';
  */
 export interface QueueRetentionOptions {
   /** Retention of completed jobs. Default 7 days. */
-  readonly completed?: Keep
+  readonly completed?: Keep | Unset
   /** Retention of cancelled jobs. Default 7 days. */
-  readonly cancelled?: Keep
+  readonly cancelled?: Keep | Unset
   /** Retention of dead letters. Default `forever`. */
-  readonly dead?: Keep
+  readonly dead?: Keep | Unset
 }
 
 export interface RetentionOptions extends QueueRetentionOptions {
   /** Overrides by queue name. */
-  readonly queues?: Readonly<Record<string, QueueRetentionOptions>>
+  readonly queues?: Readonly<Record<string, QueueRetentionOptions>> | Unset
   /** @deprecated Use `queues`. */
-  readonly lanes?: Readonly<Record<string, QueueRetentionOptions>>
+  readonly lanes?: Readonly<Record<string, QueueRetentionOptions>> | Unset
 }
 
 /**
@@ -122,10 +124,10 @@ const OPTIONS = new Set([...STATES, 'queues'])
 const LIMIT_OPTIONS = new Set(['age', 'count'])
 
 export interface RetentionSettings {
-  readonly keepCompleted?: Duration | 'forever'
-  readonly keepCancelled?: Duration | 'forever'
-  readonly keepDead?: Duration | 'forever'
-  readonly retention?: RetentionOptions
+  readonly keepCompleted?: Duration | 'forever' | undefined
+  readonly keepCancelled?: Duration | 'forever' | undefined
+  readonly keepDead?: Duration | 'forever' | undefined
+  readonly retention?: RetentionOptions | undefined
 }
 
 /**

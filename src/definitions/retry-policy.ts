@@ -4,6 +4,7 @@ import { invalidArgument } from '../core/errors.ts'
 import type { Failure, JobId, RetryPolicy } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseNumber, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import type { AppContext } from './app-context.ts'
 
@@ -41,10 +42,10 @@ export const retry = {
    */
   exponential(
     options: {
-      readonly attempts?: number
-      readonly base?: Duration
-      readonly cap?: Duration
-      readonly jitter?: number
+      readonly attempts?: number | Unset
+      readonly base?: Duration | Unset
+      readonly cap?: Duration | Unset
+      readonly jitter?: number | Unset
     } = {},
   ): RetryPolicy {
     refuseUnknown(options, new Set(['attempts', 'base', 'cap', 'jitter']), 'retry.exponential')

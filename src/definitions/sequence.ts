@@ -1,6 +1,7 @@
 /** The `sequence` key of a job, which comes from the enqueue options or from a function in the job definition. */
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import { show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { callKeyFunction, type DeduplicationKey, parseDeduplicationKey } from './deduplication.ts'
 
 /** The `sequence` option of a job definition. */
@@ -9,12 +10,12 @@ export interface SequenceContract<Input> {
    * Returns the sequence key for an input, such as its account id, or null for no sequence. Jobs with the same queue
    * and key run one at a time, in enqueue order. It is called at enqueue, before the input is validated.
    */
-  readonly sequence?: (input: Input) => DeduplicationKey | null
+  readonly sequence?: ((input: Input) => DeduplicationKey | null) | Unset
   /**
    * Keeps the key blocked while its head is a dead letter. A replay takes the head's place, and removing the dead letter
    * releases the key. Default false.
    */
-  readonly holdSequence?: boolean
+  readonly holdSequence?: boolean | Unset
 }
 
 const FIELD = 'sequence'
@@ -31,7 +32,7 @@ export const conflictsWithSequence = (option: keyof typeof CONFLICTS): HoldfastE
 
 export function parseSequenceContract(
   options: SequenceContract<never> & { readonly topic?: unknown; readonly debounce?: unknown },
-): SequenceContract<never> {
+): { readonly sequence?: (input: never) => DeduplicationKey | null; readonly holdSequence?: boolean } {
   const { sequence, holdSequence = false } = options
   if (typeof holdSequence !== 'boolean')
     throw invalidArgument('holdSequence', `expected true or false; got ${show(holdSequence)}`)

@@ -1,9 +1,13 @@
 /** The types that a job definition's `signals` option gives to senders and handlers. */
 import type { StandardSchemaV1 } from '@standard-schema/spec'
+import type { Unset } from '../core/options/unset.ts'
 import type { WaitForOptions } from './step.ts'
 
 /** Maps each signal name to the schema of its value, or to null if any value is allowed. */
-export type SignalSchemas = Readonly<Record<string, StandardSchemaV1 | null>>
+export type SignalSchemas = {
+  // The compiler would expand a `Record` in the user's declaration files, which cannot name our dependencies under pnpm.
+  readonly [Name in string]: StandardSchemaV1 | null
+}
 
 /** Holdfast's own signals, such as those of sub-jobs, start with this prefix. The `signals` option ignores them. */
 export const INTERNAL_SIGNAL_PREFIX = '~'
@@ -23,6 +27,6 @@ export interface TypedWaits<Signals extends SignalSchemas> {
   /** Waits for the signal `name`. Returns its validated value, or `undefined` on timeout. */
   waitFor<Name extends keyof Signals & string>(
     name: Name,
-    options: WaitForOptions & { readonly signal?: NoInfer<Name> },
+    options: WaitForOptions & { readonly signal?: NoInfer<Name> | Unset },
   ): Promise<ReceivedValue<Signals[Name]> | undefined>
 }

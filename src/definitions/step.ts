@@ -1,6 +1,7 @@
 /** The public types of durable steps: checkpointed steps, sleeps and signal waits, and the records that they leave. */
 
 import type { Failure, RetryPolicy } from '../core/job.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { Duration } from '../core/time/duration.ts'
 
 /** The limit on the name of a step, wait or signal. */
@@ -29,16 +30,16 @@ export interface StepOptions {
    * Retries the step without restarting the job, with delays of up to 2 minutes. If the last attempt fails, Holdfast
    * stores the failure. The step then throws STEP_FAILED in this run and in every later run of the job.
    */
-  readonly retry?: RetryPolicy
+  readonly retry?: RetryPolicy | Unset
   /** Time limit for the step. When it passes, the step fails with TIMEOUT. */
-  readonly timeout?: Duration
+  readonly timeout?: Duration | Unset
 }
 
 export interface WaitForOptions {
   /** How long to wait, or the time at which to stop waiting. At most 10 years. */
   readonly timeout: Duration | Date
   /** The name of the signal to wait for. Default: the name of the wait. */
-  readonly signal?: string
+  readonly signal?: string | Unset
 }
 
 /** Durable steps inside a job. A step whose result is stored does not run again after a crash or retry. */

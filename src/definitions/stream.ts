@@ -6,6 +6,7 @@ import { FEED, type NewEvent, type StoredEvent, type StreamRetention } from '../
 import { invalidArgument } from '../core/errors.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { LIMITS, parseInteger, parseJobType, parseText, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { Duration } from '../core/time/duration.ts'
 import { PARTITIONS_MAX } from '../partitions/partition.ts'
 import { parseSchema } from './job-definition.ts'
@@ -18,17 +19,21 @@ export interface StreamOptions {
    * Number of partitions, 1 to 256. Events with the same key go to the same partition, and each partition is ordered.
    * The number is stored on first use. Default: the stored number, or 1 for a new stream.
    */
-  readonly partitions?: number
+  readonly partitions?: number | Unset
   /**
    * A Standard Schema v1 for each event type. `publish()` validates each event against its schema, and rejects event
    * types that have no schema.
    */
-  readonly events?: EventSchemas
+  readonly events?: EventSchemas | Unset
   /**
    * Event retention, such as `30d` or `{ age: '30d', events: 1_000_000 }`. The count is per partition. An event is not
    * deleted until all groups have acknowledged it. Default: the stored setting, or `forever` for a new stream.
    */
-  readonly keep?: Duration | 'forever' | { readonly age?: Duration | 'forever'; readonly events?: number }
+  readonly keep?:
+    | Duration
+    | 'forever'
+    | { readonly age?: Duration | 'forever' | Unset; readonly events?: number | Unset }
+    | Unset
 }
 
 /** Maps each event type to the schema of its value. */
@@ -45,7 +50,7 @@ export type EventsOf<Schemas extends EventSchemas> = {
 /** Options of `publish()`. */
 export interface PublishOptions {
   /** Ordering key. Events with the same key go to the same partition and keep their order. */
-  readonly key?: TopicKey | null
+  readonly key?: TopicKey | null | Unset
 }
 
 /** The event type names in `Events`, which maps each name to the type of its value. */

@@ -1,5 +1,6 @@
 /** The public types of sub-jobs: jobs that a handler starts and waits for with `ctx.invoke` and `ctx.invokeMany`. */
 import type { Failure, JobId } from '../core/job.ts'
+import type { Unset } from '../core/options/unset.ts'
 
 /** The options that `ctx.invoke` and `ctx.invokeMany` have in addition to those of `enqueue()`. */
 export interface SubJobOptions<Settle extends boolean = boolean> {
@@ -7,9 +8,9 @@ export interface SubJobOptions<Settle extends boolean = boolean> {
    * Waits for all sub-jobs, and returns a `SubJobResult` for each instead of throwing INVOKE_FAILED at the first
    * failure. Default false.
    */
-  readonly settle?: Settle
+  readonly settle?: Settle | Unset
   /** Lets the sub-jobs continue when the caller finishes, is cancelled or is removed. Default false. */
-  readonly detached?: boolean
+  readonly detached?: boolean | Unset
 }
 
 /**

@@ -6,6 +6,7 @@
 import { type HoldfastError, invalidArgument, invalidJobOption } from '../core/errors.ts'
 import type { JobId, JobState } from '../core/job.ts'
 import { parseInteger, parseName, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { PARTITIONS_MAX } from '../partitions/partition.ts'
 
 /** The ordering key of a job in a topic. Jobs with the same key run one at a time, in order. */
@@ -17,20 +18,20 @@ export interface TopicContract<Input> {
    * The topic for jobs of this type, used instead of a queue. Jobs with the same key run in strict order. You must also
    * set `key`. At least one process must register the topic with the `topics` option of `connect`.
    */
-  readonly topic?: string
+  readonly topic?: string | Unset
   /** Returns the ordering key of a job, such as a customer id. */
-  readonly key?: (input: Input) => TopicKey
+  readonly key?: ((input: Input) => TopicKey) | Unset
 }
 
 /** The topic options of a single job. */
 export interface TopicChoice {
   /** The topic for this job, used instead of `queue`. Jobs with the same `key` run in strict order. */
-  readonly topic?: string
+  readonly topic?: string | Unset
   /**
    * Ordering key. Jobs of a topic with the same key run one at a time. Default: the value that the job definition's
    * `key` function returns.
    */
-  readonly key?: TopicKey
+  readonly key?: TopicKey | Unset
 }
 
 /** The settings of one topic in the `topics` option of `connect()`. */

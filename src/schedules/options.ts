@@ -2,6 +2,7 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { parseChoice, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseDuration, parseSpan } from '../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseInstant } from '../core/time/instant.ts'
 import type { EnqueueOptions } from '../definitions/job-definition.ts'
@@ -13,43 +14,43 @@ import { type Timing, tickAfter } from './tick.ts'
 export interface ScheduleOptions
   extends Omit<EnqueueOptions, 'runAt' | 'deadline' | 'after' | 'onParentFailure' | 'debounce'> {
   /** The jobs of a schedule cannot be debounced. Pass null if the job definition sets `debounce`. */
-  readonly debounce?: null
+  readonly debounce?: null | Unset
   /**
    * A cron expression: minute, hour, day of month, month and day of week, optionally preceded by seconds. Nicknames
    * such as `@hourly` and `@daily` also work.
    */
-  readonly cron?: string
+  readonly cron?: string | Unset
   /** The time zone for `cron`, such as `Europe/Berlin`. Default `UTC`, regardless of the system time zone. */
-  readonly timeZone?: string
+  readonly timeZone?: string | Unset
   /**
    * A fixed interval of at least one second, as an alternative to `cron`. Intervals are measured from `startAt`, or
    * from the first registration of the schedule if `startAt` is not set.
    */
-  readonly every?: Duration
+  readonly every?: Duration | Unset
   /**
    * The schedule does not fire before this time. With `every`, the first tick is at this time. You can pass
    * `new Date()` every time your process starts, because that does not restart an existing schedule.
    */
-  readonly startAt?: Instant | LibraryInstant
+  readonly startAt?: Instant | LibraryInstant | Unset
   /** The schedule does not fire after this time. */
-  readonly endAt?: Instant | LibraryInstant
+  readonly endAt?: Instant | LibraryInstant | Unset
   /**
    * What happens when a tick is due but the previous job has not finished. `allow` (the default) runs both jobs, `skip`
    * drops the tick, and `queue` delays it until the previous job has finished.
    */
-  readonly overlap?: Overlap
+  readonly overlap?: Overlap | Unset
   /**
    * What happens to ticks that were missed, for example during downtime. `last` (the default) runs one job for all of
    * them, `none` runs no job, and `all` runs one job per tick, up to 1,000.
    */
-  readonly catchUp?: CatchUp
+  readonly catchUp?: CatchUp | Unset
   /** Delays each job by a pseudo-random time up to this duration. Every process computes the same delay for a tick. */
-  readonly jitter?: Duration
+  readonly jitter?: Duration | Unset
   /**
    * The deadline of each job, as a duration after its tick. If you pass a point in time, it becomes the deadline for
    * the first tick at or after `startAt`. Each later job then gets the same amount of time after its own tick.
    */
-  readonly deadline?: Duration | Instant | LibraryInstant
+  readonly deadline?: Duration | Instant | LibraryInstant | Unset
 }
 
 /** Options that `enqueue` does not have, or that mean something else there. */

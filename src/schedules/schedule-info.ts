@@ -3,17 +3,18 @@
 import { decodeForDisplay } from '../backends/codec.ts'
 import type { JobId } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { CatchUp, Overlap, Schedule } from './schedule.ts'
 import { tickAfter } from './tick.ts'
 
 /** Selects a page of schedules, which are ordered by id. */
 export interface ScheduleRange {
   /** Only the schedules whose id starts with this text. Default: all. */
-  readonly prefix?: string
+  readonly prefix?: string | Unset
   /** Starts after this id. To read the next page, pass the last id of the previous one. Default: the first page. */
-  readonly after?: string | null | undefined
+  readonly after?: string | null | Unset
   /** The maximum number of schedules. A shorter page is the last one. Default: no limit. */
-  readonly limit?: number
+  readonly limit?: number | Unset
 }
 
 /** A schedule and its status. Times are in epoch milliseconds. */

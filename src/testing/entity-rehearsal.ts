@@ -3,6 +3,7 @@
 import { decodeValue } from '../backends/codec.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { LIMITS, parseInteger, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { askCycleError } from '../core/steps/ask.ts'
 import { misuse } from '../core/steps/misuse.ts'
 import { type AnyEntity, type EntityKey, parseEntityKey, parseMessageType, schemaOf } from '../definitions/entity.ts'
@@ -21,13 +22,13 @@ export interface RehearsedMessage<Type = string, Message = unknown> {
   /** The stored state before the message. Default: none, so the handler starts from the initial state. */
   readonly state?: unknown
   /** The version that stored `state`. Pass an earlier one to test `migrate`. Default: the current version. */
-  readonly version?: number
+  readonly version?: number | Unset
   /** The message type. */
   readonly type: Type
   /** The value of the message. */
   readonly message: Message
   /** The value of `ctx.sentAt`. Default: the current time. */
-  readonly sentAt?: number | Date
+  readonly sentAt?: number | Date | Unset
 }
 
 /** The result of `rehearse()` for an entity handler. */

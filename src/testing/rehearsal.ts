@@ -1,4 +1,6 @@
 /** The options and the result of `rehearse()`. */
+
+import type { Unset } from '../core/options/unset.ts'
 import type { AppContext } from '../definitions/app-context.ts'
 import type { EventDefinition, EventKey } from '../definitions/event.ts'
 import type { Middleware } from '../definitions/middleware.ts'
@@ -33,46 +35,46 @@ export interface RehearseOptions<Context = AppContext> {
    * Stubbed results, keyed by step or transaction name. The function of a stubbed step is not called. If the stubbed
    * value is an `Error`, the step throws it.
    */
-  readonly results?: Readonly<Record<string, unknown>>
+  readonly results?: Readonly<Record<string, unknown>> | Unset
   /**
    * Stubs for `invoke`, `invokeMany` and `ask`, keyed by step name. Every call with inputs needs one. A sub-job fails,
    * without retries, if its stub is an `Error`, returns one or throws.
    */
-  readonly subJobs?: Readonly<Record<string, SubJobStub>>
+  readonly subJobs?: Readonly<Record<string, SubJobStub>> | Unset
   /**
    * Signals to send before the first run, as an object that maps signal names to values. To send the same name more
    * than once, pass an array of `[name, value]` pairs. A `ctx.waitFor` without a matching signal times out.
    */
-  readonly signals?: Readonly<Record<string, unknown>> | readonly (readonly [name: string, value: unknown])[]
+  readonly signals?: Readonly<Record<string, unknown>> | readonly (readonly [name: string, value: unknown])[] | Unset
   /** Events to send before the first run. They do not expire. A `ctx.waitForEvent` without an event times out. */
-  readonly events?: readonly (readonly [event: EventDefinition, key: EventKey, value?: unknown])[]
+  readonly events?: readonly (readonly [event: EventDefinition, key: EventKey, value?: unknown])[] | Unset
   /** The bodies that answer `ctx.callback`, keyed by callback name. A callback without a body times out. */
-  readonly callbacks?: Readonly<Record<string, unknown>>
+  readonly callbacks?: Readonly<Record<string, unknown>> | Unset
   /**
    * The steps of a real job, from which the handler continues: the result of `hf.steps(id)`, or the output of
    * `holdfast steps ID --json` as text or parsed. `rehearse()` rejects with BAD_STEP if a step would run again or out of
    * order. An entry in `results` replaces a stored value.
    */
-  readonly checkpoints?: readonly object[] | { readonly steps: readonly object[] } | string
+  readonly checkpoints?: readonly object[] | { readonly steps: readonly object[] } | string | Unset
   /**
    * Runs the job again with a simulated crash after each checkpoint. `rehearse()` rejects as soon as the handler
    * behaves differently than it did without crashes.
    */
-  readonly crash?: 'everywhere'
+  readonly crash?: 'everywhere' | Unset
   /** Middleware, as in `connect`. Its `enqueue` hook also receives the rehearsed job, and `run` wraps every run. */
-  readonly middleware?: readonly Middleware[]
+  readonly middleware?: readonly Middleware[] | Unset
   /** The value of `ctx.context` in the handler. */
   readonly context?: Context
   /**
    * The worker's `resources`, such as `{ gpu: ['0'] }`, so that `ctx.resources` names devices. A resource that is
    * omitted gets the amount that the handler needs.
    */
-  readonly resources?: Resources
+  readonly resources?: Resources | Unset
   /**
    * A function that calls `work` with a transaction. The callbacks of `ctx.transaction` receive that transaction.
    * Without this option, each transaction needs an entry in `results`.
    */
-  readonly transaction?: (work: (transaction: unknown) => never) => unknown
+  readonly transaction?: ((work: (transaction: unknown) => never) => unknown) | Unset
 }
 
 /** The result of `rehearse()`. */

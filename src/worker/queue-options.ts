@@ -2,12 +2,13 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { parseQueueName, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { HandlerTable } from '../definitions/handler-table.ts'
 import { parseRetryOption, type RetryOption } from '../definitions/retry-policy.ts'
 
 interface QueueOptions {
   /** The retry policy for jobs in this queue. It applies if neither the job nor its definition sets a policy. */
-  readonly retry?: RetryOption
+  readonly retry?: RetryOption | Unset
 }
 
 type QueueList = readonly (string | (QueueOptions & { readonly name: string }))[]
@@ -29,7 +30,7 @@ const isList = (value: unknown): value is QueueList => Array.isArray(value)
  * definitions. An empty `queues` array counts as absent, but an empty `lanes` array is an error.
  */
 export function parseQueues(
-  { queues = {}, lanes }: { readonly queues?: QueueChoice; readonly lanes?: readonly string[] },
+  { queues = {}, lanes }: { readonly queues?: QueueChoice | undefined; readonly lanes?: readonly string[] | undefined },
   handlers: HandlerTable,
 ): ParsedQueues {
   if (typeof queues !== 'object' || queues === null) throw invalidArgument('queues', EXPECTED)

@@ -547,6 +547,8 @@ export class Runtime {
   }
 
   private onCallFailed(error: HoldfastError): void {
+    // A long-lived worker waits for the store to reopen, but `runUntilEmpty` must return.
+    if (error.code === 'STORE_MOVED' && this.settings.isOneShot) this.fatalError = error
     this.engine.warn({ code: error.code, err: error.message }, 'the store call to acknowledge and claim jobs failed')
     this.events.emit('error', error)
   }

@@ -2,6 +2,7 @@
 import type { DispatcherSize } from '../actors/dispatch/dispatcher-options.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { Handler } from '../definitions/handler.ts'
 import {
   parseConcurrency,
@@ -17,14 +18,14 @@ import type { WorkerSettings } from './engine.ts'
 /** Options of `worker.resize()`. Everything that is omitted keeps its current value. */
 export interface ResizeOptions {
   /** Maximum number of handlers that run concurrently. */
-  readonly concurrency?: number
+  readonly concurrency?: number | Unset
   /** The new amounts or devices of some of the worker's `resources`. Each must still cover the needs of every handler. */
-  readonly resources?: Resources
+  readonly resources?: Resources | Unset
   /**
    * The new `concurrency` of handlers, by job type or entity name. Null removes the limit. If a type has one handler per
    * queue, each of them gets this limit.
    */
-  readonly handlers?: Readonly<Record<string, number | null>>
+  readonly handlers?: Readonly<Record<string, number | null>> | Unset
 }
 
 const OPTIONS = new Set(['concurrency', 'resources', 'handlers'])

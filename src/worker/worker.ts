@@ -4,6 +4,7 @@ import { hostname } from 'node:os'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { withCurrentNames } from '../core/lane-aliases.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { nonce, type Random } from '../core/random.ts'
 import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
 import { type Duration, parseDuration, parseLease } from '../core/time/duration.ts'
@@ -34,17 +35,17 @@ export interface WorkerOptions<Context = AppContext> {
    * definitions. An object keyed by queue name, such as `{ sms: { retry } }`, only sets retry policies and does not
    * select queues.
    */
-  readonly queues?: QueueChoice
+  readonly queues?: QueueChoice | Unset
   /** @deprecated Use `queues`. */
-  readonly lanes?: readonly string[]
+  readonly lanes?: readonly string[] | Unset
   /** Maximum number of handlers that run concurrently. Default 6. */
-  readonly concurrency?: number
+  readonly concurrency?: number | Unset
   /**
    * The resources that handlers share through their `needs` option, such as `{ cpu: 8, gpu: ['0', '1'] }`. A number is
    * an amount, and an array lists named devices. The worker claims a job only if its needs fit. Holdfast does not
    * measure or enforce what a handler really uses. Default: none.
    */
-  readonly resources?: Resources
+  readonly resources?: Resources | Unset
   /**
    * The value of `ctx.context` in handlers that run on the main thread. Required if a handler declares a context type.
    */
@@ -54,36 +55,36 @@ export interface WorkerOptions<Context = AppContext> {
    * claim the job. Default 30 s, or 10 s if one of the queues is a topic. Minimum 100 ms. A job definition can override
    * it.
    */
-  readonly lease?: Duration
+  readonly lease?: Duration | Unset
   /**
    * How long the event loop can be blocked before the worker's jobs are handed to other workers. During that time, a
    * background thread renews the leases, but never beyond a job's timeout. This requires `capabilities.leaseKeeper` to
    * be `thread`. Default 60 s. Set it to 0 to disable the thread.
    */
-  readonly maxBlocked?: Duration
+  readonly maxBlocked?: Duration | Unset
   /**
    * Worker id, which must be unique. Omit it if you run several replicas of the process, because they would share the
    * id. Default: the host name, the process id and a random suffix.
    */
-  readonly id?: string
+  readonly id?: string | Unset
   /** Default retry policy, used if the job, its definition and its queue do not set one. */
-  readonly retry?: RetryOption
+  readonly retry?: RetryOption | Unset
   /**
    * The order in which jobs are claimed. Only `fifo` is supported: by priority, then due time, then order of arrival.
    */
-  readonly ordering?: 'fifo'
+  readonly ordering?: 'fifo' | Unset
   /**
    * Maximum polling interval when no notification arrives. While notifications from the store are working, the worker
    * doubles this interval. Among five or more Redis workers with the same queues and job types, one keeps that interval,
    * and the others poll up to four times less often. Default 1 s. Values below 50 ms are raised to 50 ms.
    */
-  readonly poll?: Duration
+  readonly poll?: Duration | Unset
   /**
    * Interval between checks for expired leases. Default 5 s, or 2.5 s if one of the queues is a topic. The default is
    * capped at half of the shortest `lease` that a handler's job definition sets. Values below 50 ms are raised to 50
    * ms.
    */
-  readonly reap?: Duration
+  readonly reap?: Duration | Unset
   /**
    * Maximum number of jobs that the worker claims in advance, beyond the number of free slots. The worker prefetches
    * only while its handlers finish within a few milliseconds, or 25 ms in threads or processes. It releases a prefetched
@@ -93,24 +94,24 @@ export interface WorkerOptions<Context = AppContext> {
    * If you set a value above 0, last attempts are prefetched too, and a crash dead-letters those jobs. The range of
    * 25 ms then does not apply.
    */
-  readonly prefetch?: number
+  readonly prefetch?: number | Unset
   /**
    * How many of the most recent `ctx.log` lines are stored with each job. `level` sets the minimum level to store,
    * independently of the logger's level. Default 100 lines at `info` and above. Maximum 1,000. 0 stores none.
    */
-  readonly keepLogs?: number | { readonly lines?: number; readonly level?: LogLevel }
+  readonly keepLogs?: number | { readonly lines?: number | Unset; readonly level?: LogLevel | Unset } | Unset
   /**
    * The function that `ctx.transaction()` uses to open a transaction with your database library, such as
    * `(work) => db.transaction().execute(work)`. A handler module that runs in a thread exports its own `transaction`.
    */
-  readonly transaction?: OpenTransaction
+  readonly transaction?: OpenTransaction | Unset
   /**
    * Hooks that run after those of `connect`: around every attempt of this worker, and for the jobs that its handlers
    * enqueue through `ctx`.
    */
-  readonly middleware?: readonly Middleware[]
+  readonly middleware?: readonly Middleware[] | Unset
   /** Grace period between aborting a handler's signal and abandoning or terminating the handler. Default 2 s. */
-  readonly killGrace?: Duration
+  readonly killGrace?: Duration | Unset
 }
 
 /** Requires the worker option `context` if the handlers declare a context type. */
@@ -154,7 +155,7 @@ const STOP_OPTIONS = new Set(['deadline'])
 /** Options of `worker.stop()`, `consumer.stop()` and `hf.close()`. */
 export interface StopOptions {
   /** How long running handlers can continue before they are aborted. Default 30 s. */
-  readonly deadline?: Duration
+  readonly deadline?: Duration | Unset
 }
 
 /** Throws INVALID_ARGUMENT or INVALID_DURATION. */

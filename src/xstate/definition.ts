@@ -3,6 +3,8 @@
 import type { AnyStateMachine } from 'xstate'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
+import type { Method } from '../core/options/method.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { defineEntity, type EntityDefinition, type EntityOptions, parseFunction } from '../definitions/entity.ts'
 import type { ChartSource, MachineChart } from '../entities/machine-chart.ts'
 import type { StoredSnapshot } from '../entities/machine-state.ts'
@@ -19,12 +21,16 @@ export interface MachineOptions<Context = unknown>
    * Converts a stored snapshot that has an earlier version, or that does not fit the machine. The timers and
    * invocations of a renamed state continue. It may be called several times, so it must have no side effects.
    */
-  migrate?(
-    snapshot: StoredSnapshot<Context>,
-    fromVersion: number,
-  ): StoredSnapshot<Context> | Promise<StoredSnapshot<Context>>
+  migrate?:
+    | Method<
+        (
+          snapshot: StoredSnapshot<Context>,
+          fromVersion: number,
+        ) => StoredSnapshot<Context> | Promise<StoredSnapshot<Context>>
+      >
+    | Unset
   /** The error classes that the machine tests with `instanceof`. Other errors are restored as a plain `Error`. */
-  readonly errors?: readonly ErrorClass[]
+  readonly errors?: readonly ErrorClass[] | Unset
 }
 
 /** A machine definition, as returned by `defineMachine()`. It is also an entity definition, whose messages are events. */

@@ -13,9 +13,11 @@ import { type EntityRef, failInTransaction } from '../client/entities/entity-cli
 import type { EntityDeleteOptions, SendOptions } from '../client/entities/message-job.ts'
 import type { InternalWatch, WatchServices } from '../client/entities/state-watch.ts'
 import type { JobHandle } from '../client/jobs/job-handle.ts'
+import { CallSite } from '../core/call-site.ts'
 import { HoldfastError, invalidArgument, isHoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { caughtCode } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { type EntityKey, parseFunction } from '../definitions/entity.ts'
@@ -35,9 +37,9 @@ import { type DurableSubscription, EmittedCursor, follow, type StateListener } f
 /** Options of `actor.waitFor()`. */
 export interface SnapshotWaitOptions {
   /** How long to wait. Default: no limit. */
-  readonly timeout?: Duration
+  readonly timeout?: Duration | Unset
   /** Stops the wait, which then rejects with the signal's reason. */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | Unset
 }
 
 /** Options of `actor.start()`. The options of `send()` apply too. */
@@ -251,13 +253,15 @@ class ActorClient {
     const barrier = new SendBarrier(this.#lastSent, () => this.#readState(), finished.signal)
     const cleanups = [(): void => finished.abort()]
     let position = this.#lastSent === null ? 'no worker has started it' : 'its latest event has not been handled'
+    const site = new CallSite()
     return new Promise<AnyMachineSnapshot>((resolve, reject) => {
+      const fail = (error: HoldfastError): void => reject(site.adopt(error))
       const next: StateObserver['next'] = (snapshot, state, seenStep) => {
         position = `its last state is ${JSON.stringify(snapshot.value)}`
         if (predicate(snapshot)) resolve(snapshot)
         else this.#warnOfSkipped(findSkippedMatch(state, seenStep, snapshot, predicate))
       }
-      const complete = (): void => reject(this.#ended(`finished or was deleted before it matched; ${position}`))
+      const complete = (): void => fail(this.#ended(`finished or was deleted before it matched; ${position}`))
       const onAbort = (): void => reject(signal?.reason)
       signal?.addEventListener('abort', onAbort)
       cleanups.push(this.#observe({ next, complete, error: reject }, barrier).unsubscribe, () =>
@@ -265,7 +269,7 @@ class ActorClient {
       )
       if (timeoutMs === null) return
       const onTimeout = (): void =>
-        reject(new HoldfastError('RESULT_TIMEOUT', `${this.#name} did not match within ${timeoutMs} ms; ${position}`))
+        fail(new HoldfastError('RESULT_TIMEOUT', `${this.#name} did not match within ${timeoutMs} ms; ${position}`))
       const timer = timers.set(onTimeout, timeoutMs)
       cleanups.push(() => timers.clear(timer))
     }).finally(() => {

@@ -3,6 +3,7 @@ import type { Holdfast } from '../client/client.ts'
 import { resumeFailed } from '../client/entities/bulk-event.ts'
 import { type EntityListOptions, parseInstanceFilter } from '../client/entities/entity-list.ts'
 import { refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type MachineDefinition, requireMachineDefinition } from './definition.ts'
 import { durableActor, requireClient } from './durable-actor.ts'
 import type { MachineLike } from './portable-types.ts'
@@ -11,7 +12,7 @@ import { sendToPages } from './send-to-all.ts'
 /** Options of `resumeAll()`. */
 export interface ResumeAllOptions extends Pick<EntityListOptions, 'prefix' | 'state' | 'enteredBefore'> {
   /** Stops the scan, which then rejects with the signal's reason. Instances that it has reached still resume. */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | Unset
 }
 
 const OPTIONS = new Set(['state', 'enteredBefore', 'prefix', 'signal'])

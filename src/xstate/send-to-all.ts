@@ -10,6 +10,7 @@ import {
 } from '../client/entities/entity-list.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { EntityRecord } from '../dashboard/entity-api.ts'
 import { messageJob, parseMessageType } from '../definitions/entity.ts'
 import { markClasses } from '../definitions/entity-classes.ts'
@@ -24,9 +25,9 @@ export interface SendToAllOptions extends Pick<EntityListOptions, 'prefix' | 'en
   /** The state of the receivers, as in `hf.entities()`. */
   readonly state: string
   /** A new key lets instances handle the same event type again. Each stay in a state remembers its last 32 events. */
-  readonly idempotencyKey?: string
+  readonly idempotencyKey?: string | Unset
   /** Stops the scan, which then rejects with the signal's reason. Events that were already sent still run. */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | Unset
 }
 
 const OPTIONS = new Set(['state', 'enteredBefore', 'prefix', 'idempotencyKey', 'signal'])

@@ -4,6 +4,7 @@ import { decodeValue, encodeValue } from '../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { type EntityKey, parseEntityKey, parseMessageType } from '../definitions/entity.ts'
 import { parseResources, type Resources } from '../definitions/resources.ts'
@@ -38,33 +39,33 @@ type Provided<Machine extends MachineLike> = Required<Parameters<Machine['provid
 type Stub<Logic> = Logic extends LogicLike
   ? LogicLike | ((input: LogicInput<Logic>) => LogicOutput<Logic> | PromiseLike<LogicOutput<Logic>>)
   : never
-type StubsOf<Actors> = { readonly [Name in keyof Actors]?: Stub<Actors[Name]> }
+type StubsOf<Actors> = { readonly [Name in keyof Actors]?: Stub<Actors[Name]> | Unset }
 
 /** Options of `testMachine()`. */
 export interface TestMachineOptions<Machine extends MachineLike = AnyStateMachine> {
   /** The machine's input. */
-  readonly input?: InputOf<Machine>
+  readonly input?: InputOf<Machine> | Unset
   /**
    * Stubs by name: a logic, or a function from the input to the output. The stub of a promise or job also applies in
    * child machines. A promise or job without a stub waits for `resolve()` or `reject()`.
    */
-  readonly actors?: StubsOf<Provided<Machine>['actors']> & Readonly<Record<string, unknown>>
+  readonly actors?: (StubsOf<Provided<Machine>['actors']> & Readonly<Record<string, unknown>>) | Unset
   /** Replaces actions of the root machine. */
-  readonly actions?: Provided<Machine>['actions']
+  readonly actions?: Provided<Machine>['actions'] | Unset
   /** Replaces guards of the root machine. */
-  readonly guards?: Provided<Machine>['guards']
+  readonly guards?: Provided<Machine>['guards'] | Unset
   /** Replaces delays of the root machine. */
-  readonly delays?: Provided<Machine>['delays']
+  readonly delays?: Provided<Machine>['delays'] | Unset
   /** The key of the instance. Default: that of `from`, or `'test'`. */
-  readonly key?: EntityKey
+  readonly key?: EntityKey | Unset
   /** The value of `jobContext(self).context`. */
   readonly context?: unknown
   /** The value of `jobContext(self).resources`, such as `{ gpu: ['0'] }`. Default: none. */
-  readonly resources?: Resources
+  readonly resources?: Resources | Unset
   /** Continues an instance from `save()` instead of starting one. Another definition may have saved it. */
-  readonly from?: SavedInstance
+  readonly from?: SavedInstance | Unset
   /** Starts from a snapshot that XState has persisted, as in `actor.start()`. */
-  readonly snapshot?: object
+  readonly snapshot?: object | Unset
 }
 
 /** A stored instance, as returned by `save()` in a test. It can be kept in a JSON file. */

@@ -30,7 +30,11 @@ function parseStub(machine: AnyStateMachine, name: string, stub: unknown): AnyAc
 }
 
 export const parseStubs = (machine: AnyStateMachine, actors: object): Stubs =>
-  new Map(Object.entries(actors).map(([name, stub]) => [name, parseStub(machine, name, stub)]))
+  new Map(
+    Object.entries(actors)
+      .filter(([, stub]) => stub !== undefined)
+      .map(([name, stub]) => [name, parseStub(machine, name, stub)]),
+  )
 
 /** Returns the stubs for `provide`. A promise keeps its logic, because the machine may spawn that logic by value. */
 export function providedStubs(machine: AnyStateMachine, stubs: Stubs): Record<string, AnyActorLogic> {

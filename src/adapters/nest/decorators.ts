@@ -2,6 +2,7 @@
 
 import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import type { AppContext } from '../../definitions/app-context.ts'
 import { parseBatch } from '../../definitions/batch-options.ts'
 import {
@@ -25,7 +26,7 @@ export interface JobHandlerOptions extends HandlerOptions {
    * Runs the method in a worker thread or a child process. `module` is the absolute path or `file:` URL of a file that
    * exports the result of `threadModule()`. The other options are the isolation options of `inThread()`.
    */
-  readonly thread?: IsolationOptions & { readonly module: URL | string }
+  readonly thread?: (IsolationOptions & { readonly module: URL | string }) | Unset
 }
 
 /** Options of `@BatchHandler()`. */

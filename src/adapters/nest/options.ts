@@ -2,6 +2,7 @@
 import { CONNECT_OPTIONS } from '../../client/connect-options.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import type { ConnectOptions, Handler, StoreClient, StorePool, WorkerOptions } from '../../index.ts'
 
@@ -14,7 +15,7 @@ export const HOLDFAST_OPTIONS: unique symbol = Symbol.for('holdfast.nest.options
 /** The options of one worker of `HoldfastModule`. The module supplies the handlers. */
 export interface ModuleWorkerOptions extends Omit<WorkerOptions, 'handlers' | 'queues' | 'lanes'> {
   /** The queues to claim jobs from. Default: the queues of all handlers, except those that another worker lists. */
-  readonly queues?: Extract<WorkerOptions['queues'], readonly unknown[]>
+  readonly queues?: Extract<WorkerOptions['queues'], readonly unknown[]> | Unset
 }
 
 /** Options of `HoldfastModule.forRoot()`. All options of `connect()` apply, but `logger` defaults to Nest's logger. */
@@ -25,11 +26,11 @@ export interface HoldfastModuleOptions extends ConnectOptions {
    * The workers to start. `false` starts none, for a process that only enqueues jobs. Default `true`, which starts one
    * worker for all handlers.
    */
-  readonly workers?: boolean | readonly ModuleWorkerOptions[]
+  readonly workers?: boolean | readonly ModuleWorkerOptions[] | Unset
   /** Additional handlers that need no dependency injection, from `handle()`, `handleBatch()` or `inThread()`. */
-  readonly handlers?: readonly Handler[]
+  readonly handlers?: readonly Handler[] | Unset
   /** How long running handlers can continue during a shutdown before they are aborted. Default 30 s. */
-  readonly shutdownDeadline?: Duration
+  readonly shutdownDeadline?: Duration | Unset
 }
 
 /** A provider that creates the module's options, for `useClass` and `useExisting`. */
@@ -40,17 +41,15 @@ export interface HoldfastOptionsFactory {
 /** Options of `HoldfastModule.forRootAsync()`. Set exactly one of `useFactory`, `useClass` and `useExisting`. */
 export interface HoldfastModuleAsyncOptions {
   /** The modules that export the providers that the options depend on. */
-  readonly imports?: readonly object[]
+  readonly imports?: readonly object[] | Unset
   /** Returns the options. It receives the providers that `inject` lists. */
-  readonly useFactory?: (...providers: never[]) => HoldfastModuleOptions | Promise<HoldfastModuleOptions>
+  readonly useFactory?: ((...providers: never[]) => HoldfastModuleOptions | Promise<HoldfastModuleOptions>) | Unset
   /** The injection tokens of the arguments of `useFactory`. */
-  readonly inject?: readonly unknown[]
+  readonly inject?: readonly unknown[] | Unset
   /** A class that the module instantiates to create the options. */
-  readonly useClass?: new (
-    ...providers: never[]
-  ) => HoldfastOptionsFactory
+  readonly useClass?: (new (...providers: never[]) => HoldfastOptionsFactory) | Unset
   /** A provider from one of the `imports` that creates the options. */
-  readonly useExisting?: (abstract new (...providers: never[]) => HoldfastOptionsFactory) | string | symbol
+  readonly useExisting?: (abstract new (...providers: never[]) => HoldfastOptionsFactory) | string | symbol | Unset
 }
 
 export interface ModuleSettings {

@@ -45,8 +45,8 @@ export class HoldfastWorkers {
     entity: EntityDefinition<State, Messages, Replies, unknown>,
   ): InlineEntityHandler<State, Messages, Replies>
   /** Returns the inline handler of a job definition, such as for `rehearse()`. Throws INVALID_ARGUMENT if there is none. */
-  handler(job: { readonly type: string; readonly queue?: string }): InlineHandler
-  handler(definition: AnyEntity | { readonly type: string; readonly queue?: string }): InlineHandler {
+  handler(job: { readonly type: string; readonly queue?: string | undefined }): InlineHandler
+  handler(definition: AnyEntity | { readonly type: string; readonly queue?: string | undefined }): InlineHandler {
     const { type, queue = DEFAULTS.queue } = isEntityDefinition(definition) ? definition.job : definition
     const handler = new HandlerTable(this.#source.inlineHandlers()).get({ type, queue })
     if (handler?.kind === 'inline') return handler

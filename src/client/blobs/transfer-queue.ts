@@ -49,7 +49,7 @@ export class TransferQueue {
     private readonly calls: BlobCalls,
   ) {}
 
-  /** The time limit starts with the transfer, and allows for the transfers that run beside it. */
+  /** The time limit starts with the transfer, and allows for concurrent transfers. */
   run<T>({ action, bytes, tries, call }: Transfer<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const linkBytes = (): number => bytes * entry.peak * Math.min(2 ** (tries - 1), RETRY_FACTOR_MAX)

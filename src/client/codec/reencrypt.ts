@@ -6,6 +6,7 @@ import { isWrapped, unwrapPayload, wrapPayload } from '../../backends/value/enve
 import { invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import type { Codec } from '../../core/values/codec.ts'
 import { isKeyId, keyHeader, keyIdOf, missingKeyMessage, NONCE_BYTES, TAG_BYTES } from '../../core/values/key-header.ts'
 import { type ScanContext, scanStoredValues, type ValueGroup } from './stored-values.ts'
@@ -13,7 +14,7 @@ import { type ScanContext, scanStoredValues, type ValueGroup } from './stored-va
 /** Options of `reencrypt()`. */
 export interface ReencryptOptions {
   /** Only counts the values. Default: false. */
-  readonly dryRun?: boolean
+  readonly dryRun?: boolean | Unset
 }
 
 /** The result of `reencrypt()`. */

@@ -8,6 +8,7 @@ import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState, type Payload } from '../../core/job.ts'
 import { parseQueueName, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseRunAt } from '../../core/time/instant.ts'
@@ -27,27 +28,27 @@ import { notFound } from '../results/result-outcome.ts'
 /** The changes for `update()`. Omitted fields stay as they are. */
 export interface UpdateOptions<Input = unknown> {
   /** The definition of the job. If given, `input` is type-checked and validated against its schema. */
-  readonly job?: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown>
+  readonly job?: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | Unset
   /**
    * Replaces the input. The job's keys, such as its unique key and sequence key, do not change even if they were
    * computed from the old input. With `job`, an input that belongs to another sequence is rejected. The label is
    * computed again with `job`, and is removed without it.
    */
-  readonly input?: NoInfer<Input>
+  readonly input?: NoInfer<Input> | Unset
   /** Replaces the priority. Jobs of a topic have no priority. */
-  readonly priority?: number
+  readonly priority?: number | Unset
   /** Starts the job this long from now. If the job is waiting for parents, the delay counts from their completion. */
-  readonly delay?: Duration
+  readonly delay?: Duration | Unset
   /** The earliest time at which the job runs. A time in the past means now. */
-  readonly runAt?: Instant | LibraryInstant
+  readonly runAt?: Instant | LibraryInstant | Unset
   /** Replaces the whole metadata. Null removes it. */
-  readonly metadata?: NonNullable<EnqueueOptions['metadata']> | null
+  readonly metadata?: NonNullable<EnqueueOptions['metadata']> | null | Unset
 }
 
 /** Options of `findByKey()`. */
 export interface FindByKeyOptions {
   /** The queue or topic of the jobs. Default: the queue or topic of the job definition. */
-  readonly queue?: string
+  readonly queue?: string | Unset
 }
 
 /** The methods of a client for jobs that have not started, and for unique and debounced jobs. */

@@ -2,6 +2,7 @@
 
 import type { JobId, JobState } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { SentValue, SignalSchemas } from '../../definitions/signals.ts'
@@ -19,7 +20,7 @@ const SIGNAL_OPTIONS = new Set(['key'])
 /** Options of `result()`. */
 export interface ResultOptions {
   /** How long to wait for the job to finish. 0 checks once without waiting. Default 60 s. */
-  readonly timeout?: Duration
+  readonly timeout?: Duration | Unset
 }
 
 export interface JobHandle<Output = unknown> {
@@ -39,6 +40,7 @@ export interface JobHandle<Output = unknown> {
    * Rejects with JOB_DEAD or JOB_CANCELLED if the job did not complete, and `details.failure` then contains the
    * failure. Rejects with RESULT_TIMEOUT if the timeout passes, and `details.state` then contains the job's state.
    * Rejects with RESULT_NOT_KEPT if the output was not retained, and with JOB_NOT_FOUND if the job does not exist.
+   * The error has the stack of this call, `details.jobId`, and `details.jobType` if the client knows the type.
    *
    * For a job from `enqueueTx()`, `result()` also waits for the commit, so do not await it inside the transaction. If
    * the transaction is rolled back, `result()` rejects with RESULT_TIMEOUT.
@@ -108,7 +110,11 @@ class Handle<Output> implements JobHandle<Output> {
   }
 
   async result(options: ResultOptions = {}): Promise<Output> {
-    return (await this.#waiters.results.wait({ ...this.#followed, timeoutMs: parseResultTimeout(options) })) as Output
+    // An idempotency key can belong to a job of another type.
+    const job = this.deduplicated ? undefined : this.#job
+    const type = typeof job === 'object' ? job.type : job
+    const timeoutMs = parseResultTimeout(options)
+    return (await this.#waiters.results.wait({ ...this.#followed, type, timeoutMs })) as Output
   }
 
   progress<Value>(): ProgressFeed<Value> {

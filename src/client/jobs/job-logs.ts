@@ -3,13 +3,14 @@ import type { LogPosition, LogQuery, StoredLogLine } from '../../backends/protoc
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import type { LogLine } from '../../definitions/job-requests.ts'
 
 export interface LogOptions {
   /** Returns only the lines after the line with this `cursor`. */
-  readonly after?: string | null
+  readonly after?: string | null | Unset
   /** Maximum number of lines, 1 to 500. Default 100. */
-  readonly limit?: number
+  readonly limit?: number | Unset
 }
 
 const LOG_OPTIONS = new Set(['after', 'limit'])

@@ -8,6 +8,7 @@ import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { parseQueueName, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { isPendingTimer } from '../../core/origin.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { needsRecord, type TriggerKind, triggerId } from '../../core/trigger.ts'
@@ -28,7 +29,7 @@ export interface PurgeOptions {
    * Only jobs that finished at least this long ago. For an unfinished job, the age is measured from when it was
    * enqueued. Default: any age.
    */
-  readonly olderThan?: Duration
+  readonly olderThan?: Duration | Unset
 }
 
 const PURGE_OPTIONS = new Set(['state', 'olderThan'])

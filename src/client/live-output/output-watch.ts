@@ -42,7 +42,7 @@ export interface WatchOptions {
 }
 
 /** Iterates over the live output of a job, and ends when the job has finished. */
-export interface OutputWatch<Value = unknown> extends AsyncIterableIterator<OutputEntry<Value>, void, undefined> {
+export interface OutputWatch<Value = unknown> extends AsyncIterator<OutputEntry<Value>, void, undefined> {
   /** How the job ended. Null until the iteration has reached the end of the output. */
   readonly state: WatchEnd | null
   /** Ends the iteration, even while `next()` is pending. */

@@ -29,7 +29,7 @@ export const COMMIT_WAIT_MS = 60_000
  * Iterates over a job's progress, starting with the latest value, until the job finishes. If the job reports values
  * faster than you read them, the iterator skips the older values.
  */
-export interface ProgressFeed<Value = unknown> extends AsyncIterableIterator<Value, void, undefined> {
+export interface ProgressFeed<Value = unknown> extends AsyncIterator<Value, void, undefined> {
   /** Ends the iteration, even while `next()` is pending. */
   return(): Promise<IteratorReturnResult<void>>
   [Symbol.asyncIterator](): ProgressFeed<Value>

@@ -24,6 +24,18 @@ export function outputOrThrow(job: StoredJob): unknown {
   }
 }
 
+/** Adds the job's id and type to an error of `result()`. The type is unknown if only the job's state was read. */
+export function namingJob(
+  error: HoldfastError,
+  { id, type }: { readonly id: JobId; readonly type: string | undefined },
+): Pick<HoldfastError, 'message' | 'details'> {
+  if (error.code === 'JOB_NOT_FOUND') return error
+  return {
+    message: `job ${id}${type === undefined ? '' : ` of type '${type}'`}: ${error.message}`,
+    details: { jobId: id, ...(type !== undefined && { jobType: type }), ...error.details },
+  }
+}
+
 /** Explains a cancellation that a failed parent caused. */
 const cancelReason = (failure: Failure | null): string =>
   failure?.code === 'PARENT_FAILED' ? ` because ${failure.message}` : ''

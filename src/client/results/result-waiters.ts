@@ -8,11 +8,12 @@ import { readInParts } from '../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isUnavailable, unreadableError } from '../../backends/value/envelope.ts'
+import { CallSite } from '../../core/call-site.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+import { type HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { type Failure, isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { type DueJobs, JobPoller, type PollContext, type PollLimits, type Subscriber } from './job-poller.ts'
-import { notFound, outputOrThrow, resultLost, resultTimedOut } from './result-outcome.ts'
+import { namingJob, notFound, outputOrThrow, resultLost, resultTimedOut } from './result-outcome.ts'
 
 const BACKOFF_FIRST_MS = 20
 const POLL_LIMITS: PollLimits = {
@@ -31,6 +32,8 @@ const LAST_POLL_MS = 1_000
 
 export interface Wait {
   readonly id: JobId
+  /** The job type, if the caller knows it. */
+  readonly type?: string | undefined
   readonly timeoutMs: number
   /** True if the job may be in a transaction that has not committed yet. */
   readonly mayAppear: boolean
@@ -43,6 +46,7 @@ interface Waiter extends Subscriber {
   /** False while the job is being fetched, and once the call has its answer. */
   isWaiting: boolean
   wasSeen: boolean
+  type: string | undefined
   /** The state from the last poll. */
   state: JobState | null
   timeout: TimerHandle
@@ -64,6 +68,7 @@ export class ResultWaiters {
   /** Resolves with the job's output. Rejects as documented for `JobHandle.result`. */
   wait(wait: Wait): Promise<unknown> {
     const { clock, timers } = this.context
+    const site = new CallSite()
     const output = new Promise((resolve, reject) => {
       const endWith =
         (settle: (outcome: unknown) => void) =>
@@ -80,11 +85,12 @@ export class ResultWaiters {
         dueAt: clock.monotonic(),
         backoffMs: BACKOFF_FIRST_MS,
         wasSeen: wait.wasSeen,
+        type: wait.type,
         state: null,
         timeout: null,
         hasTimedOut: wait.timeoutMs === 0,
         resolve: endWith(resolve),
-        fail: endWith(reject),
+        fail: endWith((error) => reject(isHoldfastError(error) ? site.adopt(error, namingJob(error, waiter)) : error)),
       }
       this.poller.add(waiter)
       waiter.timeout = timers.set(() => this.onTimeout(waiter), wait.timeoutMs)
@@ -207,6 +213,7 @@ export class ResultWaiters {
 
   private onFetched(id: JobId, job: StoredJob | null): void {
     for (const waiter of this.poller.subscribersOf(id)) {
+      if (job !== null) waiter.type = job.type
       if (job === null || !isTerminal(job.state)) {
         this.onUnfinished(waiter, job?.state ?? null, job?.lastFailure)
         continue

@@ -1,6 +1,7 @@
 /** The schedule methods of a client. */
 
 import type { JobContract } from '../../definitions/job-definition.ts'
+import type { Argument, InputFor } from '../../definitions/job-types.ts'
 import type { ScheduleOptions } from '../../schedules/options.ts'
 import type { ScheduleInfo } from '../../schedules/schedule-info.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
@@ -17,10 +18,10 @@ export interface ScheduleClient {
    * startup. A changed input or option applies from the next tick. A changed `cron` or `every` applies immediately.
    * Rejects with the same errors as `enqueue()`.
    */
-  schedule<Input, Output>(
+  schedule<Input, Output, Job = JobContract<Input, unknown>, const Given = Input>(
     id: string,
-    job: Contract<Input, Output> | string,
-    input: Input,
+    job: Argument<Job, Contract<Input, Output> | string>,
+    input: InputFor<Job, Input, Given>,
     options: ScheduleOptions,
   ): Promise<Scheduled>
   /**

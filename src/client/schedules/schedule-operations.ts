@@ -14,6 +14,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { LIMITS, parseInteger, parseText, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { nonce } from '../../core/random.ts'
 import type { Codec } from '../../core/values/codec.ts'
 import type { UnlimitedCode } from '../../core/warning-codes.ts'
@@ -54,7 +55,7 @@ export interface Scheduled {
 
 export interface ScheduleListOptions extends ScheduleRange {
   /** How many upcoming ticks to compute for each schedule's `next`, up to 100. Default 1. */
-  readonly next?: number
+  readonly next?: number | Unset
 }
 
 export interface ScheduleOperationsContext extends Pick<Engine, 'backend' | 'random' | 'logger' | 'warn'> {
@@ -268,7 +269,10 @@ export class ScheduleOperations {
         ? null
         : await backend.ask('job.states', { ids: [manualJob.id] }).catch(() => null)
     const state = stored?.states[0] ?? 'queued'
-    return createHandle({ id: manualJob.id, deduplicated: false, state, isCommitted: true }, waiters)
+    return createHandle(
+      { id: manualJob.id, deduplicated: false, state, isCommitted: true, job: manualJob.type },
+      waiters,
+    )
   }
 
   /** Only a direct enqueue reports the job that already has the key. That key also keeps ticks from overlapping. */
@@ -282,7 +286,7 @@ export class ScheduleOperations {
         const { plan, progress } = current.schedule
         return { to: { plan, progress: progressAfterFiring(plan, progress, { at: now, ids: [job.id] }) }, result: null }
       })
-    return createHandle({ id: result.id, deduplicated, state: result.state, isCommitted: true }, waiters)
+    return createHandle({ id: result.id, deduplicated, state: result.state, isCommitted: true, job: job.type }, waiters)
   }
 
   /** Fires the ticks that are due at the start of the call. Ticks that become due during the call are not fired. */

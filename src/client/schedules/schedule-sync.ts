@@ -4,6 +4,7 @@ import { digestOf } from '../../actors/kernel/task-locks.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseText, refuseUnknown, show } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { warnOfError } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
@@ -34,7 +35,7 @@ export interface SyncSchedulesOptions {
    * Applies the list once, even if it seems to come from an earlier deployment. Use it for a list that you have just
    * read from your database. Default false.
    */
-  readonly force?: boolean
+  readonly force?: boolean | Unset
 }
 
 /** The result of `hf.syncSchedules()`. */

@@ -8,6 +8,7 @@ import { type NewSignal, SIGNALS_MAX, type SignalOutcome, type StoredJob } from 
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { originOf } from '../../core/origin.ts'
 import { createUlidFactory } from '../../core/random.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
@@ -27,9 +28,9 @@ import { notFound } from '../results/result-outcome.ts'
 
 export interface SignalOptions<Signals extends SignalSchemas = SignalSchemas> {
   /** Idempotency key. If you send several signals with the same key, the job receives only the first. */
-  readonly key?: string
+  readonly key?: string | Unset
   /** The definition of the job. The name and the value are then checked against its `signals` option. */
-  readonly job?: JobContract<unknown, unknown, unknown, unknown, Signals>
+  readonly job?: JobContract<unknown, unknown, unknown, unknown, Signals> | Unset
 }
 
 /** The step methods of a client. */

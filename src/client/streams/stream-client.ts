@@ -1,6 +1,7 @@
 /** The public interfaces of event streams. */
 import type { EndedJob, FEED } from '../../backends/protocol/index.ts'
 import type { TerminalState } from '../../core/job.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import type { Duration } from '../../core/time/duration.ts'
 import type { ConsumeHandler, ConsumeOptions, LoopOptions } from '../../definitions/consumer.ts'
 import type {
@@ -24,11 +25,11 @@ import type { EventLoop } from './stream-loop.ts'
 /** Options of `read()`. */
 export interface ReadOptions {
   /** The partition to read. Optional if the stream has only one. */
-  readonly partition?: number
+  readonly partition?: number | Unset
   /** Returns only events after this offset. Default 0, which starts at the oldest retained event. */
-  readonly after?: number
+  readonly after?: number | Unset
   /** Maximum number of events, 1 to 1,000. Fewer are returned if the events are large. Default 100. */
-  readonly limit?: number
+  readonly limit?: number | Unset
 }
 
 /** Selects the events that `prune()` deletes. Without `through` and `olderThan`, the stream's retention applies. */
@@ -37,17 +38,17 @@ export interface PruneOptions {
    * Deletes events up to and including this position. If you pass a number, it is used as the offset in every
    * partition. If you pass one or more events or positions, each applies only to its own partition.
    */
-  readonly through?: number | EventPlace | readonly EventPlace[]
+  readonly through?: number | EventPlace | readonly EventPlace[] | Unset
   /** Deletes events that are at least this old. */
-  readonly olderThan?: Duration
+  readonly olderThan?: Duration | Unset
   /** Also deletes events that a group has not acknowledged. Default false. */
-  readonly force?: boolean
+  readonly force?: boolean | Unset
 }
 
 /** Options of `deleteStream()`. */
 export interface DeleteStreamOptions {
   /** Deletes the stream even if consumers are active. The consumers stop with an error. Default false. */
-  readonly force?: boolean
+  readonly force?: boolean | Unset
 }
 
 /**

@@ -11,7 +11,7 @@ import type { Consumer } from '../../worker/consumer.ts'
  * `signal` option or close the client.
  */
 export interface EventLoop<Events = Record<string, unknown>>
-  extends AsyncIterableIterator<StreamEvent<Events>, void, undefined> {
+  extends AsyncIterator<StreamEvent<Events>, void, undefined> {
   /**
    * The abort signal for the current event. Read it inside the loop body. It aborts when the consumer loses the
    * partition, when the deadline of `hf.close()` passes, or when the `signal` option aborts.

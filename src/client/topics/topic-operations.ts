@@ -9,6 +9,7 @@ import { queueOf } from '../../backends/shared/retention.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import { DEFAULTS, parseInteger, parseName, parseText, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { PartitionInfo, TopicInfo } from '../../definitions/topic.ts'
 import { PartitionOwners } from '../../partitions/owners.ts'
@@ -18,9 +19,9 @@ import { misplaced } from '../jobs/enqueue-errors.ts'
 
 export interface FailHeadOptions {
   /** The reason for failing the job. Holdfast stores it as the job's last error message. */
-  readonly reason?: string
+  readonly reason?: string | Unset
   /** Dead-letters the first job in the partition only if that job has this id. */
-  readonly id?: JobId
+  readonly id?: JobId | Unset
 }
 
 export interface TopicOperationsContext {

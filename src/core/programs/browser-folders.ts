@@ -29,9 +29,18 @@ function socketFolderOf(profile: string): string | null {
   }
 }
 
+/**
+ * Adds the socket folders of the profiles among `folders`. Call this before the kill: the browser's library removes the
+ * profile, and the link in it, as soon as the browser dies.
+ */
+export const withSocketFolders = (folders: readonly string[]): readonly string[] => [
+  ...folders.flatMap((folder) => socketFolderOf(folder) ?? []),
+  ...folders,
+]
+
 /** Removes those of a browser's folders that are temporary. It is synchronous, because the caller may be exiting. */
 export function removeBrowserFolders(folders: readonly string[]): void {
-  for (const path of [...folders.map(socketFolderOf), ...folders].filter(isTemporaryBrowserFolder)) {
+  for (const path of withSocketFolders(folders).filter(isTemporaryBrowserFolder)) {
     try {
       rmSync(path, { recursive: true, force: true, maxRetries: 3, retryDelay: 10 })
     } catch {

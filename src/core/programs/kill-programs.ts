@@ -6,7 +6,7 @@
  * Linux lets the worker read.
  */
 import { spawnSync } from 'node:child_process'
-import { profileOf, removeBrowserFolders } from './browser-folders.ts'
+import { profileOf, removeBrowserFolders, withSocketFolders } from './browser-folders.ts'
 import { listProcesses, type ProcessEntry, readProcessFile, withDescendants } from './process-table.ts'
 
 export const MARKER_VARIABLE = 'HOLDFAST_PROGRAM'
@@ -57,7 +57,7 @@ function findPrograms(selection: ProgramSelection): readonly number[] {
 
 /** Returns the ids of the processes that it has killed. */
 export function killPrograms(selection: ProgramSelection): readonly number[] {
-  const folders = new Set(selection.folders)
+  const folders = new Set(withSocketFolders(selection.folders ?? []))
   if (process.platform === 'win32') {
     const targets = selection.pids.flatMap((pid) => ['/PID', String(pid)])
     if (targets.length > 0) spawnSync('taskkill', ['/F', '/T', ...targets], { stdio: 'ignore', windowsHide: true })
@@ -68,7 +68,7 @@ export function killPrograms(selection: ProgramSelection): readonly number[] {
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
     const found = findPrograms(selection).filter((pid) => !killed.includes(pid))
     if (found.length === 0) break
-    for (const profile of found.map(profileOf)) if (profile !== undefined) folders.add(profile)
+    for (const folder of withSocketFolders(found.flatMap((pid) => profileOf(pid) ?? []))) folders.add(folder)
     for (const pid of found) sendSignal(pid, 'SIGKILL')
     killed.push(...found)
   }

@@ -29,7 +29,7 @@ export function anySignal(sources: readonly AbortSignal[]): AbortSignal {
   return controller.signal
 }
 
-/** Combines an attempt's signal with one of the application, which may live for ever. `unlink` detaches the latter. */
+/** Combines an attempt's signal with one of the application, which may live forever. `unlink` detaches the latter. */
 export function eitherSignal(
   own: AbortSignal,
   caller: AbortSignal | undefined,

@@ -1,19 +1,20 @@
 /** The interface of a blob store, and the validation of the `blobs` option of `connect()`. */
 import { invalidArgument } from '../errors.ts'
 import { parseInteger } from '../options/config.ts'
+import type { Unset } from '../options/unset.ts'
 import { type Duration, parseDuration } from '../time/duration.ts'
 import { EncryptedValue } from './codec.ts'
 
 /** The settings that every blob store has. */
 export interface BlobOptions {
   /** Values that are larger than this many bytes go to the blob store. From 1 KiB to 16 MiB. Default 256 KiB. */
-  readonly above?: number
+  readonly above?: number | Unset
   /**
    * Maintenance deletes an unused blob only after this time. It must be longer than your longest transaction that
    * enqueues a large value, and than the age of any database backup that you may restore. If clients differ, the
    * longest `grace` applies. At least 1 second. Default 7 days.
    */
-  readonly grace?: Duration
+  readonly grace?: Duration | Unset
 }
 
 /** One entry of a blob store's listing. */

@@ -1,8 +1,11 @@
 /** The `classes` option of entities and machines: stores the instances of listed classes as markers, and restores them. */
+
 import { isDeepStrictEqual } from 'node:util'
 import { HoldfastError, invalidArgument } from '../errors.ts'
 import { toFailure } from '../failure.ts'
 import { refuseUnknown, show } from '../options/config.ts'
+import type { Method } from '../options/method.ts'
+import type { Unset } from '../options/unset.ts'
 import { isRestoredByCodec, type MapMember, mapObjects } from './map-objects.ts'
 import { classNameOf } from './plain-data.ts'
 import { isPlainObject } from './type-checks.ts'
@@ -20,11 +23,11 @@ export interface StoredClass {
   /** The class. */
   readonly class: AnyClass
   /** The name that is stored. Set it if a minifier or a refactoring can rename the class. Default: its own name. */
-  readonly name?: string
+  readonly name?: string | Unset
   /** Returns the data to store for an instance. */
-  encode?(instance: unknown): unknown
+  encode?: Method<(instance: unknown) => unknown> | Unset
   /** Creates an instance from the result of `encode`. */
-  decode?(data: unknown): unknown
+  decode?: Method<(data: unknown) => unknown> | Unset
 }
 
 export type ClassesOption = readonly (AnyClass | StoredClass)[]

@@ -4,6 +4,9 @@
 const CONTAINER_BYTES = 96
 const ENTRY_BYTES = 24
 const CHAR_BYTES = 2
+/** V8 stores integer keys in an array with gaps, so `{"34":0}` has 35 slots. */
+const INDEX_KEY_BYTES = 224
+const INDEX_KEY = /"(?:(?:\\u003)?\d){1,10}"/y
 /** A double keeps every decimal number of this many digits, and is identified by `DOUBLE_DIGITS_MAX` digits. */
 const EXACT_DIGITS = 15
 const DOUBLE_DIGITS_MAX = 17
@@ -22,6 +25,8 @@ export interface JsonNumber {
 export interface JsonLimits {
   readonly depth: number
   readonly heapBytes: number
+  /** The memory that counts for each character. Set it to 0 if the text is counted elsewhere. */
+  readonly charBytes?: number
   /** Checks a number that is long or has an exponent. Default: `isExactNumber`. */
   readonly acceptsNumber?: (text: string) => boolean
 }
@@ -39,11 +44,11 @@ export interface JsonScan {
 
 /** Takes linear time, and accepts invalid JSON, for which only the limits are meaningful. */
 export function scanJson(json: string, limits: JsonLimits): JsonScan {
-  const { acceptsNumber = isExactNumber } = limits
+  const { acceptsNumber = isExactNumber, charBytes = CHAR_BYTES } = limits
   /** For each open container, the current index or the current key in quotes. */
   const path: (number | string)[] = []
   let [stringStart, stringEnd] = [0, 0]
-  let heapBytes = json.length * CHAR_BYTES
+  let heapBytes = json.length * charBytes
   let changedNumber: JsonNumber | null = null
   let duplicateKey: string | null = null
   /** The keys of each open object, by depth. */
@@ -61,7 +66,7 @@ export function scanJson(json: string, limits: JsonLimits): JsonScan {
       keys[path.length] = undefined
     } else if (char === ']' || char === '}') path.pop()
     else if (char === ',' || char === ':') {
-      heapBytes += ENTRY_BYTES
+      heapBytes += char === ':' ? keyBytes(json, stringStart) : ENTRY_BYTES
       const current = path.pop() ?? ''
       path.push(typeof current === 'number' ? current + 1 : json.slice(stringStart, stringEnd))
       if (char === ':' && duplicateKey === null && !addKey(keys, path)) duplicateKey = pathText(path)
@@ -78,6 +83,11 @@ export function scanJson(json: string, limits: JsonLimits): JsonScan {
     if (heapBytes > limits.heapBytes) return { exceeded: 'heapBytes', heapBytes, changedNumber, duplicateKey }
   }
   return { exceeded: null, heapBytes, changedNumber, duplicateKey }
+}
+
+function keyBytes(json: string, start: number): number {
+  INDEX_KEY.lastIndex = start
+  return INDEX_KEY.test(json) ? INDEX_KEY_BYTES : ENTRY_BYTES
 }
 
 /** Records the last key of the path. Returns false if its object already has that key. */
