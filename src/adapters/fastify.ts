@@ -5,7 +5,7 @@
  */
 import type { IncomingMessage } from 'node:http'
 import { type FastifyOutgoing, sendReply } from './http-exchange.ts'
-import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
+import { type AppValue, type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
 
@@ -21,9 +21,9 @@ export interface FastifyIncoming {
   /** The host name and port, as the framework reports them. */
   readonly host: string
   /** Authentication plugins commonly store the current user here. */
-  readonly user?: unknown
+  readonly user?: AppValue
   /** Session middleware commonly stores the session here. Only your `authorize` function reads it. */
-  readonly session?: unknown
+  readonly session?: AppValue
 }
 
 /** The parts of a `FastifyInstance` that the adapter uses. */

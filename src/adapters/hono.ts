@@ -4,7 +4,7 @@
  * `app.all('/jobs/*', dashboard(hf, { authorize: (_, c) => (c.get('user')?.isAdmin ? 'act' : null) }))`
  */
 import { BODY_FORM_HEADER, type BodyForm } from '../core/http.ts'
-import { beforeWildcard, type HasDashboard, type MountOptions, mount } from './mount.ts'
+import { type AppValue, beforeWildcard, type HasDashboard, type MountOptions, mount } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
 
@@ -20,11 +20,13 @@ export interface HonoContext {
     readonly routePath: string
     /** Returns the body, even if earlier middleware has read it. */
     text(): Promise<string>
+    /** Returns the same body as bytes. */
+    arrayBuffer?(): Promise<ArrayBuffer>
   }
   /** The bindings of the runtime. Under `@hono/node-server`, they provide the client's IP address. */
   readonly env: unknown
   /** Reads a context variable, such as the user that authentication middleware has set. */
-  get(key: string): unknown
+  get(key: string): AppValue
 }
 
 export function dashboard<Context extends HonoContext = HonoContext>(
@@ -51,7 +53,8 @@ async function readAgain(request: HonoContext['req']): Promise<Request> {
   const form: BodyForm = bodyCache?.json === undefined ? 'decoded' : 'parsed'
   const headers = new Headers(request.raw.headers)
   headers.set(BODY_FORM_HEADER, form)
-  return new Request(url, { method, headers, signal, body: await request.text() })
+  // Bytes stay outside the heap until the body reader has checked their size.
+  return new Request(url, { method, headers, signal, body: await (request.arrayBuffer?.() ?? request.text()) })
 }
 
 /** Returns the client's IP address, which `@hono/node-server` provides in `env`. */

@@ -3,7 +3,9 @@
 import { once } from 'node:events'
 import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
+import { JSON_INPUT_BYTES_MAX } from '../core/heap.ts'
 import { BODY_FORM_HEADER, type BodyForm } from '../core/http.ts'
+import { scanJson } from '../core/values/json-text.ts'
 
 export type WebHandler = (
   request: Request,
@@ -164,9 +166,14 @@ function asUnparsed(body: unknown): RebuiltBody | null {
 const serialize = (value: unknown): string =>
   JSON.stringify(value, (_, item) => (item === Infinity || item === -Infinity ? Number.MAX_VALUE : item))
 
+/** False for a body that is too large to parse a second time. */
 function parsesTo(content: RebuiltBody['content'], json: string): boolean {
+  if (content.length > JSON_INPUT_BYTES_MAX) return false
   try {
-    return serialize(JSON.parse(typeof content === 'string' ? content : new TextDecoder().decode(content))) === json
+    const text = typeof content === 'string' ? content : new TextDecoder().decode(content)
+    if (text === json) return true
+    const { exceeded } = scanJson(text, { depth: Infinity, heapBytes: JSON_INPUT_BYTES_MAX })
+    return exceeded === null && serialize(JSON.parse(text)) === json
   } catch {
     return false
   }

@@ -6,7 +6,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { callHandler, disconnectSignal, type FrameworkFields, send } from './http-exchange.ts'
-import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
+import { type AppValue, type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
 
@@ -28,7 +28,7 @@ export interface KoaContext {
   /** Koa's request object. The adapter uses its `body` if a body parser has set it. */
   readonly request: object
   /** Authentication middleware commonly stores the current user here. */
-  readonly state: Readonly<Record<string, unknown>>
+  readonly state: Readonly<Record<string, AppValue>>
   /** The adapter sets the response status here, so that earlier middleware can read it. */
   status: number
   /** The adapter sets this to false, because it writes the response itself. */

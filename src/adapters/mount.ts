@@ -3,6 +3,7 @@
  * framework's own request object to `authorize`, which can read the current user from it.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Unset } from '../core/options/unset.ts'
 import type { DashboardAccess, DashboardOptions, Holdfast } from '../index.ts'
 import { toNodeHandler } from './node-handler.ts'
 
@@ -12,8 +13,12 @@ export interface MountOptions<Incoming> extends Omit<DashboardOptions, 'authoriz
    * Returns the permissions for a request. It receives both the web `Request` and the framework's request object. If
    * omitted, only local requests are allowed.
    */
-  readonly authorize?: (request: Request, incoming: Incoming) => DashboardAccess | Promise<DashboardAccess>
+  readonly authorize?: ((request: Request, incoming: Incoming) => DashboardAccess | Promise<DashboardAccess>) | Unset
 }
+
+/** A value that the application's middleware has stored. To check its type, annotate the parameter of `authorize`. */
+// biome-ignore lint/suspicious/noExplicitAny: with `unknown`, `req.user?.isAdmin` would not compile
+export type AppValue = any
 
 export type HasDashboard = Pick<Holdfast, 'dashboard'>
 
@@ -32,9 +37,9 @@ export function mount<Incoming>(
 ): (info: RequestInfo<Incoming>) => ReturnType<Holdfast['dashboard']> {
   const { authorize, ...dashboardOptions } = options
   const toOptions = ({ incoming, basePath, origin }: Partial<RequestInfo<Incoming>>): DashboardOptions => ({
-    ...(basePath !== undefined && { basePath }),
-    ...(origin !== undefined && { origin }),
     ...dashboardOptions,
+    ...(options.basePath === undefined && { basePath }),
+    ...(options.origin === undefined && { origin }),
     ...(basePath !== undefined && isPrefixed(basePath, dashboardOptions.basePath) && { basePath }),
     ...(authorize !== undefined && { authorize: (request) => authorize(request, incoming as Incoming) }),
   })
@@ -53,18 +58,18 @@ function isPrefixed(mounted: string, configured = ''): boolean {
 /** A Connect or Express request. Its `url` is relative to the mount path. */
 export interface MountedRequest extends IncomingMessage {
   /** The URL before the mount path was removed. */
-  readonly originalUrl?: string
+  readonly originalUrl?: string | undefined
   /**
    * `http` or `https`, as the framework reports it. The adapter combines it with `host` to determine the dashboard's
    * origin.
    */
-  readonly protocol?: string
+  readonly protocol?: string | undefined
   /** The host name and port, as the framework reports them. */
-  readonly host?: string
+  readonly host?: string | undefined
   /** Authentication middleware commonly stores the current user here. */
-  readonly user?: unknown
+  readonly user?: AppValue
   /** Session middleware commonly stores the session here. Only your `authorize` function reads it. */
-  readonly session?: unknown
+  readonly session?: AppValue
 }
 
 /** Returns a handler for `app.use(path, …)`, for a route, or for `createServer`. */

@@ -7,11 +7,13 @@ import { toFailure } from '../core/failure.ts'
 import { BODY_FORM_HEADER, NO_STORE } from '../core/http.ts'
 import type { JobId, Payload } from '../core/job.ts'
 import { refuseUnknown } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
+import { Refusal } from '../http/refusal.ts'
+import { type RequestBody, withBody } from '../http/request-body.ts'
 import { requireCallbackUrls, type SignedCallback } from '../steps/callback-urls.ts'
 import type { Engine } from '../worker/engine.ts'
-import { parseBody, readBody } from './body.ts'
+import { parseBody } from './body.ts'
 import { Delivery, type DeliveryOutcome } from './delivery.ts'
-import { Refusal } from './refusal.ts'
 
 /** A request to a valid callback URL. */
 export interface IncomingCallback {
@@ -28,13 +30,13 @@ export interface IncomingCallback {
 /** Options of `callbackHandler`. The hooks run in this order. If a hook throws, the status is 500. */
 export interface CallbackHandlerOptions<Body = unknown> {
   /** Checks the sender's own signature. Unless it returns true, the status is 401. */
-  readonly verify?: (incoming: IncomingCallback) => boolean | Promise<boolean>
+  readonly verify?: ((incoming: IncomingCallback) => boolean | Promise<boolean>) | Unset
   /** Returns the value for the job. Default: the body, parsed by its content type. */
-  readonly parse?: (incoming: IncomingCallback) => Body | Promise<Body>
+  readonly parse?: ((incoming: IncomingCallback) => Body | Promise<Body>) | Unset
   /** Return false to ignore a request, such as a progress report. The status is 200, and the job keeps waiting. */
-  readonly filter?: (body: Body, incoming: IncomingCallback) => boolean | Promise<boolean>
+  readonly filter?: ((body: Body, incoming: IncomingCallback) => boolean | Promise<boolean>) | Unset
   /** The methods that answer a callback. Default: POST, PUT and PATCH. Link scanners send GET requests. */
-  readonly methods?: readonly ('POST' | 'PUT' | 'PATCH' | 'GET')[]
+  readonly methods?: readonly ('POST' | 'PUT' | 'PATCH' | 'GET')[] | Unset
 }
 
 const HOOKS = ['verify', 'parse', 'filter'] as const
@@ -65,6 +67,7 @@ export function callbackHandler<Body = unknown>(
   const { engine } = clientInternals(hf)
   const urls = requireCallbackUrls(engine.callbackUrls)
   const methods = options.methods ?? DEFAULT_METHODS
+  const limit = { bytesMax: engine.bodyBytesMax, option: 'bodyBytesMax' }
   return async (request) => {
     if (typeof request?.headers?.get !== 'function')
       throw invalidArgument('request', "expected a Fetch API Request. Use toNodeHandler() from 'holdfast/node'")
@@ -74,7 +77,11 @@ export function callbackHandler<Body = unknown>(
     try {
       if (engine.clock.now() > callback.until) throw new Refusal(410, 'the callback URL has expired')
       if (methods.includes(request.method))
-        return respond(request, 200, await receive(request, callback, options, engine))
+        return respond(
+          request,
+          200,
+          await withBody(request, limit, (sent) => receive(request, sent, callback, options, engine)),
+        )
       // A GET with a query may carry a result, which must not look delivered.
       if (request.method === 'HEAD' || (request.method === 'GET' && url.search === ''))
         return respond(request, 200, 'ready')
@@ -102,17 +109,17 @@ function checkOptions<Body>(options: CallbackHandlerOptions<Body>): void {
 
 async function receive<Body>(
   request: Request,
+  sent: RequestBody,
   { jobId, name }: SignedCallback,
   { verify, parse, filter }: CallbackHandlerOptions<Body>,
-  { backend, payloadBytesMax, bodyBytesMax }: Engine,
+  { backend, payloadBytesMax }: Engine,
 ): Promise<'received' | 'ignored'> {
-  const bytes = await readBody(request, bodyBytesMax)
-  const incoming: IncomingCallback = { jobId, name, request, bytes }
+  const incoming: IncomingCallback = { jobId, name, request, bytes: sent.bytes }
   if (verify !== undefined && (await verify(incoming)) !== true) {
     const advice = request.headers.has(BODY_FORM_HEADER) ? '. Mount callbackHandler before the body parser' : ''
     throw new Refusal(401, `the request could not be verified${advice}`)
   }
-  const body = (await (parse === undefined ? parseBody(bytes, request.headers) : parse(incoming))) as Body
+  const body = (await (parse === undefined ? parseBody(sent, request.headers) : parse(incoming))) as Body
   const isWanted = filter === undefined || (await filter(body, incoming))
   // A forgotten `return` would otherwise discard every callback with a success status.
   if (typeof isWanted !== 'boolean') throw invalidArgument('filter', 'must return true or false')

@@ -1,5 +1,5 @@
 /** Chooses the charset of a callback's text, and decodes the text without replacing any byte. */
-import { Refusal } from './refusal.ts'
+import { Refusal } from '../http/refusal.ts'
 
 /** Charset labels in the order to try them. */
 export type Charsets = readonly (string | undefined)[]
@@ -11,7 +11,7 @@ const SIGNATURES: readonly (readonly [RegExp, string])[] = [
   [/^(fffe|3c003f00)/, 'utf-16le'],
   [/^(feff|003c003f)/, 'utf-16be'],
 ]
-/** A declaration that can be read as ASCII is not in UTF-16, although .NET often says so. */
+/** A declaration that can be read as ASCII is not in UTF-16, although .NET often declares that encoding. */
 const XML_DECLARATION = /^\s*<\?xml\s[^>]*?encoding\s*=\s*["'](?!utf-16)([\w.:-]+)/i
 const XML_DECLARATION_BYTES = 256
 const LATIN_LABEL = /^(iso[-_]?8859[-_]?1|latin1|(us-)?ascii|(windows-|cp)1252)$/i

@@ -2,10 +2,12 @@
  * Parses URL-encoded and multipart forms. `URLSearchParams` and `formData()` would ignore the charset, replace the bytes
  * that are not UTF-8, and accept any number of fields. Until they are decoded, strings hold one byte per character.
  */
+
+import { Refusal } from '../http/refusal.ts'
 import { type Charsets, charsetOf, decode, tryDecode, utf8BeforeLatin } from './charset.ts'
-import { Refusal } from './refusal.ts'
 
 const FIELDS_MAX = 10_000
+const SPACE = 0x20
 const PARAMETER = /;\s*([\w*-]+)\s*=\s*(?:"((?:\\"(?!;|$)|[^"])*)"|([^;\s]*))/g
 const PART_HEADER_BYTES_MAX = 16 * 1024
 
@@ -29,6 +31,20 @@ const toBytes = (text: string): Buffer => Buffer.from(text, 'latin1')
 const unescapeBytes = (text: string, escapes = /%([\da-f]{2})/gi): string =>
   text.replace(escapes, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
 
+/** Works in a buffer, because `replace` takes more than 30 bytes of heap for each match. */
+function unescapeField(text: string): string {
+  const bytes = Buffer.allocUnsafe(text.length)
+  let size = 0
+  for (let index = 0; index < text.length; index += 1) {
+    const hex = text[index] === '%' ? text.slice(index + 1, index + 3) : null
+    if (hex !== null && /^[\da-f]{2}$/i.test(hex)) {
+      bytes[size++] = Number.parseInt(hex, 16)
+      index += 2
+    } else bytes[size++] = text[index] === '+' ? SPACE : text.charCodeAt(index)
+  }
+  return bytes.toString('latin1', 0, size)
+}
+
 /** Browsers fill in `_charset_`. PayPal sends `charset`, but that name may also be ordinary data, so it comes last. */
 function charsetsOf(fields: readonly Field[], label: string | undefined): Charsets {
   const read = (name: string): string | undefined => fields.find((field) => field.name === name)?.value
@@ -37,9 +53,8 @@ function charsetsOf(fields: readonly Field[], label: string | undefined): Charse
 
 export function parseUrlEncoded(bytes: Buffer, label: string | undefined): unknown {
   const fields: Field[] = []
-  const text = bytes.toString('latin1').replaceAll('+', ' ')
-  for (const [, name = '', value = ''] of text.matchAll(/(?=[^&])([^&=]*)=?([^&]*)/g))
-    if (fields.push({ name: unescapeBytes(name), value: unescapeBytes(value) }) > FIELDS_MAX) throw tooManyFields()
+  for (const [, name = '', value = ''] of bytes.toString('latin1').matchAll(/(?=[^&])([^&=]*)=?([^&]*)/g))
+    if (fields.push({ name: unescapeField(name), value: unescapeField(value) }) > FIELDS_MAX) throw tooManyFields()
   const parts = fields.flatMap(({ name, value }) => [toBytes(name), toBytes(value)])
   const texts = decode(parts, charsetsOf(fields, label))
   return groupFields(fields.map((_, index) => [texts[2 * index] ?? '', texts[2 * index + 1]]))

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { beforeAll, expect, it } from 'vitest'
 import { startNode, temporaryFolder } from '../support/cli.ts'
 import { eventually } from '../support/event.ts'
+import { requirePosix } from '../support/platform.ts'
 import { freePort } from '../support/servers/free-port.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -17,10 +18,11 @@ const examples = [...page.matchAll(/^## (.+)\n\n```js\n([\s\S]*?)^```$/gm)].map(
 const folder = temporaryFolder()
 
 beforeAll(() => {
+  requirePosix('shell programs')
   const modules = join(folder, 'node_modules')
   mkdirSync(modules)
   for (const name of ['express', 'fastify', 'hono', 'koa', '@nestjs', 'reflect-metadata'])
-    symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
+    symlinkSync(join(ROOT, 'node_modules', name), join(modules, name), 'junction')
   const pack = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
   const packed = execFileSync('npm', pack, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 24 })
   execFileSync('tar', ['-xzf', /"filename": ?"([^"]+)"/.exec(packed)?.[1] ?? 'none'], { cwd: folder })

@@ -1,6 +1,7 @@
 /** The options of `hf.dashboard()` and their validation. */
 import { invalidArgument } from '../../core/errors.ts'
 import { parseFlag, parseJobType, parseText, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { Ability } from '../api.ts'
@@ -19,15 +20,15 @@ export type DashboardAccess = 'read' | 'act' | null | DashboardPerson
 /** A user with specific permissions. */
 export interface DashboardPerson {
   /** The name that is recorded with the user's actions, such as pausing a queue. */
-  readonly name?: string
+  readonly name?: string | Unset
   /** The actions that the user may perform. `'all'` does not include `enqueue`. Default: none (read-only). */
-  readonly can?: readonly Ability[] | 'all'
+  readonly can?: readonly Ability[] | 'all' | Unset
   /** The queues that the user may see. Default: all queues. */
   readonly queues?: readonly string[]
   /** @deprecated Use `queues`. */
   readonly lanes?: readonly string[]
   /** Whether the user may see inputs and outputs. Default: true if `can` is `'all'` or `showInputs` is true. */
-  readonly inputs?: boolean
+  readonly inputs?: boolean | Unset
 }
 
 /** An action that a user performed in the dashboard. */
@@ -45,34 +46,34 @@ export interface DashboardAction {
 /** Options of `hf.dashboard`. */
 export interface DashboardOptions {
   /** The path at which the dashboard is mounted, such as `/admin/jobs`. Default: the root. */
-  readonly basePath?: string
+  readonly basePath?: string | Unset
   /**
    * The path at which browsers reach the dashboard, such as `/billing/jobs`, if a proxy strips a prefix. Default: the
    * `X-Forwarded-Prefix` header, if any, followed by `basePath`.
    */
-  readonly publicPath?: string
+  readonly publicPath?: string | Unset
   /** Returns the permissions for each request. If omitted, only local requests are allowed, as with `'act'`. */
-  readonly authorize?: (request: Request) => DashboardAccess | Promise<DashboardAccess>
+  readonly authorize?: ((request: Request) => DashboardAccess | Promise<DashboardAccess>) | Unset
   /**
    * `false` hides inputs and outputs from all users, regardless of `authorize`. `true` shows them even to read-only
    * users.
    */
-  readonly showInputs?: boolean
+  readonly showInputs?: boolean | Unset
   /** Returns what to display in place of a job's input, output, progress, metadata, key, label, failure or log line. */
-  readonly redact?: (value: unknown, about: { readonly type: string; readonly part: ShownPart }) => unknown
+  readonly redact?: ((value: unknown, about: { readonly type: string; readonly part: ShownPart }) => unknown) | Unset
   /** The URL template for links to your tracing UI. It must contain `{traceId}`. */
-  readonly traceUrl?: string
+  readonly traceUrl?: string | Unset
   /**
    * The public origin of the server, such as `https://ops.example.com`. Set it if a proxy rewrites the `Host` header.
    */
-  readonly origin?: string
+  readonly origin?: string | Unset
   /**
    * The job definitions, or names of job types, that users with the `enqueue` permission may enqueue over HTTP. A
    * definition's schema, defaults and hooks apply. Default: any job type, without a definition.
    */
-  readonly jobs?: readonly (JobContract | string)[]
+  readonly jobs?: readonly (JobContract | string)[] | Unset
   /** Called after each action that a user performs, for example to write an audit log. Actions are also logged. */
-  readonly onAction?: (action: DashboardAction) => void
+  readonly onAction?: ((action: DashboardAction) => void) | Unset
 }
 
 const OPTIONS = new Set([

@@ -1,9 +1,10 @@
 /** Reads the JSON body of a write. Rejects it if parsing would change a value or could exhaust the heap. */
-import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { JSON_INPUT_BYTES_MAX } from '../../core/heap.ts'
+import { type ErrorCode, HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { BODY_FORM_HEADER } from '../../core/http.ts'
-import { DUPLICATE_KEY, describeChange, isExactNumber, type JsonScan, scanJson } from '../../core/values/json-text.ts'
+import { DUPLICATE_KEY, describeChange, isExactNumber } from '../../core/values/json-text.ts'
 import { decodeUnicode } from '../../core/values/unicode-text.ts'
+import { Refusal } from '../../http/refusal.ts'
+import { type RequestBody, withBody } from '../../http/request-body.ts'
 
 type Body = Readonly<Record<string, unknown>>
 
@@ -14,51 +15,33 @@ const BODY_DEPTH_MAX = 256
 
 export const RAW_BODY_FIX = "mount the dashboard before the body parser, or keep the body's bytes in rawBody"
 
-/** The estimated size of the parsed bodies of all requests in progress. */
-let heapBytesInUse = 0
+const CODE_BY_STATUS: Readonly<Record<number, ErrorCode>> = { 413: 'PAYLOAD_TOO_LARGE', 503: 'OVERLOADED' }
 
 /** True if the application's body parser consumed the body, and a framework adapter serialized it again. */
 export const wasParsedBefore = ({ headers }: Request): boolean => headers.get(BODY_FORM_HEADER) === 'parsed'
 
 /** Calls `use` with the parsed body, which counts against the process's memory limit until the call has settled. */
 export async function withJsonBody<T>(request: Request, use: (body: Body) => Promise<T>): Promise<T> {
-  const { body, heapBytes } = parseBody(await readBytes(request), request)
-  heapBytesInUse += heapBytes
   try {
-    return await use(body)
-  } finally {
-    heapBytesInUse -= heapBytes
+    return await withBody(request, { bytesMax: BODY_BYTES_MAX }, (sent) => use(parseBody(sent, request)))
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    const { status, message, limit } = error
+    const details = { field: 'body', ...(limit !== undefined && { limit }) }
+    throw new HoldfastError(CODE_BY_STATUS[status] ?? 'INVALID_ARGUMENT', message, { details })
   }
 }
 
-/** Buffers are outside the heap, so bodies that are still arriving cannot fill it. */
-async function readBytes({ body }: Request): Promise<Buffer> {
-  const chunks: Uint8Array[] = []
-  let bytes = 0
-  for await (const chunk of body ?? []) {
-    bytes += chunk.byteLength
-    if (bytes > BODY_BYTES_MAX) throw tooLarge(`exceeds the limit of ${BODY_BYTES_MAX} bytes`, BODY_BYTES_MAX)
-    chunks.push(chunk)
-  }
-  return Buffer.concat(chunks)
-}
-
-const tooLarge = (problem: string, limit: number): HoldfastError =>
-  new HoldfastError('PAYLOAD_TOO_LARGE', `the request body ${problem}; store the data elsewhere and send a reference`, {
-    details: { field: 'body', limit },
-  })
-
-function parseBody(bytes: Buffer, request: Request): { readonly body: Body; readonly heapBytes: number } {
-  if (bytes.length === 0) return { body: {}, heapBytes: 0 }
-  const text = decodeBody(bytes, request.headers)
+function parseBody(sent: RequestBody, request: Request): Body {
+  if (sent.bytes.length === 0) return {}
+  const decode = (bytes: Buffer): string => decodeBody(bytes, request.headers)
   const isRebuilt = wasParsedBefore(request)
   const acceptsNumber = (number: string): boolean =>
     isExactNumber(number) && (!isRebuilt || Math.abs(Number(number)) <= Number.MAX_SAFE_INTEGER)
-  const scan = scanJson(text, { depth: BODY_DEPTH_MAX, heapBytes: JSON_INPUT_BYTES_MAX, acceptsNumber })
-  requireCapacity(scan)
-  const body = parseObject(text)
+  const { value, ...scan } = sent.parseJson({ decode, depth: BODY_DEPTH_MAX, acceptsNumber })
+  const body = requireObject(value)
   if (scan.duplicateKey !== null) throw invalidArgument(scan.duplicateKey || 'body', DUPLICATE_KEY)
-  if (scan.changedNumber === null) return { body, heapBytes: scan.heapBytes }
+  if (scan.changedNumber === null) return body
   const problem = isRebuilt
     ? `the application's body parser may have rounded this number, which is beyond 2^53; pass it as a quoted string, or ${RAW_BODY_FIX}`
     : describeChange(scan.changedNumber.text)
@@ -83,23 +66,8 @@ function decodeBody(bytes: Buffer, headers: Headers): string {
   return text
 }
 
-function requireCapacity({ exceeded, heapBytes }: JsonScan): void {
-  if (exceeded === 'depth')
-    throw invalidArgument('body', `it is nested deeper than ${BODY_DEPTH_MAX} levels; send a flatter value`)
-  const limit = JSON_INPUT_BYTES_MAX
-  if (exceeded === 'heapBytes') throw tooLarge(`would take more than ${limit} bytes of memory when parsed`, limit)
-  if (heapBytesInUse + heapBytes <= limit) return
-  const message = `the requests in progress would take more than ${limit} bytes of memory; send this request again later`
-  throw new HoldfastError('OVERLOADED', message, { details: { field: 'body', limit } })
-}
-
-function parseObject(text: string): Body {
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch {
-    throw invalidArgument('body', 'expected valid JSON')
-  }
+function requireObject(value: unknown): Body {
+  if (value === undefined) throw invalidArgument('body', 'expected valid JSON')
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw invalidArgument('body', 'expected an object')
   return value as Body

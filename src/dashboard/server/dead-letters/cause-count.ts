@@ -31,7 +31,7 @@ interface Group {
   hasSameMessage: boolean
   /** The number of dead letters per hour, keyed by hours since the epoch. */
   readonly countsByHour: Map<number, number>
-  /** The causes of the jobs' predecessors. Contains null if a job failed by itself. */
+  /** The causes of the jobs' predecessors. Contains null if a job failed with its own error. */
   readonly follows: Set<string | null>
   role: CauseInfo['role']
 }
