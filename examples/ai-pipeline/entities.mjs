@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { connect, defineEntity } from 'holdfast'
 import { defineChat } from 'holdfast/ai'
+import { loadOldChat } from './mocks.mjs'
 
 const folder = process.env.DATA_FOLDER ?? 'ai-pipeline-data'
 mkdirSync(folder, { recursive: true })
@@ -11,7 +12,7 @@ export const hf = await connect(`sqlite:${folder}/jobs.db`)
 export const tenantOf = (chatId) => chatId.split('.')[0]
 
 // With this concurrency key, a 429 from the provider pauses only one tenant.
-export const chat = defineChat('chat', { concurrencyKey: tenantOf })
+export const chat = defineChat('chat', { concurrencyKey: tenantOf, load: loadOldChat })
 export const budget = defineEntity('budget', { initial: () => ({ spent: 0 }) })
 
 export async function tokensLeft(chatId) {

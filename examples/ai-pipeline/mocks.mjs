@@ -1,4 +1,4 @@
-// Mocks of a model provider and a payment service. Any language model of the AI SDK can replace `model`.
+// Mocks of a model provider, a shop and its database. Any language model of the AI SDK can replace `model`.
 import { randomUUID } from 'node:crypto'
 import { setTimeout } from 'node:timers/promises'
 
@@ -8,6 +8,21 @@ export async function refundOrder(order, idempotencyKey) {
   console.log(`Refunding order ${order} with the idempotency key ${idempotencyKey}`)
   await setTimeout(20 * TOKEN_MS)
   return `Order ${order} is refunded.`
+}
+
+export async function cancelOrder(order, idempotencyKey) {
+  console.log(`Cancelling order ${order} with the idempotency key ${idempotencyKey}`)
+  await setTimeout(20 * TOKEN_MS)
+  return `Order ${order} is cancelled.`
+}
+
+/** Stands in for the chats that the application stored before it used Holdfast. */
+export async function loadOldChat(chatId) {
+  if (chatId !== 'acme.old') return null
+  return [
+    { id: 'old-1', role: 'user', parts: [{ type: 'text', text: 'Order 17 arrived broken.' }] },
+    { id: 'old-2', role: 'assistant', parts: [{ type: 'text', text: 'I am sorry. A colleague will reply here.' }] },
+  ]
 }
 
 /** Stands in for a model that generates images: it puts the photo in a frame. */
@@ -23,7 +38,8 @@ function decide({ role, content: [{ type, text, output }] }) {
   if (role === 'tool' && output.type !== 'text') return ['That did not go through, so nothing has changed.']
   if (role === 'tool') return [`${output.value} Is there anything else that I can do for you?`]
   const number = Number(/\d+/.exec(text)?.[0] ?? 100)
-  if (/refund/i.test(text)) return ['I can refund that order as soon as you approve.', 'refund', { order: number }]
+  if (/refund/i.test(text)) return ['I have asked our staff to approve the refund.', 'refund', { order: number }]
+  if (/cancel/i.test(text)) return ['I can cancel that order as soon as you approve.', 'cancel', { order: number }]
   if (/prime/i.test(text)) return ['Let me count them for you.', 'countPrimes', { below: number }]
   return ['I am a mock model. Ask me to refund order 17, or to count the primes below 9000000.']
 }

@@ -13,7 +13,7 @@ import { DISCARD_ANSWER } from '../steps/model-steps.ts'
 import type { ApprovalStatus, Policy } from './approval-policy.ts'
 import { asError, findControlError, findFinalError } from './errors.ts'
 import type { FailedCall } from './failed-calls.ts'
-import type { ExecuteOptions, Part, Tool } from './sdk.ts'
+import type { CallOptions, ExecuteOptions, Part, Tool } from './sdk.ts'
 import { StepNames } from './step-names.ts'
 import { findRejectedAnswer, type StructuredAnswer } from './structured-answers.ts'
 import { ToolState } from './tool-state.ts'
@@ -61,10 +61,19 @@ export interface OpenToolCall {
 export interface ChatRun {
   /** The time at which the approval of each tool call times out. */
   readonly deadlines: Map<string, number>
+  /** The `approvalTimeout` of each tool whose approver is the server. */
+  readonly serverTimeouts: Map<string, number>
+  /** The call whose server approval this job delivers. */
+  readonly decidedCall?: string | undefined
+  /** True if the model must not be asked about the result of `decidedCall`. */
+  readonly skipsModel?: boolean | undefined
   readonly contexts: {
+    restoreWhole(context: object): void
+    restrict(request: CallOptions): CallOptions
     restore(toolName: string, options: ExecuteOptions): void
     hasOwnChanges(toolName: string): boolean
   }
+  onToolStart(toolName: string, toolCallId: string): Promise<void>
   write?: (chunk: Part) => void
 }
 
@@ -144,7 +153,7 @@ export class AgentRun implements FailureMonitor {
       this.#storeFailures()
       if (this.#failureWrites !== null) await this.#failureWrites
       this.requireNotFailed()
-      return await this.#startOwnCall(start)
+      return await this.startOwnCall(start)
     } finally {
       this.#pendingSteps.delete(step)
     }
@@ -158,13 +167,14 @@ export class AgentRun implements FailureMonitor {
   #storeFailures(): void {
     this.startedCalls += 1
     for (const store of this.unstoredFailures.values()) {
-      const write = this.#startOwnCall(store).catch((error: unknown) => this.fail(error))
+      const write = this.startOwnCall(store).catch((error: unknown) => this.fail(error))
       this.#failureWrites = Promise.all([this.#failureWrites, write])
     }
     this.unstoredFailures.clear()
   }
 
-  #startOwnCall<T>(start: (ctx: JobContext<unknown>) => T): T {
+  /** Makes a `ctx` call that a failed model call does not block. */
+  startOwnCall<T>(start: (ctx: JobContext<unknown>) => T): T {
     this.#isOwnCall = true
     try {
       return start(this.ctx)
@@ -214,7 +224,7 @@ export class AgentRun implements FailureMonitor {
     const rejected = findRejectedAnswer(this.structuredAnswers, error)
     // No call has started since the answer, so no checkpoint depends on it, and the job's retry can ask again.
     if (rejected?.startedCalls === this.startedCalls) {
-      this.#startOwnCall((ctx) => ctx.step(rejected.step, () => null, DISCARD_ANSWER)).catch(() => undefined)
+      this.startOwnCall((ctx) => ctx.step(rejected.step, () => null, DISCARD_ANSWER)).catch(() => undefined)
       return undefined
     }
     const isFromSdk = String(Object(error).name).startsWith('AI_')

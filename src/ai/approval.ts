@@ -18,13 +18,26 @@ const TIMED_OUT = { approved: false, reason: 'The approval timed out.' }
 
 /** A decision about a tool call. */
 export interface ApprovalAnswer {
-  /** The `approvalId` of the `tool-approval-request` in the job's live output. */
+  /** The `id` of a chat's server approval, or the `approvalId` of a `tool-approval-request` in the job's live output. */
   readonly id: string
   /** True to run the tool. */
   readonly approved: boolean
   /** The model receives the reason for a denial. At most 10,000 bytes. */
   readonly reason?: string | undefined
 }
+
+export type Decision = Omit<ApprovalAnswer, 'id'>
+
+/** Reads the value of a signal, which is undefined after a timeout. */
+export function toDecision(signal: unknown): Decision {
+  const { approved, reason } = Object(signal ?? TIMED_OUT)
+  return { approved: approved === true, ...(typeof reason === 'string' && { reason }) }
+}
+
+/** The id carries this mark, because the SDK rejects a chunk with an unknown field. */
+const SERVER_PREFIX = 'server.'
+
+export const isServerApproval = (id: unknown): boolean => String(id).startsWith(SERVER_PREFIX)
 
 export const denialText = (reason: unknown): string => `The tool call was denied.${reason ? ` ${reason}` : ''}`
 
@@ -46,6 +59,7 @@ export interface ApprovalRequest {
   readonly step: string
   readonly options: ExecuteOptions
   readonly timeoutMs: number
+  readonly approver: 'user' | 'server'
   readonly decide: () => Promise<ApprovalStatus>
   /** Describes a call that is not in the live output, so that the user can see what to approve. */
   readonly hiddenCall: object | undefined
@@ -56,7 +70,7 @@ export async function awaitApproval(
   run: AgentRun,
   request: ApprovalRequest,
 ): Promise<{ readonly denial: string | null } | null> {
-  const { step, options, timeoutMs, decide, hiddenCall } = request
+  const { step, options, timeoutMs, approver, decide, hiddenCall } = request
   const { toolCallId } = options
   // Some providers reuse the ids of tool calls. The step's key keeps an answer from matching the call of another job.
   const ask = async ({ key }: StepInfo): Promise<string | { readonly denial: string } | null> => {
@@ -67,25 +81,24 @@ export async function awaitApproval(
       return { denial }
     }
     if (type !== 'user-approval') return null
+    const id = approver === 'server' ? SERVER_PREFIX + key : key
     await emitRequest(run, {
-      approvalId: key,
+      approvalId: id,
       toolCallId,
       ...(reason && { reason }),
       ...(hiddenCall && { hiddenCall }),
     })
-    return key
+    return id
   }
   const approvalId = await run.call(step, (ctx) => ctx.step(`${step}:request`, ask))
   if (typeof approvalId !== 'string') return approvalId
   const wait = { signal: approvalSignal(approvalId), timeout: timeoutMs }
-  const answer = Object((await run.call(step, (ctx) => ctx.waitFor(`${step}:approval`, wait))) ?? TIMED_OUT)
-  const approved = answer.approved === true
-  const reason = typeof answer.reason === 'string' && { reason: answer.reason }
+  const answer = toDecision(await run.call(step, (ctx) => ctx.waitFor(`${step}:approval`, wait)))
   // Only version 6 passes this option. Its chat client does not know the chunk.
   const version = 'experimental_context' in options && { sdkVersion: 6 }
-  const response = { type: 'tool-approval-response', approvalId, toolCallId, approved, ...reason, ...version }
+  const response = { type: 'tool-approval-response', approvalId, toolCallId, ...answer, ...version }
   await run.call(step, (ctx) => ctx.step(`${step}:response`, () => ctx.emit(response)))
-  return { denial: approved ? null : denialText(answer.reason) }
+  return { denial: answer.approved ? null : denialText(answer.reason) }
 }
 
 /**

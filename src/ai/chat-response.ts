@@ -1,30 +1,37 @@
 /** `chatResponse`, which serves the live output of an agent's job to `useChat`. */
+import { constants } from 'node:buffer'
 import type { Holdfast } from '../client/client.ts'
 import type { OutputWatch } from '../client/live-output/output-watch.ts'
 import { invalidArgument, isHoldfastError } from '../core/errors.ts'
+import { REQUEST_BYTES_MAX } from '../core/heap.ts'
 import { EVENT_STREAM_HEADERS } from '../core/http.ts'
 import type { JobId } from '../core/job.ts'
 import { parseFlag, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { parseFunction } from '../definitions/entity.ts'
-import { type ApprovalAnswer, answerApproval } from './approval.ts'
+import { Refusal } from '../http/refusal.ts'
+import { withBody } from '../http/request-body.ts'
+import { type ApprovalAnswer, answerApproval, isServerApproval } from './approval.ts'
 import { ChatTranscript } from './chat-transcript.ts'
 import { FAILED, readStored, refuseMethod, requireRequest, respond, toEventStream } from './event-stream.ts'
 import type { Part, UiMessage } from './sdk.ts'
 
 const OPTIONS = new Set(['messages', 'sendReasoning', 'sendSources', 'onError'])
 const HEADERS = { ...EVENT_STREAM_HEADERS, 'x-vercel-ai-ui-message-stream': 'v1' }
+/** `useChat` sends the whole chat with its attachments. Nothing of it is stored, so only memory limits its size. */
+const BODY_LIMIT = { bytesMax: Math.min(REQUEST_BYTES_MAX, constants.MAX_STRING_LENGTH) }
 const INTERRUPTED = { type: 'error', errorText: 'The stream was interrupted. Call resumeStream() to continue.' }
 
 /** Options of `chatResponse()`. */
 export interface ChatResponseOptions {
   /** The messages of a POST whose body you have already read. Only the last one is used. Default: read from the body. */
-  readonly messages?: readonly unknown[]
+  readonly messages?: readonly unknown[] | Unset
   /** Set to false to keep the model's reasoning from the page. Default true. */
-  readonly sendReasoning?: boolean
+  readonly sendReasoning?: boolean | Unset
   /** Set to false to keep the model's sources from the page. Default true. */
-  readonly sendSources?: boolean
+  readonly sendSources?: boolean | Unset
   /** Returns the text that the page receives for a tool's error. Default: the error's message, as in the SDK. */
-  readonly onError?: (error: Error) => string
+  readonly onError?: ((error: Error) => string) | Unset
 }
 
 /**
@@ -43,13 +50,19 @@ export async function chatResponse(
   const { method } = request
   const refusal = refuseMethod(request)
   if (refusal !== null) return refusal
+  const stream = (last: UiMessage | null): Promise<Response> =>
+    streamMessage(hf, jobId ?? '', request, last?.role === 'assistant' ? last : null, options)
   try {
-    const last = method === 'POST' ? await readLastMessage(request, options) : null
-    if (method !== 'DELETE')
-      return await streamMessage(hf, jobId ?? '', request, last?.role === 'assistant' ? last : null, options)
+    if (method === 'GET') return await stream(null)
+    if (method === 'POST' && options.messages !== undefined) return await stream(lastMessageOf(options))
+    if (method === 'POST')
+      return await withBody(request, BODY_LIMIT, (body) =>
+        stream(lastMessageOf(body.parseJson({ isStored: false }).value)),
+      )
     if (jobId) await hf.cancel(jobId)
     return respond(204, null)
   } catch (error) {
+    if (error instanceof Refusal) return respond(error.status, error.message)
     if (!isHoldfastError(error)) throw error
     if (error.code === 'INVALID_ARGUMENT') return respond(400, error.message)
     if (error.code !== 'JOB_NOT_FOUND') throw error
@@ -63,12 +76,12 @@ function requireArguments(jobId: unknown, request: Request, options: ChatRespons
   for (const flag of ['sendReasoning', 'sendSources'] as const) parseFlag(options[flag], flag)
   if (options.onError !== undefined) parseFunction(options.onError, 'onError', "() => 'The tool failed.'")
   requireRequest(request)
-  if (request.method === 'POST' && request.bodyUsed && !('messages' in options))
+  if (request.method === 'POST' && request.bodyUsed && options.messages === undefined)
     throw invalidArgument('request', 'its body has already been read. Pass { messages } as the fourth argument')
 }
 
-async function readLastMessage(request: Request, options: ChatResponseOptions): Promise<UiMessage> {
-  const { messages, message } = Object('messages' in options ? options : await request.json().catch(() => null))
+function lastMessageOf(body: unknown): UiMessage {
+  const { messages, message } = Object(body)
   const { id, role, parts } = Object(Array.isArray(messages) ? messages.at(-1) : message)
   if (Array.isArray(parts) && (role !== 'assistant' || typeof id === 'string'))
     return { id, role, parts: parts.map(Object) }
@@ -128,7 +141,10 @@ function newAnswers(pageParts: readonly Part[], chunks: readonly Part[]): readon
   // Without an error, the page would resend the answer forever.
   if (answers.length > 0 && answers.every(({ id }) => open.get(id) === 'provider'))
     throw invalidArgument('messages', 'a job cannot receive an approval that its provider has asked for. Use chatRoute')
-  return answers.filter(({ id }) => open.delete(id))
+  const own = answers.filter(({ id }) => !isServerApproval(id))
+  if (answers.length > 0 && own.length === 0)
+    throw invalidArgument('messages', 'only the server can answer this approval. Use answerApproval or the dashboard')
+  return own.filter(({ id }) => open.delete(id))
 }
 
 interface Viewer {

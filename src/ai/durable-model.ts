@@ -2,6 +2,7 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { parseFlag, parseShortText, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { AgentRun } from './agent-run.ts'
 import { checkArguments } from './errors.ts'
@@ -19,9 +20,9 @@ export interface DurableModelOptions extends ModelLimitOptions {
    * Identifies the calls in later runs of the job, and starts their step names. At most 150 bytes. By default, a call is
    * identified by its last user message.
    */
-  readonly name?: string
+  readonly name?: string | Unset
   /** Set to false to keep the answers out of the job's live output, and so out of the chat. Default true. */
-  readonly emit?: boolean
+  readonly emit?: boolean | Unset
 }
 
 /**
@@ -42,12 +43,26 @@ export function durableModel<LanguageModel extends string | { readonly specifica
       return settings.model.specificationVersion
     },
     doGenerate: (request: CallOptions) => generateDurably(settings, request),
-    doStream: (request: CallOptions) => streamDurably(settings, request),
+    doStream: (request: CallOptions) =>
+      skipAnswer(settings, request) ?? streamDurably(settings, restrictTools(settings, request)),
   }
   const get = (_: object, key: string | symbol): unknown =>
     Reflect.get(Object.hasOwn(overrides, key) ? overrides : settings.model, key)
   return new Proxy(overrides, { get, has: (_, key) => key in settings.model }) as Exclude<LanguageModel, string>
 }
+
+/** The SDK cannot run an approved tool without calling the model afterwards, so that call gets an empty answer. */
+function skipAnswer({ run }: ModelSettings, { prompt }: CallOptions): ReturnType<typeof streamDurably> | undefined {
+  if (!run.chat?.skipsModel || run.scope.key !== null || prompt.at(-1)?.role !== 'tool') return undefined
+  run.modelUse = 'called'
+  const usage = { inputTokens: { total: 0 }, outputTokens: { total: 0 } }
+  return Promise.resolve({
+    stream: ReadableStream.from([{ type: 'finish', finishReason: { unified: 'stop' }, usage }]),
+  })
+}
+
+const restrictTools = ({ run, emits }: ModelSettings, request: CallOptions): CallOptions =>
+  run.chat !== null && emits && run.scope.key === null ? run.chat.contexts.restrict(request) : request
 
 function parseSettings(ctx: JobContext<unknown>, model: unknown, options: DurableModelOptions): ModelSettings {
   const run = AgentRun.of(ctx)

@@ -1,6 +1,7 @@
 /** `durableTools`, which wraps the tools of an agent. */
 import { invalidArgument } from '../core/errors.ts'
 import { parseFlag, refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { badStep } from '../steps/errors.ts'
@@ -12,16 +13,21 @@ import type { ExecuteOptions, Tool } from './sdk.ts'
 import { ToolCall, type ToolSettings } from './tool-call.ts'
 import { restoreToolError } from './tool-errors.ts'
 
-const OPTIONS = new Set(['job', 'needsApproval', 'approvalTimeout'])
+const OPTIONS = new Set(['job', 'needsApproval', 'approver', 'approvalTimeout'])
 
 /** The options of one tool in `durableTools()`. */
 export interface DurableToolOptions<Input = unknown> {
   /** A job definition or job type. Each call runs as a sub-job with the tool's input, instead of calling `execute`. */
-  readonly job?: string | { readonly type: string; readonly queue: string }
+  readonly job?: string | { readonly type: string; readonly queue: string } | Unset
   /** The call waits until it is approved or denied. Default: the tool's own `needsApproval`. */
-  readonly needsApproval?: boolean | ((input: Input) => boolean | PromiseLike<boolean>)
+  readonly needsApproval?: boolean | ((input: Input) => boolean | PromiseLike<boolean>) | Unset
+  /**
+   * Who answers an approval. With `'server'`, only `answerApproval` and the dashboard can, and a tool without
+   * `needsApproval` needs one for every call. Default `'user'`, the chat's page.
+   */
+  readonly approver?: 'user' | 'server' | Unset
   /** A call that has no answer after this time is denied. Default 1 day. */
-  readonly approvalTimeout?: Duration
+  readonly approvalTimeout?: Duration | Unset
 }
 
 /** The input type of a tool. */
@@ -36,7 +42,7 @@ export type ToolInput<Definition> = Definition extends { onInputAvailable?: (opt
 export function durableTools<Tools extends Readonly<Record<string, object>>>(
   ctx: JobContext<unknown>,
   tools: Tools,
-  options: { readonly [Name in keyof NoInfer<Tools>]?: DurableToolOptions<ToolInput<Tools[Name]>> } = {},
+  options: { readonly [Name in keyof NoInfer<Tools>]?: DurableToolOptions<ToolInput<Tools[Name]>> | Unset } = {},
 ): Tools {
   return checkArguments(() => {
     const run = AgentRun.of(ctx)
@@ -64,10 +70,12 @@ function parseSettings(run: AgentRun, name: string, tool: Tool, options: Durable
     throw invalidArgument(`tools.${name}`, `expected a tool; got ${show(tool)}`)
   const field = `options.${name}`
   refuseUnknown(options, OPTIONS, field)
-  const { job, approvalTimeout = '1d' } = options
-  const needsApproval = options.needsApproval ?? tool.needsApproval
+  const { job, approver = 'user', approvalTimeout = '1d' } = options
+  if (approver !== 'user' && approver !== 'server')
+    throw invalidArgument(`${field}.approver`, `expected 'user' or 'server'; got ${show(approver)}`)
+  const needsApproval = options.needsApproval ?? tool.needsApproval ?? approver === 'server'
   if (typeof needsApproval !== 'function') parseFlag(needsApproval, `${field}.needsApproval`)
-  if (needsApproval && run.chat === null && job === undefined && tool.execute === undefined)
+  if (needsApproval && (run.chat === null || approver === 'server') && job === undefined && tool.execute === undefined)
     throw invalidArgument(
       `${field}.needsApproval`,
       'the job does not run this tool. Give it an execute function or a job',
@@ -78,6 +86,7 @@ function parseSettings(run: AgentRun, name: string, tool: Tool, options: Durable
     tool,
     job,
     needsApproval,
+    approver,
     approvalTimeoutMs: parseDuration(approvalTimeout, `${field}.approvalTimeout`),
   }
 }
@@ -115,6 +124,7 @@ function wrapTool(settings: ToolSettings): Tool {
     const call = run.findToolCall(toolCallId)
     if (call !== undefined && call.state !== 'started') call.state = state
   }
+  if (settings.approver === 'server') run.chat?.serverTimeouts.set(name, settings.approvalTimeoutMs)
   run.requestStores.set(name, (toolCallId) => storeSdkRequest(settings, toolCallId))
   return {
     ...tool,

@@ -1,6 +1,6 @@
 /** The HTTP parts that `chatRoute` and `chatResponse` share. */
 import type { Holdfast } from '../client/client.ts'
-import type { OutputEntry, OutputWatch } from '../client/live-output/output-watch.ts'
+import type { OutputEntry } from '../client/live-output/output-watch.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { COMMENT, KEEP_ALIVE_MS, NO_STORE } from '../core/http.ts'
 import type { JobId } from '../core/job.ts'
@@ -47,7 +47,7 @@ export const toEvent = (chunk: Part): string => `data: ${toJson(chunk)}\n\n`
 /** Reads the job's output only when the connection asks for more. */
 export function toEventStream(
   batches: AsyncGenerator<readonly Part[]>,
-  watch: OutputWatch,
+  watch: { return(): Promise<unknown> },
 ): ReadableStream<Uint8Array> {
   let isCancelled = false
   const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {

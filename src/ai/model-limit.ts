@@ -1,5 +1,6 @@
 /** Counts the tokens of a model's calls against a named limit. */
 import { invalidArgument } from '../core/errors.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { RateLimited } from '../core/snooze.ts'
 import type { JobContext } from '../definitions/job-context.ts'
 import { type LimitDefinition, maxCostOf, parseTakes, type TakePart } from '../definitions/named-limit.ts'
@@ -14,16 +15,16 @@ export interface ModelLimitOptions {
    * A named limit that counts tokens. Each call takes an estimate, and settles it with the reported input and output
    * tokens. A 429 with `Retry-After` pauses the limit instead of the queue.
    */
-  readonly limit?: LimitDefinition
+  readonly limit?: LimitDefinition | Unset
   /** The key of `limit`, such as a tenant. Default: one shared quota. */
-  readonly key?: string
+  readonly key?: string | Unset
   /**
    * The tokens to take for each call. Default: a quarter of the characters of the prompt and tools, plus 1,000 per file,
    * plus `maxOutputTokens` or 1,000.
    */
-  readonly estimate?: number
+  readonly estimate?: number | Unset
   /** Limits with a fixed cost for each call, such as requests. They are taken together with `limit`. Default: none. */
-  readonly otherLimits?: readonly TakePart[]
+  readonly otherLimits?: readonly TakePart[] | Unset
 }
 
 export type LimitedCall = (request: CallOptions, call: () => Promise<readonly Part[]>) => Promise<readonly Part[]>

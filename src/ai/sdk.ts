@@ -19,6 +19,7 @@ export interface PromptMessage {
 export interface CallOptions {
   readonly prompt: readonly PromptMessage[]
   readonly tools?: readonly { readonly name: string }[] | undefined
+  readonly toolChoice?: { readonly type: string; readonly toolName?: string } | undefined
   readonly responseFormat?: { readonly type: string } | undefined
   readonly abortSignal?: AbortSignal | undefined
 }

@@ -7,7 +7,7 @@ import type { StepInfo } from '../definitions/step.ts'
 import { stepKey } from '../steps/key.ts'
 import { CAUGHT_ERROR } from '../steps/model-steps.ts'
 import { CallScope, type OpenToolCall } from './agent-run.ts'
-import { awaitApproval } from './approval.ts'
+import { awaitApproval, denialText } from './approval.ts'
 import { type ApprovalStatus, decideApproval, NO_APPROVAL, policyKey } from './approval-policy.ts'
 import { type ApprovalSettings, storeDecision } from './chat/approval.ts'
 import { asError, findControlError } from './errors.ts'
@@ -17,8 +17,11 @@ import { digestOf, toolStepName } from './step-names.ts'
 import { restoreToolError, type ToolError, toToolError } from './tool-errors.ts'
 import { errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
 
+const NOT_APPROVED = denialText('It has not been approved by the staff.')
+
 export interface ToolSettings extends ApprovalSettings {
   readonly job: unknown
+  readonly approver: 'user' | 'server'
 }
 
 export interface ToolOutcome {
@@ -63,6 +66,7 @@ export class ToolCall {
     run.restoreContext(this.settings.name, this.options)
     const denial = await this.#awaitApproval()
     if (denial !== null) return { error: { name: 'ToolDenied', message: denial } }
+    if (run.chat !== null && this.#isVisible) await run.chat.onToolStart(this.settings.name, this.options.toolCallId)
     if (job !== undefined) return this.#invoke()
     if (this.#scope.key !== null) return this.#execute(stepKey(this.#scope.key, step), run.ctx.signal)
     const digest = digestOf(this.#baseName, this.input)
@@ -144,11 +148,16 @@ export class ToolCall {
 
   /** Returns the text of a denial. Every call stores whether it needs an approval, because the setting can change. */
   async #awaitApproval(): Promise<string | null> {
-    const { run, name, tool, needsApproval, approvalTimeoutMs: timeoutMs } = this.settings
+    const { run, name, tool, needsApproval, approver, approvalTimeoutMs: timeoutMs } = this.settings
     const { input, options } = this
     // An unwrapped `toolApproval` has allowed the call.
-    if (run.chat !== null && this.#announced?.input !== undefined && !this.#announced.isDecided)
-      await storeDecision(this.settings, options.toolCallId, async () => NO_APPROVAL)
+    if (run.chat !== null && this.#announced?.input !== undefined && !this.#announced.isDecided) {
+      const policy = async (): Promise<ApprovalStatus> =>
+        approver === 'server' ? await decideApproval(this.settings, input, options, undefined) : NO_APPROVAL
+      const { type } = await storeDecision(this.settings, options.toolCallId, policy)
+      if (approver === 'server' && type === 'user-approval') return NOT_APPROVED
+    }
+    if (approver === 'server' && this.#isApprovedByPage) return NOT_APPROVED
     // In a chat, the SDK has already asked.
     if (this.#scope.key === null ? run.chat !== null : !needsApproval) return null
     const policy = run.policies.get(policyKey(name, input, options))
@@ -158,9 +167,16 @@ export class ToolCall {
       return decideApproval(this.settings, input, options, policy)
     }
     const hiddenCall = this.#isVisible ? undefined : { toolName: name, input, dynamic: tool.type === 'dynamic' }
-    const approval = await awaitApproval(run, { step: this.#step, options, timeoutMs, decide, hiddenCall })
+    const approval = await awaitApproval(run, { step: this.#step, options, timeoutMs, approver, decide, hiddenCall })
     this.#hasApproval = approval !== null
     return approval?.denial ?? null
+  }
+
+  /** The page was asked before a deployment made the server the approver. */
+  get #isApprovedByPage(): boolean {
+    const { chat } = this.settings.run
+    const isFromEarlierJob = this.#announced !== undefined && this.#announced.input === undefined
+    return chat !== null && isFromEarlierJob && chat.decidedCall !== this.options.toolCallId
   }
 
   async #invoke(): Promise<ToolOutcome> {

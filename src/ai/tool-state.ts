@@ -1,6 +1,6 @@
 /**
  * Checkpoints the changes that tools make to their context, because a later run skips finished tools. The changes of
- * overlapping calls cannot be told apart, so one checkpoint stores them together with the outcomes of those calls.
+ * overlapping calls cannot be separated, so one checkpoint stores them together with the outcomes of those calls.
  */
 import { setTimeout } from 'node:timers/promises'
 import { type ContextChanges, ContextSnapshot } from './context-changes.ts'

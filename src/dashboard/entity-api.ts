@@ -25,9 +25,9 @@ export interface EntityRecord extends Pick<EntityHeader, 'version' | 'timers' | 
 }
 
 export interface RecordQuery {
-  readonly prefix?: string
-  readonly cursor?: string | null
-  readonly limit?: number
+  readonly prefix?: string | undefined
+  readonly cursor?: string | null | undefined
+  readonly limit?: number | undefined
 }
 
 export interface RecordPage {

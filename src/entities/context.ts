@@ -60,6 +60,11 @@ function memberNames(object: object): readonly string[] {
   return [...Object.getOwnPropertyNames(object).filter((name) => name !== 'constructor'), ...memberNames(prototype)]
 }
 
+const DRAFT = Symbol()
+
+/** Lets the entities that Holdfast itself defines start and cancel tasks. */
+export const draftOf = (ctx: object): EntityDraft => Reflect.get(ctx, DRAFT)
+
 /** The functions are getters that return bound functions, so that `const { send } = ctx` works. */
 class EntityMembers implements OwnMembers {
   readonly #job: JobContext<unknown>
@@ -82,6 +87,9 @@ class EntityMembers implements OwnMembers {
       name in members || name in members.#job ? { enumerable: true, configurable: true } : undefined,
   }
 
+  get [DRAFT](): EntityDraft {
+    return this.#draft
+  }
   get key(): string {
     return this.#draft.exchange.delivery.key
   }

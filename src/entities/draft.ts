@@ -87,7 +87,7 @@ export class EntityDraft {
     this.#timers = this.#timers.filter((timer) => timer.name !== name)
   }
 
-  startTask(task: Pick<NewTask, 'name' | 'stopsClock'>, resultType: string, input: unknown): void {
+  startTask(task: Pick<NewTask, 'name' | 'stopsClock' | 'label'>, resultType: string, input: unknown): void {
     this.#tasks.push({ ...this.#prepare(this.entity, this.exchange.delivery.key, resultType, input), ...task })
   }
 

@@ -49,13 +49,15 @@ export interface OutgoingMessage {
 export interface NewTimer extends OutgoingMessage, TimerSchedule {}
 
 /**
- * A job that runs beside the entity's messages. Unless the entity cancels it, its end sends the entity one message with
- * the type in `address` and a `TaskResult`. Machines run their promises as tasks.
+ * A job that runs alongside the entity's messages. Unless the entity cancels it, its end sends the entity one message with
+ * the type in `address` and a `TaskResult`. Machines run their promises as tasks, and chats their server approvals.
  */
 export interface NewTask extends OutgoingMessage {
   readonly name: string
-  /** True if the machine's clock stands still while the task waits for a worker. */
+  /** True if the machine's clock is paused while the task waits for a worker. */
   readonly stopsClock: boolean
+  /** The label of the task's job. */
+  readonly label?: string
 }
 
 /** `failure` means that the job of the task was dead-lettered, or that an operator has cancelled it. */

@@ -36,7 +36,7 @@ export interface StoredTimer {
   readonly message: string
   /** The interval of a repeating timer. */
   readonly everyMs?: number
-  /** Set on the due tick of a repeating timer. It is listed beside that timer, and `id` is its message. */
+  /** Set on the due tick of a repeating timer. It is listed with that timer, and `id` is its message. */
   readonly isTick?: true
   /** The timer was cancelled, dead-lettered or postponed. No message waits for it, but its own can still arrive. */
   readonly hasEnded?: true

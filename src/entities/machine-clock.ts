@@ -41,7 +41,7 @@ export interface Step {
 
 export const LATE_MS = 100
 const KEYS_MAX = 8
-/** Ends the catching up of every other loop. One that is faster than its worker would fall behind for ever. */
+/** Ends the catching up of every other loop. One that is faster than its worker would fall behind forever. */
 const LATE_STEPS_MAX = 100
 /** A long backlog of events that each cause a few steps is no loop. */
 const STEPS_PER_EVENT = 10

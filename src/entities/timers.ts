@@ -2,6 +2,7 @@
 import { invalidArgument } from '../core/errors.ts'
 import type { JobId } from '../core/job.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
+import type { Unset } from '../core/options/unset.ts'
 import { companionId } from '../core/random.ts'
 import type { Duration } from '../core/time/duration.ts'
 import { parseUnreservedName } from '../definitions/entity.ts'
@@ -16,7 +17,7 @@ export interface TimerOptions {
    * Repeats the timer at this interval from its first due time, until it is cleared or replaced. A failed tick does not
    * end the timer. Ticks that were missed run once. Default: the timer fires once.
    */
-  readonly every?: Duration
+  readonly every?: Duration | Unset
 }
 
 export interface TimerSchedule {

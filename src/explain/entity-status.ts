@@ -1,6 +1,8 @@
 /** Explains the jobs of an entity: which message or timer a job carries, and why a message was postponed. */
+
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../backends/protocol/index.ts'
+import { isChatApproval } from '../core/approvals.ts'
 import { isTerminal, type JobRecord } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
@@ -21,6 +23,7 @@ export async function readMismatch(job: StoredJob, backend: BackendActor): Promi
 export function describeEntityJob({ type, state, sequence, entity }: JobRecord): string {
   if (entity === undefined) return ''
   const { key, message, timer } = entity
+  if (sequence === undefined && isChatApproval({ entity })) return `; it is an approval request of the chat '${key}'`
   const messageText = `the message '${message}' to the entity ${type} '${key}'`
   if (timer === undefined) return `; it is ${messageText}`
   if (sequence !== undefined) return `; it is ${messageText}, sent by the timer '${timer.name}'`

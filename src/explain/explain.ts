@@ -363,7 +363,7 @@ function inferInitialState(
   const wasSnoozed = attempts.some(({ outcome, startedAt }) => outcome === 'released' && job.runAt > startedAt)
   const wasPostponed = wasSnoozed || wasRetried(job, attempts) || Boolean(steps?.suspended.count)
   if (!runsAfterEnqueue || wasPostponed) return 'queued'
-  // A sequence sets `runAt` when it releases a job. Afterwards, that cannot be told apart from a delay.
+  // A sequence sets `runAt` when it releases a job. Afterwards, that cannot be distinguished from a delay.
   return job.sequence !== undefined && job.state !== 'scheduled' ? 'waiting' : 'scheduled'
 }
 

@@ -1,5 +1,5 @@
 /** Builds the parts of an explanation that describe steps, waits and signals. */
-import { isApprovalSignal, toolOfApproval } from '../core/approvals.ts'
+import { isApprovalSignal, isChatApproval, toolOfApproval } from '../core/approvals.ts'
 import { addressInSignal, isEventSignal, splitAddress } from '../core/event-names.ts'
 import type { JobRecord } from '../core/job.ts'
 import { nearest } from '../core/options/nearest.ts'
@@ -59,11 +59,12 @@ export function stepsText(steps: StepStanding | undefined, nowMs: number): strin
 
 /** `defaultAdvice` is the advice that the job would get if it had no steps. */
 export function stepAdvice(
-  { id, state }: JobRecord,
+  job: JobRecord,
   { steps, hookJob }: { readonly steps?: StepStanding; readonly hookJob?: HookStatus },
   defaultAdvice: string | null,
 ): string | null {
   if (steps === undefined) return defaultAdvice
+  const { id, state } = job
   if (state === 'dlq' && hookJob !== undefined && (steps.done > 0 || steps.failedSubJob !== undefined)) {
     const subJob = steps.failedSubJob?.id
     const check = subJob === undefined ? '' : `Check why the sub-job ${subJob} failed (holdfast explain ${subJob}). `
@@ -78,8 +79,12 @@ export function stepAdvice(
   const awaited = awaitedSignals(steps)
   if (state !== 'scheduled' || awaited[0] === undefined) return defaultAdvice
   const approval = awaited.find(isApprovalSignal)
-  if (approval !== undefined)
-    return `Check the arguments of the call in the live output (holdfast watch ${id}), then approve or deny it (holdfast signal ${id} ${shellWord(approval)} '{"approved":true}'). Without an answer, the call is denied. ${defaultAdvice ?? ''}`.trim()
+  if (approval !== undefined) {
+    const place = isChatApproval(job)
+      ? `this job's input (holdfast job ${id})`
+      : `the live output (holdfast watch ${id})`
+    return `Check the arguments of the call in ${place}, then approve or deny it (holdfast signal ${id} ${shellWord(approval)} '{"approved":true}'). Without an answer, the call is denied. ${defaultAdvice ?? ''}`.trim()
+  }
   const [event] = awaitedEvents(steps)
   if (event !== undefined)
     return `Check that the sender uses the same key, or send the event (holdfast event ${event.map(shellWord).join(' ')} JSON). ${defaultAdvice ?? ''}`.trim()

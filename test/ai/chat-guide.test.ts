@@ -67,8 +67,17 @@ test.each(SDKS)("the guide's route and page authorize, resume, approve, stop and
 
 test('holdfast/chat can be bundled for a browser, without the rest of the package', async () => {
   const stdin = { contents: "export * from 'holdfast/chat'", resolveDir: import.meta.dirname }
-  const { outputFiles } = await build({ stdin, bundle: true, minify: true, format: 'esm', write: false })
-  expect(outputFiles[0]?.text.length).toBeLessThan(8_000)
+  const { outputFiles, metafile } = await build({
+    stdin,
+    metafile: true,
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    write: false,
+  })
+  expect(outputFiles[0]?.text.length).toBeLessThan(12_500)
+  for (const file of Object.keys(metafile.inputs))
+    expect(file).toMatch(/^<stdin>$|\/(?:chat|protocol|rolldown-runtime)\d*(?:\.part)?\.js$/)
 })
 
 test('ten times as many questions store at most twelve times as many bytes', async () => {

@@ -2,12 +2,12 @@
 import type { ChatInit, UIMessage } from 'ai'
 import { retry } from 'holdfast'
 import { defineChat } from 'holdfast/ai'
-import { type ChatRequestOptions, connectChat } from 'holdfast/chat'
+import { connectChat } from 'holdfast/chat'
 import { expect, onTestFinished } from 'vitest'
 import type { SDKS } from './sdks.ts'
 
 export type Route = (request: Request) => Promise<Response>
-export type PageOptions = ChatInit<UIMessage> & ChatRequestOptions
+export type PageOptions = Partial<Parameters<typeof connectChat<ChatInit<UIMessage>, unknown>>[1]>
 type Page = { readonly messages: UIMessage[]; readonly status: string }
 
 export const support = defineChat<UIMessage>('support', { retry: retry.immediate(2) })
@@ -21,7 +21,7 @@ export function openPage({ Chat }: (typeof SDKS)[number], route: Route, options:
 
 export const transcriptOf = ({ messages }: Pick<Page, 'messages'>): string =>
   messages
-    .map(({ parts }) => parts.map(Object).filter(({ type }) => type !== 'step-start'))
+    .map(({ parts }) => parts.map(Object).filter(({ type }) => type !== 'step-start' && type !== 'custom'))
     .map((parts) => parts.map(({ type, text, state }) => text ?? state ?? type).join(' '))
     .join(' / ')
 

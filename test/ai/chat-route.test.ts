@@ -1,16 +1,13 @@
 /** Tests `handleChat`, `chatRoute` and `connectChat` together, with both versions of the AI SDK. */
-import type { UIMessage } from 'ai'
-import { type ConnectOptions, connect } from 'holdfast'
-import { chatRoute, durableModel, durableTools, durableWriter, handleChat } from 'holdfast/ai'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { chatRoute, durableModel, durableTools, durableWriter } from 'holdfast/ai'
+import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { eventually, gate } from '../support/event.ts'
-import { silent } from '../support/silent.ts'
-import { approvalOf, expectTranscript, openPage, type PageOptions, support, transcriptOf } from './chat-pages.ts'
+import { chatApp } from './chat-app.ts'
+import { approvalOf, expectTranscript, support, transcriptOf } from './chat-pages.ts'
 import { PROVIDERS, type ProviderRequest, type Reply, startProviderServer } from './provider-server.ts'
-import { finish, openStore, type Script, SDKS, toolCall, usingTools } from './sdks.ts'
+import { finish, openStore, SDKS, toolCall, usingTools } from './sdks.ts'
 
-type Answer = Parameters<typeof handleChat<UIMessage>>[1]
 const inputSchema = z.object({})
 const never = () => new Promise(() => {})
 const newPay = () => ({ inputSchema, needsApproval: true, execute: vi.fn((_: unknown) => 'paid') })
@@ -20,36 +17,7 @@ const PAID = 'Hi / One moment. output-available All done.'
 
 describe.each(SDKS)('AI SDK $version', (sdk) => {
   const { ai, version, mockModel } = sdk
-  const settingsOf = async (messages: UIMessage[]) => ({
-    messages: await ai.convertToModelMessages(messages),
-    stopWhen: ai.stepCountIs(5),
-    onError: () => {},
-  })
-
-  async function serve(answer: Answer, options: ConnectOptions = {}) {
-    const hf = await connect('memory:', { logger: silent, ...options })
-    onTestFinished(() => hf.close({ deadline: 0 }))
-    const onFinish = vi.fn()
-    await hf.worker({ handlers: [handleChat(support, answer, { onFinish })], poll: 20 })
-    const route = vi.fn(chatRoute(hf, support, { authorize: () => ({ user: 'ada' }) }))
-    const open = (init?: PageOptions) => openPage(sdk, route, init)
-    const reload = async (init?: PageOptions) => {
-      const page = open(init)
-      await page.resumeStream()
-      return page
-    }
-    const methods = () => route.mock.calls.map(([{ method }]) => method).join()
-    return { hf, route, open, reload, onFinish, methods, page: open() }
-  }
-
-  async function start(script: Script, tools = {}, options = {}, more = {}) {
-    const model = mockModel(script)
-    const served = await serve(async ({ messages }, ctx) => {
-      const durable = { model: durableModel(ctx, model), tools: durableTools(ctx, tools, options) }
-      return ai.streamText({ ...(await settingsOf(messages)), ...durable, ...more }).toUIMessageStream()
-    })
-    return { ...served, model, lastPrompt: () => JSON.stringify(model.doStreamCalls.at(-1)?.prompt) }
-  }
+  const { settingsOf, serve, start } = chatApp(sdk)
 
   test.each([
     ...PROVIDERS.map((provider) => [provider, 'tool', true] as const),

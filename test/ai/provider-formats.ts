@@ -10,6 +10,8 @@ export type Block =
   | { readonly tool: string; readonly input?: unknown }
   | { readonly mcpApproval: string; readonly input?: unknown }
   | { readonly image: string }
+  /** Anthropic's own web search, without its result. */
+  | { readonly search: string }
 
 export interface WireEvent {
   readonly type: string
@@ -54,6 +56,7 @@ function openaiItem(block: Block, id: string): { item: WireEvent; events: readon
       events: events.map((event) => ({ ...event, summary_index: 0 })),
     }
   }
+  if ('search' in block) throw new Error('Only Anthropic has a search block')
   if ('image' in block)
     return { item: { type: 'image_generation_call', id: `ig_${id}`, result: block.image }, events: [] }
   const input = jsonOf(block.input)
@@ -98,6 +101,10 @@ function anthropicBlock(block: Block, id: string): { start: object; deltas: read
       deltas: [...deltas, { type: 'signature_delta', signature }],
       complete: { thinking: block.reasoning, signature },
     }
+  }
+  if ('search' in block) {
+    const call = anthropicBlock({ tool: 'web_search', input: { query: block.search } }, id)
+    return { ...call, start: { ...call.start, type: 'server_tool_use', id: `srvtoolu_${id}` } }
   }
   if (!('tool' in block)) throw new Error(`Anthropic has no block like ${JSON.stringify(block)}`)
   return {

@@ -4,12 +4,9 @@ import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
-import { createAnthropic } from '@ai-sdk/anthropic'
-import { createOpenAI } from '@ai-sdk/openai'
-import { createAnthropic as createAnthropic6 } from 'ai-sdk-anthropic-6'
-import { createOpenAI as createOpenAI6 } from 'ai-sdk-openai-6'
 import { onTestFinished } from 'vitest'
 import { ANSWER_FORMATS, type Block, type Provider, type Refusal, type WireEvent } from './provider-formats.ts'
+import { providersAt } from './provider-models.ts'
 
 export { type Block, type Provider, REFUSALS, type Refusal } from './provider-formats.ts'
 export const PROVIDERS = ['openai', 'anthropic'] as const
@@ -74,17 +71,5 @@ export async function startProviderServer(script: (request: ProviderRequest, cal
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => server.close().closeAllConnections())
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const localFetch: typeof fetch = async (input, init) => {
-    const url = new URL(input instanceof Request ? input.url : input)
-    if (url.origin !== origin) throw new Error(`A test may only call ${origin}; got ${url.origin}`)
-    return await fetch(input, { ...init, redirect: 'error' })
-  }
-  const settings = { baseURL: `${origin}/v1`, apiKey: 'test-key', fetch: localFetch }
-  // The tests use the types of version 7 for both versions.
-  const openai = (version: number) => (version === 6 ? (createOpenAI6(settings) as never) : createOpenAI(settings))
-  const anthropic = (version: number) =>
-    version === 6 ? (createAnthropic6(settings) as never) : createAnthropic(settings)
-  const model = (provider: Provider, version: number) =>
-    provider === 'openai' ? openai(version)('gpt-5') : anthropic(version)('claude-sonnet-4-5')
-  return { requests, model, openai, anthropic }
+  return { requests, origin, ...providersAt(origin) }
 }

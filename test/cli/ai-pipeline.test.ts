@@ -2,7 +2,7 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { type CliProcess, startNode, temporaryFolder } from '../support/cli.ts'
 import { installExamples } from '../support/examples.ts'
@@ -14,15 +14,20 @@ import { appendFileSync, existsSync, writeFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import * as mocks from './original-mocks.mjs'
 
-writeFileSync('worker.pid', String(process.pid))
+export const { loadOldChat } = mocks
+if (process.argv[1].endsWith('agent.mjs')) writeFileSync('worker.pid', String(process.pid))
 const record = (line) => appendFileSync('calls', line + '\\n')
 async function pause(name, signal) {
   while (existsSync('pause-' + name) && !signal?.aborted) await setTimeout(10)
   if (signal?.aborted) record('aborted')
 }
-export async function refundOrder(order, key) {
-  record('refund ' + key)
-  await pause('refund')
+export async function cancelOrder(order, key) {
+  record('cancel ' + key)
+  await pause('cancel')
+  return mocks.cancelOrder(order, key)
+}
+export function refundOrder(order, key) {
+  record('refund')
   return mocks.refundOrder(order, key)
 }
 async function* answer(options) {
@@ -36,7 +41,8 @@ async function* answer(options) {
 }
 export const model = { ...mocks.model, doStream: async (options) => ({ stream: ReadableStream.from(answer(options)) }) }`
 
-const OFFER = 'I can refund that order as soon as you approve.'
+const OFFER = 'I can cancel that order as soon as you approve.'
+const GREETING = 'I am a mock model. Ask me to refund order 17, or to count the primes below 9000000.'
 const CLOSING = 'Is there anything else that I can do for you?'
 const project = temporaryFolder()
 const problems: string[] = []
@@ -46,13 +52,13 @@ let server: CliProcess
 let base: string
 
 async function startServer(): Promise<void> {
-  const env = { PORT: new URL(base).port, TOKEN_MS: '0', TOKEN_BUDGET: '100' }
+  const env = { PORT: new URL(base).port, TOKEN_MS: '0', TOKEN_BUDGET: '100', LEASE: '2s' }
   server = startNode(['examples/ai-pipeline/server.mjs'], { cwd: project, env })
   await server.said('The worker is ready')
 }
 
 /** Returns the function that ends the pause. */
-function pause(name: 'after-user' | 'after-tool' | 'refund'): () => void {
+function pause(name: 'after-user' | 'after-tool' | 'cancel'): () => void {
   const file = join(project, `pause-${name}`)
   writeFileSync(file, '')
   return () => rmSync(file)
@@ -66,6 +72,11 @@ async function open(chat: string): Promise<void> {
 async function send(text: string): Promise<void> {
   await page.getByLabel('Message').fill(text)
   await button('Send').click()
+}
+
+async function replyAsOperator(chat: string, text: string): Promise<void> {
+  const { ended } = startNode(['examples/ai-pipeline/reply.mjs', chat, text], { cwd: project })
+  expect(await ended).toMatchObject({ code: 0 })
 }
 
 async function expectTranscript(...lines: string[]): Promise<void> {
@@ -107,8 +118,8 @@ afterAll(async () => {
 })
 
 test('repeats no finished call when the worker is killed during an approval, a tool and a model stream', async () => {
-  const [resumeTool, resumeModel] = [pause('refund'), pause('after-tool')]
-  const question = 'Refund order 17 <img src=x onerror=alert(1)>'
+  const [resumeTool, resumeModel] = [pause('cancel'), pause('after-tool')]
+  const question = 'Cancel order 17 <img src=x onerror=alert(1)>'
   await open('crashes.one')
   await send(question)
   await button('Approve').waitFor()
@@ -119,16 +130,58 @@ test('repeats no finished call when the worker is killed during an approval, a t
   await poll(readCalls).toHaveLength(2)
   killWorker()
   resumeTool()
-  const finished = [question, OFFER, 'refund({"order":17}) Order 17 is refunded.']
+  const finished = [question, OFFER, 'cancel({"order":17}) Order 17 is cancelled.']
   await expectTranscript(...finished, 'Order 17 is ')
   killWorker()
   resumeModel()
 
-  await expectFinalTranscript(...finished, `Order 17 is refunded. ${CLOSING}`)
-  const refund = readCalls()[1]
-  expect(refund).toMatch(/^refund [\w-]{43}$/)
-  expect(readCalls()).toEqual(['after-user', refund, refund, 'after-tool', 'after-tool'])
+  await expectFinalTranscript(...finished, `Order 17 is cancelled. ${CLOSING}`)
+  const cancel = readCalls()[1]
+  expect(cancel).toMatch(/^cancel [\w-]{43}$/)
+  expect(readCalls()).toEqual(['after-user', cancel, cancel, 'after-tool', 'after-tool'])
 }, 120_000)
+
+test("imports an old chat, shows an operator's reply, and finishes a refund that the dashboard approves", async () => {
+  const old = ['Order 17 arrived broken.', 'I am sorry. A colleague will reply here.']
+  await open('acme.old')
+  await expectTranscript(...old)
+  await replyAsOperator('acme.old', 'You can have a refund.')
+  await expectTranscript(...old, 'You can have a refund.')
+  await send('Refund order 17')
+  const asked = [...old, 'You can have a refund.', 'Refund order 17', 'I have asked our staff to approve the refund.']
+  await expectFinalTranscript(...asked, 'refund({"order":17}) Waiting for our staff…')
+  await send('Hello')
+  await expectTranscript(...asked, 'refund({"order":17}) Waiting for our staff…', 'Hello', GREETING)
+
+  const [dashboard] = await Promise.all([page.context().waitForEvent('page'), page.getByText('Dashboard').click()])
+  onTestFinished(() => dashboard.close())
+  await dashboard.getByText('Approval request for refund').click()
+  await dashboard.getByRole('button', { name: 'Approve…' }).click()
+  expect(await dashboard.getByRole('dialog').innerText()).toMatch(/calls refund.*acme\.old.*Arguments.*order: 17/s)
+  expect(readCalls()).not.toContain('refund')
+  await dashboard.getByRole('button', { name: 'Approve call' }).click()
+
+  const result = 'Order 17 is refunded.'
+  await expectFinalTranscript(...asked, `refund({"order":17}) ${result}`, 'Hello', GREETING, `${result} ${CLOSING}`)
+  expect(readCalls()).toEqual(['after-user', 'after-user', 'refund', 'after-tool'])
+}, 90_000)
+
+test('scrolls to new answers, unless the user has scrolled up', async () => {
+  const topOf = async (text: string) => (await page.getByText(text).last().boundingBox())?.y ?? Number.NaN
+  const isInView = (top: number) => top > 0 && top < Number(page.viewportSize()?.height)
+  const resume = pause('after-user')
+  await open('scrolls.one')
+  await send('A long question. '.repeat(300))
+  expect(await topOf('I am a')).toSatisfy(isInView)
+  await page.locator('.scroller').evaluate((element) => element.scrollBy(0, -400))
+  const position = await topOf('A long question')
+  resume()
+  await replyAsOperator('scrolls.one', 'A reply')
+  expect(await topOf('A reply')).not.toSatisfy(isInView)
+  expect(await topOf('A long question')).toBe(position)
+  await send('Cancel order 1')
+  expect(await topOf('Deny')).toSatisfy(isInView)
+}, 90_000)
 
 test('continues after a reload, and Stop aborts the model call but stores and charges the turn', async () => {
   const resume = pause('after-user')
@@ -153,13 +206,13 @@ test('continues after a reload, and Stop aborts the model call but stores and ch
 
 test("denies a tool, runs another in a thread, and then refuses the tenant's other chats", async () => {
   await open('spends.one')
-  await send('Refund order 5')
+  await send('Cancel order 5')
   await button('Deny').click()
   await page.getByText('nothing has changed').waitFor()
   await send('Count the primes below 1000')
   const result = 'There are 168 primes below 1000.'
   await expectFinalTranscript(
-    ...['Refund order 5', OFFER, 'refund({"order":5}) The tool call was denied.'],
+    ...['Cancel order 5', OFFER, 'cancel({"order":5}) The tool call was denied.'],
     ...['That did not go through, so nothing has changed.', 'Count the primes below 1000'],
     ...['Let me count them for you.', `countPrimes({"below":1000}) ${result}`, `${result} ${CLOSING}`],
   )
@@ -188,10 +241,7 @@ test('resends a question whose request or response is lost, and answers it once'
     await route.abort()
   })
   await send('Hello')
-  await expectFinalTranscript(
-    'Hello',
-    'I am a mock model. Ask me to refund order 17, or to count the primes below 9000000.',
-  )
+  await expectFinalTranscript('Hello', GREETING)
   expect([posts, readCalls()]).toEqual([3, ['after-user']])
 })
 
@@ -219,8 +269,5 @@ test('exits cleanly on SIGINT, and the open page continues after the restart', a
   expect(await server.ended).toMatchObject({ code: 0 })
   resume()
   await startServer()
-  await expectFinalTranscript(
-    'Hello',
-    'I am a mock model. Ask me to refund order 17, or to count the primes below 9000000.',
-  )
+  await expectFinalTranscript('Hello', GREETING)
 }, 90_000)

@@ -12,7 +12,7 @@ import type { ClaimedJob, CompletionEffects } from '../../backends/protocol/inde
 import { HoldfastError } from '../../core/errors.ts'
 import type { EntityMessage, JobDefinition, JobId, Payload } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
-import { originOf, ownMetadata, withOrigin } from '../../core/origin.ts'
+import { originOf, ownMetadata, withLabel, withOrigin } from '../../core/origin.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
 import { tooManyTimers } from '../../entities/draft.ts'
 import {
@@ -114,7 +114,7 @@ export class CommitBuilder {
     return this.#buildCommit(state, { version, activeAt: this.now, ...(machine && { machine, clock }) })
   }
 
-  /** A timer that keeps setting a time before its own would stay ahead of the waiting messages for ever. */
+  /** A timer that keeps setting a time before its own would stay ahead of the waiting messages forever. */
   #dueTimeOf({ due }: NewTimer): number {
     const dueAt = dueTime(due, this.now)
     return this.time.chain === null || dueAt > this.time.sentAt ? dueAt : this.now
@@ -224,11 +224,13 @@ export class CommitBuilder {
     return this.prepare(this.#toOwnQueue({ ...outgoing, address, metadata: ownMetadata(job.metadata) }), true)
   }
 
-  #addTask({ name, stopsClock, ...message }: NewTask, start: Pick<StoredTask, 'at' | 'chain'>): void {
+  #addTask({ name, stopsClock, label, ...message }: NewTask, start: Pick<StoredTask, 'at' | 'chain'>): void {
     const job = this.#auxiliaryJob(message, false)
     const task = { name, id: job.id }
     this.#tasks.push(stopsClock ? { ...task, ...start } : task)
-    this.#jobs.push(asTaskJob(job, { ...message.address, task }))
+    this.#jobs.push(
+      asTaskJob({ ...job, metadata: withLabel(job.metadata, label ?? null) }, { ...message.address, task }),
+    )
   }
 
   /** A job does the cancelling, so that a crash cannot lose it. */

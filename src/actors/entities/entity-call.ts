@@ -124,7 +124,7 @@ export class EntityCall extends HandlerCall {
     const { entities } = owner.env
     if (read.address.task?.id !== owner.job.id)
       return this.#skip('the job of a task cannot be replayed. Its machine has received its result or its failure')
-    // Messages run beside a task, so the record may have changed since the claim.
+    // Messages run concurrently with a task, so the record may have changed since the claim.
     await this.#load(entities.read(owner.job) ?? read)
   }
 

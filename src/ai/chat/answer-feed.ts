@@ -3,13 +3,14 @@ import { isDeepStrictEqual } from 'node:util'
 import type { OutputWatch } from '../../client/live-output/output-watch.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import type { Part } from '../sdk.ts'
-import { appendChunk, chunkOf, isTransient, RUN_END, RUN_START } from './chunks.ts'
+import { appendChunk, chunkOf, EARLY_START, isTransient, RUN_END, RUN_START, SERVER_REQUEST } from './chunks.ts'
 import { COMPLETE } from './protocol.ts'
 
 class AnswerFeed {
   /** True if the page has chunks that the current run does not repeat. */
   isStale = false
-  isComplete = false
+  /** The last chunk of the run, once the page has all others. */
+  end: Part | undefined
   readonly #sent: Part[] = []
   /** The sent chunks that the current run has yet to repeat, in reverse order. */
   #expected: Part[] = []
@@ -17,9 +18,9 @@ class AnswerFeed {
 
   /** Returns the chunks to send. An error is shown only once the job has no attempt left. */
   add(chunk: Part | undefined): readonly Part[] {
-    if (chunk === undefined || chunk.type === 'error') return []
+    if (chunk === undefined || ['error', EARLY_START, SERVER_REQUEST].includes(chunk.type)) return []
     if (chunk.type === RUN_START) this.#expected = this.#sent.toReversed()
-    this.isComplete = chunk.type === RUN_END && this.#expected.length === 0
+    this.end = chunk.type === RUN_END && this.#expected.length === 0 ? chunk : undefined
     if (chunk.type === RUN_START || chunk.type === RUN_END) return []
     if (this.#expected.length > 0) return this.#skip(chunk)
     if (chunk.type === 'start') {
@@ -48,13 +49,21 @@ class AnswerFeed {
 
 export interface Viewer {
   readonly opening: readonly Part[]
+  /** The version of the history that the page has. */
+  readonly base: string
   readonly stored: readonly Part[]
   readonly watch: OutputWatch
   /** The signal of a request stops following the connection once the request is garbage-collected. */
   readonly request: Request
 }
 
-export async function* followAnswer({ opening, stored, watch, request }: Viewer): AsyncGenerator<readonly Part[]> {
+export async function* followAnswer({
+  opening,
+  base,
+  stored,
+  watch,
+  request,
+}: Viewer): AsyncGenerator<readonly Part[]> {
   const feed = new AnswerFeed()
   try {
     yield [...opening, ...stored.flatMap((chunk) => feed.add(chunk))]
@@ -63,7 +72,9 @@ export async function* followAnswer({ opening, stored, watch, request }: Viewer)
       if (feed.isStale) return
       if (chunks.length > 0) yield chunks
     }
-    if (feed.isComplete && watch.state === 'completed') yield [{ type: COMPLETE }]
+    if (feed.end === undefined || watch.state !== 'completed') return
+    const { from = base, version, awaited } = feed.end
+    if (from === base) yield [{ type: COMPLETE, version, awaited }]
   } catch (error) {
     if (!request.signal.aborted && !isHoldfastError(error)) throw error
   }

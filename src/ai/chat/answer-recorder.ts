@@ -7,7 +7,9 @@ import { AgentRun } from '../agent-run.ts'
 import { DeltaBuffer } from '../deltas.ts'
 import { toJson } from '../event-stream.ts'
 import type { Part, UiMessage } from '../sdk.ts'
-import { appendChunk, isTransient, RUN_END, RUN_START, toMessage } from './chunks.ts'
+import { appendChunk, EARLY_START, isTransient, RUN_END, RUN_START, SERVER_REQUEST, toMessage } from './chunks.ts'
+import { toolNameOf } from './close-answer.ts'
+import type { Revision } from './protocol.ts'
 
 /** OpenAI repeats the metadata of a text in each delta, where it is many times larger than the token. */
 function withoutRepeatedMetadata(chunk: Part, previous: Part | undefined): Part {
@@ -16,11 +18,17 @@ function withoutRepeatedMetadata(chunk: Part, previous: Part | undefined): Part 
   return isContinued && isDeepStrictEqual(providerMetadata, previous.providerMetadata) ? rest : chunk
 }
 
+export type ToolListener = (answer: UiMessage | undefined) => Promise<void>
+
 export class AnswerRecorder {
   readonly run: AgentRun
+  /** The requests for approvals that the page must not answer, and therefore does not receive. */
+  readonly serverRequests: { toolCallId: string; request: object; timeoutMs: number }[] = []
   readonly #chunks: Part[] = []
   /** The tool calls that the page has, and that have no result yet. */
   readonly #openCalls = new Set<string | undefined>()
+  /** The calls whose tool has started, and whose result the stream has yet to deliver. */
+  readonly #startedCalls = new Set<string | undefined>()
   /** Preliminary outputs that have overtaken their tool call in the SDK's stream. */
   readonly #earlyOutputs = new Map<string | undefined, Part>()
   /** Bound to the handler's async context, so that no chunk belongs to the step of a tool. */
@@ -35,33 +43,74 @@ export class AnswerRecorder {
     // The chunks that durable models and tools emit have not passed the SDK's options, so they must not be stored.
     const emit = (chunk: Part): Promise<void> => this.#addPreliminary(chunk)
     this.run = AgentRun.of(new Proxy(ctx, { get: (_, name) => (name === 'emit' ? emit : Reflect.get(ctx, name)) }))
-    for (const { state, type, toolCallId = '', toolName = type.slice('tool-'.length) } of continued?.parts ?? []) {
+    for (const part of continued?.parts ?? []) {
+      const { state, toolCallId = '', toolName = toolNameOf(part) } = part
       if (state !== 'approval-responded') continue
       this.#openCalls.add(toolCallId)
       this.run.toolCalls.set(toolCallId, { toolName, state: 'started', input: undefined, agentSignal: undefined })
     }
   }
 
-  async record(stream: ReadableStream<unknown>): Promise<UiMessage | undefined> {
+  /** `onToolChange` receives the answer so far, after each tool call and each result. */
+  async record(stream: ReadableStream<unknown>, onToolChange?: ToolListener): Promise<UiMessage | undefined> {
     await this.#emit({ type: RUN_START })
     // A cancellation would call the SDK's `onFinish` with the partial answer of an attempt that is retried.
     for await (const value of stream.values({ preventCancel: true })) {
-      this.ctx.signal.throwIfAborted()
       const chunk: Part = JSON.parse(toJson(value))
+      if (this.ctx.signal.aborted) {
+        await this.#addAfterAbort(chunk)
+        continue
+      }
       // The SDK reports an error that fails the attempt, such as a snooze, as the result of its tool.
       if (chunk.type === 'tool-output-error') this.run.requireNotFailed()
-      if (chunk.type === 'tool-approval-request' && !chunk.isAutomatic) await this.#storeRequest(chunk)
-      await this.#add(chunk)
+      if (chunk.type === 'tool-approval-request' && !chunk.isAutomatic) await this.#addRequest(chunk)
+      else await this.#add(chunk)
+      if (
+        onToolChange &&
+        /^tool-(?:output-|input-available)/.test(chunk.type) &&
+        !chunk.providerExecuted &&
+        !chunk.preliminary
+      )
+        await onToolChange(await toMessage(this.#chunks, this.continued))
       if (chunk.type === 'error')
         throw this.run.fail(this.run.scope.swallowed ?? new Error(`the chat's stream reported: ${chunk.errorText}`))
     }
-    await this.#emit({ type: RUN_END })
+    await this.#preview.flush()
     return await toMessage(this.#chunks, this.continued)
   }
 
-  async #storeRequest({ toolCallId = '' }: Part): Promise<void> {
+  /** `from` is the version of the history that the answer has started from. */
+  end(revision: Revision & { readonly from: string }): Promise<void> {
+    return this.#emit({ type: RUN_END, ...revision })
+  }
+
+  async onToolStart(toolName: string, toolCallId: string): Promise<void> {
+    this.#startedCalls.add(toolCallId)
+    if (this.#openCalls.has(toolCallId)) return
+    const dynamic = this.run.tools.get(toolName)?.type === 'dynamic'
+    await this.#emit({ type: EARLY_START, toolName, toolCallId, dynamic, transient: true })
+  }
+
+  /** A stopped answer still records the results of its running tools. An error may come from the stop itself. */
+  async #addAfterAbort(chunk: Part): Promise<void> {
+    const { reason } = this.ctx.signal
+    if (Object(reason).code !== 'JOB_CANCELLED') throw reason
+    if (chunk.type === 'tool-output-error') this.#startedCalls.delete(chunk.toolCallId)
+    else if (chunk.type === 'tool-input-available' || chunk.type === 'tool-output-available') await this.#add(chunk)
+    if (this.#startedCalls.size === 0) throw reason
+  }
+
+  async #addRequest(chunk: Part): Promise<void> {
+    const { toolCallId = '' } = chunk
     const call = this.run.findToolCall(toolCallId)
     if (call !== undefined && !call.isDecided) await this.run.requestStores.get(call.toolName)?.(toolCallId)
+    // `repairToolCall` may have changed the name that the model has sent.
+    const input = this.#chunks.findLast((each) => each.toolCallId === toolCallId && each.toolName !== undefined)
+    const timeoutMs = this.run.chat?.serverTimeouts.get(input?.toolName ?? '')
+    if (input === undefined || timeoutMs === undefined) return await this.#add(chunk)
+    const request = Object((await toMessage([input, chunk], undefined))?.parts[0]?.approval)
+    this.serverRequests.push({ toolCallId, request, timeoutMs })
+    await this.#emit({ type: SERVER_REQUEST, toolCallId, transient: true })
   }
 
   async #add(original: Part): Promise<void> {
@@ -73,9 +122,10 @@ export class AnswerRecorder {
         ? { ...original, messageId: this.#messageId }
         : withoutRepeatedMetadata(original, this.#chunks.at(-1))
     if (!isTransient(chunk)) appendChunk(this.#chunks, chunk)
-    if (type.startsWith('tool-output-') && !chunk.preliminary) this.#openCalls.delete(toolCallId)
-    await this.#emit(chunk)
-    if (type !== 'tool-input-available') return
+    if (type.startsWith('tool-output-') && !chunk.preliminary)
+      for (const calls of [this.#openCalls, this.#startedCalls]) calls.delete(toolCallId)
+    if (type !== 'tool-input-available') return await this.#emit(chunk)
+    await this.#emit(this.run.tools.get(chunk.toolName ?? '')?.execute ? { ...chunk, isServerTool: true } : chunk)
     this.#openCalls.add(toolCallId)
     const early = this.#earlyOutputs.get(toolCallId)
     if (this.#earlyOutputs.delete(toolCallId)) await this.#emit(early as Part)

@@ -1,5 +1,6 @@
 /** The `holdfast/chat` entry point, the page's side of a chat. It runs in the browser, and imports no package. */
-import type { UiMessage } from '../sdk.ts'
+import type { Part, UiMessage } from '../sdk.ts'
+import { isAwaited } from './protocol.ts'
 import { type ChatRequestOptions, RouteClient } from './route-client.ts'
 import { type CallOptions, ChatTransport, type SdkChat } from './transport.ts'
 
@@ -18,11 +19,14 @@ function hasAnsweredApprovals({ messages }: { readonly messages: readonly UiMess
  * Creates a `Chat` of the AI SDK whose transport talks to a `chatRoute`. It accepts the other options of that class too.
  * The chat reconnects and sends approvals automatically. `resumeStream()` loads the history and follows the open answer.
  * `stop()` cancels that answer for every tab, and `disconnect()` only closes the connection.
+ * `awaitsApproval(toolCallId)` is true while that call waits for a server approval.
  */
 export function connectChat<Init, Chat>(
   ChatClass: new (init: Init) => Chat,
-  options: Omit<NoInfer<Init>, 'transport'> & ChatRequestOptions & { readonly id: string },
-): Chat & { disconnect(): void } {
+  options: {
+    [Name in keyof NoInfer<Init> as Exclude<Name, 'transport'>]: NoInfer<Init>[Name] | undefined
+  } & ChatRequestOptions & { readonly id: string },
+): Chat & { disconnect(): void; awaitsApproval(toolCallId: string): boolean } {
   if (typeof options?.id !== 'string' || options.id === '') throw new TypeError('id: expected the id of the chat')
   if ('transport' in options) throw new TypeError('transport: connectChat sets it. Use api, headers, body or fetch')
   const transport: ChatTransport = new ChatTransport(
@@ -32,12 +36,34 @@ export function connectChat<Init, Chat>(
     (call) => sendMessage(undefined, call),
   )
   const onFinish = (event: object): void => transport.onFinish(event)
-  const init = { sendAutomaticallyWhen: hasAnsweredApprovals, ...options, transport, onFinish }
+  const onToolCall = ({ toolCall }: { readonly toolCall: Part }): Promise<void> =>
+    transport.tools.announce(toolCall, chat.messages.at(-1))
+  const shouldSend: typeof hasAnsweredApprovals = Object(options).sendAutomaticallyWhen ?? hasAnsweredApprovals
+  // A call that waits for the server must not hold back the page's own results.
+  const withoutAwaited = (message: UiMessage): UiMessage => ({
+    ...message,
+    parts: message.parts.filter((part) => !isAwaited(transport.history.revision.awaited, message, part)),
+  })
+  const sendAutomaticallyWhen: typeof hasAnsweredApprovals = ({ messages }) =>
+    shouldSend({ messages: messages.map(withoutAwaited) })
+  const init = { ...options, sendAutomaticallyWhen, transport, onFinish, onToolCall }
   const chat = new ChatClass(init as Init) as Chat & SdkChat
-  const { sendMessage, regenerate, stop } = Object(chat)
+  transport.history.see(chat.messages)
+  const { sendMessage, regenerate, stop, addToolOutput, addToolApprovalResponse } = Object(chat)
+  const addResult = transport.unsent.record('input-available', addToolOutput)
+  let stopping: Promise<unknown> | null = null
+  const stopAnswer = async (): Promise<void> => {
+    const stopped: Promise<unknown> = Promise.all([transport.stop(), stop()]).finally(() => {
+      if (stopping === stopped) stopping = null
+    })
+    stopping = stopped
+    await stopped
+  }
   const untilAnswered =
     (call: (...args: unknown[]) => Promise<void>) =>
     async (...args: unknown[]): Promise<void> => {
+      // A stop changes the history's version, so the route would refuse an edit or a regeneration as stale.
+      if (stopping !== null && (call === regenerate || Object(args[0]).messageId !== undefined)) await stopping
       await call(...args)
       await transport.settled()
     }
@@ -45,7 +71,12 @@ export function connectChat<Init, Chat>(
     sendMessage: untilAnswered(sendMessage),
     regenerate: untilAnswered(regenerate),
     resumeStream: (call?: CallOptions) => transport.resume(call),
-    stop: async () => void (await Promise.all([transport.stop(), stop()])),
-    disconnect: () => transport.disconnect(),
+    addToolOutput: addResult,
+    addToolResult: addResult,
+    addToolApprovalResponse: transport.unsent.record('approval-requested', addToolApprovalResponse),
+    stop: stopAnswer,
+    disconnect: () => transport.close(),
+    awaitsApproval: (id: string) =>
+      transport.history.revision.awaited?.some(({ toolCallId }) => toolCallId === id) === true,
   })
 }

@@ -2,10 +2,17 @@
 import type { OutputEntry } from '../../client/live-output/output-watch.ts'
 import { PREVIEW } from '../../core/live-output.ts'
 import type { Part, UiMessage } from '../sdk.ts'
+import { errorChunk } from '../ui-chunks.ts'
 
 /** Each run of the handler emits the whole answer, between these two marks. */
 export const RUN_START = 'run-start'
 export const RUN_END = 'run-end'
+/** A tool has started before its call has left the stream, for example behind `smoothStream`. Pages do not receive it. */
+export const EARLY_START = 'early-start'
+/** A call needs a server approval, which is requested only if the answer is stored. Pages do not receive it. */
+export const SERVER_REQUEST = 'server-request'
+
+const NOT_REQUESTED = 'The answer was stopped before the approval of this call was requested. The tool has not run.'
 
 export const chunkOf = ({ value }: OutputEntry): Part | undefined => Object(value)[PREVIEW]
 
@@ -33,8 +40,37 @@ export function runsOf(entries: readonly OutputEntry[]): readonly (readonly Part
 /** The latest run may have ended before it had replayed the finished calls. The history must have their results. */
 export function furthestRun(runs: readonly (readonly Part[])[]): readonly Part[] {
   const countFinished = (chunks: readonly Part[]): number =>
-    chunks.filter(({ type, preliminary }) => /^tool-output-|^finish-step$/.test(type) && !preliminary).length
-  return runs.reduce((furthest, run) => (countFinished(run) < countFinished(furthest) ? furthest : run), [])
+    chunks.filter(
+      ({ type, preliminary }) => /^tool-output-|^tool-input-available$|^finish-step$/.test(type) && !preliminary,
+    ).length
+  return runs
+    .map(withStartedCalls)
+    .reduce((furthest, run) => (countFinished(run) < countFinished(furthest) ? furthest : run), [])
+}
+
+/** Adds the facts about an unfinished answer that its parts alone would not show. */
+export function withEnding(run: readonly Part[]): readonly Part[] {
+  const notRequested = run
+    .filter(({ type }) => type === SERVER_REQUEST)
+    .map(({ toolCallId = '' }) => errorChunk(toolCallId, NOT_REQUESTED))
+  // A durable model releases its tool calls only once the response is complete.
+  const boundary = run.findLast(
+    ({ type, providerExecuted }) =>
+      /^(?:start|finish)-step$/.test(type) || (type === 'tool-input-available' && !providerExecuted),
+  )
+  // A response can end between two parts. `closeAnswer` recognizes it by this empty text, and removes the text.
+  const cutOff = boundary?.type === 'start-step' ? [{ type: 'text-start', id: 'cut off' }] : []
+  return [...run, ...notRequested, ...cutOff]
+}
+
+/** Adds the started calls that never left the stream. They have no input, which a transform may have been hiding. */
+function withStartedCalls(run: readonly Part[]): readonly Part[] {
+  const missing = run.filter(
+    ({ type, toolCallId }, index) =>
+      type === EARLY_START &&
+      !run.slice(index).some((later) => later.type === 'tool-input-available' && later.toolCallId === toolCallId),
+  )
+  return [...run, ...missing.map(({ transient: _, ...call }) => ({ ...call, type: 'tool-input-available', input: {} }))]
 }
 
 /** The SDK starts a second message if the id changes. */

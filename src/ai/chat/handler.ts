@@ -1,16 +1,17 @@
 /** `handleChat`, the worker's side of a chat. */
-import { invalidArgument } from '../../core/errors.ts'
-import { refuseUnknown, show } from '../../core/options/config.ts'
-import { requireNoFailure } from '../../core/steps/failure-monitor.ts'
+import { refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import type { AppContext } from '../../definitions/app-context.ts'
 import { parseFunction } from '../../definitions/entity.ts'
 import type { InlineHandler } from '../../definitions/handler.ts'
-import { asPermanent, type EntityContext } from '../../entities/context.ts'
+import type { EntityContext } from '../../entities/context.ts'
+import type { RunMessage } from '../../entities/exchange.ts'
 import { handleEntity } from '../../entities/handler.ts'
-import { AnswerRecorder } from './answer-recorder.ts'
+import { toDecision } from '../approval.ts'
 import { type ChatDefinition, requireChat } from './definition.ts'
-import { applyAnswer, applyAsk, applyStop, type ChatState, lastAnswerOf } from './history.ts'
-import { ToolContexts } from './tool-contexts.ts'
+import { applyAsk, applyStop, applyWrite, endTurn } from './history.ts'
+import { type ChatApprovalRequest, DecidedCall, waitForDecision } from './server-approval.ts'
+import { type Agent, answerDecision, answerTurn, setState, type TurnContext } from './turn.ts'
 
 const OPTIONS = new Set(['onFinish'])
 
@@ -41,7 +42,7 @@ export interface FinishedChatTurn<Message = unknown> {
 /** Options of `handleChat()`. */
 export interface ChatHandlerOptions<Message = unknown, Context = AppContext> {
   /** Called in the worker at the end of each turn, even a stopped one. An error fails the attempt. Put effects in steps. */
-  readonly onFinish?: (turn: FinishedChatTurn<Message>, ctx: ChatContext<Context>) => unknown
+  readonly onFinish?: ((turn: FinishedChatTurn<Message>, ctx: ChatContext<Context>) => unknown) | Unset
 }
 
 /**
@@ -60,39 +61,40 @@ export function handleChat<Message, Context = AppContext>(
   refuseUnknown(options, OPTIONS, 'options')
   const { onFinish } = options
   if (onFinish !== undefined) parseFunction(onFinish, 'onFinish', '({ messages }, ctx) => save(ctx.key, messages)')
-  type TurnContext = ChatContext<Context> & { state: ChatState }
-  const copyMessages = ({ state }: TurnContext): Message[] => structuredClone(state.messages) as Message[]
-  return handleEntity(requireChat(chat), {
-    ask(ask, ctx: TurnContext) {
-      ctx.state = applyAsk(ctx.state, ask)
-    },
-    async answer({ turn, body, user }, ctx: TurnContext) {
-      if (ctx.state.open?.turn !== turn) return
-      const continued = lastAnswerOf(ctx.state)
-      const recorder = new AnswerRecorder(ctx, continued)
-      const deadlines = new Map(continued && ctx.state.deadlines)
-      const contexts = new ToolContexts(recorder.run.toolState.owner, ctx.state.contexts, continued)
-      recorder.run.chat = { contexts, deadlines }
-      const stream = await answer({ messages: copyMessages(ctx), body, user }, ctx)
-      const message = await recorder.record(requireStream(stream))
-      requireNoFailure(recorder.run)
-      ctx.state = {
-        ...applyAnswer(ctx.state, message),
-        deadlines: [...deadlines],
-        contexts: contexts.toStored(message),
-      }
-      await onFinish?.({ messages: copyMessages(ctx), isAborted: false }, ctx)
+  const agentOf =
+    (ctx: TurnContext): Agent =>
+    (turn) =>
+      answer(turn as ChatTurn<Message>, ctx as ChatContext<Context>)
+  const finish = async (ctx: TurnContext, isAborted: boolean): Promise<void> => {
+    if (onFinish === undefined) return
+    const messages = structuredClone(endTurn(ctx.state).messages) as Message[]
+    await onFinish({ messages, isAborted }, ctx as ChatContext<Context>)
+  }
+  const handler = handleEntity(requireChat(chat), {
+    ask: (ask, ctx: TurnContext) => setState(ctx, applyAsk(ctx.state, ask)),
+    write: (write, ctx: TurnContext) => setState(ctx, applyWrite(ctx.state, write)),
+    async answer(request, ctx: TurnContext) {
+      if (ctx.state.open?.turn !== request.turn) return
+      await answerTurn(ctx, agentOf(ctx), request)
+      await finish(ctx, false)
     },
     async stop(stop, ctx: TurnContext) {
-      if (ctx.state.open?.turn !== stop.turn) return
-      ctx.state = applyStop(ctx.state, stop)
-      await onFinish?.({ messages: copyMessages(ctx), isAborted: true }, ctx)
+      const endsTurn = ctx.state.open?.turn === stop.turn
+      setState(ctx, applyStop(ctx.state, stop))
+      if (endsTurn && !stop.isBackup) await finish(ctx, true)
     },
-  }) as InlineHandler<Context>
-}
-
-function requireStream(value: unknown): ReadableStream<unknown> {
-  if (typeof Object(value).getReader === 'function') return value as ReadableStream<unknown>
-  const problem = `expected the handler to return a stream, such as result.toUIMessageStream(); got ${show(value)}`
-  throw asPermanent(invalidArgument('answer', problem))
+    async approval(result, ctx: TurnContext) {
+      const decision = 'value' in result ? toDecision(result.value) : undefined
+      const call = DecidedCall.find(ctx.state, result.task, decision)
+      if (call === undefined) return
+      if (decision === undefined) setState(ctx, applyWrite(ctx.state, call.toWrite(ctx.jobId)))
+      else await answerDecision(ctx, agentOf(ctx), call)
+      await finish(ctx, decision === undefined)
+    },
+  })
+  const run: RunMessage = (input, ctx, exchange) =>
+    exchange.delivery.task === undefined
+      ? (handler.run as RunMessage)(input, ctx, exchange)
+      : waitForDecision(input as ChatApprovalRequest, ctx)
+  return { ...handler, run } as InlineHandler<Context>
 }

@@ -2,127 +2,139 @@
  * The changes to a chat's history, as pure and idempotent functions. The worker stores their results. The route applies
  * them to the jobs that still wait, so a page sees the same history during a backlog.
  */
-import type { Part, UiMessage } from '../sdk.ts'
-import type { StoredContexts } from './tool-contexts.ts'
+import { isDeepStrictEqual } from 'node:util'
+import type { UiMessage } from '../sdk.ts'
+import { closeAnswer, hasContent, isToolCall } from './close-answer.ts'
+import { withPageResults, withResponses } from './page-responses.ts'
+import { isAwaited, type PageChanges } from './protocol.ts'
+import { type ChatState, lastAnswerOf, versionOf, type Write } from './state.ts'
 
 const TURNS_MAX = 100
-const STOPPED = 'The answer was stopped.'
-
-export interface ChatState {
-  readonly messages: readonly UiMessage[]
-  /** The ids of the latest turns. They detect a repeated request even if its jobs are no longer retained. */
-  readonly turns: readonly string[]
-  /** The turn whose answer is not stored yet. */
-  readonly open: { readonly turn: string; readonly at: number } | null
-  /** The time at which the approval of each tool call in the last message times out. */
-  readonly deadlines: readonly (readonly [toolCallId: string, at: number])[]
-  readonly contexts?: StoredContexts
-}
 
 /** `message` is a question, or the page's approvals and tool results for the last answer. */
 export interface Ask {
   readonly turn: string
   readonly at: number
   readonly message: UiMessage
+  readonly changes?: PageChanges | undefined
 }
 
 export interface Stop {
   readonly turn: string
-  readonly partial: UiMessage | undefined
+  readonly partial?: UiMessage | undefined
+  readonly hasFailed?: boolean
+  /** Marks the copy of a stop that does not call `onFinish`. */
+  readonly isBackup?: boolean
+  /** A claim is sent as the stop of no turn, which a worker of release 0.8.0 ignores. */
+  readonly claim?: ChatState['claim']
 }
 
-/** Returns the last message if it is an answer, which the next answer continues. */
-export const lastAnswerOf = ({ messages }: ChatState): UiMessage | undefined =>
-  messages.at(-1)?.role === 'assistant' ? messages.at(-1) : undefined
+const withTurn = (state: ChatState, turn: string): ChatState => ({
+  ...state,
+  turns: [...state.turns, turn].slice(-TURNS_MAX),
+})
 
-/** Ends the open turn. The SDK rejects a history with an empty message. */
-export function applyAnswer(state: ChatState, answer: UiMessage | undefined): ChatState {
-  if (!answer?.parts.some(({ type }) => type !== 'step-start')) return { ...state, open: null }
-  const earlier = lastAnswerOf(state) ? state.messages.slice(0, -1) : state.messages
-  return { ...state, open: null, messages: [...earlier, answer] }
+export const closeAll = ({ approvals }: ChatState, messages: readonly UiMessage[]): readonly UiMessage[] =>
+  messages.map((message) => closeAnswer(message, (call) => isAwaited(approvals, message, call))).filter(hasContent)
+
+/** The SDK rejects a history with an empty message. */
+export function withAnswer(state: ChatState, answer: UiMessage | undefined): ChatState {
+  if (answer === undefined || !hasContent(answer)) return state
+  return { ...state, messages: [...(lastAnswerOf(state) ? state.messages.slice(0, -1) : state.messages), answer] }
 }
 
-export function applyStop(state: ChatState, { turn, partial = lastAnswerOf(state) }: Stop): ChatState {
-  return state.open?.turn === turn ? applyAnswer(state, partial && closeAnswer(partial)) : state
+/** Applies the deferred writes, and drops the server approvals whose calls are finished or removed. */
+export function endTurn({ deferred = [], ...earlier }: ChatState): ChatState {
+  const state = deferred.reduce<ChatState>(withWrite, { ...earlier, open: null })
+  const approvals = state.approvals?.filter((approval) =>
+    state.messages.some((message) => message.parts.some((part) => isAwaited([approval], message, part))),
+  )
+  return approvals === undefined ? state : { ...state, approvals }
 }
 
-/** Returns the same state if the request is a duplicate, or answers a message that has changed since. */
-export function applyAsk(state: ChatState, ask: Ask): ChatState {
-  const { turn, at, message } = ask
-  if (state.turns.includes(turn)) return state
-  const messages = message.role === 'user' ? withQuestion(state, message) : withResponses(state, ask)
-  if (messages === null) return state
-  return { ...state, messages, turns: [...state.turns, turn].slice(-TURNS_MAX), open: { turn, at } }
+export function applyStop(state: ChatState, stop: Stop): ChatState {
+  const { turn, partial = lastAnswerOf(state), hasFailed, claim } = stop
+  if (claim !== undefined) return state.claim?.calls === claim.calls ? state : { ...state, claim }
+  if (state.open?.turn !== turn) return state
+  const [answer] = closeAll(state, partial ? [partial] : [])
+  const { replaced } = state.open
+  if (replaced === undefined || (answer !== undefined && !hasFailed)) return endTurn(withAnswer(state, answer))
+  // The old answer returns. The tools that the failed regeneration has called must stay on record too.
+  const { messages } = answer?.parts.some(isToolCall) ? withAnswer(state, answer) : state
+  return endTurn({ ...state, messages: messages.toSpliced(state.messages.length, 0, ...closeAll(state, replaced)) })
 }
 
-/** A question with a known id is an edit or a regeneration, and replaces everything after it. */
-function withQuestion(state: ChatState, question: UiMessage): readonly UiMessage[] {
-  const last = lastAnswerOf(state)
-  const { messages } = applyAnswer(state, last && closeAnswer(last))
-  const index = messages.findIndex(({ id }) => id === question.id)
-  return [...(index < 0 ? messages : messages.slice(0, index)), question]
+/** Returns the same state if the write is a duplicate, or if its version is out of date. */
+export function applyWrite(state: ChatState, write: Write): ChatState {
+  const { turn, version } = write
+  const isStale = version !== undefined && (state.open !== null || version !== versionOf(state))
+  if (isStale || state.turns.includes(turn) || isObsoleteBackup(state, write)) return state
+  const accepted = { ...withTurn(state, turn), deferred: [...(state.deferred ?? []), write] }
+  return state.open === null ? endTurn(accepted) : accepted
 }
 
-function withResponses(state: ChatState, { message, at }: Ask): readonly UiMessage[] | null {
-  const last = lastAnswerOf(state)
-  if (state.open !== null || last?.id !== message.id) return null
-  const calls = last.parts.filter(isToolCall)
-  const sent = message.parts.filter(isToolCall)
-  if (calls.length !== sent.length) return null
-  const deadlines = new Map(state.deadlines)
-  const parts = [...last.parts]
-  for (const [index, call] of calls.entries()) {
-    const response = sent[index] as Part
-    const merged = withResponse(call, response, at > (deadlines.get(call.toolCallId ?? '') ?? at))
-    if (merged.toolCallId !== response.toolCallId || merged.state !== response.state) return null
-    parts[parts.indexOf(call)] = merged
-  }
-  // Without a new response, only a page that has the whole answer can continue it.
-  const isUnchanged = parts.every((part, index) => part === last.parts[index])
-  if (isUnchanged && parts.length !== message.parts.length) return null
-  return state.messages.with(-1, { ...last, parts })
+const isObsoleteBackup = ({ turns, messages }: ChatState, { backupOf, decided }: Write): boolean =>
+  backupOf !== undefined && (turns.includes(backupOf) || !messages.some(({ id }) => id === decided?.messageId))
+
+function withWrite(state: ChatState, write: Write): ChatState {
+  const { messages: base = state.messages, remove, append = [], decided, continuation } = write
+  const removed = new Set(remove)
+  const messages = base.filter(({ id }) => !removed.has(id)).map((message) => withResult(message, decided))
+  const positions = new Map(messages.map(({ id }, index) => [id, index]))
+  for (const message of append) messages[positions.get(message.id) ?? messages.length] = message
+  // Only the last answer can be continued.
+  return { ...state, ...continuation, messages: [...closeAll(state, messages.slice(0, -1)), ...messages.slice(-1)] }
 }
 
-/** Takes only the fields that the stored call waits for, so a page cannot change an input or approve in advance. */
-function withResponse(call: Part, { state, approval, output = null, errorText }: Part, isLate: boolean): Part {
-  const { id, approved, reason } = Object(approval)
-  if (call.state === 'approval-requested' && state === 'approval-responded' && id === Object(call.approval).id) {
-    const answer = isLate
-      ? { approved: false, reason: 'The approval timed out.' }
-      : { approved: approved === true, ...(typeof reason === 'string' && { reason }) }
-    return { ...call, state, approval: { ...Object(call.approval), ...answer } }
-  }
-  const isApproved = call.state === 'approval-responded' && Object(call.approval).approved
-  if (call.providerExecuted || !(call.state === 'input-available' || isApproved)) return call
-  if (state === 'output-error') return { ...call, state, errorText: String(errorText) }
-  return state === 'output-available' ? { ...call, state, output } : call
+function withResult(message: UiMessage, decided: Write['decided']): UiMessage {
+  if (decided?.messageId !== message.id) return message
+  const address = [{ messageId: message.id, toolCallId: String(decided.call.toolCallId) }]
+  const parts = [decided.call, ...(decided.added ?? [])]
+  return { ...message, parts: message.parts.flatMap((part) => (isAwaited(address, message, part) ? parts : part)) }
 }
 
-const isToolCall = ({ toolCallId }: Part): boolean => toolCallId !== undefined
-const isStreaming = ({ state }: Part): boolean => state === 'streaming' || state === 'input-streaming'
-
-/** Makes an unfinished answer valid as a prompt: providers reject a tool call that has no result. */
-function closeAnswer(answer: UiMessage): UiMessage {
-  const lastCall = answer.parts.findLastIndex(({ type }) => type === 'step-start')
-  const isCutOff = answer.parts.slice(lastCall + 1).some(isStreaming)
-  const parts = answer.parts.flatMap((part, index) => {
-    if (isToolCall(part)) return closeToolCall(part)
-    if (!isCutOff || index < lastCall || part.text === undefined) return part
-    // The metadata refers to items of a response that the provider has not stored.
-    return part.text === '' ? [] : { type: part.type, text: part.text, state: 'done' }
-  })
-  return { ...answer, parts }
+/** A message with a known id is an edit or a regeneration. It replaces the later messages that a page may remove. */
+export function replacedBy({ messages }: ChatState, message: UiMessage): readonly UiMessage[] {
+  const index = messages.findLastIndex(({ id }) => id === message.id)
+  return index < 0 ? [] : messages.slice(index + 1).filter(({ role }) => role !== 'system')
 }
 
-function closeToolCall(call: Part): readonly Part[] {
-  const { state, preliminary, output: _output, ...fields } = call
-  if (state === 'input-streaming') return []
-  if (state === 'approval-requested') {
-    const approval = { ...Object(call.approval), approved: false, reason: 'The user did not answer.' }
-    return [{ ...fields, state: 'output-denied', approval }]
-  }
-  // A provider can deliver the result of its own tool in a later answer.
-  if (call.providerExecuted || (String(state).startsWith('output-') && !preliminary)) return [call]
-  if (Object(call.approval).approved === false) return [{ ...fields, state: 'output-denied' }]
-  return [{ ...fields, state: 'output-error', errorText: STOPPED }]
+export const isEdit = ({ messages }: ChatState, { id, role, parts }: UiMessage): boolean =>
+  role === 'user' && messages.some((stored) => stored.id === id && !isDeepStrictEqual(stored.parts, parts))
+
+/** A page of release 0.8.0 does not list its removals. */
+const removedIds = (state: ChatState, { message, changes }: Ask): ReadonlySet<string> =>
+  new Set(changes?.remove ?? (message.role === 'user' ? replacedBy(state, message).map(({ id }) => id) : []))
+
+export function removesApproval(state: ChatState, ask: Ask): boolean {
+  const removed = removedIds(state, ask)
+  return state.approvals?.some(({ messageId }) => removed.has(messageId)) === true
+}
+
+/** Ends a turn that has no stop. Only a new question brings back the messages that the turn was to replace. */
+function stopUnseen(state: ChatState, question: UiMessage): ChatState {
+  const isKnown = state.messages.some(({ id }) => id === question.id)
+  return isKnown ? endTurn(state) : applyStop(state, { turn: state.open?.turn ?? '' })
+}
+
+/** Returns the same state if the request is a duplicate, or would change messages that its page has not seen. */
+export function applyAsk(earlier: ChatState, ask: Ask): ChatState {
+  const { turn, at, message, changes } = ask
+  const isQuestion = message.role === 'user'
+  if (earlier.turns.includes(turn)) return earlier
+  const state = isQuestion && earlier.open !== null ? stopUnseen(earlier, message) : earlier
+  const removed = removedIds(state, ask)
+  const replaced = replacedBy(state, message)
+  const changesRole = state.messages.some(({ id, role }) => id === message.id && role !== message.role)
+  if (changesRole || removesApproval(state, ask) || !replaced.every(({ id }) => removed.has(id))) return earlier
+  const edited = new Map(changes?.edited.map((question) => [question.id, question]))
+  const kept = withPageResults(state, changes?.results)
+    .filter(({ id, role }) => role === 'system' || !(removed.has(id) || (isQuestion && id === message.id)))
+    .map((stored) => (stored.role === 'user' && edited.get(stored.id)) || stored)
+  const messages = isQuestion
+    ? [...closeAll(state, kept), message]
+    : withResponses({ ...state, messages: kept }, message, at)
+  if (messages === null) return earlier
+  const isRegeneration = replaced.length > 0 && !isEdit(state, message)
+  return { ...withTurn(state, turn), messages, open: { turn, at, ...(isRegeneration && { replaced }) } }
 }

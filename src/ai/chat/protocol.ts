@@ -2,15 +2,50 @@
  * What the page and the route send each other. Every request has the chat's id in the `id` parameter.
  *
  * - GET streams a `HistoryEvent`, and then the chunks of the open answer.
- * - POST takes a `TurnRequest`, and streams the chunks of its answer. It responds with 204 if the page is out of date.
+ * - GET with a `known-version` parameter sends `CHANGED` once the history has another version.
+ * - POST takes a `TurnRequest`, and streams the chunks of its answer. It responds with 204 if the page is out of date,
+ *   or with 409 if the page must also show why its message was refused.
+ * - POST with a `ClaimRequest` responds with 204 to the one page that may run the page tools, and with 409 to others.
  * - DELETE stops the open answer.
  *
  * A complete answer ends with `COMPLETE`. After any other end, the page starts again with GET. This one rule covers a
- * lost connection, a crashed worker, a cancellation and a dead letter.
+ * lost connection, a crashed worker, a cancellation and a dead letter. Release 0.8.0 sends none of the optional fields.
  */
-import type { UiMessage } from '../sdk.ts'
+import type { Part, UiMessage } from '../sdk.ts'
 
+/** These two events have the fields of `Revision`. `ACCEPTED` precedes the answer to a request with `changes`. */
+export const ACCEPTED = 'accepted'
 export const COMPLETE = 'complete'
+export const CHANGED = 'changed'
+
+export const NOT_IMPORTED =
+  'The page has messages of a chat that Holdfast does not know. Import them with the load option of defineChat.'
+
+export interface CallAddress {
+  readonly messageId: string
+  readonly toolCallId: string
+}
+
+export const isAwaited = (calls: readonly CallAddress[] | undefined, { id }: UiMessage, part: Part): boolean =>
+  part.state === 'input-available' &&
+  calls?.some(({ messageId, toolCallId }) => messageId === id && toolCallId === part.toolCallId) === true
+
+export type Revision = {
+  readonly version?: string | undefined
+  /** The calls that wait for a server approval. */
+  readonly awaited?: readonly CallAddress[] | undefined
+}
+
+export type PageResult = Part & { readonly messageId: string }
+
+/** The changes that a page has made to the messages that it had received. */
+export interface PageChanges {
+  readonly remove: readonly string[]
+  /** Earlier questions with new parts. */
+  readonly edited: readonly UiMessage[]
+  /** The results of page tools that were not sent before this question. */
+  readonly results?: readonly PageResult[]
+}
 
 export interface TurnRequest {
   /** The same in each retry of the request. */
@@ -19,12 +54,23 @@ export interface TurnRequest {
   /** The id of the message before it on the page. */
   readonly after: unknown
   readonly body: Readonly<Record<string, unknown>>
+  readonly version?: unknown
+  readonly changes?: PageChanges | undefined
+  /** True if the page shows a conversation that it has not received from the route. */
+  readonly hasOwnHistory?: boolean
 }
 
-export type HistoryEvent = {
+export interface ClaimRequest {
+  /** One of the open calls. */
+  readonly claim: CallAddress
+  readonly page: string
+}
+
+export type HistoryEvent = Revision & {
   readonly type: 'history'
   readonly messages: readonly UiMessage[]
   readonly isAnswering: boolean
+  readonly isNew?: boolean
   /** Set if the last answer has failed. */
-  readonly errorText?: string
+  readonly errorText?: string | undefined
 }

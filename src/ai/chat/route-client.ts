@@ -1,24 +1,45 @@
 /** The page's HTTP requests. This file runs in the browser. */
+
+import type { Unset } from '../../core/options/unset.ts'
 import type { Part } from '../sdk.ts'
+import { CHANGED } from './protocol.ts'
 
 const BACKOFF_MS = 100
 const BACKOFF_MS_MAX = 5_000
 /** A 500 can be a bug in the route, which the page should report. Other outages are retried until they end. */
 const INTERNAL_ERRORS_MAX = 5
+/** A refusal can last, for example after a logout. */
+const REFUSED_BACKOFF_MS_MAX = 60_000
+/** After a change of network, a connection can stay open and deliver nothing. The route sends a keep-alive every 15 s. */
+const SILENCE_MS_MAX = 40_000
+/** The runtimes' messages for a `fetch` without a network. */
+const NETWORK_ERROR = /failed to fetch|fetch failed|load failed|network ?(?:error|request failed)/i
 
 /** The options of `connectChat()` that apply to its requests. */
 export interface ChatRequestOptions {
   /** The URL of the `chatRoute`. Default `/api/chat`. */
-  readonly api?: string
+  readonly api?: string | Unset
   /** The headers of each request, or a function that returns them. */
-  readonly headers?: Record<string, string> | (() => Record<string, string> | PromiseLike<Record<string, string>>)
+  readonly headers?:
+    | Record<string, string>
+    | (() => Record<string, string> | PromiseLike<Record<string, string>>)
+    | Unset
   /** Fields that the handler receives as `body`, together with the `body` option of `sendMessage`. */
-  readonly body?: object
+  readonly body?: object | Unset
+  /**
+   * Keeps a connection open between answers, so that the page shows the messages of the server and of other tabs. By
+   * default, it stays open only while a call waits for a server approval or for another tab.
+   */
+  readonly live?: boolean | Unset
   /** Replaces the global `fetch`, for example to set `credentials`. */
-  readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
+  readonly fetch?: ((url: string, init: RequestInit) => Promise<Response>) | Unset
 }
 
-export async function backOff(failures: number, signal: AbortSignal): Promise<void> {
+/** `crypto.randomUUID` is missing on pages without HTTPS. */
+export const randomId = (): string =>
+  Array.from(crypto.getRandomValues(new Uint32Array(4)), (number) => number.toString(36)).join('')
+
+export async function backOff(failures: number, signal: AbortSignal, msMax = BACKOFF_MS_MAX): Promise<void> {
   signal.throwIfAborted()
   if (failures === 0) return
   await new Promise<void>((resolve) => {
@@ -27,7 +48,7 @@ export async function backOff(failures: number, signal: AbortSignal): Promise<vo
       signal.removeEventListener('abort', wake)
       resolve()
     }
-    const timer = setTimeout(wake, Math.min(BACKOFF_MS_MAX, BACKOFF_MS * 2 ** failures) * (0.5 + Math.random() / 2))
+    const timer = setTimeout(wake, Math.min(msMax, BACKOFF_MS * 2 ** failures) * (0.5 + Math.random() / 2))
     signal.addEventListener('abort', wake)
   })
   signal.throwIfAborted()
@@ -38,7 +59,9 @@ export async function* readEvents({ body }: Response, signal: AbortSignal): Asyn
   const reader = body?.pipeThrough(new TextDecoderStream(), { signal }).getReader()
   let rest = ''
   for (;;) {
+    const timer = setTimeout(() => reader?.cancel().catch(() => undefined), SILENCE_MS_MAX)
     const next = await reader?.read().catch(() => undefined)
+    clearTimeout(timer)
     signal.throwIfAborted()
     if (next?.value === undefined) return
     const lines = next.value.split('\n')
@@ -66,11 +89,24 @@ export class RouteClient {
     return response
   }
 
-  async #retry(init: RequestInit, signal: AbortSignal): Promise<Response> {
-    const { api = '/api/chat', fetch: send = fetch } = this.options
-    const url = `${api}${api.includes('?') ? '&' : '?'}id=${encodeURIComponent(this.id)}`
+  /** Resolves when the history no longer has this version. The user sees no error of this wait, so it never gives up. */
+  async untilChanged(version: string, signal: AbortSignal): Promise<void> {
+    for (let failures = 0, refusals = 0; ; failures++) {
+      await backOff(failures, signal)
+      const response = await this.#retry({ method: 'GET', signal }, signal, `&known-version=${version}`).catch(
+        () => null,
+      )
+      refusals = response === null ? refusals + 1 : 0
+      if (response === null) await backOff(refusals, signal, REFUSED_BACKOFF_MS_MAX)
+      else for await (const { type } of readEvents(response, signal)) if (type === CHANGED) return
+    }
+  }
+
+  async #retry(init: RequestInit, signal: AbortSignal, query = ''): Promise<Response> {
+    const { api = '/api/chat' } = this.options
+    const url = `${api}${api.includes('?') ? '&' : '?'}id=${encodeURIComponent(this.id)}${query}`
     for (let failures = 1, internalErrors = 0; ; failures++) {
-      const response = await send(url, { ...init, headers: await this.#headers() }).catch(() => null)
+      const response = await this.#send(url, init)
       if (response !== null) {
         const { ok, status, headers } = response
         if (status === 204 || (ok && headers.get('content-type')?.startsWith('text/event-stream'))) return response
@@ -80,6 +116,17 @@ export class RouteClient {
           throw Object.assign(new Error(message || `${api} responded with ${status}`), { statusCode: status })
       }
       await backOff(failures, signal)
+    }
+  }
+
+  /** Returns null without a network, which also fails a `headers` function that fetches a token. */
+  async #send(url: string, init: RequestInit): Promise<Response | null> {
+    const { fetch: send = fetch } = this.options
+    try {
+      return await send(url, { ...init, headers: await this.#headers() }).catch(() => null)
+    } catch (error) {
+      if (NETWORK_ERROR.test(String(error))) return null
+      throw error
     }
   }
 

@@ -47,6 +47,7 @@ import { clientInternals } from '../client-internals.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 import { toRecord } from '../jobs/job-record.ts'
 import { bulkToken, resumeFailed, sendToMatches } from './bulk-event.ts'
+import { cancelAnswers } from './chat-deletion.ts'
 import { listRecords, parseEnteredBefore, recordPages, searchRecords, toEntityRecord } from './entity-list.ts'
 import { readKeyConflict } from './key-conflict.ts'
 import { deletionType, parseSendOptions } from './message-job.ts'
@@ -61,7 +62,7 @@ const MISSING_KEY_WARNING =
 type LiveDefinition = PublishedEntity & EntityKind
 
 interface AdminContext {
-  readonly client: Pick<ClientMethods, 'enqueue'>
+  readonly client: Pick<ClientMethods, 'cancel' | 'enqueue'>
   readonly backend: BackendActor
 }
 
@@ -216,7 +217,7 @@ async function sendMessage(
 ): Promise<SentMessage> {
   const type = parseUnreservedName(message.type, 'type')
   const definitions = ofKind(await liveDefinitions(context.backend), address)
-  // The receiver may be a machine even if no live worker says so.
+  // The receiver may be a machine even if no live worker has registered it as one.
   const needsEventCheck = definitions.some(isMachine) || !isSendable(type)
   if (needsEventCheck && type !== MACHINE_MESSAGES.start) requireEvent(type, message.input)
   if (message.force !== true) requireHandler(address, type, definitions)
@@ -295,6 +296,7 @@ async function deleteEntity(
   const definitions = ofKind(await liveDefinitions(context.backend), address)
   const message = { ...options, type: deletionType({ erase }), input: undefined }
   const sent = await enqueueMessage(context, address, message, definitions)
+  if (pendingCount > 0) await cancelAnswers(context.backend, context.client, address, sent.id)
   if (!isMissing) return sent
   const missing = `'${address.name}' has no state for ${show(address.key)}, so only retained jobs are erased`
   return { ...sent, warning: sent.warning === null ? missing : `${missing}, and ${sent.warning}` }

@@ -26,6 +26,7 @@ import { type EnqueueTxRequest, throughTransaction } from '../jobs/enqueue-tx.ts
 import type { JobHandle } from '../jobs/job-handle.ts'
 import { listJobs } from '../jobs/job-list.ts'
 import type { JobOperations } from '../jobs/job-operations.ts'
+import { cancelAnswers } from './chat-deletion.ts'
 import { type EntityListOptions, type EntityPage, listKeys } from './entity-list.ts'
 import { checkKeyConflict } from './key-conflict.ts'
 import {
@@ -166,8 +167,11 @@ function createRef(
       refuseUnknown(options, MESSAGE_LIST_OPTIONS, 'options')
       return await listJobs({ ...options, queue, type: name, sequence }, { backend, clock })
     },
-    delete: async (options) =>
-      jobs.enqueue(messageJob(entity, key, deletionType(options)), undefined) as Promise<JobHandle<void>>,
+    async delete(options) {
+      const handle = await jobs.enqueue(messageJob(entity, key, deletionType(options)), undefined)
+      if ('chat' in entity) await cancelAnswers(backend, jobs, { queue, name, key }, handle.id)
+      return handle as JobHandle<void>
+    },
   }
 }
 

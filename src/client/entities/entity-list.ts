@@ -12,6 +12,7 @@ import {
   refuseUnknown,
   show,
 } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseInstant } from '../../core/time/instant.ts'
 import type { EntityRecord, RecordPage, RecordQuery } from '../../dashboard/entity-api.ts'
@@ -24,22 +25,22 @@ import { type StateFilter, stateMatcher, summaryOf } from '../../entities/state-
 /** Options of `hf.entities()`. */
 export interface EntityListOptions {
   /** Only keys that start with this text. Default: all keys. */
-  readonly prefix?: string
+  readonly prefix?: string | Unset
   /**
    * Only the instances of a machine in this state: its path, the end of its path such as `paying`, or `#id`. This filter
    * scans the instances until the page is full.
    */
-  readonly state?: string
+  readonly state?: string | Unset
   /** Only the instances of a machine with this status. This filter scans like `state`. */
-  readonly status?: 'active' | 'done' | 'error' | 'stopped'
+  readonly status?: 'active' | 'done' | 'error' | 'stopped' | Unset
   /** Only the instances that entered `state` before this time, and have stayed in it. */
-  readonly enteredBefore?: Instant | LibraryInstant
+  readonly enteredBefore?: Instant | LibraryInstant | Unset
   /** Stops the scan after this time. The page can then be short or empty, and still have a cursor. Default: no limit. */
-  readonly within?: Duration
+  readonly within?: Duration | Unset
   /** Page size, 1 to 500. Default 100. */
-  readonly limit?: number
+  readonly limit?: number | Unset
   /** The `cursor` of the previous page. */
-  readonly cursor?: string | null
+  readonly cursor?: string | null | Unset
 }
 
 /** One page of `hf.entities()`. */

@@ -4,6 +4,7 @@ import { decodeValue } from '../../backends/codec.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import type { EntityMessage, JobDefinition } from '../../core/job.ts'
 import { LIMITS, parseFlag, parseText, refuseUnknown } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { type AnyEntity, addressed, messageJob } from '../../definitions/entity.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { OutgoingMessage } from '../../entities/exchange.ts'
@@ -35,7 +36,7 @@ export interface EntityDeleteOptions {
    * Also removes the earlier messages, dead letters, timers and promises, with their failure hooks and attached
    * sub-jobs. Default false.
    */
-  readonly erase?: boolean
+  readonly erase?: boolean | Unset
 }
 
 const DELETE_OPTIONS = new Set(['erase'])

@@ -33,7 +33,7 @@ const POLL_LIMITS: PollLimits = {
  * state. The iterator always reaches the newest state. It can skip a short-lived state that a worker of another client
  * has stored, and it buffers at most 100 unread states. Leave the loop or call `return()` to stop its polling.
  */
-export interface StateWatch<State = unknown> extends AsyncIterableIterator<State | undefined, void, undefined> {
+export interface StateWatch<State = unknown> extends AsyncIterator<State | undefined, void, undefined> {
   /** Ends the iteration, even while `next()` is pending. */
   return(): Promise<IteratorReturnResult<void>>
   [Symbol.asyncIterator](): StateWatch<State>

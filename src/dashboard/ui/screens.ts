@@ -36,7 +36,9 @@ const lazyScreens =
     )
 
 const entityScreen = lazyScreens(() => import('./entity/entity-screens.ts'))
-const optionalScreen = lazyScreens(() => import('./screens/optional-screens.ts'))
+const optionalScreen = lazyScreens<'SchedulesScreen' | 'StreamsScreen' | 'TopicsScreen'>(
+  () => import('./screens/optional-screens.ts'),
+)
 
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },

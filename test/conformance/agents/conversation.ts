@@ -6,6 +6,9 @@ import type { Block, ProviderRequest } from '../../ai/provider-server.ts'
 import type { SDKS } from '../../ai/sdks.ts'
 import { SeededRandom } from '../../simulation/random.ts'
 
+// Version 7 warns whenever the page and the model receive different texts for an error.
+Object.assign(globalThis, { AI_SDK_LOG_WARNINGS: false })
+
 const WORDS = ['book ', 'pen ', 'naïve ', '日本語', '🙂', '"quoted" ', '\n', '\\']
 /** `ADD` is repaired, and the SDK rejects `unknown` and the number. */
 const CALLS: readonly Block[] = [
@@ -25,8 +28,24 @@ const THROWN = {
   text: 'closed',
 }
 
+/** Holdfast builds stored messages with the package `ai`, which is version 7 here. Only version 6 has `rawInput`. */
+function toComparable(part: object): object {
+  const { id: _, approval, rawInput, input = rawInput, ...rest } = Object(part)
+  return { ...rest, input, approval: approval && { ...approval, id: undefined } }
+}
+
+/** The SDK generates random ids for messages, reasoning and approvals. */
+export const contentOf = (messages: readonly UIMessage[]): unknown =>
+  JSON.parse(JSON.stringify(messages.map(({ role, parts }) => ({ role, parts: parts.map(toComparable) }))))
+
+/** The text that `chatResponse` shows for the error of a tool. */
+export const errorText = (error: unknown): string =>
+  Object(error).message ?? (typeof error === 'string' ? error : JSON.stringify(error))
+
+export const newContext = () => ({ cart: new Map<string, number>() })
+
 /** The answer depends only on the request, so a repeated request gets the same one. */
-export function answerTo({ text }: ProviderRequest, hasInvalidCalls: boolean): readonly Block[] {
+export function answerTo({ text }: Pick<ProviderRequest, 'text'>, hasInvalidCalls: boolean): readonly Block[] {
   const random = new SeededRandom(createHash('sha256').update(text).digest().readUInt32BE())
   const some = <T>(items: readonly T[], max: number) =>
     Array.from({ length: random.integer(1, max) }, () => random.pick(items))
@@ -40,11 +59,11 @@ export function answerTo({ text }: ProviderRequest, hasInvalidCalls: boolean): r
 
 /** `mayCrash` is awaited after the effect of each tool, and never resolves if the run crashes there. */
 export async function agentSettings(
-  { ai, version }: (typeof SDKS)[number],
+  { ai, version }: Pick<(typeof SDKS)[number], 'ai' | 'version'>,
   messages: UIMessage[],
   mayCrash: () => unknown,
+  context = newContext(),
 ) {
-  const context = { cart: new Map<string, number>() }
   const tools = {
     add: ai.tool({
       inputSchema: z.object({ item: z.string(), count: z.number().default(1) }),

@@ -1,6 +1,7 @@
 /**
  * Runs seeded conversations through the plain AI SDK, and through Holdfast with crashes and provider errors. The real
- * providers must send the same requests, and the page must end with the same messages.
+ * providers must send the same requests, and the page must end with the same messages. `test/chaos/chat` continues
+ * this comparison with the user's other actions, and with killed processes.
  */
 import type { UIMessage } from 'ai'
 import { defineJob, type Holdfast, handle, type JobContext, retry } from 'holdfast'
@@ -13,10 +14,7 @@ import { SeededRandom } from '../../simulation/random.ts'
 import { eventually } from '../../support/event.ts'
 import { seeds } from '../../support/seeds.ts'
 import type { Harness, SuiteContext } from '../harness.ts'
-import { agentSettings, answerTo } from './conversation.ts'
-
-// Version 7 warns whenever the page and the model receive different texts for an error.
-Object.assign(globalThis, { AI_SDK_LOG_WARNINGS: false })
+import { agentSettings, answerTo, contentOf, errorText } from './conversation.ts'
 
 const LEASE_MS = 600_000
 const FAULTS_PER_QUESTION = 3
@@ -28,18 +26,6 @@ const CASES = SDKS.flatMap((sdk) =>
     (['chatRoute', 'chatResponse'] as const).map((api) => ({ sdk, version: sdk.version, provider, api })),
   ),
 )
-
-/** The SDK generates random ids for messages and for reasoning. */
-const contentOf = (messages: readonly UIMessage[]): unknown =>
-  JSON.parse(
-    JSON.stringify(
-      messages.map(({ role, parts }) => ({ role, parts: parts.map((part) => ({ ...part, id: undefined })) })),
-    ),
-  )
-
-/** The text that `chatResponse` shows for the error of a tool. */
-const errorText = (error: unknown): string =>
-  Object(error).message ?? (typeof error === 'string' ? error : JSON.stringify(error))
 
 class Faults {
   remaining = 0

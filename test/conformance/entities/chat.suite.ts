@@ -1,9 +1,10 @@
 /** A chat has the same history during a backlog, without retention, and after a suspension. */
 import { defineJob, handle, inThread } from 'holdfast'
-import { chatRoute, durableModel, durableTools, handleChat } from 'holdfast/ai'
+import { answerApproval, chatHistory, chatRoute, durableModel, durableTools, handleChat } from 'holdfast/ai'
 import { encryption } from 'holdfast/encryption'
 import { expect, it, vi } from 'vitest'
 import { z } from 'zod'
+import { textMessage } from '../../ai/chat-app.ts'
 import { approvalOf, expectTranscript, openPage, support } from '../../ai/chat-pages.ts'
 import { finish, SDKS, toolCall, usingTools } from '../../ai/sdks.ts'
 import { eventually } from '../../support/event.ts'
@@ -14,12 +15,12 @@ const { ai, mockModel } = sdk
 const render = defineJob('render', { queue: 'renders' })
 const NO_RETENTION = { keepCompleted: 0, keepCancelled: 0, keepDead: 0 }
 
-const handlerOf = (model: ReturnType<typeof mockModel>, needsApproval = false) =>
+const handlerOf = (model: ReturnType<typeof mockModel>, needsApproval = false, approver: 'user' | 'server' = 'user') =>
   handleChat(support, async ({ messages }, ctx) => {
     const tools = durableTools(
       ctx,
       { render: { inputSchema: z.object({}) } },
-      { render: { job: render, needsApproval } },
+      { render: { job: render, needsApproval, approver } },
     )
     const settings = {
       messages: await ai.convertToModelMessages(messages),
@@ -74,6 +75,31 @@ export function chatSuite({ harness }: SuiteContext): void {
       expect([model.doStreamCalls.length, route.mock.calls.length]).toEqual([2, asks ? 2 : 1])
     },
   )
+
+  it('accepts one of several writes with the same version, without a worker or retention', async () => {
+    const { hf } = await serve(NO_RETENTION)
+    const history = chatHistory(hf, support, 'one')
+    const { version } = await history.read()
+    const write = (text: string) => history.write({ version, append: [textMessage('user', text)] }).then(() => text)
+    const results = await Promise.allSettled(['A', 'B', 'C'].map(write))
+    const accepted = results.flatMap((each) => (each.status === 'fulfilled' ? textMessage('user', each.value) : []))
+    expect(accepted).toHaveLength(1)
+    await harness().worker(hf, { handlers: [handlerOf(mockModel(() => []))] })
+    await eventually(async () => (await hf.list({ type: 'support' })).jobs.length === 0, 'the writes')
+    expect((await hf.entity(support, 'one').state())?.messages).toEqual(accepted)
+  })
+
+  it('runs a sub-job on another worker after a server approval, without retention', async () => {
+    const { hf, page } = await serve(NO_RETENTION)
+    const handler = handlerOf(mockModel(usingTools(toolCall('render'))), true, 'server')
+    const first = await harness().worker(hf, { handlers: [handler] })
+    await page.sendMessage({ text: 'Hi' })
+    await first.stop()
+    for (const { jobId, id } of (await chatHistory(hf, support, 'one').read()).approvals)
+      await answerApproval(hf, jobId, { id, approved: true })
+    await harness().worker(hf, { handlers: [handler, handle(render, () => 'rendered')] })
+    await expectTranscript(page, 'Hi / One moment. output-available All done.')
+  })
 
   it('reads no job of another chat during a backlog', async () => {
     const replies: unknown[] = []

@@ -195,7 +195,7 @@ function StepActions({ job: { job, explanation, openCalls, hasTriggeredHook } }:
       {isResumable && !hasTriggeredHook && (
         <ActionButton label="Replay remaining steps" kind="main" run={() => replay(id, { resume: true })} />
       )}
-      {approval && isAllowed('signal') && <ApprovalButtons id={id} wait={approval} />}
+      {approval && isAllowed('signal') && <ApprovalButtons job={job} wait={approval} />}
       {!isTerminal(state) && isAllowed('signal') && (
         <ActionButton
           label="Send signal…"

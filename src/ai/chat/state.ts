@@ -1,0 +1,69 @@
+/** The stored state of a chat. Workers of release 0.8.0 copy the optional fields without reading them. */
+import { hash } from 'node:crypto'
+import type { Part, UiMessage } from '../sdk.ts'
+import type { CallAddress } from './protocol.ts'
+import type { StoredContexts } from './tool-contexts.ts'
+
+/** The data that the next job needs to continue the last answer. */
+export interface Continuation {
+  /** The time at which the approval of each tool call in the last message times out. */
+  readonly deadlines: readonly (readonly [toolCallId: string, at: number])[]
+  readonly contexts?: StoredContexts
+  /** The names of the tools that the worker runs. A page cannot supply their results. */
+  readonly serverTools?: readonly string[]
+}
+
+export interface Asker {
+  readonly body: Readonly<Record<string, unknown>>
+  readonly user: unknown
+}
+
+/** A call that waits for a decision from the server's side. Its part stays in the state `input-available`. */
+export interface ServerApproval extends CallAddress, Asker {
+  readonly id: string
+  /** The SDK's own `approval` field, which the page does not receive until the call is decided. */
+  readonly request: object
+  readonly contexts: StoredContexts
+}
+
+/** A change that does not come from a page. */
+export interface Write {
+  readonly turn: string
+  readonly version?: string | undefined
+  readonly messages?: readonly UiMessage[] | undefined
+  readonly remove?: readonly string[] | undefined
+  readonly append?: readonly UiMessage[] | undefined
+  /** The result of a call that has waited for a server approval, and the parts to insert after it. */
+  readonly decided?: { readonly messageId: string; readonly call: Part; readonly added?: readonly Part[] }
+  /** The job of a decision. The write applies only if that job has not completed. */
+  readonly backupOf?: string
+  readonly continuation?: Continuation
+}
+
+export interface ChatState extends Continuation {
+  readonly messages: readonly UiMessage[]
+  /** The ids of the latest turns and writes. They detect a repeated request even if its jobs are no longer retained. */
+  readonly turns: readonly string[]
+  /** The turn whose answer is not stored yet. `replaced` has the messages that a regeneration replaces. */
+  readonly open: { readonly turn: string; readonly at: number; readonly replaced?: readonly UiMessage[] } | null
+  /** The writes that wait for the end of the open turn. */
+  readonly deferred?: readonly Write[]
+  readonly approvals?: readonly ServerApproval[]
+  /** The page that runs the page tools of the last answer. `calls` is a digest of its calls. */
+  readonly claim?: { readonly calls: string; readonly page: string }
+}
+
+export const newChat = (): ChatState => ({ messages: [], turns: [], open: null, deadlines: [] })
+
+export const isNew = ({ turns, messages }: ChatState): boolean => turns.length + messages.length === 0
+
+/** A counter would miss the changes of 0.8.0 workers, and would start over after a deletion. */
+export const versionOf = ({ messages }: Pick<ChatState, 'messages'>): string =>
+  hash('sha256', JSON.stringify(messages), 'base64url')
+
+/** Returns the last message if it is an answer, which the next answer continues. */
+export const lastAnswerOf = ({ messages }: ChatState): UiMessage | undefined =>
+  messages.at(-1)?.role === 'assistant' ? messages.at(-1) : undefined
+
+export const awaitedCalls = ({ approvals = [] }: ChatState): readonly CallAddress[] =>
+  approvals.map(({ messageId, toolCallId }) => ({ messageId, toolCallId }))

@@ -1,0 +1,223 @@
+/** Tools with `approver: 'server'`. */
+import type { Holdfast } from 'holdfast'
+import { answerApproval, type ChatHistory, chatResponse, durableModel, durableTools } from 'holdfast/ai'
+import { describe, expect, test, vi } from 'vitest'
+import { z } from 'zod'
+import { eventually, gate } from '../support/event.ts'
+import { chatApp } from './chat-app.ts'
+import { approvalOf, expectTranscript, support, transcriptOf } from './chat-pages.ts'
+import { PROVIDERS, type Reply, startProviderServer } from './provider-server.ts'
+import { finish, SDKS, startAgent, toolCall, usingTools } from './sdks.ts'
+
+const BY_SERVER = { refund: { approver: 'server' } } as const
+const WAITING = 'Hi / One moment. input-available'
+const FAILURE = [{ type: 'error', error: new Error('down') }]
+const REFUND = toolCall('refund', { cents: 5 })
+const newRefund = () => ({ inputSchema: z.object({ cents: z.number() }), execute: vi.fn(async () => 'receipt') })
+
+async function decide({ hf, history }: { hf: Holdfast; history: Pick<ChatHistory, 'read'> }, approved = true) {
+  for (const { jobId, id } of (await history.read()).approvals) await answerApproval(hf, jobId, { id, approved })
+}
+
+describe.each(SDKS)('AI SDK $version', (sdk) => {
+  const { ai, version } = sdk
+  const { settingsOf, serve, start } = chatApp(sdk)
+
+  async function ask(script = usingTools(REFUND), options: object = BY_SERVER, more = {}) {
+    const refund = newRefund()
+    const app = await start(script, { refund, pay: { ...newRefund(), needsApproval: true } }, options, more)
+    await app.page.sendMessage({ text: 'Hi' })
+    return { ...app, execute: refund.execute }
+  }
+
+  test.each(PROVIDERS)('answers other questions with %s while a call waits, and then runs it', async (provider) => {
+    const replies: Reply[] = [[{ reasoning: 'Hm.' }, { tool: 'refund', input: { cents: 5 } }], [{ text: 'Soon' }]]
+    const server = await startProviderServer(() => replies.shift() ?? [{ text: 'Paid' }])
+    const refund = newRefund()
+    const app = await serve(async ({ messages }, ctx) => {
+      const model = durableModel(ctx, server.model(provider, version))
+      const tools = durableTools(ctx, { refund }, BY_SERVER)
+      const settings = { ...(await settingsOf(messages)), experimental_toolApprovalSecret: 'secret' }
+      return ai.streamText({ ...settings, model, tools }).toUIMessageStream()
+    })
+    const { hf, page, history, onFinish } = app
+    for (const text of ['Refund', 'When?']) await page.sendMessage({ text })
+    await page.stop()
+    await expectTranscript(page, 'Refund / Hm. input-available / When? / Soon')
+    expect(server.requests[1]?.text).toContain('no result yet')
+    const [approval] = (await history.read()).approvals
+    expect(approval).toMatchObject({ toolName: 'refund', input: { cents: 5 }, user: 'ada' })
+    expect(page.awaitsApproval(String(approval?.toolCallId))).toBe(true)
+    await eventually(async () => (await hf.list({ waitingFor: 'approval' })).jobs.length === 1, 'the waiting job')
+    await decide(app)
+    await expectTranscript(page, 'Refund / Hm. output-available / When? / Soon / Paid')
+    expect(server.requests[2]?.text).toMatch(/Refund.*When\?.*Refund.*receipt/)
+    expect(onFinish.mock.lastCall?.[0].messages).toEqual(await ai.validateUIMessages({ messages: page.messages }))
+    expect([refund.execute.mock.calls.length, (await history.read()).approvals]).toEqual([1, []])
+  })
+
+  test('lets no page approve, complete or regenerate the call', async () => {
+    const app = await ask()
+    const { page, history, execute } = app
+    const approval = { id: (await history.read()).approvals[0]?.id, approved: true }
+    for (const response of [{ state: 'approval-responded', approval }, { state: 'output-available' }]) {
+      Object.assign(Object(page.lastMessage?.parts[2]), response)
+      await page.sendMessage()
+      await expectTranscript(page, WAITING)
+    }
+    await page.regenerate()
+    await expectTranscript(page, WAITING, 'error')
+    await decide(app, false)
+    await expectTranscript(page, 'Hi / One moment. output-denied All done.')
+    expect(execute).not.toHaveBeenCalled()
+  })
+
+  test('denies a call after its timeout', async () => {
+    const { page, lastPrompt } = await ask(undefined, { refund: { approver: 'server', approvalTimeout: 1 } })
+    await expectTranscript(page, 'Hi / One moment. output-denied All done.')
+    expect(lastPrompt()).toContain('timed out')
+  })
+
+  test("does not accept a page's approval from before the server became the approver", async () => {
+    const refund = { needsApproval: true, approver: 'user' }
+    const { page, execute } = await ask(undefined, { refund })
+    refund.approver = 'server'
+    await page.addToolApprovalResponse({ id: approvalOf(page), approved: true })
+    await expectTranscript(page, 'Hi / One moment. output-error All done.')
+    expect(execute).not.toHaveBeenCalled()
+  })
+
+  if (version === 7)
+    test('does not let toolApproval skip the server', async () => {
+      const { execute } = await ask(undefined, BY_SERVER, { toolApproval: { refund: 'approved' } })
+      expect(execute).not.toHaveBeenCalled()
+    })
+
+  test("handles two waiting calls beside one for the page's approval", async () => {
+    const app = await ask(usingTools(REFUND, { ...REFUND, toolCallId: 'second' }, toolCall('pay', { cents: 1 })))
+    const { page, execute } = app
+    await page.addToolApprovalResponse({ id: approvalOf(page), approved: true })
+    await expectTranscript(page, `${WAITING} input-available output-available All done.`)
+    await decide(app)
+    await expectTranscript(page, `Hi / One moment.${' output-available'.repeat(3)} All done. / All done. / All done.`)
+    expect(execute).toHaveBeenCalledTimes(2)
+  })
+
+  test.each([false, true])("leaves the page's own approval open (in a later answer: %s)", async (isLater) => {
+    const pay = toolCall('pay', { cents: 1 })
+    const rounds = isLater ? [[REFUND], [pay]] : [[REFUND, pay]]
+    const app = await ask(() => [...(rounds.shift() ?? ['OK']), finish()])
+    const { page, model } = app
+    if (isLater) await page.sendMessage({ text: 'Pay' })
+    await decide(app)
+    const refunded = `Hi / output-available${isLater ? ' / Pay /' : ''}`
+    await expectTranscript(page, `${refunded} approval-requested`)
+    await page.addToolApprovalResponse({ id: approvalOf(page), approved: true })
+    await expectTranscript(page, `${refunded} output-available OK`)
+    expect(model.doStreamCalls).toHaveLength(isLater ? 3 : 2)
+  })
+
+  test("accepts the page's approval while an approved call of the same answer runs", async () => {
+    const app = await ask(usingTools(REFUND, toolCall('pay', { cents: 1 })))
+    const { page, execute, history } = app
+    const answered = gate()
+    execute.mockImplementation(() => answered.passed.then(() => 'receipt'))
+    await decide(app)
+    await eventually(() => execute.mock.calls.length > 0, 'the call')
+    await page.addToolApprovalResponse({ id: approvalOf(page), approved: true })
+    await eventually(async () => transcriptOf(await history.read()).endsWith('responded'), 'the response')
+    page.disconnect()
+    answered.open()
+    await expectTranscript(await app.reload(), 'Hi / One moment. output-available output-available All done.')
+  })
+
+  test('finishes an approved call although the user stops and asks meanwhile', async () => {
+    const app = await ask((_, call) => [call === 1 ? REFUND : `${call}`, finish()])
+    const { page, execute, history } = app
+    const asked = gate()
+    execute.mockImplementation(() => asked.passed.then(() => 'receipt'))
+    await decide(app)
+    await eventually(() => execute.mock.calls.length > 0, 'the call')
+    await page.stop()
+    void page.sendMessage({ text: 'Well?' })
+    await eventually(async () => transcriptOf(await history.read()).endsWith('Well?'), 'the question')
+    asked.open()
+    await expectTranscript(page, 'Hi / output-available 2 / Well? / 3')
+  })
+
+  test('pays once if the provider fails before and after the decision', async () => {
+    const rounds = [[REFUND, finish()], FAILURE, FAILURE, FAILURE, FAILURE]
+    const app = await ask(() => rounds.shift() ?? ['OK', finish()])
+    const { hf, page, execute } = app
+    const deadLetters = async () => (await hf.list({ state: 'dlq' })).jobs
+    await page.sendMessage({ text: 'A' })
+    await decide(app)
+    await eventually(async () => (await deadLetters()).length === 2, 'the dead letters')
+    await expectTranscript(page, 'Hi / output-available / A', 'error')
+    await hf.replay(String((await deadLetters()).find(({ entity }) => entity?.task)?.id))
+    await page.sendMessage({ text: 'B' })
+    await expectTranscript(page, 'Hi / output-available / A / B / OK')
+    expect(execute).toHaveBeenCalledOnce()
+  })
+
+  test.each([
+    [true, 'output-available'],
+    [false, 'output-denied'],
+  ])('stores the results of all tools if the answer to a decision fails (approved: %s)', async (approved, state) => {
+    const rounds = [
+      [REFUND, finish()],
+      [toolCall('pay', { cents: 1 }), finish()],
+    ]
+    const app = await ask(() => rounds.shift() ?? FAILURE, { ...BY_SERVER, pay: { needsApproval: false } })
+    await decide(app, approved)
+    await expectTranscript(await app.reload({ live: true }), `Hi / ${state} / output-available`)
+  })
+
+  test('gives each approved call the context that the calls before it have changed', async () => {
+    const model = sdk.mockModel(usingTools(...['a', 'b', 'c'].map((toolCallId) => ({ ...REFUND, toolCallId }))))
+    const totals: number[] = []
+    const app = await serve(async ({ messages }, ctx) => {
+      const paid = { calls: 0 }
+      const refund = { ...newRefund(), execute: () => totals.push(++paid.calls) }
+      const contexts: object = { experimental_context: paid, toolsContext: { refund: paid } }
+      const durable = { model: durableModel(ctx, model), tools: durableTools(ctx, { refund }, BY_SERVER) }
+      return ai.streamText({ ...(await settingsOf(messages)), ...contexts, ...durable }).toUIMessageStream()
+    })
+    await app.page.sendMessage({ text: 'Hi' })
+    await decide(app)
+    await eventually(() => totals.length === 3, 'the calls')
+    expect(totals).toEqual([1, 2, 3])
+  })
+
+  test.each([
+    ['delete', ''],
+    ['remove', 'Hi'],
+    ['cancel', 'Hi / One moment. output-error'],
+  ])('withdraws the request on %s', async (action, transcript) => {
+    const { hf, page, history, execute } = await ask()
+    const jobId = String((await history.read()).approvals[0]?.jobId)
+    if (action === 'delete') await hf.entity(support, 'one').delete()
+    if (action === 'remove') await history.write({ remove: [String(page.lastMessage?.id)] })
+    if (action === 'cancel') await hf.cancel(jobId)
+    await eventually(async () => (await hf.get(jobId))?.state === 'cancelled', 'the cancellation')
+    await expectTranscript(page, transcript)
+    expect(execute).not.toHaveBeenCalled()
+  })
+
+  test("refuses a page's approval in chatResponse too", async () => {
+    const refund = newRefund()
+    const model = sdk.mockModel(usingTools(REFUND))
+    const { hf, job } = await startAgent((ctx) => {
+      const tools = durableTools(ctx, { refund }, BY_SERVER)
+      return ai.streamText({ ...sdk.defaults, model: durableModel(ctx, model), tools }).text
+    })
+    const page = sdk.openChat((request) => chatResponse(hf, job.id, request))
+    await page.sendMessage({ text: 'Hi' })
+    const id = approvalOf(page)
+    await page.addToolApprovalResponse({ id, approved: true })
+    await eventually(() => page.error?.message.includes('only the server') === true, 'the refusal')
+    expect(refund.execute).not.toHaveBeenCalled()
+    await answerApproval(hf, job.id, { id, approved: true })
+    expect(await job.result()).toBe('All done.')
+  })
+})
