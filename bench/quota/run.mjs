@@ -4,7 +4,6 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs'
-import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -23,18 +22,15 @@ const [PROCESSES, KILLS, QUEUES] = [5, 4, ['a', 'b', 'c']]
 
 const [accepted, served, latencies] = [[], new Map(), []]
 const totals = { refused: 0, kills: 0, limitCalls: 0, checks: 0, runs: 0 }
-const provider = createServer((request, response) => {
-  const now = performance.now()
-  if (accepted.length >= limit && now - accepted.at(-limit) < per) {
-    totals.refused += 1
-    response.statusCode = 429
-  } else {
-    accepted.push(now)
-    if (!served.has(request.url)) served.set(request.url, now)
+const provider = fork(new URL('provider.mjs', import.meta.url), [limit, per])
+const [port] = await once(provider, 'message')
+provider.on('message', ({ path, at, isRefused }) => {
+  if (isRefused) totals.refused += 1
+  else {
+    accepted.push(at)
+    if (!served.has(path)) served.set(path, at)
   }
-  response.end()
 })
-await once(provider.listen(0, '127.0.0.1'), 'listening')
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-quota-'))
 // As root, PostgreSQL runs as another user.
 chmodSync(folder, 0o755)
@@ -44,11 +40,11 @@ const hf = await connect(url)
 
 function startProcess(index) {
   const queues = Array.from({ length: workers }, (_, n) => QUEUES[n % 3]).filter((_, n) => n % PROCESSES === index)
-  const settings = { url, queues, limit, per, port: provider.address().port }
+  const settings = { url, queues, limit, per, port }
   return fork(new URL('worker.mjs', import.meta.url), [JSON.stringify(settings)]).on(
     'message',
-    ({ latencyMs, ...counts }) => {
-      if (latencyMs !== undefined) latencies.push(latencyMs)
+    ({ unrelated, ...counts }) => {
+      if (unrelated !== undefined) latencies.push(unrelated)
       for (const [name, count] of Object.entries(counts)) totals[name] += count
     },
   )
@@ -73,7 +69,7 @@ try {
   await sleep(300)
 } finally {
   for (const child of children) child.kill('SIGKILL')
-  provider.close()
+  provider.kill()
   await hf.close()
   await store?.stop()
   rmSync(folder, { recursive: true, force: true })
@@ -85,12 +81,22 @@ const [from, to] = [Math.floor(limit / 2), served.size - Math.ceil(limit / 2)]
 const firstCalls = [...served.values()]
 const quotaUsed = (to - from) / (((firstCalls[to] - firstCalls[from]) / per) * limit)
 const perTake = (count) => Number((count / accepted.length).toFixed(2))
-const percentile = (share) => latencies.sort((a, b) => a - b)[Math.floor(share * (latencies.length - 1))]
+// Each job of the backlog runs once to get its ticket. The first unrelated job of a queue is behind all those runs.
+const firstOfQueues = latencies.sort((a, b) => a.enqueuedAt - b.enqueuedAt).slice(0, QUEUES.length)
+const backlogWaitsAt = Math.max(...firstOfQueues.map(({ startedAt }) => startedAt))
+function percentiles(unrelated) {
+  const sorted = unrelated.map(({ enqueuedAt, startedAt }) => startedAt - enqueuedAt).sort((a, b) => a - b)
+  const at = (share) => sorted[Math.floor(share * (sorted.length - 1))]
+  return { p50: at(0.5), p90: at(0.9), p99: at(0.99), max: at(1) }
+}
 console.log({
   ...{ store: values.store, workers, served: served.size, refused: totals.refused, kills: totals.kills },
   quotaUsed: Number(quotaUsed.toFixed(3)),
   seconds: Math.round((accepted.at(-1) - accepted[0]) / 1_000),
   perTake: { limitCalls: perTake(totals.limitCalls), checks: perTake(totals.checks), runs: perTake(totals.runs) },
-  unrelatedLatencyMs: { p50: percentile(0.5), p90: percentile(0.9), p99: percentile(0.99), max: percentile(1) },
+  unrelatedLatencyMs: {
+    all: percentiles(latencies),
+    whileBacklogWaits: percentiles(latencies.filter(({ enqueuedAt }) => enqueuedAt > backlogWaitsAt)),
+  },
 })
 process.exitCode = served.size === jobs && totals.refused === 0 && quotaUsed >= 0.9 ? 0 : 1

@@ -26,7 +26,7 @@ async function call(n, ctx) {
   if (response.resume().statusCode !== 200) throw new Error('the quota was exceeded')
 }
 
-const reportLatency = (enqueuedAt) => process.send({ latencyMs: Date.now() - enqueuedAt })
+const reportLatency = (enqueuedAt) => process.send({ unrelated: { enqueuedAt, startedAt: Date.now() } })
 
 for (const queue of queues) {
   const hf = await connect(url)

@@ -349,3 +349,21 @@ test('renews a grant that has aged during a slow store call, and counts it once'
   expect(await take.ask(send)).toBe(0)
   expect(take.accept()).toEqual([now - 160, now])
 })
+
+test.each([
+  { replyMs: [400], calls: 1, ageMs: 400 },
+  { replyMs: [3_000, 1, 1], calls: 3, ageMs: 1 },
+  { replyMs: [600, 600, 600], calls: 3, ageMs: 600 },
+])('takes again once if the reply to a grant is late: $replyMs', async ({ replyMs, calls, ageMs }) => {
+  let [stored, now, sent] = [null as string | null, 1e12, 0]
+  const send = async (_: unknown, each: LimitChange) => {
+    const { state, results } = change(stored, now, [each])
+    stored = state
+    now += replyMs[sent++] as number
+    return results[0] as (typeof results)[number]
+  }
+  const services = { limits: { adjust: send }, clock: { monotonic: () => now } } as never
+  const take = new JointTake([{ id: 'api:', windows: api.windows, cost: 10 }], services)
+  expect(await take.ask(send)).toBe(0)
+  expect([take.accept(), sent]).toEqual([[now - ageMs], calls])
+})

@@ -3,7 +3,7 @@
  * aged no longer protects the provider. Between rounds, it waits in the list of the limit that had no room.
  */
 import type { LimitResult, LimitTake, LimitTicket } from '../../backends/protocol/index.ts'
-import { spanOf, TOP_LEVEL } from '../../backends/shared/named-limit.ts'
+import { marginOf, spanOf, TOP_LEVEL } from '../../backends/shared/named-limit.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { TakeRequest } from '../../definitions/named-limit.ts'
 import type { LimitCalls } from './limit-calls.ts'
@@ -12,6 +12,8 @@ import type { LimitCalls } from './limit-calls.ts'
 export const PATIENT_WAIT_MS = 65_000
 /** The age that a grant may reach during its round. It doubles with each repeat, so that a slow store still grants. */
 const FRESH_MS = 50
+/** A faster reply is never late, so that a distant store needs only one call. */
+const LATE_REPLY_MIN_MS = 500
 /** The store treats a ticket of an unknown list as a missed turn, and moves it up one level. */
 const TOP_TICKET: LimitTicket = { level: TOP_LEVEL - 1, listId: -1, from: 0, to: 0 }
 
@@ -39,6 +41,7 @@ export class JointTake {
   async ask(send: SendTake): Promise<number> {
     const { clock } = this.services
     const level = this.ticket?.level ?? -1
+    const askedAt = clock.monotonic()
     for (let freshMs = FRESH_MS; ; freshMs *= 2) {
       let firstAt: number | undefined
       for (const request of new Set([this.awaited, ...this.requests])) {
@@ -53,8 +56,16 @@ export class JointTake {
         this.#grantedAt.set(request, at)
         firstAt ??= clock.monotonic()
       }
+      // The units count from their grant. After a stall, they would leave Holdfast's window before the provider's.
+      if (freshMs === FRESH_MS && this.#isLate(clock.monotonic() - askedAt)) continue
       if (this.requests.length === 1 || clock.monotonic() - (firstAt ?? 0) <= freshMs) return 0
     }
+  }
+
+  /** The other half of the margin is left for the call's way to the provider. */
+  #isLate(replyMs: number): boolean {
+    if (replyMs <= LATE_REPLY_MIN_MS) return false
+    return this.requests.some(({ windows }) => windows.some((window) => replyMs > marginOf(window) / 2))
   }
 
   /** `level` is that of the list in which the take has waited. It goes one level higher in the other limits. */

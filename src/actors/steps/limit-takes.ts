@@ -48,7 +48,7 @@ const readStored = <T>({ endsWithLimitWait, receipts }: CheckpointCache, key: st
 
 type StoredTry = readonly [step: string, attempt: number]
 
-/** Returns the try at which a step continues. If a wait reset the count, a failing step would retry for ever. */
+/** Returns the try at which a step continues. If a wait reset the count, a failing step would retry forever. */
 export const firstTryOf = (cache: CheckpointCache, step: string): number =>
   (cache.endsWithLimitWait && readStored<StoredTry>(cache, TRIES_KEY).find(([name]) => name === step)?.[1]) || 1
 

@@ -119,7 +119,7 @@ export class Suspender {
     })
   }
 
-  /** Releases the job like a snooze. A `wait` would reset its attempts, and a failing job would then retry for ever. */
+  /** Releases the job like a snooze. A `wait` would reset its attempts, and a failing job would then retry forever. */
   #suspendForLimit(takes: LimitTakes): void {
     if (this.waits.endReadyWaits()) return
     const delayMs = takes.prepareSuspension(Math.min(...this.waits.list.filter(isActive).map(({ endsAt }) => endsAt)))

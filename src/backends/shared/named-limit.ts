@@ -49,7 +49,8 @@ export interface LimitState {
 }
 
 /** Units count slightly longer than their window, because calls reach the provider with varying delays. */
-export const spanOf = ({ perMs }: LimitWindow): number => perMs + Math.min(3_000, Math.ceil(perMs / 20))
+export const marginOf = ({ perMs }: LimitWindow): number => Math.min(3_000, Math.ceil(perMs / 20))
+export const spanOf = (window: LimitWindow): number => window.perMs + marginOf(window)
 /** How late a waiter may be without missing its turn. */
 export const graceOf = (windows: readonly LimitWindow[]): number =>
   Math.max(1_000, Math.min(MINUTE_MS, ...windows.map(({ perMs }) => perMs)))
@@ -139,7 +140,7 @@ class NamedLimit {
       const above = this.waitingFrom(list.level + 1)
       const before = Math.max(0, ticket.from - list.left)
       const fits = above + before + cost <= this.room()
-      // Urgent takes could otherwise overtake the first level for ever.
+      // Urgent takes could otherwise overtake the first level forever.
       const isStarved = list.level === 0 && above > 0 && before < this.capacity && now - list.movedAt >= this.graceMs
       if (!fits && ticket.from >= list.missedTo && !isStarved) {
         const waitMs = this.predictWait(above + before, cost)

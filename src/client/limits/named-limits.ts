@@ -5,6 +5,7 @@ import { Sleepers } from '../../actors/kernel/limit-calls.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
+import type { Unset } from '../../core/options/unset.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import {
   createGrants,
@@ -26,9 +27,9 @@ const KEY_OPTIONS = new Set(['key'])
 /** Options of `hf.take()`. */
 export interface ClientTakeOptions extends TakeOptions {
   /** The longest wait for the limit. With 0, the take succeeds only if the units are free now. Default 30 s. */
-  readonly timeout?: Duration
+  readonly timeout?: Duration | Unset
   /** Ends the wait. The take then rejects with the signal's reason. */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | Unset
 }
 
 export interface LimitClient {
@@ -43,11 +44,11 @@ export interface LimitClient {
     options?: Pick<ClientTakeOptions, 'timeout' | 'signal'>,
   ): Promise<{ [Index in keyof Parts]: LimitGrant }>
   /** Pauses one key of a named limit in all processes. A pause never shortens an earlier one. */
-  pauseLimit(limit: LimitDefinition, options: { readonly for: Duration; readonly key?: string }): Promise<void>
+  pauseLimit(limit: LimitDefinition, options: { readonly for: Duration; readonly key?: string | Unset }): Promise<void>
   /** Ends the pause of one key of a named limit. Takes that already wait return at their reserved time. */
-  resumeLimit(limit: LimitDefinition, options?: { readonly key?: string }): Promise<void>
+  resumeLimit(limit: LimitDefinition, options?: { readonly key?: string | Unset }): Promise<void>
   /** Returns the use of one key of a named limit, or null if the key is idle. */
-  limitUsage(limit: LimitDefinition, options?: { readonly key?: string }): Promise<LimitUsage | null>
+  limitUsage(limit: LimitDefinition, options?: { readonly key?: string | Unset }): Promise<LimitUsage | null>
 }
 
 export function limitCalls({ limits, backend, clock, timers }: Engine): { calls: LimitClient; close(): void } {
