@@ -11,7 +11,7 @@ import type { Warn } from '../core/telemetry.ts'
 import { formatDuration, showBytes } from '../explain/wording.ts'
 import { bySeverity, type Finding, finding } from './finding.ts'
 
-const INSPECTION_MS = 1_000
+export const INSPECTION_MS = 1_000
 /** A tenth of a large disk is still plenty of room. */
 const NEARLY_FULL = { freeShare: 0.1, freeBytes: { memory: Number.POSITIVE_INFINITY, disk: 1e9 } } as const
 const REJECTED_RECENTLY_MS = 60_000
@@ -22,14 +22,14 @@ const CLOCK_SKEW_MS = { warn: 1_000, bad: 60_000 } as const
 const FINDINGS_MAX = 20
 const TASKS_SHOWN = 3
 
-/** Resolves within a second, or within `timeLimitMs` if that is shorter. Never rejects. */
+/** Resolves within `timeLimitMs`. Never rejects. */
 export async function readStoreFindings(
   backend: BackendActor,
   timeLimitMs = INSPECTION_MS,
   only?: 'space',
 ): Promise<Finding[]> {
   const findings = await backend
-    .inspect(Math.min(timeLimitMs, INSPECTION_MS), only)
+    .inspect(timeLimitMs, only)
     .then(conditionFindings, (error: HoldfastError) => [uncheckedFinding(error)])
   const rejected = rejectedWrite(backend).filter(({ kind }) => !findings.some((each) => each.kind === kind))
   return [...rejected, ...findings].sort(bySeverity).slice(0, FINDINGS_MAX)
@@ -75,8 +75,10 @@ function archiveFindings({
   return [finding('archive_off', 'warn', text)]
 }
 
-const refusalFinding = ({ code, message }: Pick<HoldfastError, 'code' | 'message'>): Finding =>
-  finding(code === 'STORE_FULL' ? 'store_full' : 'writes_refused', 'bad', message)
+const refusalFinding = ({ code, message }: Pick<HoldfastError, 'code' | 'message'>): Finding => ({
+  ...finding(code === 'STORE_FULL' ? 'store_full' : 'writes_refused', 'bad', message),
+  ...(code === 'STORE_MOVED' && { advice: 'Restart this process with the URL of the new store.' }),
+})
 
 /** PostgreSQL does not report its free space, and no store reports a quota, so only a failed write reveals these. */
 function rejectedWrite(backend: BackendActor): readonly Finding[] {

@@ -82,7 +82,9 @@ describe('Redis', () => {
     })
     const startWorker = async (options: Parameters<typeof hf.worker>[0]) => {
       const worker = await hf.worker(options)
-      await expect.poll(async () => (await hf.workers()).some(({ id }) => id === worker.id)).toBe(true)
+      await expect
+        .poll(async () => (await hf.workers()).some(({ id }) => id === worker.id), { timeout: 10_000 })
+        .toBe(true)
       return worker
     }
     try {
@@ -125,7 +127,9 @@ describe('Redis', () => {
 
   it('reports the clock skew', async () => {
     clock.set(5_000)
-    expect((await doctor(durable.url, fresh())).check('clock of the store')).toMatchObject({
+    // A slow round trip shifts the measurement by up to half of its duration.
+    const measured = async () => (await doctor(durable.url, fresh())).check('clock of the store')
+    await expect.poll(measured, { timeout: 10_000 }).toMatchObject({
       status: 'note',
       found: expect.stringMatching(/^(5(\.\d)?|4\.9) s ahead of this machine$/),
     })

@@ -4,6 +4,7 @@
  */
 import { createRequire } from 'node:module'
 import { connect, isHoldfastError } from '../../index.ts'
+import { MODULE_URL } from '../../worker-file.ts'
 import { type Command, storeUrl } from '../command.ts'
 import { type Check, note, ok, wrong } from '../doctor/check.ts'
 import { checkStore } from '../doctor/store.ts'
@@ -69,7 +70,7 @@ async function checkDriver(isNeeded: boolean): Promise<Check> {
   const name = 'sqlite driver'
   try {
     await (await connect('sqlite::memory:')).close()
-    const manifest = createRequire(import.meta.url)('better-sqlite3/package.json') as { readonly version?: unknown }
+    const manifest = createRequire(MODULE_URL)('better-sqlite3/package.json') as { readonly version?: unknown }
     return ok(name, `better-sqlite3 ${String(manifest.version)}`)
   } catch (error) {
     const { problem, advice } = isHoldfastError(error) ? error.details : {}

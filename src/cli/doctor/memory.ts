@@ -1,7 +1,7 @@
 /** Shows the memory of each queue on Redis, and reports the keys that are too large to move. */
 
 import { type MemoryReport, type QueueMemory, readMemoryReports } from '../../client/memory-reports.ts'
-import type { Health, Holdfast } from '../../index.ts'
+import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
 import { describeError } from '../failure.ts'
 import { showBytes, showNumber } from '../output/text.ts'
 import { type Check, note, ok } from './check.ts'
@@ -17,6 +17,8 @@ export async function checkMemory(store: Holdfast, health: Health): Promise<read
   try {
     reports = await readMemoryReports(store)
   } catch (error) {
+    if (isHoldfastError(error) && error.code === 'STORE_TIMEOUT')
+      return [note('memory', `not measured: ${describeError(error).line}`, 'run doctor closer to the store')]
     // The commands are optional, and some hosts lack them. The other checks report a store that cannot be read.
     return [ok('memory', `not measured, which needs MEMORY USAGE and HSTRLEN: ${describeError(error).line}`)]
   }

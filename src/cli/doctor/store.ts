@@ -3,6 +3,7 @@
  * again.
  */
 
+import { readFullHealth } from '../../client/full-health.ts'
 import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
 import { type CommandContext, OpenError, openStore, requireExistingFile } from '../command.ts'
 import { describeError } from '../failure.ts'
@@ -26,7 +27,7 @@ export async function checkStore(context: CommandContext, url: string): Promise<
     return [wrong('store opens', describeError(error).line, openAdvice(url, cause))]
   }
   try {
-    const health = await store.health({ rights: true })
+    const health = await readFullHealth(store)
     const now = Date.now() + (health.store.clockAheadMs ?? 0)
     const blobs = await loadOption(context, 'blobs')
     const workloadChecks = await Promise.all([
@@ -141,6 +142,8 @@ function checkDetails({
 
 /** Enqueues a delayed job that no worker can claim, then cancels it. With `keepCancelled: 0`, that removes it. */
 async function checkWritable(store: Holdfast): Promise<Check> {
+  const closure = await (await import('../../move/mark.ts')).readClosure(store)
+  if (closure !== null) return wrong('writable', `the store ${closure.reason}`, closure.advice)
   const probe = await store.enqueue('holdfast.doctor', null, { queue: PROBE_QUEUE, delay: '1d' })
   await store.cancel(probe.id)
   return ok('writable', 'a test job was stored and removed')
